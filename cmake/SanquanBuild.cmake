@@ -47,10 +47,19 @@ function(sanquan_unite target)
   endif()
 endfunction()
 
-# sanquan_library(NAME SOURCES... [DEPENDS targets...] [PURE]): a static library `sanquan_NAME` over the source root.
+# sanquan_library(NAME [SOURCES files...] [FOLDERS folders... [EXCEPT files...]] [DEPENDS targets...] [PURE]): a static
+# library `sanquan_NAME` over the source root. It holds every .cc file of FOLDERS; each folder is one unit of a unity build.
 # PURE libraries are compiled without exceptions; scripts/check_purity.sh inspects their symbols.
 function(sanquan_library name)
-  cmake_parse_arguments(ARG "PURE" "" "SOURCES;DEPENDS;PRIVATE_DEPENDS" ${ARGN})
+  cmake_parse_arguments(ARG "PURE" "" "SOURCES;FOLDERS;EXCEPT;DEPENDS;PRIVATE_DEPENDS" ${ARGN})
+  foreach(folder ${ARG_FOLDERS})
+    get_filename_component(path ${folder} ABSOLUTE)
+    get_filename_component(group ${path} NAME)
+    file(GLOB files CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ${path}/*.cc)
+    list(REMOVE_ITEM files ${ARG_EXCEPT})
+    set_source_files_properties(${files} PROPERTIES UNITY_GROUP ${group})
+    list(APPEND ARG_SOURCES ${files})
+  endforeach()
   add_library(sanquan_${name} STATIC ${ARG_SOURCES})
   target_include_directories(sanquan_${name} PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>
                                                     $<INSTALL_INTERFACE:include/sanquan>)
@@ -60,6 +69,9 @@ function(sanquan_library name)
     target_compile_options(sanquan_${name} PRIVATE -fno-exceptions)
   endif()
   sanquan_unite(sanquan_${name})
+  if(ARG_FOLDERS)
+    set_target_properties(sanquan_${name} PROPERTIES UNITY_BUILD_MODE GROUP)
+  endif()
 endfunction()
 
 # sanquan_protobuf(TARGET FILES...): a library of generated messages; headers are included as

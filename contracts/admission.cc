@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "contracts/explain.h"
-#include "contracts/key_records.h"
-#include "contracts/records.h"
-#include "contracts/rules.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
+#include "contracts/core/rules.h"
+#include "contracts/parties/key_records.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/state_keys.h"
 

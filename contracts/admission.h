@@ -5,7 +5,7 @@
 
 #include <functional>
 
-#include "contracts/block_context.h"
+#include "contracts/core/block_context.h"
 #include "ledger/base/result.h"
 #include "ledger/crypto/signature.h"
 #include "ledger/model/transaction.h"

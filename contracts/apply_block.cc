@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "contracts/admission.h"
-#include "contracts/explain.h"
+#include "contracts/core/explain.h"
 #include "contracts/invariants/invariant.h"
 #include "contracts/registry.h"
 #include "ledger/base/assert.h"

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "contracts/block_context.h"
+#include "contracts/core/block_context.h"
 #include "ledger/model/transaction.h"
 #include "ledger/state/read_view.h"
 

@@ -1,10 +1,10 @@
 // CancelDraft: the submitter takes a draft back, or one whose signature it asks for refuses, which ends it as well.
 #include <algorithm>
 
-#include "contracts/checks.h"
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
 #include "contracts/drafts.h"
-#include "contracts/explain.h"
-#include "contracts/records.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {

@@ -1,7 +1,7 @@
 #include "contracts/drafts.h"
 
-#include "contracts/explain.h"
-#include "contracts/records.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {

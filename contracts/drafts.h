@@ -3,7 +3,7 @@
 // The last signature does them, all or none, as if the submitter sent them with every signer beside it.
 #pragma once
 
-#include "contracts/contract.h"
+#include "contracts/core/contract.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/codec/transaction.pb.h"
 

@@ -3,7 +3,7 @@
 #include <map>
 #include <set>
 
-#include "contracts/rules.h"
+#include "contracts/core/rules.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/model/wire_keys.h"

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "contracts/checks.h"
-#include "contracts/explain.h"
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
 
 namespace sanquan::contracts {
 namespace {

@@ -7,7 +7,7 @@
 #include <span>
 #include <variant>
 
-#include "contracts/gate.h"
+#include "contracts/core/gate.h"
 #include "ledger/codec/transaction.pb.h"
 
 namespace sanquan::contracts {

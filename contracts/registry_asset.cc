@@ -1,10 +1,10 @@
 // The contracts of operations_asset.proto.
 #include <array>
 
-#include "contracts/assets.h"
+#include "contracts/assets/assets.h"
+#include "contracts/assets/stages.h"
 #include "contracts/registry.h"
-#include "contracts/rights.h"
-#include "contracts/stages.h"
+#include "contracts/rights/rights.h"
 
 namespace sanquan::contracts {
 namespace {

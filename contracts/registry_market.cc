@@ -1,5 +1,5 @@
 // The contracts of operations_market.proto.
-#include "contracts/market.h"
+#include "contracts/market/market.h"
 #include "contracts/registry.h"
 
 namespace sanquan::contracts {

@@ -1,17 +1,17 @@
 // The contracts of operations_party.proto, drafts, and the sale of ownership.
 #include <array>
 
+#include "contracts/assets/freeze.h"
 #include "contracts/drafts.h"
-#include "contracts/freeze.h"
-#include "contracts/governance.h"
-#include "contracts/mandate.h"
-#include "contracts/money.h"
-#include "contracts/nodes.h"
-#include "contracts/ownership.h"
-#include "contracts/party.h"
+#include "contracts/governance/governance.h"
+#include "contracts/governance/nodes.h"
+#include "contracts/market/ownership.h"
+#include "contracts/money/mandate.h"
+#include "contracts/money/money.h"
+#include "contracts/parties/party.h"
+#include "contracts/parties/roles.h"
 #include "contracts/registry.h"
-#include "contracts/roles.h"
-#include "contracts/tender.h"
+#include "contracts/tenders/tender.h"
 
 namespace sanquan::contracts {
 namespace {

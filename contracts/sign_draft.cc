@@ -4,11 +4,11 @@
 // leaves the draft to be signed again; `apply` repeats them on the block's state.
 #include <algorithm>
 
-#include "contracts/checks.h"
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
 #include "contracts/drafts.h"
-#include "contracts/explain.h"
-#include "contracts/governance.h"
-#include "contracts/records.h"
+#include "contracts/governance/governance.h"
 #include "contracts/registry.h"
 #include "ledger/model/state_keys.h"
 

@@ -1,10 +1,10 @@
 // SubmitDraft: puts operations on the ledger for others to read and sign; nothing of them is done yet.
 #include <algorithm>
 
-#include "contracts/checks.h"
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
 #include "contracts/drafts.h"
-#include "contracts/explain.h"
-#include "contracts/records.h"
 #include "contracts/registry.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/model/weight.h"

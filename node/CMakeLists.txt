@@ -1,4 +1,4 @@
-sanquan_library(node_config SOURCES config.cc log.cc DEPENDS sanquan_base
+sanquan_library(node_config SOURCES base/config.cc base/log.cc DEPENDS sanquan_base
                 PRIVATE_DEPENDS spdlog::spdlog)
 # Peers' and clients' listeners alike.
 sanquan_library(address_count SOURCES net/address_count.cc DEPENDS sanquan_base PRIVATE_DEPENDS Threads::Threads)
@@ -19,43 +19,9 @@ configure_file(build_id.cc.in ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc @ONLY)
 # It changes with every commit, so it stands alone.
 set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/build_id.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 sanquan_library(node
-                SOURCES catchup/catch_up.cc
-                        catchup/checked_range.cc
-                        catchup/open_questions.cc
-                        catchup/range_plan.cc
-                        catchup/range_server.cc
-                        catchup/snapshot_join.cc
-                        catchup/snapshot_server.cc
-                        catchup/snapshot_stage.cc
-                        catchup/writes_server.cc
-                        executor/block_rules.cc
-                        executor/epoch_plan.cc
-                        executor/executor.cc
-                        executor/executor_commit.cc
-                        executor/executor_restart.cc
-                        frames.cc
-                        mempool/intake.cc
-                        mempool/tx_pool.cc
-                        membership.cc
-                        node.cc
-                        restart.cc
-                        runtime/block_memory.cc
-                        runtime/effects_runner.cc
-                        runtime/effects_runner_input.cc
-                        runtime/inbox.cc
-                        runtime/missing_blocks.cc
-                        runtime/strand.cc
-                        runtime/vote_recorder.cc
-                        service/divergence.cc
-                        service/full_check.cc
-                        service/ledger_service_impl.cc
-                        service/metrics.cc
-                        service/outcome_waiters.cc
-                        service/prover.cc
-                        shadow_directory.cc
-                        verifier/worker_pool.cc
-                        verify_data.cc
-                        ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc
+                FOLDERS . base catchup executor mempool runtime service
+                EXCEPT main.cc vectors.cc base/config.cc base/log.cc
+                SOURCES ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc
                 DEPENDS sanquan_verifier sanquan_node_net sanquan_contracts sanquan_store sanquan_proof sanquan_voucher
                 PRIVATE_DEPENDS prometheus-cpp::core)
 add_subdirectory(gateway)

@@ -1,5 +1,5 @@
 // Node's part in what peers send: which frame is whose, and what a key that the ledger does not list may say or ask.
-#include "node/log.h"
+#include "node/base/log.h"
 #include "node/net/peer_message.h"
 #include "node/node.h"
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "contracts/epochs.h"
-#include "contracts/records.h"
+#include "contracts/core/records.h"
+#include "contracts/governance/epochs.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/model/wire_keys.h"

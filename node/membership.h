@@ -6,7 +6,7 @@
 
 #include "ledger/crypto/signature.h"
 #include "ledger/state/read_view.h"
-#include "node/config.h"
+#include "node/base/config.h"
 #include "node/net/peer_network.h"
 
 namespace sanquan::node {

@@ -7,9 +7,9 @@
 #include "contracts/genesis_state.h"
 #include "ledger/base/limits.h"
 #include "ledger/crypto/key_store.h"
-#include "node/log.h"
+#include "node/base/log.h"
+#include "node/base/wall_clock.h"
 #include "node/membership.h"
-#include "node/wall_clock.h"
 
 namespace sanquan::node {
 namespace {

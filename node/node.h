@@ -14,11 +14,11 @@
 
 #include "ledger/model/genesis.h"
 #include "ledger/store/data_directory.h"
+#include "node/base/config.h"
 #include "node/catchup/range_server.h"
 #include "node/catchup/snapshot_join.h"
 #include "node/catchup/snapshot_server.h"
 #include "node/catchup/writes_server.h"
-#include "node/config.h"
 #include "node/mempool/intake.h"
 #include "node/restart.h"
 #include "node/runtime/effects_runner.h"

@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <array>
 
-#include "contracts/nodes.h"
-#include "contracts/restart.h"
+#include "contracts/governance/nodes.h"
+#include "contracts/governance/restart.h"
 #include "ledger/base/limits.h"
-#include "node/log.h"
+#include "node/base/log.h"
 #include "node/node.h"
 
 namespace sanquan::node {

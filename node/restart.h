@@ -1,4 +1,4 @@
-// Starting a halted ledger again: what the operator of a stopped node asks of it (contracts/restart.h).
+// Starting a halted ledger again: what the operator of a stopped node asks of it (contracts/governance/restart.h).
 //
 // More validators have lost their vote logs than the ledger tolerates. On each node that still has its data the operator asks
 // for its restart point; the leading group signs an order that names the latest one; every validator starts with that order.

@@ -4,10 +4,10 @@
 
 #include "contracts/admission.h"
 #include "contracts/apply_block.h"
-#include "contracts/epochs.h"
 #include "contracts/genesis_state.h"
+#include "contracts/governance/epochs.h"
+#include "contracts/governance/restart.h"
 #include "contracts/invariants/whole_state.h"
-#include "contracts/restart.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/block.pb.h"
 #include "ledger/codec/canonical.h"
@@ -21,8 +21,8 @@
 #include "ledger/store/state_store.h"
 #include "ledger/store/tombstone_store.h"
 #include "ledger/store/verify_data.h"
+#include "node/base/shadow_directory.h"
 #include "node/executor/epoch_plan.h"
-#include "node/shadow_directory.h"
 
 namespace sanquan::node {
 namespace {

@@ -4,8 +4,8 @@
 // escrow of that price, any other order has none. What was not touched keeps its sum.
 #include <set>
 
+#include "contracts/core/records.h"
 #include "contracts/invariants/all.h"
-#include "contracts/records.h"
 #include "ledger/base/amount.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"

@@ -7,8 +7,8 @@
 #include <tuple>
 #include <vector>
 
+#include "contracts/core/records.h"
 #include "contracts/invariants/all.h"
-#include "contracts/records.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/state_keys.h"
 

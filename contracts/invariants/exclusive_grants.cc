@@ -6,10 +6,10 @@
 #include <set>
 #include <vector>
 
-#include "contracts/grant_chain.h"
+#include "contracts/core/records.h"
 #include "contracts/invariants/all.h"
 #include "contracts/invariants/exclusive_sweep.h"
-#include "contracts/records.h"
+#include "contracts/rights/grant_chain.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {

@@ -3,8 +3,8 @@
 // again.
 #include <set>
 
+#include "contracts/core/records.h"
 #include "contracts/invariants/all.h"
-#include "contracts/records.h"
 #include "ledger/base/assert.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/state_keys.h"

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <set>
 
+#include "contracts/core/records.h"
 #include "contracts/invariants/all.h"
-#include "contracts/odrl.h"
-#include "contracts/records.h"
+#include "contracts/odrl/odrl.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/model/state_keys.h"
 

@@ -4,8 +4,8 @@
 // Compares the change of the count with the changes of the objections that were touched.
 #include <map>
 
-#include "contracts/asset_life_cycle.h"
 #include "contracts/invariants/all.h"
+#include "contracts/rights/asset_life_cycle.h"
 #include "ledger/base/assert.h"
 #include "ledger/codec/state_asset.pb.h"
 

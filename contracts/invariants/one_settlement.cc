@@ -3,8 +3,8 @@
 // up to the price; one grant names the order, and the order names that grant.
 #include <set>
 
+#include "contracts/core/records.h"
 #include "contracts/invariants/all.h"
-#include "contracts/records.h"
 #include "ledger/base/amount.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"

@@ -37,7 +37,7 @@ tl::unexpected<Error> failure(const std::string& directory, const leveldb::Statu
 }
 
 // A new file is another file than what a link of that name leads to. LevelDB may number a file anew that a crash left
-// behind, and truncates it: in a shadow of a directory (node/shadow_directory.h) the file behind the link must not change.
+// behind, and truncates it: in a shadow of a directory (node/base/shadow_directory.h) the file behind the link must not change.
 class LinkFreeEnv final : public leveldb::EnvWrapper {
   public:
     LinkFreeEnv() : EnvWrapper(leveldb::Env::Default()) {}

@@ -6,7 +6,7 @@
 #include "ledger/codec/block.pb.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/proof/trust.h"
-#include "node/log.h"
+#include "node/base/log.h"
 
 namespace sanquan::node {
 namespace {

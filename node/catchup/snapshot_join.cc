@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "node/base/log.h"
 #include "node/catchup/snapshot_server.h"
-#include "node/log.h"
 
 namespace sanquan::node {
 namespace {

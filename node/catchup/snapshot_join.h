@@ -12,10 +12,10 @@
 #include <memory>
 #include <set>
 
+#include "node/base/inbox.h"
+#include "node/base/strand.h"
 #include "node/catchup/open_questions.h"
 #include "node/catchup/snapshot_stage.h"
-#include "node/runtime/inbox.h"
-#include "node/runtime/strand.h"
 
 namespace sanquan::node {
 

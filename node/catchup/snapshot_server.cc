@@ -5,7 +5,7 @@
 
 #include "ledger/base/limits.h"
 #include "ledger/state/state_outline.h"
-#include "node/log.h"
+#include "node/base/log.h"
 
 namespace sanquan::node {
 namespace {

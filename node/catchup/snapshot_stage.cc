@@ -6,8 +6,8 @@
 #include "ledger/base/limits.h"
 #include "ledger/model/transaction.h"
 #include "ledger/proof/big_endian.h"
+#include "node/base/log.h"
 #include "node/catchup/checked_range.h"
-#include "node/log.h"
 #include "node/net/framing.h"
 
 namespace sanquan::node {

@@ -7,8 +7,8 @@
 #include <functional>
 
 #include "contracts/admission.h"
+#include "node/base/worker_pool.h"
 #include "node/executor/executed_block.h"
-#include "node/verifier/worker_pool.h"
 
 namespace sanquan::node {
 

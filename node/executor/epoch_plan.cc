@@ -1,6 +1,6 @@
 #include "node/executor/epoch_plan.h"
 
-#include "contracts/epochs.h"
+#include "contracts/governance/epochs.h"
 #include "ledger/base/assert.h"
 #include "ledger/model/state_keys.h"
 

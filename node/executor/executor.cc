@@ -6,9 +6,9 @@
 #include <mutex>
 
 #include "contracts/apply_block.h"
-#include "contracts/restart.h"
+#include "contracts/governance/restart.h"
 #include "ledger/base/limits.h"
-#include "node/log.h"
+#include "node/base/log.h"
 
 namespace sanquan::node {
 namespace {

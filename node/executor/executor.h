@@ -18,8 +18,8 @@
 #include "consensus/effects.h"
 #include "ledger/store/block_store.h"
 #include "ledger/store/state_store.h"
+#include "node/base/strand.h"
 #include "node/executor/block_rules.h"
-#include "node/runtime/strand.h"
 
 namespace sanquan::node {
 

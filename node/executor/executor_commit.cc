@@ -2,9 +2,9 @@
 #include <algorithm>
 
 #include "contracts/apply_block.h"
-#include "contracts/restart.h"
+#include "contracts/governance/restart.h"
+#include "node/base/log.h"
 #include "node/executor/executor.h"
-#include "node/log.h"
 
 namespace sanquan::node {
 namespace {

@@ -1,10 +1,10 @@
-// Executor, third part: the block with which the leading group starts a halted ledger again (contracts/restart.h).
+// Executor, third part: the block with which the leading group starts a halted ledger again (contracts/governance/restart.h).
 #include <array>
 
 #include "consensus/leader_schedule.h"
 #include "contracts/apply_block.h"
-#include "contracts/restart.h"
-#include "contracts/restart_ledger.h"
+#include "contracts/governance/restart.h"
+#include "contracts/governance/restart_ledger.h"
 #include "ledger/base/limits.h"
 #include "node/executor/executor.h"
 #include "node/net/peer_message.h"

@@ -12,13 +12,13 @@
 #include "ledger/crypto/tls_certificate.h"
 #include "ledger/crypto/x509_chain.h"
 #include "ledger/crypto/x509_profile.h"
-#include "node/gateway/event_stream.h"
-#include "node/gateway/routes.h"
-#include "node/gateway/session.h"
-#include "node/listen_advice.h"
+#include "node/base/listen_advice.h"
+#include "node/base/wall_clock.h"
+#include "node/gateway/http/session.h"
+#include "node/gateway/routes/event_stream.h"
+#include "node/gateway/routes/routes.h"
 #include "node/net/await.h"
 #include "node/net/handler_loop.h"
-#include "node/wall_clock.h"
 
 namespace sanquan::node {
 namespace {

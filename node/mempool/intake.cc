@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "contracts/admission.h"
-#include "node/log.h"
+#include "node/base/log.h"
 
 namespace sanquan::node {
 namespace {

@@ -12,12 +12,12 @@
 #include <mutex>
 
 #include "ledger/store/block_store.h"
+#include "node/base/inbox.h"
+#include "node/base/worker_pool.h"
 #include "node/executor/executed_block.h"
 #include "node/mempool/tx_pool.h"
 #include "node/net/peer_network.h"
-#include "node/runtime/inbox.h"
 #include "node/verifier/verifier.h"
-#include "node/verifier/worker_pool.h"
 
 namespace sanquan::node {
 

@@ -2,7 +2,7 @@
 
 #include <exception>
 
-#include "node/log.h"
+#include "node/base/log.h"
 
 namespace sanquan::node {
 

@@ -17,7 +17,7 @@
 #include "ledger/base/ids.h"
 #include "ledger/crypto/secret.h"
 #include "ledger/crypto/tls_certificate.h"
-#include "node/config.h"
+#include "node/base/config.h"
 
 namespace sanquan::node {
 

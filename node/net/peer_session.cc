@@ -8,7 +8,7 @@
 #include "ledger/base/limits.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/peer.pb.h"
-#include "node/log.h"
+#include "node/base/log.h"
 #include "node/net/await.h"
 
 namespace sanquan::node {

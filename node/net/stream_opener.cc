@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <boost/asio/post.hpp>
 
-#include "node/log.h"
+#include "node/base/log.h"
 #include "node/net/address_count.h"
 #include "node/net/await.h"
 #include "node/net/name_lookup.h"

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "node/config.h"
+#include "node/base/config.h"
 #include "node/net/tls.h"
 
 namespace sanquan::node {

@@ -5,8 +5,8 @@
 #include "consensus/leader_schedule.h"
 #include "ledger/base/limits.h"
 #include "ledger/crypto/random.h"
+#include "node/base/log.h"
 #include "node/executor/block_rules.h"
-#include "node/log.h"
 
 namespace sanquan::node {
 namespace {

@@ -19,15 +19,15 @@
 
 #include "consensus/replica.h"
 #include "ledger/crypto/signing_key.h"
+#include "node/base/inbox.h"
+#include "node/base/strand.h"
 #include "node/catchup/catch_up.h"
 #include "node/executor/executor.h"
 #include "node/net/peer_message.h"
 #include "node/net/peer_network.h"
 #include "node/runtime/block_memory.h"
 #include "node/runtime/clock_skew.h"
-#include "node/runtime/inbox.h"
 #include "node/runtime/missing_blocks.h"
-#include "node/runtime/strand.h"
 #include "node/runtime/vote_recorder.h"
 #include "node/verifier/verifier.h"
 

@@ -2,8 +2,8 @@
 #include <algorithm>
 
 #include "ledger/base/limits.h"
+#include "node/base/log.h"
 #include "node/executor/block_rules.h"
-#include "node/log.h"
 #include "node/runtime/effects_runner.h"
 
 namespace sanquan::node {

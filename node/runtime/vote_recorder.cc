@@ -1,7 +1,7 @@
 #include "node/runtime/vote_recorder.h"
 
 #include "ledger/base/limits.h"
-#include "node/log.h"
+#include "node/base/log.h"
 
 namespace sanquan::node {
 namespace {

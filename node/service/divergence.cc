@@ -1,12 +1,12 @@
 #include "node/service/divergence.h"
 
 #include "contracts/apply_block.h"
-#include "contracts/restart.h"
+#include "contracts/governance/restart.h"
 #include "ledger/base/limits.h"
 #include "ledger/crypto/digest.h"
 #include "ledger/model/block.h"
 #include "ledger/model/transaction.h"
-#include "node/log.h"
+#include "node/base/log.h"
 #include "node/service/past_view.h"
 
 namespace sanquan::node {

@@ -1,7 +1,7 @@
 #include "node/service/full_check.h"
 
 #include "contracts/invariants/whole_state.h"
-#include "node/log.h"
+#include "node/base/log.h"
 
 namespace sanquan::node {
 namespace {

@@ -1,6 +1,6 @@
 #include "node/service/ledger_service_impl.h"
 
-#include "node/log.h"
+#include "node/base/log.h"
 #include "node/service/past_view.h"
 #include "node/service/prover.h"
 

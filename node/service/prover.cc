@@ -1,6 +1,6 @@
 #include "node/service/prover.h"
 
-#include "contracts/epochs.h"
+#include "contracts/governance/epochs.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/proof.pb.h"
 #include "ledger/proof/trust.h"

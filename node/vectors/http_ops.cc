@@ -1,7 +1,7 @@
 // HTTP requests as the gateway reads them.
 #include <array>
 
-#include "node/gateway/request_head.h"
+#include "node/gateway/http/request_head.h"
 #include "node/vectors/groups.h"
 
 namespace sanquan::vectors {

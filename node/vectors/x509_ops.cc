@@ -3,8 +3,8 @@
 
 #include "ledger/base/rfc3339.h"
 #include "ledger/crypto/x509_profile.h"
+#include "node/base/wall_clock.h"
 #include "node/vectors/groups.h"
-#include "node/wall_clock.h"
 
 namespace sanquan::vectors {
 namespace {

@@ -3,8 +3,8 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "client/cli/catalogue.h"
-#include "client/cli/sector_mapping.h"
+#include "client/cli/catalogue/catalogue.h"
+#include "client/cli/catalogue/sector_mapping.h"
 #include "ledger/base/limits.h"
 #include "ledger/base/text.h"
 #include "ledger/codec/strict_json.h"

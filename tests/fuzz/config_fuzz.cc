@@ -1,5 +1,5 @@
 // Goal: a configuration is refused with a place, or taken; never a crash. Method: any text; a refusal names the file.
-#include "node/config.h"
+#include "node/base/config.h"
 #include "tests/fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

@@ -3,7 +3,7 @@
 // spatial=z paid=CNY:5"); a list is "count lteq 10; payAmount gteq 500 [CNY]".
 #include <charconv>
 
-#include "contracts/odrl.h"
+#include "contracts/odrl/odrl.h"
 #include "ledger/base/amount.h"
 #include "ledger/base/text.h"
 #include "tests/fuzz/fuzz.h"

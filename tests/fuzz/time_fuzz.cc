@@ -1,6 +1,6 @@
 // Goal: a written time means one instant everywhere. Method: what is accepted is written back and read again; the two
 // readers (files and ODRL constraints) never differ on a text that both take.
-#include "contracts/odrl_time.h"
+#include "contracts/odrl/odrl_time.h"
 #include "ledger/base/rfc3339.h"
 #include "tests/fuzz/fuzz.h"
 

@@ -125,7 +125,7 @@ BUILD = os.environ.get("SANQUAN_BUILD_DIR", str(ROOT / "build/ci"))
 # gate -> (command, [(what, plant, what the output must say)])
 GATES = {
     "includes": (["python3", "scripts/check_includes.py"], [
-        ("forbidden direction", planted("consensus/planted.h", '#include "contracts/contract.h"\n'),
+        ("forbidden direction", planted("consensus/planted.h", '#include "contracts/core/contract.h"\n'),
          ["consensus/planted.h:1", "may not include contracts"]),
         ("client reaches node", many(planted("node/planted.h", "\n"), planted("client/planted.h", '#include "node/planted.h"\n')),
          ["client/planted.h:1", "may not include node"]),
@@ -208,11 +208,11 @@ GATES = {
         ("hand edit", planted("docs/CODES.md", "| 9 | x |\n", True), ["docs/CODES.md", "differs"]),
     ]),
     "parameters": (["python3", "scripts/make_parameters_doc.py", "--check"], [
-        ("new parameter", planted("contracts/parameters.def", '\nSANQUAN_PARAMETER(kPlanted, "planted.max", 1, 2, 1, 3, "Planted.")\n', True),
+        ("new parameter", planted("contracts/core/parameters.def", '\nSANQUAN_PARAMETER(kPlanted, "planted.max", 1, 2, 1, 3, "Planted.")\n', True),
          ["docs/PARAMETERS.md", "differs"]),
-        ("name twice", planted("contracts/parameters.def", '\nSANQUAN_PARAMETER(kPlanted, "party.keys_max", 1, 2, 1, 3, "Planted.")\n', True),
+        ("name twice", planted("contracts/core/parameters.def", '\nSANQUAN_PARAMETER(kPlanted, "party.keys_max", 1, 2, 1, 3, "Planted.")\n', True),
          ["party.keys_max is used twice"]),
-        ("unknown shape", planted("contracts/parameters.def", "\nSANQUAN_PARAMETER(kPlanted)\n", True), ["does not have the expected shape"]),
+        ("unknown shape", planted("contracts/core/parameters.def", "\nSANQUAN_PARAMETER(kPlanted)\n", True), ["does not have the expected shape"]),
         ("hand edit", planted("docs/PARAMETERS.md", "| x |\n", True), ["docs/PARAMETERS.md", "differs"]),
     ]),
     "codes_tested": (["python3", "scripts/check_codes.py"], [

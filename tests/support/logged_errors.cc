@@ -7,7 +7,7 @@
 #include <iterator>
 
 #include "ledger/base/assert.h"
-#include "node/log.h"
+#include "node/base/log.h"
 
 namespace sanquan::testing {
 

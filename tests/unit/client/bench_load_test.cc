@@ -1,6 +1,6 @@
 // Goal: a load never has the same assets in two transactions under way, and still sends all of them. Method: answers come
 // in the worst order, the newest first.
-#include "client/cli/bench_load.h"
+#include "client/cli/bench/bench_load.h"
 
 #include "tests/support/catch.h"
 

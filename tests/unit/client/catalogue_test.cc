@@ -1,11 +1,11 @@
 // Goal: dirty catalogues become records that the ledger takes, and every change is noted. Method: a
 // table per kind of value, and small documents of both formats.
-#include "client/cli/catalogue.h"
+#include "client/cli/catalogue/catalogue.h"
 
 #include <boost/json/parse.hpp>
 #include <fstream>
 
-#include "client/cli/sector_mapping.h"
+#include "client/cli/catalogue/sector_mapping.h"
 #include "tests/support/catch.h"
 #include "tests/unit/client/temporary_folder.h"
 

@@ -6,17 +6,17 @@
 #include <fstream>
 #include <functional>
 
-#include "client/cli/network_files.h"
-#include "client/cli/network_join.h"
-#include "client/cli/network_parts.h"
-#include "client/cli/part_file.h"
+#include "client/cli/network/network_files.h"
+#include "client/cli/network/network_join.h"
+#include "client/cli/network/network_parts.h"
+#include "client/cli/network/part_file.h"
 #include "client/lib/key_ring.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/crypto/key_store.h"
 #include "ledger/model/genesis.h"
 #include "ledger/model/key_possession.h"
 #include "ledger/model/wire_keys.h"
-#include "node/config.h"
+#include "node/base/config.h"
 #include "tests/support/catch.h"
 #include "tests/unit/client/run_program.h"
 #include "tests/unit/client/temporary_folder.h"

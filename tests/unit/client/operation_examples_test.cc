@@ -1,6 +1,6 @@
 // Goal: every example that the program prints is one that a node takes. Method: each of the ledger's operations must have
 // a sample; its document is signed, decoded and executed on the first state of a new network; its command line is typed.
-#include "client/cli/operation_examples.h"
+#include "client/cli/operations/operation_examples.h"
 
 #include <boost/json/array.hpp>
 #include <boost/json/parse.hpp>
@@ -11,12 +11,12 @@
 #include <sstream>
 #include <utility>
 
-#include "client/cli/key_registration.h"
-#include "client/cli/network_files.h"
-#include "client/cli/operation_fields.h"
-#include "client/cli/operation_file.h"
-#include "client/cli/operation_samples.h"
-#include "client/cli/signing_keys.h"
+#include "client/cli/network/network_files.h"
+#include "client/cli/operations/key_registration.h"
+#include "client/cli/operations/operation_fields.h"
+#include "client/cli/operations/operation_file.h"
+#include "client/cli/operations/operation_samples.h"
+#include "client/cli/operations/signing_keys.h"
 #include "contracts/genesis_state.h"
 #include "contracts/registry.h"
 #include "ledger/codec/canonical.h"

@@ -1,6 +1,6 @@
 // Goal: the command line teaches: every command has an example of its own, every wrong word a next step and the promised
 // exit code. Method: the whole tree of commands is walked; then command lines are run as a person types them.
-#include "client/cli/program.h"
+#include "client/cli/shell/program.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -10,9 +10,9 @@
 #include <fstream>
 #include <iterator>
 
-#include "client/cli/command.h"
-#include "client/cli/network_files.h"
-#include "client/cli/record_json.h"
+#include "client/cli/network/network_files.h"
+#include "client/cli/shell/command.h"
+#include "client/cli/shell/record_json.h"
 #include "ledger/model/genesis.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/proof/trust.h"

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "client/cli/program.h"
+#include "client/cli/shell/program.h"
 
 namespace sanquan::cli {
 

@@ -1,11 +1,11 @@
 // Goal: organisations on different machines sign one transaction, and whoever is missing is named. Method: a network that
 // is not running; one folder has the bank's key, another the exchange's.
-#include "client/cli/transaction_file.h"
+#include "client/cli/operations/transaction_file.h"
 
 #include <boost/json/parse.hpp>
 #include <fstream>
 
-#include "client/cli/network_files.h"
+#include "client/cli/network/network_files.h"
 #include "tests/support/catch.h"
 #include "tests/unit/client/run_program.h"
 #include "tests/unit/client/temporary_folder.h"

@@ -4,7 +4,7 @@
 
 #include <functional>
 
-#include "contracts/records.h"
+#include "contracts/core/records.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/state_keys.h"
 #include "tests/support/catch.h"

@@ -2,7 +2,7 @@
 // leaves both decisions on record. Method: one objection on the sample genesis, decided, appealed
 // and decided again.
 #include "contracts/apply_block.h"
-#include "contracts/records.h"
+#include "contracts/core/records.h"
 #include "ledger/codec/block.pb.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/model/asset_code.h"

@@ -4,8 +4,8 @@
 #include "contracts/apply_block.h"
 
 #include "contracts/admission.h"
-#include "contracts/balances.h"
 #include "contracts/invariants/invariant.h"
+#include "contracts/money/balances.h"
 #include "ledger/codec/block.pb.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/state_party.pb.h"

@@ -1,5 +1,5 @@
 // The invariants of assets and grants find what a broken contract would write.
-#include "contracts/records.h"
+#include "contracts/core/records.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/model/state_keys.h"
 #include "tests/support/catch.h"

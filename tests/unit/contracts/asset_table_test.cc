@@ -1,9 +1,9 @@
 // The tables of the asset contracts: every line is run through the registry; every code of this
 // area has a line that expects it.
-#include "contracts/asset_records.h"
-#include "contracts/asset_rules.h"
-#include "contracts/balances.h"
-#include "contracts/records.h"
+#include "contracts/core/records.h"
+#include "contracts/money/balances.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/model/state_keys.h"
 #include "tests/support/catch.h"

@@ -2,9 +2,9 @@
 // pass, then one thing at a time is wrong.
 #include <functional>
 
-#include "contracts/balances.h"
-#include "contracts/checks.h"
-#include "contracts/records.h"
+#include "contracts/core/checks.h"
+#include "contracts/core/records.h"
+#include "contracts/money/balances.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"

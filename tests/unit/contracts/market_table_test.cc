@@ -1,7 +1,7 @@
 // The table of the market contracts: every line is run through the registry with the invariants; every code of this area
 // has a line that expects it.
-#include "contracts/balances.h"
-#include "contracts/records.h"
+#include "contracts/core/records.h"
+#include "contracts/money/balances.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"

@@ -6,10 +6,10 @@
 #include <array>
 #include <sstream>
 
-#include "contracts/epochs.h"
-#include "contracts/nodes.h"
-#include "contracts/records.h"
-#include "contracts/restart.h"
+#include "contracts/core/records.h"
+#include "contracts/governance/epochs.h"
+#include "contracts/governance/nodes.h"
+#include "contracts/governance/restart.h"
 #include "ledger/crypto/tls_certificate.h"
 #include "ledger/model/key_possession.h"
 #include "ledger/model/state_keys.h"

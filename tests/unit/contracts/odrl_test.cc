@@ -1,10 +1,10 @@
 // ODRL constraints: three-valued evaluation that fails closed, and the subset relation, checked
 // against brute force.
-#include "contracts/odrl.h"
+#include "contracts/odrl/odrl.h"
 
 #include <sstream>
 
-#include "contracts/odrl_time.h"
+#include "contracts/odrl/odrl_time.h"
 #include "ledger/base/amount.h"
 #include "tests/support/catch.h"
 

@@ -2,11 +2,11 @@
 // registry; every code of this area has a line that expects it.
 #include <algorithm>
 
-#include "contracts/balances.h"
-#include "contracts/checks.h"
-#include "contracts/records.h"
-#include "contracts/rules.h"
-#include "contracts/supply.h"
+#include "contracts/core/checks.h"
+#include "contracts/core/records.h"
+#include "contracts/core/rules.h"
+#include "contracts/money/balances.h"
+#include "contracts/money/supply.h"
 #include "ledger/model/bid_commitment.h"
 #include "ledger/model/key_possession.h"
 #include "ledger/model/state_keys.h"

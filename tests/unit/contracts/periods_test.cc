@@ -1,7 +1,7 @@
 // Goal: notice periods end when people expect it. Method: dates from the calendar of 2027 (1 January is a Friday).
-#include "contracts/periods.h"
+#include "contracts/core/periods.h"
 
-#include "contracts/explain.h"
+#include "contracts/core/explain.h"
 #include "tests/support/catch.h"
 
 namespace sanquan::contracts {

@@ -4,10 +4,10 @@
 // records and bytes that it reads are counted.
 #include <google/protobuf/text_format.h>
 
-#include "contracts/asset_records.h"
-#include "contracts/records.h"
+#include "contracts/core/records.h"
 #include "contracts/registry.h"
-#include "contracts/sources.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/sources.h"
 #include "ledger/base/amount.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/asset_code.h"

@@ -1,7 +1,7 @@
 // Goal: facts of a receipt stay small however much a rule has to say, since a refused sender pays
 // nothing for them. Method: a delegate asks for a licence that breaks every one of 16 long constraints.
 #include "contracts/apply_block.h"
-#include "contracts/records.h"
+#include "contracts/core/records.h"
 #include "ledger/codec/block.pb.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/model/asset_code.h"

@@ -8,15 +8,15 @@
 #include <map>
 #include <memory>
 
+#include "contracts/assets/stages.h"
+#include "contracts/core/records.h"
+#include "contracts/core/rules.h"
 #include "contracts/drafts.h"
-#include "contracts/mandate.h"
-#include "contracts/market.h"
-#include "contracts/nodes.h"
-#include "contracts/odrl.h"
-#include "contracts/records.h"
-#include "contracts/rules.h"
-#include "contracts/sources.h"
-#include "contracts/stages.h"
+#include "contracts/governance/nodes.h"
+#include "contracts/market/market.h"
+#include "contracts/money/mandate.h"
+#include "contracts/odrl/odrl.h"
+#include "contracts/rights/sources.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"

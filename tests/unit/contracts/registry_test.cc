@@ -3,7 +3,7 @@
 
 #include <set>
 
-#include "contracts/rules.h"
+#include "contracts/core/rules.h"
 #include "tests/support/catch.h"
 
 namespace sanquan::contracts {

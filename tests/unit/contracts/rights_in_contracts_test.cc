@@ -3,8 +3,8 @@
 // tries the operation that the action stands for; it succeeds exactly where the table allows it.
 #include <google/protobuf/text_format.h>
 
-#include "contracts/asset_rules.h"
-#include "contracts/rights_table.h"
+#include "contracts/rights/asset_rules.h"
+#include "contracts/rights/rights_table.h"
 #include "tests/support/catch.h"
 #include "tests/unit/contracts/world.h"
 

@@ -1,10 +1,10 @@
 // Point-in-time rights and provenance: what was granted, what holds now, and what was never
 // granted.
-#include "contracts/rights_query.h"
+#include "contracts/rights/rights_query.h"
 
-#include "contracts/asset_life_cycle.h"
-#include "contracts/provenance.h"
-#include "contracts/records.h"
+#include "contracts/assets/provenance.h"
+#include "contracts/core/records.h"
+#include "contracts/rights/asset_life_cycle.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/state_keys.h"
 #include "tests/support/catch.h"

@@ -1,14 +1,14 @@
 // Derivations of several levels: what is asked of the sources is asked of all of them, however deep,
 // and they are bounded. Method: assets, grants and derivations written as the contracts would leave
 // them, then operations run on top.
-#include "contracts/sources.h"
+#include "contracts/rights/sources.h"
 
 #include <google/protobuf/text_format.h>
 
-#include "contracts/asset_records.h"
-#include "contracts/asset_rules.h"
-#include "contracts/grant_chain.h"
-#include "contracts/records.h"
+#include "contracts/core/records.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
+#include "contracts/rights/grant_chain.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
 #include "tests/support/catch.h"

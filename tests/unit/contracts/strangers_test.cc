@@ -3,7 +3,7 @@
 // fact of the refusals names a party.
 #include <google/protobuf/text_format.h>
 
-#include "contracts/records.h"
+#include "contracts/core/records.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"

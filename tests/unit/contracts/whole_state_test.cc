@@ -1,8 +1,8 @@
 // Goal: the check of a whole state finds what stands in it, where the checks after transactions look no more.
 // Method: breaches are written straight into a state in order; a transaction that touches something else passes.
-#include "contracts/balances.h"
-#include "contracts/checks.h"
-#include "contracts/records.h"
+#include "contracts/core/checks.h"
+#include "contracts/core/records.h"
+#include "contracts/money/balances.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"

@@ -1,10 +1,10 @@
 #include "tests/unit/contracts/world.h"
 
-#include "contracts/checks.h"
+#include "contracts/core/checks.h"
+#include "contracts/core/records.h"
+#include "contracts/core/rules.h"
 #include "contracts/invariants/invariant.h"
-#include "contracts/records.h"
 #include "contracts/registry.h"
-#include "contracts/rules.h"
 #include "ledger/base/amount.h"
 #include "ledger/base/text.h"
 #include "ledger/codec/state_asset.pb.h"

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "contracts/contract.h"
+#include "contracts/core/contract.h"
 #include "contracts/invariants/whole_state.h"
 #include "ledger/base/amount.h"
 #include "ledger/codec/transaction.pb.h"

@@ -1,6 +1,6 @@
 // Goal: connections that only wait cannot keep others out; busy ones keep their seats.
 // Method: fill a gate to its caps and let one more in.
-#include "node/gateway/admission_gate.h"
+#include "node/gateway/http/admission_gate.h"
 
 #include <string>
 #include <vector>

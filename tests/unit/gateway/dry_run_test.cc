@@ -6,7 +6,7 @@
 #include <iostream>
 #include <sstream>
 
-#include "client/cli/program.h"
+#include "client/cli/shell/program.h"
 #include "client/lib/key_ring.h"
 #include "client/lib/profile.h"
 #include "ledger/base/amount.h"

@@ -6,10 +6,10 @@
 #include <iostream>
 #include <sstream>
 
-#include "client/cli/node_status.h"
-#include "client/cli/program.h"
+#include "client/cli/network/node_status.h"
+#include "client/cli/shell/program.h"
 #include "client/lib/profile.h"
-#include "node/gateway/event_stream.h"
+#include "node/gateway/routes/event_stream.h"
 #include "tests/support/catch.h"
 #include "tests/unit/client/temporary_folder.h"
 #include "tests/unit/gateway/test_server.h"

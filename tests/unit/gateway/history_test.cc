@@ -5,7 +5,7 @@
 
 #include "ledger/base/limits.h"
 #include "ledger/codec/state_asset.pb.h"
-#include "node/gateway/history_entry.h"
+#include "node/gateway/views/history_entry.h"
 #include "tests/support/catch.h"
 #include "tests/unit/gateway/test_server.h"
 

@@ -1,6 +1,6 @@
 // Goal: refusals that have a word of their own in HTTP carry their code too, and a client that is answered nonsense, or
 // not at all, says which. Method: a table of requests; then answers made by hand and a port where nobody listens.
-#include "client/cli/bench_load.h"
+#include "client/cli/bench/bench_load.h"
 #include "tests/support/catch.h"
 #include "tests/unit/gateway/test_server.h"
 

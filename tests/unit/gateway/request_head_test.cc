@@ -1,11 +1,11 @@
 // Goal: no request head that two readers could read differently gets past. Method: a table of good
 // and bad heads, and whole requests with their bodies.
-#include "node/gateway/request_head.h"
+#include "node/gateway/http/request_head.h"
 
 #include <boost/beast/http/parser.hpp>
 
 #include "ledger/base/limits.h"
-#include "node/gateway/growing_body.h"
+#include "node/gateway/http/growing_body.h"
 #include "tests/support/catch.h"
 
 namespace sanquan::node {

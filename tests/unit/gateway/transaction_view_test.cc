@@ -1,6 +1,6 @@
 // Goal: whoever is party to one trade of a batch learns nothing of the others, by any route. Method: a batch of three sales
 // under an exchange's signature, looked at by everybody who may ask; then the same through a gateway.
-#include "node/gateway/transaction_view.h"
+#include "node/gateway/views/transaction_view.h"
 
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "node/config.h"
+#include "node/base/config.h"
 #include "tests/support/catch.h"
 
 using namespace sanquan;

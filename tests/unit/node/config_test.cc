@@ -1,6 +1,6 @@
 // Goal: every mistake in a node's file is refused with file, line and the fix, and a good file is read completely.
 // Method: a table of edits of one good file, each with the sentence that must come.
-#include "node/config.h"
+#include "node/base/config.h"
 
 #include <algorithm>
 

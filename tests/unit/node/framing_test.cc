@@ -3,7 +3,7 @@
 #include "node/net/framing.h"
 
 #include "ledger/base/limits.h"
-#include "node/log.h"
+#include "node/base/log.h"
 #include "node/net/peer_message.h"
 #include "tests/support/catch.h"
 

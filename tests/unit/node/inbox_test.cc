@@ -1,6 +1,6 @@
 // Goal: one peer's flood takes only its own room; a block stands under its digest only with the transactions that its
 // header names.
-#include "node/runtime/inbox.h"
+#include "node/base/inbox.h"
 
 #include "node/executor/block_rules.h"
 #include "tests/support/catch.h"

@@ -5,7 +5,7 @@
 
 #include "consensus/leader_schedule.h"
 #include "contracts/genesis_state.h"
-#include "node/wall_clock.h"
+#include "node/base/wall_clock.h"
 
 namespace sanquan::testing {
 

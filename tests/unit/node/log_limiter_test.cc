@@ -1,5 +1,5 @@
 // Goal: a flood of one warning is one line a second with a count, and hides no other. Method: a clock by hand.
-#include "node/log_limiter.h"
+#include "node/base/log_limiter.h"
 
 #include "tests/support/catch.h"
 

@@ -18,10 +18,10 @@
 #include <stdexcept>
 
 #include "ledger/crypto/signing_key.h"
+#include "node/base/worker_pool.h"
 #include "node/net/address_count.h"
 #include "node/net/framing.h"
 #include "node/net/tls.h"
-#include "node/verifier/worker_pool.h"
 #include "tests/support/catch.h"
 #include "tests/support/free_port.h"
 

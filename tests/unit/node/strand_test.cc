@@ -1,6 +1,6 @@
 // Goal: a strand runs what was posted before its start before it first looks around.
 // Method: note the order of a task and of after_batch.
-#include "node/runtime/strand.h"
+#include "node/base/strand.h"
 
 #include <future>
 #include <vector>

@@ -1,6 +1,6 @@
 // Goal: parallel work is done once each; a flood of one class of tasks leaves the other classes their room and turn.
 // Method: real threads; one worker is held by a gate while queues fill.
-#include "node/verifier/worker_pool.h"
+#include "node/base/worker_pool.h"
 
 #include <atomic>
 #include <future>

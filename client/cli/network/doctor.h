@@ -1,0 +1,33 @@
+// What `sanquan doctor` finds: one sentence of what is wrong and one of what to do, in both languages.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "client/cli/network/node_status.h"
+#include "client/cli/shell/command.h"
+
+namespace sanquan::cli {
+
+struct Bilingual {
+    std::string english;
+    std::string chinese;
+};
+
+struct Finding {
+    bool serious = true;  // else good to know: the exit code stays 0
+    std::string subject;  // node or file
+    Bilingual what;
+    Bilingual action;
+};
+
+using Findings = std::vector<Finding>;
+
+// The profile's folder: genesis, key files and their modes; and for nodes of this machine configuration, certificate,
+// ports and disk. `states`: what the profile's nodes answered.
+Findings check_folder(Context& context, const std::vector<NodeState>& states);
+
+// The nodes together: who is down, behind, at odds, alone, on another release, or has a wrong clock.
+Findings check_nodes(Context& context, const std::vector<NodeState>& states);
+
+}  // namespace sanquan::cli

@@ -1,0 +1,368 @@
+// `sanquan network keys | assemble | join`: a network whose organisations each have a machine of
+// their own.
+#include <CLI/CLI.hpp>
+#include <boost/json/array.hpp>
+#include <iostream>
+
+#include "client/cli/network/network_join.h"
+#include "client/cli/network/network_parts.h"
+#include "client/cli/network/node_process.h"
+#include "client/cli/network/node_register.h"
+#include "client/cli/network/node_status.h"
+#include "client/cli/shell/command.h"
+#include "ledger/proof/voucher.h"
+
+namespace sanquan::cli {
+namespace {
+
+struct KeysFlags {
+    PartOptions part;
+    fs::path from;      // folder of the running network
+    std::string chain;  // or its genesis digest
+};
+
+// The chain that the new node joins; none while the network is being made.
+Result<std::optional<Chain>> running_chain(const KeysFlags& flags) {
+    if (!flags.from.empty()) {
+        SANQUAN_TRY_ASSIGN(const auto profile, client::load_profile(flags.from));
+        return std::optional(profile.chain);
+    }
+    if (flags.chain.empty()) {
+        return std::optional<Chain>();
+    }
+    Chain chain;
+    SANQUAN_TRY_ASSIGN(const Bytes id, from_hex(flags.chain));
+    SANQUAN_TRY_ASSIGN(chain.id, ChainId::from_bytes(id));
+    return std::optional(chain);
+}
+
+Status make_part(Context& context, KeysFlags& flags) {
+    SANQUAN_TRY_ASSIGN(flags.part.chain, running_chain(flags));
+    if (flags.part.audit && !flags.part.chain) {
+        return fail(Code::kBadRequest, "--audit goes with --from or --chain");
+    }
+    SANQUAN_TRY_ASSIGN(const auto file, create_part(flags.part));
+    show(context, {{"part", file.string()}},
+         file.string() +
+             (flags.part.chain
+                  ? context.say("  send it to a member of the leading group, who proposes the "
+                                "node:\n  sanquan node admit --part FILE --as MEMBER --reason "
+                                "WHY\nIt holds no secret.\n",
+                                "  请交给领导小组成员，由其提案准入该节点：\n  sanquan node admit "
+                                "--part 文件 --as 成员 --reason 原因\n"
+                                "文件不含机密。\n")
+                  : context.say("  send it to whoever assembles genesis; it holds no secret\n",
+                                "  请交给汇总创世文件的一方；不含机密\n")));
+    return {};
+}
+
+struct AssembleFlags {
+    NetworkOptions options;
+    std::string kind = "production";
+    std::string hash = "sha256";
+    std::vector<fs::path> parts;
+};
+
+Status assemble(Context& context, AssembleFlags& flags) {
+    flags.options.demo = flags.kind == "demo";
+    flags.options.sm3 = flags.hash == "sm3";
+    if (flags.options.network_name.empty()) {
+        flags.options.network_name = flags.options.demo ? "demo" : "sanquan";
+    }
+    SANQUAN_TRY_ASSIGN(const auto profile, assemble_network(flags.options, flags.parts));
+    show(context,
+         {{"directory", flags.options.directory.string()}, {"chain_id", profile.chain.id.hex()}},
+         std::string(context.say("Genesis digest: ", "创世摘要：")) + profile.chain.id.hex() +
+             context.say("\nEach organisation compares it by another channel, then:\n",
+                         "\n各机构经另一渠道核对后执行：\n") +
+             "  sanquan network join --dir MINE --from " + flags.options.directory.string() +
+             " --organisation ID --digest " + profile.chain.id.hex() +
+             (flags.options.validators == JoinOptions().validators
+                  ? std::string()
+                  : " --validators " + std::to_string(flags.options.validators)) +
+             '\n');
+    return {};
+}
+
+std::string kind_text(ChainProfile kind) {
+    return kind == ChainProfile::kDemo ? "demo" : "production";
+}
+
+// What is left to do after joining: a node that genesis does not list waits for the leading group.
+std::string next_steps(const Context& context, const JoinOptions& options, const Joined& joined) {
+    const std::string directory = options.directory.string();
+    std::string text =
+        context.say("Network ", "网络 ") + joined.network + context.say(", kind ", "，类型 ") +
+        kind_text(joined.kind) + context.say(", region ", "，地区 ") + joined.region +
+        context.say(", validators: ", "，验证节点数 ") + std::to_string(joined.validators) +
+        context.say("; approvals that the leading group needs: ",
+                    "；领导小组通过提案所需同意数：") +
+        std::to_string(joined.leading_group_quorum) + '\n';
+    if (joined.signature) {
+        text += joined.signature->string() +
+                context.say("  send it to the others\n", "  请交给其他各方\n");
+    }
+    if (!joined.foreign_node.empty()) {
+        text += context.say("not signed: genesis lists the organisation's node ",
+                            "未签署：创世文件列出本机构的节点 ") +
+                joined.foreign_node +
+                context.say(", whose part is not in ", "，而其公开部分不在 ") + directory +
+                context.say(". If it was made here, copy its .part.json back and run this again\n",
+                            "。若其密钥在本机生成，请将其 .part.json 复制回来后重新执行\n");
+    }
+    for (const auto& node : joined.nodes) {
+        if (!node.in_genesis) {
+            text += node.name +
+                    context.say(
+                        ": genesis does not list it, so the ledger must admit it before "
+                        "the others let it connect:\n  sanquan node admit --part ",
+                        "：创世文件未列出该节点，须经账本准入后其他节点才允许其连接：\n"
+                        "  sanquan node admit --part ") +
+                    (options.directory / (node.name + ".part.json")).string() +
+                    context.say(" …   (a member of the leading group)\n",
+                                " …   （由领导小组成员执行）\n");
+        }
+    }
+    text += context.say("Next:\n", "下一步：\n");
+    return text + (nodes_of(options.directory).empty()
+                       ? "  export SANQUAN_PROFILE=" + directory + '\n'
+                       : "  sanquan network start --dir " + directory + '\n');
+}
+
+// Whether the ledger goes on and lets the node vote, which has no directory here: it never ran, or its disk was lost.
+bool may_have_voted(const fs::path& directory, const std::string& name) {
+    const auto profile = client::load_profile(directory);
+    const auto states = profile ? ask_nodes(profile->nodes, std::chrono::milliseconds(2'000))
+                                : std::vector<NodeState>();
+    for (const auto& state : states) {
+        if (!state.answered || state.height == 0) {
+            continue;
+        }
+        client::LedgerClient ledger(profile->chain, {state.address});
+        // SECURITY: proven to be this very ledger, on which a quorum has voted. At one member's word, or that of a
+        // trial's node that still runs with the same keys, all founders would abstain, and the ledger never begin.
+        const auto checkpoint = ledger.get_file("/v1/proofs/checkpoint");
+        if (!checkpoint || !verify_voucher(profile->chain.id, *checkpoint)) {
+            continue;
+        }
+        const auto all = read_node_register(ledger);
+        const auto* node = all ? all->find(name) : nullptr;
+        if (node != nullptr && (node->validator_now || node->validator_next)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+Status join(Context& context, const JoinOptions& options) {
+    SANQUAN_TRY_ASSIGN(const auto joined, join_network(options));
+    boost::json::array nodes;
+    for (auto node = joined.nodes.begin(); node != joined.nodes.end(); ++node) {
+        // SECURITY: with a fresh log it could vote a second time. One that never ran abstains a moment for nothing.
+        const bool after_loss = node->validator && may_have_voted(options.directory, node->name);
+        if (after_loss) {
+            std::cerr
+                << node->name
+                << context.say(
+                       ": the ledger counts on its votes already. It begins as after a lost "
+                       "disk, and votes once it can contradict no earlier vote\n",
+                       "：账本已将其列为投票节点。按磁盘丢失后的方式启动，确认不会与此前的投票"
+                       "矛盾后再投票\n");
+        }
+        const Status made = initialise_node(options.directory, node->name,
+                                            after_loss                             ? "--after-loss"
+                                            : node->validator && !node->in_genesis ? "--joining"
+                                                                                   : "");
+        if (!made) {
+            // Without their configuration the nodes that are left join anew with the next call.
+            for (; node != joined.nodes.end(); ++node) {
+                fs::remove(options.directory / "nodes" / node->name / "node.toml");
+            }
+            return made;
+        }
+        nodes.push_back({{"name", node->name}, {"in_genesis", node->in_genesis}});
+    }
+    show(context,
+         {{"network", joined.network},
+          {"kind", kind_text(joined.kind)},
+          {"region", joined.region},
+          {"validators", joined.validators},
+          {"leading_group_quorum", joined.leading_group_quorum},
+          {"signature", joined.signature ? joined.signature->string() : std::string()},
+          {"foreign_node", joined.foreign_node},
+          {"nodes", std::move(nodes)}},
+         next_steps(context, options, joined));
+    return {};
+}
+
+struct SignatureFlags {
+    fs::path directory;
+    std::vector<fs::path> files;
+};
+
+Status check_signatures(Context& context, const SignatureFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto missing, missing_signatures(flags.directory, flags.files));
+    boost::json::array list;
+    std::string text =
+        std::to_string(flags.files.size()) + context.say(" signatures are good", " 个签名有效");
+    for (const auto& organisation : missing) {
+        list.push_back(boost::json::string(organisation));
+        text += context.say("\n  missing: ", "\n  缺少：") + organisation;
+    }
+    if (!missing.empty()) {
+        context.exit = ExitCode::kRefused;
+    }
+    show(context, {{"complete", missing.empty()}, {"missing", std::move(list)}}, text + '\n');
+    return {};
+}
+
+void add_keys(CLI::App& network, Context& context) {
+    const auto flags = std::make_shared<KeysFlags>();
+    PartOptions& part = flags->part;
+    auto* keys = network.add_subcommand(
+        "keys",
+        context.say("One organisation's keys and public part: for a network of several machines, "
+                    "or for a node that joins a running one",
+                    "生成一个机构的密钥与公开部分：用于多机网络，或用于加入运行中网络的节点"));
+    keys->add_option("--dir", part.directory, context.say("Folder on this machine", "本机目录"))
+        ->required();
+    keys->add_option("--organisation", part.organisation,
+                     context.say("Its id, such as X-DATA-EXCHANGE", "机构编号，如 X-DATA-EXCHANGE"))
+        ->required();
+    keys->add_option(
+        "--node", part.node,
+        context.say("Name of its node, such as data-exchange", "节点名称，如 data-exchange"));
+    keys->add_option("--host", part.host,
+                     context.say("Name or address at which the others reach this machine",
+                                 "其他各方访问本机的域名或地址"));
+    keys->add_option("--peer-port", part.peer_port,
+                     context.say("Port for the other nodes", "供其他节点连接的端口"));
+    keys->add_option("--client-port", part.client_port,
+                     context.say("Port of the HTTP API", "HTTP 接口端口"));
+    auto* from =
+        keys->add_option("--from", flags->from,
+                         context.say("To join a running network: its folder, with client.toml",
+                                     "加入运行中的网络时：其目录（含 client.toml）"));
+    keys->add_option("--chain", flags->chain,
+                     context.say("The same by its genesis digest", "同上，直接给出创世摘要"))
+        ->excludes(from);
+    keys->add_flag("--audit", part.audit,
+                   context.say("With --from or --chain: a node that never votes",
+                               "与 --from 或 --chain 同用：从不投票的节点"));
+    keys->footer(
+        example_footer(context,
+                       "sanquan network keys --dir mine --organisation X-DATA-EXCHANGE \\\n"
+                       "    --node data-exchange --host exchange.example.org --peer-port 20000 "
+                       "--client-port 20001\n"
+                       "  sanquan network keys --dir mine --organisation X-SETTLEMENT-BANK\n"
+                       "  sanquan network keys --dir mine --organisation X-DATA-EXCHANGE --from "
+                       "shared \\\n"
+                       "    --node newcomer --host new.example.org --peer-port 20000 --client-port "
+                       "20001") +
+        context.say("The whole way: network-config/README.md, \"Four organisations on four "
+                    "machines\" and \"A node joins later\".\n",
+                    "完整步骤见 network-config/README.md。\n"));
+    on_call(keys, context, [&context, flags] { return make_part(context, *flags); });
+}
+
+void add_assemble(CLI::App& network, Context& context) {
+    const auto assembly = std::make_shared<AssembleFlags>();
+    auto* assembler = network.add_subcommand(
+        "assemble", context.say("Make genesis from the parts of all organisations",
+                                "由各机构的公开部分汇总创世文件"));
+    assembler
+        ->add_option("--dir", assembly->options.directory,
+                     context.say("Folder to write", "输出目录"))
+        ->required();
+    assembler->add_option("parts", assembly->parts, context.say("The part files", "各公开部分文件"))
+        ->required();
+    assembler->add_option("--validators", assembly->options.validators,
+                          context.say("Number of validators", "验证节点数"));
+    assembler->add_option("--kind", assembly->kind, context.say("Kind of network", "网络类型"))
+        ->check(CLI::IsMember({"demo", "production"}));
+    assembler->add_option("--hash", assembly->hash, context.say("Hash algorithm", "哈希算法"))
+        ->check(CLI::IsMember({"sha256", "sm3"}));
+    assembler->add_option("--name", assembly->options.network_name,
+                          context.say("Name of the network in genesis", "创世文件中的网络名称"));
+    assembler->add_option("--region", assembly->options.region,
+                          context.say("Region of the organisations (GB/T 2260): assets are "
+                                      "registered in that of their registrant",
+                                      "各机构所在地区（GB/T 2260）；资产登记于登记机构所在地区"));
+    assembler->add_option("--codes", assembly->options.codes,
+                          context.say("Folder of code lists", "代码表目录"));
+    assembler->footer(example_footer(
+        context, "sanquan network assemble --dir shared --validators 4 parts/*.part.json"));
+    on_call(assembler, context, [&context, assembly] { return assemble(context, *assembly); });
+}
+
+void add_join(CLI::App& network, Context& context) {
+    const auto joining = std::make_shared<JoinOptions>();
+    auto* joiner = network.add_subcommand(
+        "join", context.say("Take part: check genesis against its digest and one's keys, configure "
+                            "and initialise one's node",
+                            "加入网络：按摘要与本方密钥核对创世文件，配置并初始化本方节点"));
+    joiner
+        ->add_option("--dir", joining->directory,
+                     context.say("Folder with this organisation's keys", "本机构密钥所在目录"))
+        ->required();
+    joiner
+        ->add_option("--from", joining->from,
+                     context.say("The assembled folder, or that of a running network",
+                                 "汇总后的目录，或运行中网络的目录"))
+        ->required();
+    joiner->add_option("--organisation", joining->organisation, context.say("Its id", "机构编号"))
+        ->required();
+    joiner
+        ->add_option(
+            "--digest", joining->digest,
+            context.say("Genesis digest, from another channel", "经另一渠道得到的创世摘要"))
+        ->required();
+    joiner->add_option("--listen", joining->listen,
+                       context.say("IP address that one's node binds to (default: its --host, or "
+                                   "0.0.0.0 where that is a name)",
+                                   "本方节点绑定的 IP 地址（默认同其 --host；--host 为域名时为 "
+                                   "0.0.0.0）"));
+    joiner->add_option(
+        "--codes", joining->codes,
+        context.say("Folder of code lists, if genesis was assembled with one (default: built in)",
+                    "代码表目录，仅当创世文件以其汇总时给出（默认内置）"));
+    joiner->add_option(
+        "--validators", joining->validators,
+        context.say("Number of validators that the members agreed on", "各方约定的验证节点数"));
+    joiner->add_flag("--only-configure", joining->only_configure,
+                     context.say("Sign nothing: that is done, or the key in genesis has been "
+                                 "replaced since",
+                                 "不签署：已经签署，或创世文件中的密钥此后已更换"));
+    joiner->footer(example_footer(context,
+                                  "sanquan network join --dir mine --from shared --organisation "
+                                  "X-DATA-EXCHANGE --digest d9d9…"));
+    on_call(joiner, context, [&context, joining] { return join(context, *joining); });
+}
+
+void add_signature_check(CLI::App& network, Context& context) {
+    const auto signatures = std::make_shared<SignatureFlags>();
+    auto* checker = network.add_subcommand(
+        "signatures", context.say("Check which organisations have signed the genesis digest",
+                                  "检查哪些机构已签署创世摘要"));
+    checker
+        ->add_option("--dir", signatures->directory,
+                     context.say("Folder with genesis.bin", "genesis.bin 所在目录"))
+        ->required();
+    checker->add_option("files", signatures->files, context.say("The signature files", "签名文件"))
+        ->required();
+    checker->footer(example_footer(
+        context, "sanquan network signatures --dir mine signatures/*.signature.json"));
+    on_call(checker, context,
+            [&context, signatures] { return check_signatures(context, *signatures); });
+}
+
+}  // namespace
+
+void add_network_part_commands(CLI::App& network, Context& context) {
+    add_keys(network, context);
+    add_assemble(network, context);
+    add_join(network, context);
+    add_signature_check(network, context);
+}
+
+}  // namespace sanquan::cli

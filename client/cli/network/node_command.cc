@@ -1,0 +1,372 @@
+// `sanquan node list | admit | validators | new-key`: nodes that come while the network runs, the validators of the next
+// epoch, and keys that change. The plain operations of the same group come from operation_table.h.
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <boost/json/array.hpp>
+#include <iostream>
+
+#include "client/cli/network/node_keys.h"
+#include "client/cli/network/node_register.h"
+#include "client/cli/network/part_file.h"
+#include "client/cli/operations/key_registration.h"
+#include "client/cli/operations/operation_examples.h"
+#include "client/cli/operations/operation_fields.h"
+#include "client/cli/operations/send_transaction.h"
+#include "client/cli/operations/signing_keys.h"
+#include "client/cli/shell/command.h"
+#include "client/cli/shell/reader.h"
+#include "client/cli/shell/record_json.h"
+#include "ledger/base/quorum.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/model/key_possession.h"
+#include "ledger/model/wire_keys.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace json = boost::json;
+
+// What every proposal says besides its action.
+struct ProposalFlags {
+    std::string reference;  // empty: made from what is proposed
+    std::string reason;
+    std::string voting_ends;  // empty: as long as people need on such a chain
+    SendOptions sending;
+};
+
+struct AdmitFlags {
+    fs::path part;
+    ProposalFlags proposal;
+};
+
+struct ValidatorFlags {
+    std::vector<std::string> nodes;
+    ProposalFlags proposal;
+};
+
+struct KeyFlags {
+    std::string node;
+    std::string kind = "tls";
+    bool only_print = false;
+    SendOptions sending;
+};
+
+Status propose(Context& context, const ProposalFlags& flags, const std::string& reference,
+               wire::SubmitProposal proposal) {
+    proposal.set_reference(flags.reference.empty() ? reference : flags.reference);
+    proposal.set_reason(flags.reason);
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    const bool demo = profile->chain.profile == ChainProfile::kDemo;
+    SANQUAN_TRY_ASSIGN(const auto ends, parse_time_ms(!flags.voting_ends.empty() ? flags.voting_ends
+                                                      : demo                     ? "+30m"
+                                                                                 : "+7d"));
+    proposal.set_voting_ends_ms(ends);
+    wire::Operation operation;
+    *operation.mutable_submit_proposal() = std::move(proposal);
+    return send_operation(context, std::move(operation), flags.sending);
+}
+
+Status check_possession(const Chain& chain, const Part& part, const wire::PublicKey& key,
+                        const Bytes& proof) {
+    SANQUAN_TRY_ASSIGN(const auto decoded, from_wire(key));
+    if (verify(decoded, possession_message(chain, part.organisation, decoded), proof)) {
+        return {};
+    }
+    return fail(Code::kPossessionInvalid,
+                "the part's keys are not proven for this chain: make the part with "
+                "`sanquan network keys --from` or `--chain`");
+}
+
+// That the part is the organisation's own, by the register, and the node's keys in its hands.
+Status check_part(Context& context, const Part& part) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(const auto entry, register_entry_of(context, part.organisation));
+    SANQUAN_TRY_ASSIGN(const auto key, from_wire(part.key));
+    if (!live_key_ids(entry, client::now_ms()).contains(key.id().hex())) {
+        return fail(Code::kSigInvalid,
+                    "the part is signed by a key that the ledger does not list "
+                    "for " +
+                        part.organisation);
+    }
+    SANQUAN_TRY(check_possession(profile->chain, part, part.node->tls_key, part.tls_possession));
+    return part.node->node.validator
+               ? check_possession(profile->chain, part, part.node->vote_key, part.vote_possession)
+               : Status();
+}
+
+Status admit(Context& context, const AdmitFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto part, load_part(flags.part));
+    if (!part.node) {
+        return fail(Code::kBadRequest, flags.part.string() + " describes no node");
+    }
+    SANQUAN_TRY(check_part(context, part));
+    wire::SubmitProposal proposal;
+    auto& admission = *proposal.mutable_admit_node();
+    admission.set_name(part.node->node.name);
+    admission.set_organisation(part.organisation);
+    *admission.mutable_tls_key()->mutable_key() = part.node->tls_key;
+    admission.mutable_tls_key()->set_possession(part.tls_possession);
+    admission.set_address(client::host_port(part.node->host, std::to_string(part.node->peer_port)));
+    if (part.node->node.validator) {
+        *admission.mutable_vote_key()->mutable_key() = part.node->vote_key;
+        admission.mutable_vote_key()->set_possession(part.vote_possession);
+    }
+    return propose(context, flags.proposal, "admit-" + part.node->node.name, std::move(proposal));
+}
+
+std::vector<std::string> node_row(const Context& context, const ListedNode& node,
+                                  std::uint64_t height) {
+    const char* votes =
+        node.removed         ? context.say("removed", "已移除")
+        : !node.has_vote_key ? context.say("audit", "审计")
+        : node.validator_now
+            ? (node.validator_next
+                   ? context.say("votes", "投票")
+                   : context.say("votes, not from the next epoch on", "投票，下一纪元起不再投票"))
+        : node.validator_next ? context.say("votes from the next epoch on", "下一纪元起投票")
+                              : context.say("does not vote", "不投票");
+    const std::string ready =
+        node.ready_height == 0 ? "-"
+                               : std::to_string(node.ready_height) + " (" +
+                                     std::to_string(height - std::min(height, node.ready_height)) +
+                                     context.say(" blocks ago)", " 个区块前)");
+    return {node.name, node.organisation, votes, ready, node.address.empty() ? "-" : node.address};
+}
+
+std::string nodes_table(const Context& context, const NodeRegister& all,
+                        const std::vector<const ListedNode*>& nodes) {
+    std::vector<std::vector<std::string>> rows = {
+        {context.say("node", "节点"), context.say("organisation", "机构"),
+         context.say("role", "角色"), context.say("reported ready at", "最近就绪报告"),
+         context.say("address", "地址")}};
+    for (const auto* node : nodes) {
+        rows.push_back(node_row(context, *node, all.height));
+    }
+    return table(context, rows);
+}
+
+Status list(Context& context) {
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, ""));
+    SANQUAN_TRY_ASSIGN(const auto all, read_node_register(ledger));
+    std::vector<const ListedNode*> nodes;
+    json::array answer;
+    for (const auto& node : all.nodes) {
+        nodes.push_back(&node);
+        answer.push_back({{"name", node.name},
+                          {"organisation", node.organisation},
+                          {"address", node.address},
+                          {"ready_height", std::to_string(node.ready_height)},
+                          {"removed", node.removed},
+                          {"validator_now", node.validator_now},
+                          {"validator_next", node.validator_next}});
+    }
+    show(context, {{"height", std::to_string(all.height)}, {"nodes", std::move(answer)}},
+         nodes_table(context, all, nodes));
+    return {};
+}
+
+// What is to be done with a vote key that votes no more (D6).
+std::string destroy_old_key(const Context& context) {
+    return context.say(
+        "destroy the file that vote_key in node.toml named till then, and every copy: with a "
+        "quorum of old keys a false past can be signed",
+        "销毁 node.toml 中 vote_key 此前所指的文件及全部副本：凑足法定数量的旧密钥即可伪造历史");
+}
+
+// What the group should know before it votes: who has reported, how many may fail, and what those who leave must do.
+Status preview(Context& context, const std::vector<std::string>& names) {
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, ""));
+    SANQUAN_TRY_ASSIGN(const auto all, read_node_register(ledger));
+    std::vector<const ListedNode*> nodes;
+    for (const auto& name : names) {
+        const auto* node = all.find(name);
+        if (node == nullptr || node->removed) {
+            return fail(Code::kNodeUnknown, name + "; sanquan node list");
+        }
+        nodes.push_back(node);
+    }
+    const std::size_t quorum = quorum_of(names.size());
+    const std::string counts =
+        std::to_string(quorum) + context.say(" of ", " / ") + std::to_string(names.size());
+    std::cerr << nodes_table(context, all, nodes) << context.say("With this change ", "变更后须有 ")
+              << counts
+              << context.say(
+                     " must be up. Each new one, and as many of all, must have reported "
+                     "lately: sanquan node ready\n",
+                     " 个节点在线。每个新节点以及同样多的全部节点须在近期报告就绪："
+                     "sanquan node ready\n");
+    for (const ListedNode& node : all.nodes) {
+        if (node.validator_now && std::find(names.begin(), names.end(), node.name) == names.end()) {
+            std::cerr << node.name
+                      << context.say(" leaves. Its operator must, once the next epoch has begun, ",
+                                     " 退出。下一纪元开始后，其运营方须")
+                      << destroy_old_key(context) << '\n';
+        }
+    }
+    return {};
+}
+
+Status set_validators(Context& context, const ValidatorFlags& flags) {
+    if (!context.json) {
+        SANQUAN_TRY(preview(context, flags.nodes));
+    }
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, ""));
+    SANQUAN_TRY_ASSIGN(const auto status, ledger.get("/v1/status"));
+    wire::SubmitProposal proposal;
+    *proposal.mutable_set_validators()->mutable_nodes() = {flags.nodes.begin(), flags.nodes.end()};
+    return propose(context, flags.proposal,
+                   "epoch-" + std::to_string(member_number(status, "epoch") + 1),
+                   std::move(proposal));
+}
+
+// Makes the next key of one's own node and registers it; the node uses it once its node.toml says so.
+Status new_key(Context& context, const KeyFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    const fs::path folder = context.profile_dir / "nodes" / flags.node;
+    std::error_code ignored;
+    if (!is_node_name(flags.node) || !fs::exists(folder / "node.toml", ignored)) {
+        return fail(Code::kDirectoryMissing,
+                    "no " + (folder / "node.toml").string() + "; run this where the node is");
+    }
+    const std::string stem = free_stem(folder, flags.kind);
+    const bool is_tls = flags.kind == "tls";
+    SANQUAN_TRY_ASSIGN(const auto key, is_tls ? create_tls_key(folder, stem, flags.node)
+                                              : create_vote_key(folder, stem));
+    const auto registration =
+        key_registration(profile->chain, profile->organisation_id(flags.sending.as), key);
+    const std::string settings =
+        is_tls ? "tls_key = \"" + stem + ".pem\", tls_certificate = \"" + stem + ".crt\""
+               : "vote_key = \"" + stem + ".pem\"";
+    std::cerr << context.say("made ", "已生成 ") << (folder / stem).string() << ".pem\n";
+    if (flags.only_print) {
+        show(context, registration, indented_json(registration));
+        std::cerr << context.say("Next:\n  ", "下一步：\n  ") << (folder / "node.toml").string()
+                  << context.say(", [keys]: ", " 的 [keys]：") << settings << '\n';
+        return {};
+    }
+    wire::Operation operation;
+    std::string next;
+    if (is_tls) {
+        auto& addition = *operation.mutable_add_node_key();
+        addition.set_node(flags.node);
+        SANQUAN_TRY(from_json(registration, *addition.mutable_tls_key()));
+        next = context.say("then start the node again, and end the old key: ",
+                           "然后重启节点，并吊销旧密钥：") +
+               ("sanquan node revoke-key --name " + flags.node + " --tls-key OLD …");
+    } else {
+        auto& change = *operation.mutable_replace_vote_key();
+        change.set_node(flags.node);
+        SANQUAN_TRY(from_json(registration, *change.mutable_vote_key()));
+        next = std::string(
+                   context.say("from the next epoch on, which `sanquan node validators` begins",
+                               "自下一纪元起生效，由 `sanquan node validators` 开始")) +
+               context.say("\n  once it has begun, ", "\n  该纪元开始后，") +
+               destroy_old_key(context);
+    }
+    SANQUAN_TRY(send_operation(context, std::move(operation), flags.sending));
+    if (context.exit == ExitCode::kOk) {
+        std::cerr << context.say("Next:\n  ", "下一步：\n  ") << (folder / "node.toml").string()
+                  << context.say(", [keys]: ", " 的 [keys]：") << settings << "\n  " << next
+                  << '\n';
+    }
+    return {};
+}
+
+void add_proposal_flags(CLI::App* command, const Context& context, ProposalFlags& flags) {
+    command->add_option("--reason", flags.reason, context.say("Why", "原因"))->required();
+    command->add_option("--voting-ends", flags.voting_ends,
+                        context.say("Such as +2d (default +7d; +30m on a demo chain)",
+                                    "表决截止，如 +2d（默认 +7d；演示链为 +30m）"));
+    command->add_option("--reference", flags.reference,
+                        context.say("Unique per sender; to propose the same once more",
+                                    "发送方内唯一编号；再次提出相同提案时使用"));
+    add_send_flags(command, context, flags.sending);
+}
+
+void add_admit(CLI::App& group, Context& context) {
+    const auto flags = std::make_shared<AdmitFlags>();
+    auto* command = group.add_subcommand(
+        "admit", context.say("Leading group: propose to let a new node connect",
+                             "领导小组成员：提案准入新节点"));
+    command
+        ->add_option("--part", flags->part,
+                     context.say("File that `sanquan network keys --from` wrote",
+                                 "`sanquan network keys --from` 生成的文件"))
+        ->required();
+    add_proposal_flags(command, context, flags->proposal);
+    command->footer(example_footer(
+        context,
+        "sanquan node admit --part newcomer.part.json --as leading-group-1 --reason \"a fifth "
+        "operator\"\n"
+        "  sanquan govern vote --proposal PROPOSAL --approve --as leading-group-1\n"
+        "  sanquan govern vote --proposal PROPOSAL --approve --as leading-group-2"));
+    on_call(command, context, [&context, flags] { return admit(context, *flags); });
+}
+
+void add_validators(CLI::App& group, Context& context) {
+    const auto flags = std::make_shared<ValidatorFlags>();
+    auto* command = group.add_subcommand(
+        "validators", context.say("Leading group: propose who votes from the next epoch on",
+                                  "领导小组成员：提案确定下一纪元起的验证节点"));
+    command
+        ->add_option("nodes", flags->nodes,
+                     context.say("Names of all validators, present ones that stay included",
+                                 "全部验证节点的名称，含留任者"))
+        ->required();
+    add_proposal_flags(command, context, flags->proposal);
+    command->footer(example_footer(
+        context,
+        "sanquan node validators sector-authority platform-company data-exchange \\\n"
+        "    informatisation-authority newcomer --as leading-group-1 --reason \"newcomer is up\""));
+    on_call(command, context, [&context, flags] { return set_validators(context, *flags); });
+}
+
+void add_new_key(CLI::App& group, Context& context) {
+    const auto flags = std::make_shared<KeyFlags>();
+    auto* command = group.add_subcommand(
+        "new-key", context.say("Make the next key of one's own node and register it",
+                               "为本方节点生成下一个密钥并登记"));
+    command->add_option("--name", flags->node, context.say("Name of the node", "节点名称"))
+        ->required();
+    command
+        ->add_option("--kind", flags->kind,
+                     context.say("tls: for connections (default); vote: a validator's",
+                                 "tls：连接密钥（默认）；vote：验证节点的投票密钥"))
+        ->check(CLI::IsMember({"tls", "vote"}));
+    command->add_flag("--print", flags->only_print,
+                      context.say("Register nothing, print the registration for the order of a "
+                                  "restart (sanquan-node restart --help)",
+                                  "不登记，仅打印重启令所需的登记信息"
+                                  "（见 sanquan-node restart --help）"));
+    add_send_flags(command, context, flags->sending);
+    command->footer(
+        std::string(
+            context.say("What follows: network-config/README.md, \"A node's keys change\".\n",
+                        "后续步骤见 network-config/README.md。\n")) +
+        example_footer(context, "sanquan node new-key --name data-exchange --as data-exchange"));
+    on_call(command, context, [&context, flags] { return new_key(context, *flags); });
+}
+
+}  // namespace
+
+void add_node_commands(CLI::App& app, Context& context) {
+    CLI::App* group = nullptr;
+    for (CLI::App* known : app.get_subcommands([](const CLI::App*) { return true; })) {
+        group = known->get_name() == "node" ? known : group;
+    }
+    if (group == nullptr) {
+        group = app.add_subcommand("node", context.say("Nodes on the ledger", "账本上的节点"));
+        group->require_subcommand(1);
+        group->footer(example_footer(context, "sanquan node list"));
+    }
+    auto* lister =
+        group->add_subcommand("list", context.say("Every node that the ledger lists, and who votes",
+                                                  "账本登记的全部节点及投票情况"));
+    lister->footer(example_footer(context, "sanquan node list --json"));
+    on_call(lister, context, [&context] { return list(context); });
+    add_admit(*group, context);
+    add_validators(*group, context);
+    add_new_key(*group, context);
+}
+
+}  // namespace sanquan::cli

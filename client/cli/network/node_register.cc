@@ -1,0 +1,136 @@
+#include "client/cli/network/node_register.h"
+
+#include <algorithm>
+#include <boost/json/array.hpp>
+
+#include "client/cli/network/node_status.h"
+#include "client/cli/shell/record_json.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace json = boost::json;
+
+constexpr auto kStatusTimeout = std::chrono::milliseconds(5'000);
+constexpr int kTries = 5;
+
+bool flag_of(const json::object& object, std::string_view name) {
+    const auto* value = object.if_contains(name);
+    return value != nullptr && value->is_bool() && value->get_bool();
+}
+
+Result<ListedNode> read_entry(const json::value& value) {
+    const auto* entry = value.if_object();
+    const auto* record = entry == nullptr ? nullptr : entry->if_contains("node");
+    if (record == nullptr || !record->is_object()) {
+        return fail(Code::kBadAnswer, "an entry of /v1/nodes has no node");
+    }
+    const json::object& node = record->get_object();
+    ListedNode listed;
+    listed.name = member_text(*entry, "name");
+    listed.organisation = member_text(node, "organisation");
+    listed.address = member_text(node, "address");
+    listed.ready_height = member_number(node, "ready_height");
+    listed.has_vote_key = node.contains("vote_key");
+    listed.removed = member_number(node, "removed_ms") != 0;
+    listed.validator_now = flag_of(*entry, "validator_now");
+    listed.validator_next = flag_of(*entry, "validator_next");
+    return listed;
+}
+
+// The state root after block `height`, which stands in the next block's header.
+Result<std::string> root_after(const Chain& chain, const client::NodeAddress& node,
+                               std::uint64_t height) {
+    client::LedgerClient ledger(chain, {node});
+    SANQUAN_TRY_ASSIGN(const auto answer, ledger.get("/v1/headers/" + std::to_string(height + 1)));
+    const auto* header = answer.if_contains("header");
+    return header != nullptr && header->is_object()
+               ? Result<std::string>(member_text(header->get_object(), "state_root"))
+               : fail(Code::kBadAnswer, node.name + " answers no header");
+}
+
+struct Witness {
+    std::string node;
+    std::string state_root;
+};
+
+// What another node says of the state after that height; kUnreachable while nobody has got there.
+Result<Witness> find_witness(const Chain& chain, const std::vector<NodeState>& others,
+                             std::uint64_t height) {
+    for (const auto& other : others) {
+        if (other.answered && other.height == height) {
+            return Witness{other.address.name, other.state_root};
+        }
+        if (other.answered && other.height > height) {
+            SANQUAN_TRY_ASSIGN(auto root, root_after(chain, other.address, height));
+            return Witness{other.address.name, std::move(root)};
+        }
+    }
+    return fail(Code::kUnreachable,
+                "no other node of the profile has answered for height " + std::to_string(height));
+}
+
+}  // namespace
+
+const ListedNode* NodeRegister::find(const std::string& name) const {
+    const auto found = std::find_if(nodes.begin(), nodes.end(),
+                                    [&](const auto& node) { return node.name == name; });
+    return found == nodes.end() ? nullptr : &*found;
+}
+
+Result<NodeRegister> read_node_register(client::LedgerClient& ledger) {
+    NodeRegister all;
+    std::string cursor;
+    do {
+        SANQUAN_TRY_ASSIGN(
+            const auto page,
+            ledger.get("/v1/nodes?limit=500" + (cursor.empty() ? "" : "&cursor=" + cursor)));
+        const auto* list = page.if_contains("nodes");
+        const auto* stamp = page.if_contains("stamp");
+        if (list == nullptr || !list->is_array() || stamp == nullptr || !stamp->is_object()) {
+            return fail(Code::kBadAnswer, "/v1/nodes answers no list");
+        }
+        for (const auto& value : list->get_array()) {
+            SANQUAN_TRY_ASSIGN(auto node, read_entry(value));
+            all.nodes.push_back(std::move(node));
+        }
+        all.height = member_number(stamp->get_object(), "height");
+        cursor = member_text(page, "next_cursor");
+    } while (!cursor.empty());
+    return all;
+}
+
+Status observe_readiness(Context& context, wire::ReportReadiness& report) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    std::vector<client::NodeAddress> own;
+    std::vector<client::NodeAddress> others;
+    for (const auto& node : profile->nodes) {
+        (node.name == report.node() ? own : others).push_back(node);
+    }
+    if (own.empty()) {
+        return fail(Code::kBadProfile,
+                    "the profile does not know the node '" + report.node() +
+                        "'; run this with the profile of its own folder, or give --height and "
+                        "--state-root");
+    }
+    Result<Witness> witness = fail(Code::kUnreachable);
+    // The node may be a block ahead of whoever is asked.
+    for (int tried = 0; tried < kTries && !witness; ++tried) {
+        const NodeState state = ask_nodes(own, kStatusTimeout).front();
+        if (!state.answered) {
+            return fail(Code::kUnreachable, report.node() + " does not answer: " + state.failure);
+        }
+        witness = find_witness(profile->chain, ask_nodes(others, kStatusTimeout), state.height);
+        if (witness && witness->state_root != state.state_root) {
+            return fail(Code::kDiverged, report.node() + " has another state at height " +
+                                             std::to_string(state.height) + " than " +
+                                             witness->node + "; it must not vote");
+        }
+        SANQUAN_TRY_ASSIGN(const Bytes root, from_hex(state.state_root));
+        report.set_height(state.height);
+        report.set_state_root(root);
+    }
+    return witness ? Status() : tl::unexpected(witness.error());
+}
+
+}  // namespace sanquan::cli

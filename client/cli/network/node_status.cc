@@ -1,0 +1,95 @@
+#include "client/cli/network/node_status.h"
+
+#include <boost/json/object.hpp>
+#include <thread>
+
+#include "client/cli/shell/record_json.h"
+#include "ledger/codec/strict_json.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace json = boost::json;
+
+NodeState ask(const client::NodeAddress& node, std::chrono::milliseconds timeout) {
+    NodeState state;
+    state.address = node;
+    client::HttpClient http(node);
+    client::HttpRequest request;
+    request.target = "/v1/status";
+    const auto response = http.request(request, timeout);
+    if (!response) {
+        state.failure = to_string(response.error());
+        return state;
+    }
+    const auto document = parse_strict_json(response->body);
+    const auto* body = document ? document->if_object() : nullptr;
+    if (response->status != 200 || body == nullptr) {
+        state.failure = "HTTP " + std::to_string(response->status);
+        return state;
+    }
+    state.answered = true;
+    state.role = member_text(*body, "role");
+    state.build = member_text(*body, "build");
+    state.height = member_number(*body, "height");
+    state.view = member_number(*body, "view");
+    state.time_ms = member_number(*body, "time_ms");
+    state.state_root = member_text(*body, "state_root");
+    state.peers = member_number(*body, "peers_connected");
+    state.pool = member_number(*body, "pool_transactions");
+    const auto* diverged = body->if_contains("diverged");
+    state.diverged = diverged != nullptr && diverged->is_bool() && diverged->get_bool();
+    state.divergence = member_text(*body, "divergence");
+    state.halted = member_text(*body, "halted");
+    state.abstaining = member_text(*body, "abstaining");
+    return state;
+}
+
+}  // namespace
+
+std::vector<NodeState> ask_nodes(const std::vector<client::NodeAddress>& nodes,
+                                 std::chrono::milliseconds timeout) {
+    std::vector<NodeState> states(nodes.size());
+    std::vector<std::thread> threads;
+    threads.reserve(nodes.size());
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+        threads.emplace_back([&, i] { states[i] = ask(nodes[i], timeout); });
+    }
+    for (auto& thread : threads) {
+        thread.join();
+    }
+    return states;
+}
+
+std::string state_word(const Context& context, const NodeState& state, const char* well) {
+    return !state.answered            ? paint(context, 'r', context.say("down", "未响应"))
+           : state.diverged           ? paint(context, 'r', context.say("diverged", "分歧"))
+           : !state.halted.empty()    ? paint(context, 'r', context.say("halted", "停止签名"))
+           : state.abstaining.empty() ? paint(context, 'g', well)
+                                      : paint(context, 'y', context.say("abstaining", "弃权"));
+}
+
+std::string reasons(const Context& context, const std::vector<NodeState>& states) {
+    std::string text;
+    for (const NodeState& state : states) {
+        if (!state.answered) {
+            text += state.address.name + context.say(" does not answer: ", " 未响应：") +
+                    visible(state.failure) + '\n';
+        }
+        if (state.diverged) {
+            text += state.address.name + context.say(" diverged: ", " 分歧：") +
+                    visible(state.divergence) + '\n';
+        }
+        if (!state.halted.empty()) {
+            text += state.address.name + context.say(" halted: ", " 停止签名：") +
+                    visible(state.halted) + '\n';
+        }
+        if (!state.abstaining.empty()) {
+            text += state.address.name + context.say(" abstains: ", " 弃权：") +
+                    visible(state.abstaining) + '\n';
+        }
+    }
+    return text;
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,46 @@
+// What nodes say of themselves, for tables and waiting loops.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "client/cli/shell/command.h"
+#include "client/lib/http_client.h"
+
+namespace sanquan::cli {
+
+struct NodeState {
+    client::NodeAddress address;
+    bool answered = false;
+    std::string failure;  // when it did not answer
+    std::string role;
+    std::string build;
+    std::uint64_t height = 0;
+    std::uint64_t view = 0;
+    std::uint64_t time_ms = 0;
+    std::string state_root;
+    std::uint64_t peers = 0;
+    std::uint64_t pool = 0;
+    bool diverged = false;
+    std::string divergence;
+    std::string
+        halted;  // why it signs nothing more until a person has looked; empty when it is well
+    std::string abstaining;  // why it may not vote for now; empty when it may
+
+    // Who abstains does its part again by itself: that is no failure.
+    [[nodiscard]] bool is_well() const { return answered && !diverged && halted.empty(); }
+};
+
+// GET /v1/status of each node, at the same time.
+std::vector<NodeState> ask_nodes(const std::vector<client::NodeAddress>& nodes,
+                                 std::chrono::milliseconds timeout);
+
+// "down", "diverged", "halted", "abstaining" or `well`, in its colour.
+std::string state_word(const Context& context, const NodeState& state, const char* well);
+
+// A line for each node that diverged, halted or abstains: which and why.
+std::string reasons(const Context& context, const std::vector<NodeState>& states);
+
+}  // namespace sanquan::cli

@@ -1,0 +1,20 @@
+// Whether a genesis is what `sanquan network assemble` makes of the organisations' keys: read before it is signed.
+//
+// SECURITY: whoever assembled it chooses its name, kind, region, hash and time, and brings the keys that others sent; each
+// organisation checks its own (client/cli/network/network_join.h). All else follows from the plan for the number of validators that the
+// members agreed on, so that nobody gives itself a role, a vote, or fewer votes to outdo.
+#pragma once
+
+#include <filesystem>
+
+#include "ledger/base/result.h"
+#include "ledger/model/genesis.h"
+
+namespace sanquan::cli {
+
+// kGenesisInvalid names the first entry that differs, what stands there and what was expected. `codes`: the folder of
+// code lists that the members agreed on; empty: the embedded ones. kIo, kTooLong, kBadConfig of that folder.
+Status check_planned(const Genesis& genesis, std::size_t validators,
+                     const std::filesystem::path& codes);
+
+}  // namespace sanquan::cli

@@ -1,0 +1,31 @@
+#include "client/cli/operations/document_flags.h"
+
+#include <CLI/CLI.hpp>
+
+namespace sanquan::cli {
+
+void add_document_flags(CLI::App* command, const Context& context, SubmitDefaults& defaults,
+                        std::string& file) {
+    command->add_option(
+        "--as", defaults.sender,
+        context.say("Organisation that sends (alias or id)", "发送方机构（别名或编号）"));
+    command
+        ->add_option("--also", defaults.also,
+                     context.say("Further organisations that sign", "共同签名的其他机构"))
+        ->allow_extra_args(false);  // one each time: the file may come next
+    command
+        ->add_option("--mode", defaults.mode,
+                     context.say("All operations or none, or each for itself",
+                                 "全部成功或全不执行，或各自独立"))
+        ->check(CLI::IsMember({"ATOMIC", "INDEPENDENT"}));
+    const std::string validity = std::to_string(defaults.valid_ms);
+    command->add_option("--valid-ms", defaults.valid_ms,
+                        context.say("Validity from now, in milliseconds (default ",
+                                    "自现在起的有效期，毫秒（默认 ") +
+                            validity + context.say(")", "）"));
+    command->add_option(
+        "--file,file", file,
+        context.say("One JSON document; - for standard input", "一个 JSON 文档；- 表示标准输入"));
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,137 @@
+// The friendly commands: each builds one operation from flags and submits it (`sanquan trade settle
+// --order …`).
+//
+// A table says which flag fills which field of which operation; the ledger's own strict JSON
+// mapping checks the rest.
+#include <CLI/CLI.hpp>
+#include <boost/json/array.hpp>
+
+#include "client/cli/network/node_register.h"
+#include "client/cli/operations/key_registration.h"
+#include "client/cli/operations/operation_examples.h"
+#include "client/cli/operations/operation_fields.h"
+#include "client/cli/operations/send_transaction.h"
+#include "client/cli/shell/command.h"
+#include "ledger/codec/json_format.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace json = boost::json;
+
+// What a person typed for one operation command.
+struct Typed {
+    TypedFields fields;
+    SendOptions sending;
+};
+
+// The registrations of every key that the ring holds for an organisation.
+RegistrationsOf registrations_in(const client::Profile& profile, client::KeyRing& ring) {
+    return [&profile, &ring](const std::string& organisation) -> Result<json::array> {
+        SANQUAN_TRY_ASSIGN(const auto keys, ring.keys_of(organisation));
+        json::array list;
+        for (const auto* key : keys) {
+            list.push_back(key_registration(profile.chain, organisation, *key));
+        }
+        return list;
+    };
+}
+
+Status run_operation(Context& context, const Typed& typed) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(auto* keys, context.keys());
+    SANQUAN_TRY_ASSIGN(auto fields,
+                       build_fields(*profile, registrations_in(*profile, *keys), typed.fields));
+    wire::Operation operation;
+    SANQUAN_TRY(
+        from_json(json::object{{typed.fields.command->operation, std::move(fields)}}, operation));
+    if (operation.has_report_readiness() && operation.report_readiness().state_root().empty()) {
+        SANQUAN_TRY(observe_readiness(context, *operation.mutable_report_readiness()));
+    }
+    return send_operation(context, std::move(operation), typed.sending);
+}
+
+// What `sanquan node ready` asks the node itself when it is not given.
+bool is_observed(const OperationCommand& command, const FieldFlag& field) {
+    return command.operation == "report_readiness" &&
+           (field.path == "height" || field.path == "state_root");
+}
+
+void add_field(CLI::App* app, const Context& context, const std::shared_ptr<Typed>& typed,
+               std::size_t index) {
+    const OperationCommand& command = *typed->fields.command;
+    const FieldFlag& field = command.fields[index];
+    const std::string flag = "--" + std::string(field.flag);
+    const std::string about =
+        context.say(field.about, field.about_zh) +
+        std::string(is_observed(command, field)
+                        ? context.say(" (default: the node is asked)", "（默认向该节点查询）")
+                        : "");
+    if (field.kind == FieldKind::kFlag) {
+        app->add_flag_callback(flag, [typed, index] { typed->fields.flags[index] = 1; }, about);
+        return;
+    }
+    auto* option = app->add_option(flag, typed->fields.values[index], about);
+    option->expected(1, is_list(field.kind) ? 1'000 : 1)
+        ->allow_extra_args(false)  // else CLI11 takes "[text]" for a list and drops its brackets
+        ->required(field.required && !is_observed(command, field));
+    if (const auto choices = choices_of(command, field); !choices.empty()) {
+        option->check(CLI::IsMember(choices));
+    }
+}
+
+// The example, after a word about what in it is the reader's to fill in.
+std::string footer_of(const Context& context, const OperationCommand& command) {
+    const std::string example = example_of(command);
+    const std::string words = placeholders_in(example);
+    return (words.empty() ? std::string()
+                          : context.say("Replace by your own in the example: ",
+                                        "请将示例中的下列词替换为您的值：") +
+                                words + '\n') +
+           example_footer(context, example);
+}
+
+void add_one(CLI::App& group, Context& context, const OperationCommand& command) {
+    auto* app = group.add_subcommand(std::string(command.name),
+                                     context.say(command.about, command.about_zh));
+    const auto typed = std::make_shared<Typed>();
+    typed->fields = no_fields(command);
+    for (std::size_t i = 0; i < command.fields.size(); ++i) {
+        add_field(app, context, typed, i);
+    }
+    add_send_flags(app, context, typed->sending);
+    app->footer(footer_of(context, command));
+    on_call(app, context, [&context, typed] { return run_operation(context, *typed); });
+}
+
+// Two stages take lists of inputs and of steps, more than flags can say.
+std::string stages_in_files(const Context& context, const OperationGroup& group) {
+    if (group.name != "asset") {
+        return {};
+    }
+    return context.say("Aggregation and processing are written in a file, from an example:\n",
+                       "整合汇集与处理加工写在文件中，可由示例开始：\n") +
+           std::string(
+               "  sanquan submit --example aggregate_assets > aggregate.json\n"
+               "  sanquan submit --example process_asset > process.json\n");
+}
+
+}  // namespace
+
+void add_operation_commands(CLI::App& app, Context& context) {
+    for (const OperationGroup& one : operation_groups()) {
+        auto* group =
+            app.add_subcommand(std::string(one.name), context.say(one.about, one.about_zh));
+        group->require_subcommand(1);
+        for (const OperationCommand& command : operation_commands()) {
+            if (command.group == one.name) {
+                if (group->get_subcommands({}).empty()) {
+                    group->footer(footer_of(context, command) + stages_in_files(context, one));
+                }
+                add_one(*group, context, command);
+            }
+        }
+    }
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,139 @@
+#include "client/cli/operations/send_transaction.h"
+
+#include <CLI/CLI.hpp>
+#include <boost/json/array.hpp>
+
+#include "client/cli/operations/signing_keys.h"
+#include "client/cli/shell/reader.h"
+#include "client/cli/shell/receipt_text.h"
+#include "client/cli/shell/write_file.h"
+#include "client/lib/ledger_client.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace json = boost::json;
+
+std::string joined(const std::vector<std::string>& words) {
+    std::string text;
+    for (const auto& word : words) {
+        text += (text.empty() ? "" : ", ") + word;
+    }
+    return text;
+}
+
+}  // namespace
+
+void add_send_flags(CLI::App* command, const Context& context, SendOptions& options) {
+    command
+        ->add_option(
+            "--as", options.as,
+            context.say("Organisation that sends (alias or id)", "发送方机构（别名或编号）"))
+        ->required();
+    command
+        ->add_option("--also", options.also,
+                     context.say("Further organisations that sign", "共同签名的其他机构"))
+        ->allow_extra_args(false);  // one each time: names of nodes may come next
+    command
+        ->add_option("--wait", options.wait,
+                     context.say("Answer when it is so far", "到达该阶段后返回"))
+        ->check(CLI::IsMember({"admitted", "final", "sealed"}));
+    command->add_option(
+        "--out", options.out,
+        context.say("Send nothing; write the transaction to this file, for those who "
+                    "sign on other machines (sanquan cosign)",
+                    "不发送，写入该文件，供其他机器上的签名方使用（sanquan cosign）"));
+}
+
+Result<PartlySigned> sign_here(Context& context, const client::UnsignedTransaction& transaction,
+                               const std::vector<std::string>& signers) {
+    const auto keys_of = keys_here(context);
+    PartlySigned partly;
+    SigningKeys keys;
+    for (const auto& organisation : signers) {
+        SANQUAN_TRY_ASSIGN(const auto own, keys_of(organisation));
+        if (own.empty()) {
+            partly.missing.push_back(organisation);
+        }
+        keys.insert(keys.end(), own.begin(), own.end());
+    }
+    if (keys.empty()) {
+        SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+        return fail(Code::kNoSigningKey,
+                    joined(signers) + ": no key in " + profile->keys_dir.string());
+    }
+    SANQUAN_TRY_ASSIGN(partly.transaction, client::sign_transaction(transaction, keys));
+    return partly;
+}
+
+Result<client::SignedTransaction> sign_whole(Context& context,
+                                             const client::UnsignedTransaction& transaction,
+                                             const std::vector<std::string>& signers) {
+    SANQUAN_TRY_ASSIGN(auto partly, sign_here(context, transaction, signers));
+    if (!partly.missing.empty()) {
+        return fail(Code::kNoSigningKey,
+                    joined(partly.missing) +
+                        ": no key here; where it is on another machine, write a file with --out "
+                        "(this command, or `sanquan sign`) and run `sanquan cosign FILE` there");
+    }
+    return std::move(partly.transaction);
+}
+
+Status write_for_signers(Context& context, const PartlySigned& partly,
+                         const std::filesystem::path& file) {
+    SANQUAN_TRY(replace_file(file, to_hex(partly.transaction.raw) + "\n"));
+    json::array missing;
+    for (const auto& organisation : partly.missing) {
+        missing.push_back(json::string(organisation));
+    }
+    const std::string next = partly.missing.empty()
+                                 ? "  sanquan submit " + file.string() + '\n'
+                                 : context.say("  still to sign: ", "  尚待签名：") +
+                                       joined(partly.missing) +
+                                       context.say("; on their machines:\n  sanquan cosign ",
+                                                   "；在其机器上执行：\n  sanquan cosign ") +
+                                       file.string() + " --as " + partly.missing.front() + '\n';
+    show(context,
+         {{"id", partly.transaction.id.hex()},
+          {"file", file.string()},
+          {"missing", std::move(missing)}},
+         file.string() + '\n' + next);
+    return {};
+}
+
+Status send_transaction(Context& context, const client::SignedTransaction& transaction,
+                        const std::string& wait, std::chrono::milliseconds timeout) {
+    SANQUAN_TRY_ASSIGN(const auto stage, client::parse_stage(wait));
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, ""));
+    SANQUAN_TRY_ASSIGN(const auto answer, ledger.submit(transaction, stage, timeout));
+    show(context, answer.body, receipt_text(context, answer.body));
+    if (answer.stage != "admitted" && !answer.accepted) {
+        context.exit = ExitCode::kRefused;
+    }
+    return {};
+}
+
+Status send_operation(Context& context, wire::Operation operation, const SendOptions& options) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    std::vector<std::string> signers = {profile->organisation_id(options.as)};
+    for (const auto& organisation : options.also) {
+        signers.push_back(profile->organisation_id(organisation));
+    }
+    client::TransactionBuilder builder(profile->chain, signers.front());
+    for (const auto& organisation : signers) {
+        builder.cosigner(organisation);
+    }
+    if (!options.out.empty()) {
+        builder.valid_until({client::now_ms().value + kCosignedValidityMs});
+    }
+    builder.add(std::move(operation));
+    SANQUAN_TRY_ASSIGN(const auto transaction, builder.build());
+    if (!options.out.empty()) {
+        SANQUAN_TRY_ASSIGN(const auto partly, sign_here(context, transaction, signers));
+        return write_for_signers(context, partly, options.out);
+    }
+    SANQUAN_TRY_ASSIGN(const auto whole, sign_whole(context, transaction, signers));
+    return send_transaction(context, whole, options.wait);
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,60 @@
+// The end of every command that changes the ledger: signing with the keys that are here, sending, showing the receipt;
+// or writing the transaction to a file for those whose keys are on other machines.
+#pragma once
+
+#include <chrono>
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "client/cli/shell/command.h"
+#include "client/lib/transaction_builder.h"
+
+namespace CLI {
+class App;
+}
+
+namespace sanquan::cli {
+
+// How long a transaction stays valid that others sign as well: the ledger admits ten minutes from a block's time on
+// (admission.validity_window_ms). What takes longer is a draft on the ledger.
+constexpr std::uint64_t kCosignedValidityMs = 540'000;
+
+struct SendOptions {
+    std::string as;                 // alias or id, as the others
+    std::vector<std::string> also;  // sign too
+    std::string wait = "sealed";
+    std::filesystem::path out;  // write here instead of sending
+};
+
+// --as (required), --also, --wait and --out.
+void add_send_flags(CLI::App* command, const Context& context, SendOptions& options);
+
+// As sign_whole and send_transaction, or writes the file that the options name.
+Status send_operation(Context& context, wire::Operation operation, const SendOptions& options);
+
+// Sends, waits and shows what came of it; the exit code says whether it was accepted.
+Status send_transaction(Context& context, const client::SignedTransaction& transaction,
+                        const std::string& wait,
+                        std::chrono::milliseconds timeout = std::chrono::seconds(30));
+
+// A transaction with the signatures of this machine.
+struct PartlySigned {
+    client::SignedTransaction transaction;
+    std::vector<std::string> missing;  // organisations without a key here
+};
+
+// kNoSigningKey when there is no key of any signer.
+Result<PartlySigned> sign_here(Context& context, const client::UnsignedTransaction& transaction,
+                               const std::vector<std::string>& signers);
+
+// kNoSigningKey also when some signer has none here; says which, and what to do.
+Result<client::SignedTransaction> sign_whole(Context& context,
+                                             const client::UnsignedTransaction& transaction,
+                                             const std::vector<std::string>& signers);
+
+// Writes the transaction for the other signers and says how they go on; kIo.
+Status write_for_signers(Context& context, const PartlySigned& partly,
+                         const std::filesystem::path& file);
+
+}  // namespace sanquan::cli

@@ -1,0 +1,190 @@
+// `sanquan sign`, `cosign`, `send`: a transaction whose signers are not at one machine.
+#include <CLI/CLI.hpp>
+#include <boost/json/array.hpp>
+#include <iostream>
+
+#include "client/cli/operations/document_flags.h"
+#include "client/cli/operations/operation_file.h"
+#include "client/cli/operations/send_transaction.h"
+#include "client/cli/operations/transaction_file.h"
+#include "client/cli/shell/command.h"
+#include "client/cli/shell/reader.h"
+#include "client/cli/shell/write_file.h"
+#include "ledger/base/limits.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace json = boost::json;
+
+struct SignFlags {
+    SubmitDefaults defaults;
+    std::string file = "-";
+    std::string chain;
+    std::string out;
+};
+
+struct CosignFlags {
+    std::string file;
+    std::string as;
+};
+
+struct SendFlags {
+    std::string raw;
+    std::string wait = "sealed";
+};
+
+Status sign(Context& context, const SignFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto* loaded, context.profile());
+    client::Profile profile = *loaded;
+    if (!flags.chain.empty()) {
+        SANQUAN_TRY_ASSIGN(const Bytes id, from_hex(flags.chain));
+        SANQUAN_TRY_ASSIGN(profile.chain.id, ChainId::from_bytes(id));
+    }
+    SANQUAN_TRY_ASSIGN(const std::string document, read_input(flags.file));
+    OperationFile source(profile, signing_keys(context), flags.defaults);
+    SANQUAN_TRY_ASSIGN(const auto built, source.build_line(document));
+    SANQUAN_TRY_ASSIGN(const auto partly, sign_here(context, built.transaction, built.signers));
+    if (!flags.out.empty()) {
+        return write_for_signers(context, partly, flags.out);
+    }
+    const std::string raw = to_hex(partly.transaction.raw);
+    json::array missing;
+    for (const auto& organisation : partly.missing) {
+        missing.push_back(json::string(organisation));
+        if (!context.json) {  // beside the bytes, which may go to a file
+            std::cerr << context.say("still to sign: ", "尚待签名：") << organisation
+                      << "   sanquan cosign FILE --as " << organisation << '\n';
+        }
+    }
+    show(context,
+         {{"id", partly.transaction.id.hex()}, {"raw", raw}, {"missing", std::move(missing)}},
+         raw + '\n');
+    return {};
+}
+
+// The transaction with the signatures of `organisation`, in the file that it came in.
+Result<Transaction> cosign_file(Context& context, const CosignFlags& flags, const Chain& chain,
+                                const Transaction& transaction, const std::string& organisation) {
+    if (!signers_of(transaction.body).contains(organisation)) {
+        return fail(Code::kSignerNotNamed, organisation + " is not asked to sign this transaction");
+    }
+    SANQUAN_TRY_ASSIGN(const auto keys, keys_here(context)(organisation));
+    if (keys.empty()) {
+        return fail(Code::kNoSigningKey, organisation);
+    }
+    SANQUAN_TRY_ASSIGN(const auto signed_one,
+                       add_signatures(client::unsigned_transaction(chain, transaction.body_bytes),
+                                      transaction.signatures, keys));
+    SANQUAN_TRY(replace_file(flags.file, to_hex(signed_one.raw) + "\n"));
+    return decode_transaction(signed_one.raw, chain);
+}
+
+Status cosign(Context& context, const CosignFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(const Bytes text,
+                       read_whole_file(flags.file, 2 * limits::kTransactionBytesMax + 2));
+    SANQUAN_TRY_ASSIGN(auto transaction, parse_transaction_text(text, profile->chain));
+    if (!flags.as.empty()) {
+        SANQUAN_TRY_ASSIGN(transaction, cosign_file(context, flags, profile->chain, transaction,
+                                                    profile->organisation_id(flags.as)));
+    }
+    SANQUAN_TRY_ASSIGN(const auto states, signer_states(context, transaction));
+    const std::string missing = missing_signers(states);
+    show(context, transaction_json(transaction, states),
+         transaction_text(context, transaction, states) +
+             (missing.empty()
+                  ? context.say("Next:\n  sanquan submit ", "下一步：\n  sanquan submit ") +
+                        flags.file + '\n'
+                  : context.say("still to sign: ", "尚待签名：") + missing + '\n'));
+    return {};
+}
+
+Status send(Context& context, const SendFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(const Bytes raw, from_hex(flags.raw));
+    wire::SignedTransaction envelope;
+    if (!envelope.ParseFromString(raw)) {
+        return fail(Code::kBadEncoding, "not a signed transaction");
+    }
+    return send_transaction(context, {raw, transaction_id(profile->chain, envelope.body())},
+                            flags.wait);
+}
+
+void add_sign(CLI::App& app, Context& context) {
+    const auto flags = std::make_shared<SignFlags>();
+    flags->defaults.valid_ms = kCosignedValidityMs;
+    auto* command = app.add_subcommand(
+        "sign", context.say("Sign operations with the keys that are here, and send nothing",
+                            "用本机密钥签名操作，不发送"));
+    add_document_flags(command, context, flags->defaults, flags->file);
+    command->add_option("--out", flags->out,
+                        context.say("File for the signed transaction (default: standard output)",
+                                    "签名交易的输出文件（默认标准输出）"));
+    command->add_option("--chain", flags->chain,
+                        context.say("Id of another chain instead of the profile's",
+                                    "以另一条链的编号代替配置中的链"));
+    command->footer(
+        std::string(context.say(
+            "Where a signer's keys are on another machine, the file goes there (sanquan cosign).\n"
+            "All must have signed and it must be sent within nine minutes; what takes longer is a "
+            "draft on the ledger.\n",
+            "签名方的密钥在其他机器上时，将文件交给该方执行 sanquan cosign。\n"
+            "全部签名与发送须在九分钟内完成；需时更长者请使用账本上的待签文件。\n")) +
+        example_footer(
+            context,
+            "sanquan sign ops.json --as settlement-bank --also data-exchange --out redeem.tx\n"
+            "  sanquan cosign redeem.tx --as data-exchange      # on the exchange's machine\n"
+            "  sanquan submit redeem.tx"));
+    on_call(command, context, [&context, flags] { return sign(context, *flags); });
+}
+
+void add_cosign(CLI::App& app, Context& context) {
+    const auto flags = std::make_shared<CosignFlags>();
+    auto* command = app.add_subcommand(
+        "cosign", context.say("Show a transaction that others signed, and add one's signature",
+                              "查看他方已签名的交易，并加上本方签名"));
+    command
+        ->add_option("file", flags->file,
+                     context.say("File of `sanquan sign`; the signature is added to it",
+                                 "`sanquan sign` 生成的文件；签名写回其中"))
+        ->required();
+    command->add_option("--as", flags->as,
+                        context.say("Organisation that signs; without it the transaction is shown "
+                                    "only",
+                                    "签名机构；不给则仅显示交易"));
+    command->footer(
+        example_footer(context,
+                       "sanquan cosign redeem.tx                         # read it first\n"
+                       "  sanquan cosign redeem.tx --as data-exchange"));
+    on_call(command, context, [&context, flags] { return cosign(context, *flags); });
+}
+
+void add_send(CLI::App& app, Context& context) {
+    const auto flags = std::make_shared<SendFlags>();
+    auto* command = app.add_subcommand(
+        "send", context.say("Send signed bytes; the same bytes count once, however often sent",
+                            "发送已签名的字节；相同字节无论发送几次只计一次"));
+    command
+        ->add_option("raw", flags->raw,
+                     context.say("Hexadecimal, as `sanquan sign` prints it",
+                                 "十六进制，即 `sanquan sign` 的输出"))
+        ->required();
+    command
+        ->add_option("--wait", flags->wait,
+                     context.say("Answer when it is so far", "到达该阶段后返回"))
+        ->check(CLI::IsMember({"admitted", "final", "sealed"}));
+    command->footer(example_footer(
+        context, "sanquan send \"$(sanquan sign ops.json --as settlement-bank)\" --wait final"));
+    on_call(command, context, [&context, flags] { return send(context, *flags); });
+}
+
+}  // namespace
+
+void add_sign_commands(CLI::App& app, Context& context) {
+    add_sign(app, context);
+    add_cosign(app, context);
+    add_send(app, context);
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,315 @@
+// `sanquan submit` and `sanquan dry-run`: operations from JSON files or lines, signed and sent.
+#include <CLI/CLI.hpp>
+#include <boost/json/array.hpp>
+#include <boost/json/serialize.hpp>
+#include <fstream>
+#include <iostream>
+
+#include "client/cli/operations/document_flags.h"
+#include "client/cli/operations/operation_examples.h"
+#include "client/cli/operations/operation_file.h"
+#include "client/cli/operations/operation_samples.h"
+#include "client/cli/operations/send_transaction.h"
+#include "client/cli/operations/signing_keys.h"
+#include "client/cli/operations/transaction_file.h"
+#include "client/cli/shell/command.h"
+#include "client/cli/shell/reader.h"
+#include "client/cli/shell/receipt_text.h"
+#include "client/lib/ledger_client.h"
+#include "ledger/codec/json_format.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace json = boost::json;
+
+struct SubmitFlags {
+    SubmitDefaults defaults;
+    std::string file;   // one JSON document; "-": standard input
+    std::string lines;  // JSON lines; "-": standard input
+    std::string wait = "sealed";
+    unsigned timeout_ms = 30'000;
+    std::size_t connections = 64;
+    bool stop_on_refusal = false;
+    std::string example;  // operation
+};
+
+struct SubmitTotals {
+    std::uint64_t sent = 0;
+    std::uint64_t admitted = 0;  // no receipt yet
+    std::uint64_t accepted = 0;
+    std::uint64_t refused = 0;
+    std::uint64_t failed = 0;
+    std::uint64_t open = 0;  // of those: nobody has said no, so they may be on the ledger
+};
+
+// One line per transaction: {"line", "id", "stage", "accepted", "receipt", …} or {"line", "id",
+// "error"}.
+json::object result_line(const client::SubmitResult& result, SubmitTotals& totals) {
+    ++totals.sent;
+    json::object line;
+    line["line"] = result.number;
+    line["id"] = result.id.hex();
+    line["node"] = result.node;
+    line["latency_us"] = result.latency.count();
+    auto answer = result.response
+                      ? client::parse_submit_answer(*result.response)
+                      : Result<client::SubmitAnswer>(tl::unexpected(result.response.error()));
+    if (!answer) {
+        ++totals.failed;
+        totals.open += info(answer.error().code).group == CodeGroup::kOperating ? 1U : 0U;
+        line["error"] = {{"code", text(answer.error().code)},
+                         {"number", static_cast<std::uint32_t>(answer.error().code)},
+                         {"detail", answer.error().context}};
+        return line;
+    }
+    ++(answer->stage == "admitted" ? totals.admitted
+       : answer->accepted          ? totals.accepted
+                                   : totals.refused);
+    for (auto& member : answer->body) {
+        if (member.key() != "id" && member.key() != "stamp") {
+            line[member.key()] = std::move(member.value());
+        }
+    }
+    return line;
+}
+
+std::string plain_line(const Context& context, const json::object& line) {
+    const std::string head = "#" + json::serialize(line.at("line")) + " " +
+                             std::string(line.at("id").as_string()).substr(0, 16) + " ";
+    if (const auto* error = line.if_contains("error")) {
+        return head + paint(context, 'r', std::string(error->at("code").as_string())) + " " +
+               std::string(error->at("detail").as_string()) + "\n";
+    }
+    return head + receipt_line(context, line);
+}
+
+Status submit_lines(Context& context, const SubmitFlags& flags, std::istream& input) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(const auto nodes, context.nodes());
+    SANQUAN_TRY_ASSIGN(const auto stage, client::parse_stage(flags.wait));
+    OperationFile source(*profile, signing_keys(context), flags.defaults);
+    client::BulkOptions options;
+    options.wait = stage;
+    options.timeout = std::chrono::milliseconds(flags.timeout_ms);
+    options.connections = flags.connections;
+    SubmitTotals totals;
+    Status failure;
+    std::uint64_t number = 0;
+    Progress progress(context, context.say("Submitting", "提交中"));
+    const auto next = [&]() -> std::optional<client::SubmitTask> {
+        std::string line;
+        while (failure && !(flags.stop_on_refusal && totals.refused + totals.failed > 0) &&
+               std::getline(input, line)) {
+            ++number;
+            if (line.empty()) {
+                continue;
+            }
+            auto transaction = source.sign_line(line);
+            if (!transaction) {
+                failure = fail(transaction.error().code, "line " + std::to_string(number) + ": " +
+                                                             transaction.error().context);
+                return std::nullopt;
+            }
+            return client::SubmitTask{number, std::move(*transaction)};
+        }
+        return std::nullopt;
+    };
+    const auto done = [&](const client::SubmitResult& result) {
+        const json::object line = result_line(result, totals);
+        if (context.json) {
+            std::cout << json::serialize(line) << '\n';
+        } else {
+            std::cout << plain_line(context, line);
+        }
+        progress.update(std::to_string(totals.sent));
+    };
+    SANQUAN_TRY(client::submit_all(nodes, options, next, done));
+    std::cout.flush();
+    SANQUAN_TRY(failure);
+    if (!context.json) {
+        std::cerr << totals.sent << context.say(" sent, ", " 已发送，");
+        if (totals.admitted > 0) {
+            std::cerr << totals.admitted
+                      << context.say(" admitted (no receipt yet), ", " 已受理（尚无回执），");
+        }
+        std::cerr << totals.accepted << context.say(" accepted, ", " 已接受，") << totals.refused
+                  << context.say(" refused by rules, ", " 被规则拒绝，") << totals.failed
+                  << context.say(" failed\n", " 失败\n");
+    }
+    if (totals.refused + totals.failed > 0) {
+        context.exit = totals.open > 0 ? ExitCode::kFailed : ExitCode::kRefused;
+    }
+    return {};
+}
+
+// A transaction that is signed already, by all who must.
+Status submit_signed(Context& context, const SubmitFlags& flags, const std::string& text) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(const auto transaction, parse_transaction_text(text, profile->chain));
+    SANQUAN_TRY_ASSIGN(const auto states, signer_states(context, transaction));
+    if (const std::string missing = missing_signers(states); !missing.empty()) {
+        // Keys and thresholds may have changed since it was sent: what is on the ledger already lacks nobody's signature.
+        SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, ""));
+        if (const auto known = ledger.get("/v1/transactions/" + transaction.id.hex())) {
+            show(context, *known, receipt_text(context, *known));
+            const auto* accepted = known->if_contains("accepted");
+            if (accepted != nullptr && accepted->is_bool() && !accepted->get_bool()) {
+                context.exit = ExitCode::kRefused;
+            }
+            return {};
+        }
+        return fail(Code::kThresholdNotMet,
+                    "still to sign: " + missing + "; sanquan cosign " + flags.file + " --as ORG");
+    }
+    return send_transaction(context, {transaction.raw, transaction.id}, flags.wait,
+                            std::chrono::milliseconds(flags.timeout_ms));
+}
+
+Status submit_one(Context& context, const SubmitFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(const std::string document, read_input(flags.file));
+    if (is_transaction_text(document)) {
+        return submit_signed(context, flags, document);
+    }
+    OperationFile source(*profile, signing_keys(context), flags.defaults);
+    SANQUAN_TRY_ASSIGN(const auto built, source.build_line(document));
+    SANQUAN_TRY_ASSIGN(const auto transaction,
+                       sign_whole(context, built.transaction, built.signers));
+    return send_transaction(context, transaction, flags.wait,
+                            std::chrono::milliseconds(flags.timeout_ms));
+}
+
+Status submit(Context& context, const SubmitFlags& flags) {
+    if (!flags.example.empty()) {
+        SANQUAN_TRY_ASSIGN(const auto document, example_document(flags.example));
+        const std::string text = indented_json(document);
+        show(context, document, text);
+        // Beside the document, which may go to a file.
+        if (const std::string words = placeholders_in(text); !words.empty()) {
+            std::cerr << context.say("Replace by your own before sending: ",
+                                     "发送前请替换为您的值：")
+                      << words << '\n';
+        }
+        return {};
+    }
+    if (flags.file.empty() == flags.lines.empty()) {
+        return fail(Code::kBadRequest, "give a FILE, --jsonl or --example");
+    }
+    if (!flags.file.empty()) {
+        return submit_one(context, flags);
+    }
+    if (flags.lines == "-") {
+        return submit_lines(context, flags, std::cin);
+    }
+    std::ifstream stream(flags.lines);
+    if (!stream) {
+        return fail(Code::kIo, "cannot read " + flags.lines);
+    }
+    return submit_lines(context, flags, stream);
+}
+
+// Signatures of the organisations besides the sender, by which the node knows that they agree to be asked about.
+// SECURITY: without the sender's own nobody can send what is only tried out.
+Result<json::array> cosign(const BuiltTransaction& built, const SigningKeysOf& keys_of) {
+    json::array signatures;
+    for (const std::string& signer : built.signers) {
+        if (signer == built.sender) {
+            continue;
+        }
+        SANQUAN_TRY_ASSIGN(const auto keys, keys_of(signer));
+        for (const auto* key : keys) {
+            signatures.push_back({{"key_id", key->id().hex()},
+                                  {"signature", to_hex(key->sign(built.transaction.message))}});
+        }
+    }
+    return signatures;
+}
+
+Status dry_run(Context& context, const SubmitFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(const auto nodes, context.nodes());
+    SANQUAN_TRY_ASSIGN(const std::string document, read_input(flags.file));
+    const auto keys_of = signing_keys(context);
+    OperationFile source(*profile, keys_of, flags.defaults);
+    SANQUAN_TRY_ASSIGN(const auto built, source.build_line(document));
+    SANQUAN_TRY_ASSIGN(const auto signers, keys_of(built.sender));
+    SANQUAN_TRY_ASSIGN(auto signatures, cosign(built, keys_of));
+    client::LedgerClient ledger(profile->chain, nodes);
+    ledger.authenticate_with(signers.front());
+    SANQUAN_TRY_ASSIGN(const auto answer, ledger.post("/v1/transactions:dry-run",
+                                                      {{"body", to_hex(built.transaction.body)},
+                                                       {"signatures", std::move(signatures)}}));
+    show(context, answer, receipt_text(context, answer));
+    if (!answer.at("accepted").as_bool()) {
+        context.exit = ExitCode::kRefused;
+    }
+    return {};
+}
+
+void add_submit(CLI::App& app, Context& context) {
+    const auto flags = std::make_shared<SubmitFlags>();
+    auto* command = app.add_subcommand(
+        "submit", context.say("Sign operations and send them", "签名并发送操作"));
+    add_document_flags(command, context, flags->defaults, flags->file);
+    command->add_option(
+        "--jsonl", flags->lines,
+        context.say("One transaction per line, sent over many connections; - for standard input",
+                    "每行一笔交易，经多条连接发送；- 表示标准输入"));
+    command
+        ->add_option("--wait", flags->wait,
+                     context.say("Answer when it is so far", "到达该阶段后返回"))
+        ->check(CLI::IsMember({"admitted", "final", "sealed"}));
+    command->add_option("--timeout-ms", flags->timeout_ms,
+                        context.say("Longest wait per transaction", "每笔交易最长等待，毫秒"));
+    command
+        ->add_option("--connections", flags->connections,
+                     context.say("Transactions under way at once", "同时进行的交易数"))
+        ->check(CLI::Range(1, 1'000));
+    command->add_flag("--stop-on-refusal", flags->stop_on_refusal,
+                      context.say("Send no more after a refusal", "遇拒绝即停止发送"));
+    std::vector<std::string> operations;
+    for (const auto& sample : operation_samples()) {
+        operations.emplace_back(sample.operation);
+    }
+    command
+        ->add_option("--example", flags->example,
+                     context.say("Print a document of this operation to start from, such as "
+                                 "issue_money; sends nothing (a wrong name lists all)",
+                                 "打印该操作（如 issue_money）的示例文档；不发送"
+                                 "（名称有误时列出全部）"))
+        ->check(CLI::IsMember(operations))
+        ->option_text("OPERATION");
+    command->footer(
+        std::string(context.say("A document is an operation, a list of operations, or\n",
+                                "文档可以是一个操作、操作列表，或\n")) +
+        "  {\"as\": ORG, \"also\": [ORG…], \"mode\": \"ATOMIC\", \"operations\": […]}\n" +
+        context.say("A file of `sanquan sign` is sent as it is, once all have signed.\n",
+                    "`sanquan sign` 生成的文件在全部签名齐备后原样发送。\n") +
+        example_footer(
+            context,
+            "sanquan submit --example issue_money > ops.json\n"
+            "  sanquan submit ops.json\n"
+            "  sanquan submit --as settlement-bank --jsonl - --wait final < lines.jsonl"));
+    on_call(command, context, [&context, flags] { return submit(context, *flags); });
+}
+
+}  // namespace
+
+void add_submit_commands(CLI::App& app, Context& context) {
+    add_submit(app, context);
+    const auto flags = std::make_shared<SubmitFlags>();
+    auto* dry =
+        app.add_subcommand("dry-run", context.say("Show the receipt that operations would get now",
+                                                  "预演：显示操作此刻会得到的回执"));
+    add_document_flags(dry, context, flags->defaults, flags->file);
+    dry->get_option("--file")->required();
+    dry->footer(
+        example_footer(context,
+                       "sanquan dry-run --as settlement-bank --file ops.json\n"
+                       "  sanquan dry-run --as data-exchange --also platform-company --file "
+                       "ops.json"));
+    on_call(dry, context, [&context, flags] { return dry_run(context, *flags); });
+}
+
+}  // namespace sanquan::cli

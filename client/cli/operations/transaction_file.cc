@@ -1,0 +1,225 @@
+#include "client/cli/operations/transaction_file.h"
+
+#include <algorithm>
+#include <boost/json/array.hpp>
+#include <ctime>
+#include <iostream>
+
+#include "client/cli/operations/operation_table.h"
+#include "client/cli/shell/reader.h"
+#include "client/cli/shell/record_json.h"
+#include "client/lib/ledger_client.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/crypto/signature.h"
+#include "ledger/model/genesis.h"
+#include "ledger/model/wire_keys.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace json = boost::json;
+
+constexpr std::string_view kBlanks = " \t\r\n";
+
+std::string_view trimmed(std::string_view text) {
+    const auto first = text.find_first_not_of(kBlanks);
+    return first == std::string_view::npos
+               ? std::string_view()
+               : text.substr(first, text.find_last_not_of(kBlanks) - first + 1);
+}
+
+std::vector<std::string> signers_in_order(const wire::TransactionBody& body) {
+    std::vector<std::string> signers = {body.sender()};
+    signers.insert(signers.end(), body.cosigners().begin(), body.cosigners().end());
+    return signers;
+}
+
+std::uint64_t threshold_of(const json::object& register_entry) {
+    const auto* organisation = register_entry.if_contains("organisation");
+    const auto* record = organisation == nullptr ? nullptr : organisation->if_object();
+    return record == nullptr ? 1 : std::max<std::uint64_t>(member_number(*record, "threshold"), 1);
+}
+
+void add_key(const wire::PublicKey& listed, std::vector<PublicKey>& keys) {
+    if (auto key = from_wire(listed)) {
+        keys.push_back(std::move(*key));
+    }
+}
+
+std::vector<PublicKey> live_keys(const json::object& register_entry) {
+    std::vector<PublicKey> keys;
+    const auto live = live_key_ids(register_entry, client::now_ms());
+    const auto* list = register_entry.if_contains("keys");
+    if (list == nullptr || !list->is_array()) {
+        return keys;
+    }
+    for (const auto& one : list->get_array()) {
+        const auto* record = one.if_object();
+        const auto* value = record == nullptr ? nullptr : record->if_contains("key");
+        wire::PublicKey key;
+        if (value != nullptr && live.contains(member_text(*record, "key_id")) &&
+            from_json(*value, key, "key")) {
+            add_key(key, keys);
+        }
+    }
+    return keys;
+}
+
+// Without a register one knows the keys that are here, and those of genesis.
+Result<std::vector<PublicKey>> known_keys(Context& context, const std::string& organisation) {
+    SANQUAN_TRY_ASSIGN(const auto here, keys_here(context)(organisation));
+    std::vector<PublicKey> keys;
+    for (const auto* key : here) {
+        keys.push_back(key->public_key());
+    }
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    const auto file = read_whole_file(profile->genesis, kGenesisBytesMax);
+    const auto genesis = file ? decode_genesis(*file) : tl::unexpected(file.error());
+    if (genesis && genesis->chain.id == profile->chain.id) {
+        for (const auto& entry : genesis->message.organisations()) {
+            for (const auto& key : entry.keys()) {
+                if (entry.id() == organisation) {
+                    add_key(key, keys);
+                }
+            }
+        }
+    }
+    return keys;
+}
+
+bool is_by(const wire::Signature& signature, const std::vector<PublicKey>& keys,
+           const Bytes& message) {
+    return std::any_of(keys.begin(), keys.end(), [&](const PublicKey& key) {
+        return key.id().bytes() == signature.key_id() &&
+               verify(key, message, signature.signature()).has_value();
+    });
+}
+
+std::string utc_text(std::uint64_t time_ms) {
+    const auto seconds = static_cast<std::time_t>(time_ms / 1'000);
+    std::tm parts{};
+    char text[32];
+    return ::gmtime_r(&seconds, &parts) != nullptr &&
+                   std::strftime(text, sizeof text, "%Y-%m-%dT%H:%M:%SZ", &parts) > 0
+               ? text
+               : std::to_string(time_ms);
+}
+
+// What the operation does, in words, where a command of its own says it.
+std::string about(const Context& context, std::string_view operation) {
+    const auto& commands = operation_commands();
+    const auto found = std::find_if(commands.begin(), commands.end(), [&](const auto& command) {
+        return command.operation == operation;
+    });
+    return found == commands.end() ? std::string() : context.say(found->about, found->about_zh);
+}
+
+}  // namespace
+
+Result<Transaction> parse_transaction_text(std::string_view text, const Chain& chain) {
+    const auto raw = from_hex(trimmed(text));
+    return raw ? decode_transaction(*raw, chain)
+               : fail(Code::kBadHex, "this is no transaction of `sanquan sign`");
+}
+
+bool is_transaction_text(std::string_view text) {
+    const auto content = trimmed(text);
+    return !content.empty() &&
+           content.find_first_not_of("0123456789abcdef") == std::string_view::npos;
+}
+
+Result<std::vector<SignerState>> signer_states(Context& context, const Transaction& transaction) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    const Bytes message = transaction_message(profile->chain, transaction.body_bytes);
+    std::vector<SignerState> states;
+    bool asking = true;
+    for (const auto& organisation : signers_in_order(transaction.body)) {
+        SignerState state{organisation};
+        std::vector<PublicKey> keys;
+        const auto entry = asking ? register_entry_of(context, organisation)
+                                  : fail(Code::kUnreachable, "asked before");
+        if (entry) {
+            keys = live_keys(*entry);
+            state.needed = threshold_of(*entry);
+        } else {
+            asking = asking && entry.error().code == Code::kNotFound;
+            SANQUAN_TRY_ASSIGN(keys, known_keys(context, organisation));
+        }
+        state.signatures = static_cast<std::uint64_t>(
+            std::count_if(transaction.signatures.begin(), transaction.signatures.end(),
+                          [&](const auto& one) { return is_by(one, keys, message); }));
+        states.push_back(std::move(state));
+    }
+    return states;
+}
+
+std::string missing_signers(const std::vector<SignerState>& states) {
+    std::string text;
+    for (const auto& state : states) {
+        if (!state.complete()) {
+            text += (text.empty() ? "" : ", ") + visible(state.organisation) + " (" +
+                    std::to_string(state.signatures) + "/" + std::to_string(state.needed) + ")";
+        }
+    }
+    return text;
+}
+
+json::object transaction_json(const Transaction& transaction,
+                              const std::vector<SignerState>& states) {
+    json::object object = to_json(transaction.body);
+    object["id"] = transaction.id.hex();
+    json::array signers;
+    for (const auto& state : states) {
+        signers.push_back({{"organisation", state.organisation},
+                           {"signatures", state.signatures},
+                           {"needed", state.needed}});
+    }
+    object["signers"] = std::move(signers);
+    object["complete"] = missing_signers(states).empty();
+    return object;
+}
+
+std::string transaction_text(const Context& context, const Transaction& transaction,
+                             const std::vector<SignerState>& states) {
+    const auto& body = transaction.body;
+    std::string text = context.say("transaction ", "交易 ") + transaction.id.hex() +
+                       context.say("\n  sender ", "\n  发送方 ") + visible(body.sender()) +
+                       context.say("\n  valid until ", "\n  有效期至 ") +
+                       utc_text(body.valid_until_ms()) + '\n';
+    if (body.operations_size() > 1) {
+        text += body.mode() == wire::ATOMIC
+                    ? context.say("  all operations or none\n", "  全部操作成功或全不执行\n")
+                    : context.say("  each operation for itself\n", "  各操作相互独立\n");
+    }
+    std::size_t number = 0;
+    for (const auto& operation : body.operations()) {
+        const auto fields = to_json(operation);
+        const auto& [name, value] = *fields.begin();
+        text += "  [" + std::to_string(number++) + "] " + paint(context, 'b', std::string(name)) +
+                "  " + about(context, name) + '\n' + pretty_json(value, 6);
+    }
+    text += context.say("signatures\n", "签名\n");
+    for (const auto& state : states) {
+        text += "  " + visible(state.organisation) + "  " +
+                paint(context, state.complete() ? 'g' : 'y',
+                      std::to_string(state.signatures) + "/" + std::to_string(state.needed)) +
+                '\n';
+    }
+    return text;
+}
+
+Result<client::SignedTransaction> add_signatures(const client::UnsignedTransaction& transaction,
+                                                 std::vector<wire::Signature> present,
+                                                 const SigningKeys& keys) {
+    for (const auto* key : keys) {
+        const Bytes id = key->id().bytes();
+        // What stands there under this key may be somebody else's invention.
+        std::erase_if(present, [&](const auto& one) { return one.key_id() == id; });
+        auto& signature = present.emplace_back();
+        signature.set_key_id(id);
+        signature.set_signature(key->sign(transaction.message));
+    }
+    return client::assemble_transaction(transaction, std::move(present));
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,240 @@
+#include "client/cli/shell/command.h"
+
+#include <unistd.h>
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <boost/json/serialize.hpp>
+#include <cstdio>
+#include <iostream>
+#include <iterator>
+
+#include "client/cli/shell/record_json.h"
+
+namespace sanquan::cli {
+namespace {
+
+ExitCode exit_code_of(Code code) {
+    if (code == Code::kProofInvalid) {
+        return ExitCode::kRefused;  // a verification said no, whoever made the proof
+    }
+    switch (info(code).group) {
+        case CodeGroup::kMalformed:
+            return ExitCode::kUsage;
+        case CodeGroup::kUnauthorised:
+        case CodeGroup::kConflict:
+        case CodeGroup::kExpired:
+        case CodeGroup::kLimit:
+            return ExitCode::kRefused;
+        case CodeGroup::kOk:
+        case CodeGroup::kOperating:
+            break;
+    }
+    return ExitCode::kFailed;
+}
+
+std::string visible_lines(std::string_view text) {
+    std::string shown;
+    for (std::size_t start = 0; start <= text.size();) {
+        const auto end = std::min(text.find('\n', start), text.size());
+        shown += (start == 0 ? "" : "\n") + visible(text.substr(start, end - start));
+        start = end + 1;
+    }
+    return shown;
+}
+
+struct Advice {
+    Code code;
+    const char* english;
+    const char* chinese;
+};
+
+// What to try next, for the failures that people meet most.
+constexpr Advice kAdvice[] = {
+    {Code::kUnreachable, "sanquan network status   (is the network running?)",
+     "sanquan network status   （网络是否在运行？）"},
+    {Code::kBadProfile, "sanquan --profile DIR …  or  export SANQUAN_PROFILE=DIR",
+     "sanquan --profile 目录 …  或  export SANQUAN_PROFILE=目录"},
+    {Code::kNoSigningKey, "sanquan key list", "sanquan key list"},
+    {Code::kAuthenticationRequired, "add --as ORGANISATION (one of `sanquan key list`)",
+     "加上 --as 机构（见 `sanquan key list`）"},
+    {Code::kForbidden, "ask as a party of the record or as an auditor: --as ORGANISATION",
+     "请以记录的当事方或审计方身份查询：--as 机构"},
+    {Code::kBadAssetCode, "sanquan asset list | org list | market list   (what there is)",
+     "sanquan asset list | org list | market list   （查看已有记录）"},
+    {Code::kNotFound, "sanquan asset list | org list | market list   (what there is)",
+     "sanquan asset list | org list | market list   （查看已有记录）"},
+    {Code::kNoSuchResource, "docs/openapi.yaml lists all paths; `sanquan --help` all commands",
+     "docs/openapi.yaml 列出全部路径，`sanquan --help` 列出全部命令"},
+    {Code::kExpired, "sanquan explain TXID   (what became of the transaction)",
+     "sanquan explain 交易编号   （查询交易结果）"},
+    {Code::kTimeout, "sanquan explain TXID   (what became of the transaction)",
+     "sanquan explain 交易编号   （查询交易结果）"},
+    // Not to remove it: a validator without its votes may vote a second time.
+    {Code::kDirectoryExists, "choose another --dir", "请用 --dir 指定其他目录"},
+    {Code::kDirectoryMissing, "sanquan network create --dir DIR   (or check --dir)",
+     "sanquan network create --dir 目录   （或检查 --dir）"},
+    {Code::kBadAmount, "write MINOR_UNITS:CURRENCY, such as 12500:CNY for 125 yuan",
+     "请写作 最小单位数:币种，如 12500:CNY 表示 125 元"},
+    {Code::kBadShares, "write ORG:BASIS_POINTS; all shares sum to 10000",
+     "请写作 机构:万分比；各份额合计须为 10000"},
+};
+
+const char* advice(const Context& context, Code code) {
+    const auto* found = std::find_if(std::begin(kAdvice), std::end(kAdvice),
+                                     [&](const Advice& one) { return one.code == code; });
+    return found == std::end(kAdvice) ? nullptr : context.say(found->english, found->chinese);
+}
+
+}  // namespace
+
+Result<client::Profile*> Context::profile() {
+    if (!profile_) {
+        SANQUAN_TRY_ASSIGN(profile_, client::load_profile(profile_dir));
+    }
+    return &*profile_;
+}
+
+Result<client::KeyRing*> Context::keys() {
+    if (!keys_) {
+        SANQUAN_TRY_ASSIGN(const auto* known, profile());
+        keys_.emplace(known->keys_dir, known->passphrase_file);
+    }
+    return &*keys_;
+}
+
+Result<std::vector<client::NodeAddress>> Context::nodes() {
+    SANQUAN_TRY_ASSIGN(auto found, all_nodes());
+    if (node.empty()) {
+        std::erase_if(found, [](const auto& address) { return address.audit; });
+    }
+    return found;
+}
+
+Result<std::vector<client::NodeAddress>> Context::all_nodes() {
+    SANQUAN_TRY_ASSIGN(const auto* known, profile());
+    if (node.empty()) {
+        return known->nodes;
+    }
+    for (const auto& address : known->nodes) {
+        if (address.name == node) {
+            return std::vector<client::NodeAddress>{address};
+        }
+    }
+    return fail(Code::kBadProfile, "the profile has no node '" + node + "'");
+}
+
+void report(Context& context, const Error& error) {
+    const CodeInfo& code = info(error.code);
+    context.exit = exit_code_of(error.code);
+    if (context.json) {
+        boost::json::object body{{"code", code.text},
+                                 {"number", static_cast<std::uint32_t>(error.code)},
+                                 {"en", code.english},
+                                 {"zh", code.chinese},
+                                 {"detail", error.context}};
+        std::cout << boost::json::serialize(boost::json::object{{"error", std::move(body)}})
+                  << std::endl;
+        return;
+    }
+    std::cerr << paint(context, 'r', std::string(code.text)) << ": " << visible_lines(error.context)
+              << "\n  " << (context.chinese ? code.chinese : code.english) << '\n';
+    if (const char* next = advice(context, error.code)) {
+        std::cerr << context.say("  next: ", "  下一步：") << next << '\n';
+    }
+}
+
+void show(const Context& context, const boost::json::object& object, const std::string& text) {
+    if (context.json) {
+        std::cout << boost::json::serialize(object) << '\n';
+    } else {
+        std::cout << text;
+        if (!text.empty() && text.back() != '\n') {
+            std::cout << '\n';
+        }
+    }
+    std::cout.flush();
+}
+
+std::string paint(const Context& context, char colour, const std::string& text) {
+    if (!context.colour) {
+        return text;
+    }
+    const char* start = colour == 'g'   ? "\x1b[32m"
+                        : colour == 'r' ? "\x1b[31m"
+                        : colour == 'y' ? "\x1b[33m"
+                                        : "\x1b[1m";
+    return start + text + "\x1b[0m";
+}
+
+std::size_t display_width(const std::string& text) {
+    std::size_t width = 0;
+    for (std::size_t i = 0; i < text.size();) {
+        const auto lead = static_cast<unsigned char>(text[i]);
+        const std::size_t length = lead < 0x80 ? 1 : lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4;
+        width += length >= 3 ? 2 : 1;
+        i += length;
+    }
+    return width;
+}
+
+std::string table(const Context& context, const std::vector<std::vector<std::string>>& rows) {
+    std::vector<std::size_t> widths;
+    for (const auto& row : rows) {
+        widths.resize(std::max(widths.size(), row.size()));
+        for (std::size_t i = 0; i < row.size(); ++i) {
+            widths[i] = std::max(widths[i], display_width(row[i]));
+        }
+    }
+    std::string text;
+    for (std::size_t number = 0; number < rows.size(); ++number) {
+        std::string line;
+        for (std::size_t i = 0; i < rows[number].size(); ++i) {
+            const auto& cell = rows[number][i];
+            line += cell;
+            if (i + 1 < rows[number].size()) {
+                line.append(widths[i] - display_width(cell) + 2, ' ');
+            }
+        }
+        text += (number == 0 ? paint(context, 'b', line) : line) + '\n';
+    }
+    return text;
+}
+
+std::string example_footer(const Context& context, const std::string& lines) {
+    return std::string(context.say("Example:", "示例：")) + "\n  " + lines + "\n";
+}
+
+void on_call(CLI::App* app, Context& context, std::function<Status()> body) {
+    app->callback([&context, body = std::move(body)] {
+        const Status status = body();
+        if (!status) {
+            report(context, status.error());
+        }
+    });
+}
+
+Progress::Progress(const Context& context, std::string what)
+    : visible_(!context.json && ::isatty(STDERR_FILENO) == 1),
+      what_(std::move(what)),
+      start_(std::chrono::steady_clock::now()),
+      drawn_(start_) {}
+
+void Progress::update(const std::string& state) {
+    const auto now = std::chrono::steady_clock::now();
+    if (!visible_ || now - start_ < std::chrono::seconds(2) ||
+        now - drawn_ < std::chrono::milliseconds(200)) {
+        return;
+    }
+    drawn_ = now;
+    drawn_once_ = true;
+    std::cerr << "\r\x1b[K" << what_ << ": " << state << std::flush;
+}
+
+Progress::~Progress() {
+    if (drawn_once_) {
+        std::cerr << "\r\x1b[K" << std::flush;
+    }
+}
+
+}  // namespace sanquan::cli

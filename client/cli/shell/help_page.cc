@@ -1,0 +1,54 @@
+#include "client/cli/shell/help_page.h"
+
+#include <cctype>
+
+#include "client/cli/shell/command.h"
+
+namespace sanquan::cli {
+
+std::string HelpPage::make_option(const CLI::Option* option, bool is_positional) const {
+    std::string line = "  " + make_option_name(option, is_positional) + make_option_opts(option);
+    std::size_t width = display_width(line);
+    if (width >= column_width_) {
+        line += '\n';
+        width = 0;
+    }
+    return line.append(column_width_ - width, ' ') + make_option_desc(option) + '\n';
+}
+
+std::string HelpPage::make_option_opts(const CLI::Option* option) const {
+    if (!option->get_option_text().empty()) {
+        return " " + option->get_option_text();
+    }
+    if (option->get_type_size() == 0) {  // a flag
+        return {};
+    }
+    // "TEXT", "TEXT:{en,zh}" or "UINT:INT in [1 - 500]"
+    const std::string type = option->get_type_name();
+    const auto colon = std::min(type.find(':'), type.size());
+    const auto range = type.find('[', colon);
+    std::string text = " " + get_label(type.substr(0, colon)) +
+                       (range == std::string::npos ? type.substr(colon) : ":" + type.substr(range));
+    if (option->get_expected_max() == CLI::detail::expected_max_vector_size) {
+        text += " ...";
+    }
+    if (option->get_required()) {
+        text += " " + get_label("REQUIRED");
+    }
+    for (const CLI::Option* other : option->get_excludes()) {
+        text += " " + get_label("Excludes") + ": " + other->get_name();
+    }
+    return text;
+}
+
+std::string HelpPage::make_option_desc(const CLI::Option* option) const {
+    const std::string& about = option->get_description();
+    const std::string value = option->get_default_str();
+    // No word or number: nothing, an empty list, or a path, whose text tells it. Zero stands for something else.
+    const bool tells = !value.empty() && value != "0" && std::isalnum(value.front()) != 0 &&
+                       about.find(chinese_ ? "默认" : "default") == std::string::npos;
+    return !tells ? about
+                  : about + (chinese_ ? "（默认 " + value + "）" : " (default " + value + ")");
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,129 @@
+#include "client/cli/shell/record_json.h"
+
+#include <boost/json/array.hpp>
+#include <boost/json/object.hpp>
+#include <boost/json/serialize.hpp>
+#include <charconv>
+#include <cstdio>
+
+#include "ledger/base/error.h"
+#include "ledger/codec/block.pb.h"
+#include "ledger/codec/canonical.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/model/state_record.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace json = boost::json;
+
+constexpr std::size_t kReceiptBytesMax = 16U << 20U;
+
+void name_codes(json::object& receipt) {
+    const auto name_one = [](json::object& object) {
+        const auto* number = object.if_contains("code");
+        if (number != nullptr && number->is_int64()) {
+            const auto code = code_from_number(static_cast<std::uint32_t>(number->get_int64()));
+            object["code"] = code ? json::value(text(*code)) : json::value("UNKNOWN");
+        } else if (number != nullptr && number->is_uint64()) {
+            const auto code = code_from_number(static_cast<std::uint32_t>(number->get_uint64()));
+            object["code"] = code ? json::value(text(*code)) : json::value("UNKNOWN");
+        }
+    };
+    name_one(receipt);
+    for (auto& result : receipt["results"].as_array()) {
+        name_one(result.as_object());
+    }
+}
+
+}  // namespace
+
+json::value decoded_record(const Bytes& key, const Bytes& value) {
+    const auto record = decode_record(key, value);
+    return record != nullptr ? json::value(to_json(*record)) : json::string(to_hex(value));
+}
+
+json::value decoded_receipt(const Bytes& receipt) {
+    const auto message = decode<wire::Receipt>(receipt, kReceiptBytesMax);
+    if (!message) {
+        return json::string(to_hex(receipt));
+    }
+    json::object object = to_json(*message);
+    name_codes(object);
+    return object;
+}
+
+std::string member_text(const json::object& object, std::string_view name) {
+    const auto* value = object.if_contains(name);
+    const auto* text = value == nullptr ? nullptr : value->if_string();
+    return text == nullptr ? std::string() : std::string(text->data(), text->size());
+}
+
+std::uint64_t member_number(const json::object& object, std::string_view name) {
+    const auto* value = object.if_contains(name);
+    if (value != nullptr && value->is_int64()) {
+        return static_cast<std::uint64_t>(value->get_int64());
+    }
+    const std::string text = member_text(object, name);
+    std::uint64_t number = 0;
+    std::from_chars(text.data(), text.data() + text.size(), number);
+    return number;
+}
+
+std::string pretty_json(const json::value& value, std::size_t indent) {
+    const std::string blanks(indent, ' ');
+    if (value.is_object() && !value.get_object().empty()) {
+        std::string text;
+        for (const auto& member : value.get_object()) {
+            const bool nested =
+                (member.value().is_object() && !member.value().get_object().empty()) ||
+                (member.value().is_array() && !member.value().get_array().empty());
+            text += blanks + std::string(member.key()) + ":" +
+                    (nested ? "\n" + pretty_json(member.value(), indent + 2)
+                            : " " + pretty_json(member.value(), 0) + "\n");
+        }
+        return text;
+    }
+    if (value.is_array() && !value.get_array().empty()) {
+        std::string text;
+        for (const auto& item : value.get_array()) {
+            std::string inner = pretty_json(item, indent + 2);
+            if (item.is_object() || item.is_array()) {
+                inner.replace(indent, 1, "-");
+                text += inner;
+            } else {
+                text += blanks + "- " + pretty_json(item, 0) + "\n";
+            }
+        }
+        return text;
+    }
+    return value.is_string() ? visible(value.get_string()) : json::serialize(value);
+}
+
+std::string visible(std::string_view text) {
+    std::string shown;
+    for (std::size_t i = 0; i < text.size();) {
+        const auto lead = static_cast<unsigned char>(text[i]);
+        const std::size_t length = lead < 0x80 ? 1 : lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4;
+        const std::string_view piece = text.substr(i, length);
+        i += length;
+        std::uint32_t point = length == 1 ? lead : lead & (0x7fU >> length);
+        for (std::size_t k = 1; k < piece.size(); ++k) {
+            point = point << 6U | (static_cast<unsigned char>(piece[k]) & 0x3fU);
+        }
+        const bool hidden =
+            point < 0x20 || (point >= 0x7f && point < 0xa0) || point == 0x61c ||
+            (point >= 0x200b && point <= 0x200f) || (point >= 0x2028 && point <= 0x202e) ||
+            (point >= 0x2060 && point <= 0x206f) || point == 0xfeff || piece.size() != length;
+        if (!hidden) {
+            shown += piece;
+            continue;
+        }
+        char number[16];
+        const int size = std::snprintf(number, sizeof number, "\\u{%x}", point);
+        shown.append(number, static_cast<std::size_t>(size));
+    }
+    return shown;
+}
+
+}  // namespace sanquan::cli

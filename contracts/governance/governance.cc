@@ -1,0 +1,134 @@
+#include "contracts/governance/governance.h"
+
+#include <algorithm>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
+#include "contracts/core/rules.h"
+#include "contracts/governance/nodes.h"
+#include "contracts/parties/key_records.h"
+#include "contracts/parties/roles.h"
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::contracts {
+namespace {
+
+constexpr int kPendingVersionsMax = 8;
+
+// The most members that a quorum may ask for. Of three or more one may be missing: it would otherwise end governance for ever
+// when it loses its keys.
+std::uint64_t quorum_max(std::uint64_t members) { return members > 2 ? members - 1 : members; }
+
+// A quorum is more than half of the members, and can be reached.
+Verdict check_quorum(std::uint64_t quorum, const ReadView& view) {
+    const auto governance = load_existing<wire::GovernanceRecord>(view, keys::governance());
+    const auto members = static_cast<std::uint64_t>(governance.members_size());
+    if (quorum <= quorum_max(members) && 2 * quorum > members) {
+        return kPass;
+    }
+    return refuse(Code::kQuorumUnreachable, {fact("quorum", quorum), fact("members", members)},
+                  {fact("quorum_above", members / 2), fact("quorum_at_most", quorum_max(members))});
+}
+
+Verdict check_parameter(const wire::SetRuleParameter& change, const ReadView& view,
+                        const Context& context) {
+    const auto which = find_parameter(change.name());
+    if (!which) {
+        return refuse(Code::kParameterUnknown, {fact("parameter", change.name())});
+    }
+    const ParameterInfo& bounds = info(*which);
+    if (change.value() < bounds.least || change.value() > bounds.most) {
+        return refuse(Code::kParameterOutOfBounds, {fact("value", change.value())},
+                      {fact("at_least", bounds.least), fact("at_most", bounds.most)});
+    }
+    const std::uint64_t delay = parameter(view, context, Parameter::kActivationDelayBlocks);
+    // Subtracted, not added: the height that was asked for may be the largest number.
+    if (change.activation_height() <= context.height.value ||
+        change.activation_height() - context.height.value < delay) {
+        return refuse(Code::kActivationTooEarly,
+                      {fact("activation_height", change.activation_height()),
+                       fact("height", context.height.value)},
+                      {fact("activation_height_at_least", context.height.value + delay)});
+    }
+    const auto record = load<wire::ParameterRecord>(view, keys::parameter(bounds.name));
+    const auto pending =
+        record ? std::count_if(record->versions().begin(), record->versions().end(),
+                               [&](const auto& version) {
+                                   return version.activation_height() > context.height.value;
+                               })
+               : 0;
+    if (pending >= kPendingVersionsMax) {
+        return refuse(Code::kTooManyPending, {fact("parameter", bounds.name)});
+    }
+    return *which == Parameter::kGovernanceQuorum ? check_quorum(change.value(), view) : kPass;
+}
+
+}  // namespace
+
+std::uint64_t governance_quorum(const ReadView& view, const BlockContext& block,
+                                const wire::GovernanceRecord& governance) {
+    const auto members = static_cast<std::uint64_t>(governance.members_size());
+    return std::clamp(
+        parameter(view, block.chain.profile, block.height, Parameter::kGovernanceQuorum).value,
+        members / 2 + 1, quorum_max(members));
+}
+
+LeadingGroup leading_group(const ReadView& view, const BlockContext& block) {
+    const auto governance = load_existing<wire::GovernanceRecord>(view, keys::governance());
+    LeadingGroup group{static_cast<std::uint32_t>(governance_quorum(view, block, governance)), {}};
+    for (const std::string& id : governance.members()) {
+        const auto record = load_existing<wire::OrganisationRecord>(view, keys::organisation(id));
+        GroupMember& member = group.members.emplace_back(GroupMember{id, record.threshold(), {}});
+        for (const std::string& key_id : record.keys()) {
+            const auto key = load_existing<wire::KeyRecord>(view, keys::key(key_id));
+            if (is_live(key, block.time)) {
+                member.keys.push_back(to_public_key(key.key()));
+            }
+        }
+    }
+    return named_group(std::move(group));
+}
+
+bool has_new_keys(const ReadView& view, const std::string& member, std::uint64_t since_ms) {
+    const auto record = find_organisation(view, member);
+    return record && record->claimed_ms() != 0 && record->claimed_ms() >= since_ms;
+}
+
+std::uint64_t count_members(const wire::GovernanceRecord& governance,
+                            const google::protobuf::RepeatedPtrField<std::string>& organisations) {
+    const auto& members = governance.members();
+    return static_cast<std::uint64_t>(
+        std::count_if(organisations.begin(), organisations.end(), [&](const std::string& id) {
+            return std::binary_search(members.begin(), members.end(), id);
+        }));
+}
+
+void insert_ascending(google::protobuf::RepeatedPtrField<std::string>& list, ByteView entry) {
+    if (!std::binary_search(list.begin(), list.end(), entry, std::less<>())) {
+        *list.Add() = std::string(entry);
+        std::sort(list.begin(), list.end());
+    }
+}
+
+Verdict check_action(const wire::SubmitProposal& proposal, const ReadView& view,
+                     const Context& context) {
+    if (proposal.has_grant_role()) {
+        return check_grant(proposal.grant_role(), Authority::kLeadingGroup, view, context);
+    }
+    if (proposal.has_revoke_role()) {
+        return check_revocation(proposal.revoke_role(), Authority::kLeadingGroup, view, context);
+    }
+    if (proposal.has_admit_node()) {
+        return check_action(proposal.admit_node(), view, context);
+    }
+    if (proposal.has_remove_node()) {
+        return check_action(proposal.remove_node(), view, context);
+    }
+    if (proposal.has_set_validators()) {
+        return check_action(proposal.set_validators(), view, context);
+    }
+    return check_parameter(proposal.set_rule_parameter(), view, context);
+}
+
+}  // namespace sanquan::contracts

@@ -1,0 +1,74 @@
+// SubmitProposal: a member of the leading group, or its office, puts one action to the vote.
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
+#include "contracts/core/rules.h"
+#include "contracts/governance/governance.h"
+#include "contracts/governance/nodes.h"
+#include "contracts/parties/roles.h"
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::contracts {
+namespace {
+
+constexpr ByteView kProposalReference = "proposal";
+
+// Exactly one action, of the right shape.
+Verdict check_actions(const wire::SubmitProposal& proposal) {
+    std::uint64_t actions = proposal.has_set_rule_parameter() ? 1 : 0;
+    Verdict verdict;
+    const auto add = [&](bool stands, const auto& action) {
+        if (stands) {
+            ++actions;
+            verdict = check_shape(action);
+        }
+    };
+    add(proposal.has_grant_role(), proposal.grant_role());
+    add(proposal.has_revoke_role(), proposal.revoke_role());
+    add(proposal.has_admit_node(), proposal.admit_node());
+    add(proposal.has_remove_node(), proposal.remove_node());
+    add(proposal.has_set_validators(), proposal.set_validators());
+    return actions == 1 ? verdict : refuse(Code::kProposalShape, {fact("actions", actions)});
+}
+
+}  // namespace
+
+Verdict SubmitProposal::preflight(const Operation& operation, const Context& context) {
+    SANQUAN_TRY_PASS(check_reference(operation.reference()));
+    SANQUAN_TRY_PASS(check_reason(operation.reason()));
+    SANQUAN_TRY_PASS(check_actions(operation));
+    if (operation.voting_ends_ms() <= context.time.value) {
+        return refuse(Code::kBadPeriod, {fact("voting_ends", TimeMs{operation.voting_ends_ms()}),
+                                         fact("now", context.time)});
+    }
+    return kPass;
+}
+
+Verdict SubmitProposal::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+    const auto& [operation, context] = preflighted;
+    SANQUAN_TRY_PASS(require_any_role(view, context, {wire::LEADING_GROUP, wire::OFFICE}));
+    SANQUAN_TRY_PASS(
+        require_unused_reference(view, context, kProposalReference, operation.reference()));
+    const std::uint64_t longest = parameter(view, context, Parameter::kVotingPeriodMsMax);
+    if (operation.voting_ends_ms() - context.time.value > longest) {
+        return refuse(Code::kBadPeriod, {fact("voting_ends", TimeMs{operation.voting_ends_ms()})},
+                      {fact("at_most", TimeMs{context.time.value + longest})});
+    }
+    SANQUAN_TRY_PASS(require_new(view, keys::proposal(make_id("GP", context))));
+    return check_action(operation, view, context);
+}
+
+Outcome SubmitProposal::apply(const Checked<Operation>& checked, Overlay& overlay) {
+    const auto& [operation, context] = checked;
+    const std::string id = make_id("GP", context);
+    wire::ProposalRecord record;
+    record.set_proposer(context.sender);
+    *record.mutable_proposal() = operation;
+    record.set_submitted_ms(context.time.value);
+    record.set_status(wire::PROPOSAL_OPEN);
+    store(overlay, keys::proposal(id), record);
+    use_reference(overlay, context, kProposalReference, operation.reference(), id);
+    return {id, {fact("voting_ends", TimeMs{operation.voting_ends_ms()})}};
+}
+
+}  // namespace sanquan::contracts

@@ -1,0 +1,43 @@
+// CancelOrder: the way back for an order that was not delivered. The seller may give up at any time, the buyer once the
+// delivery deadline has passed, the exchange (or who stands in for it) while the seller may not deliver. What was delivered is
+// settled, or refunded on a complaint.
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
+#include "contracts/market/market.h"
+#include "contracts/market/market_rules.h"
+#include "ledger/base/limits.h"
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::contracts {
+
+Verdict CancelOrderContract::preflight(const Operation& operation, const Context& /*context*/) {
+    return check_optional_name("reason", operation.reason(), limits::kNameBytesMax);
+}
+
+Verdict CancelOrderContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
+    const auto& context = stage.context;
+    const auto [order, refusal] = find_order(view, stage.operation.order());
+    if (refusal) {
+        return refusal;
+    }
+    SANQUAN_TRY_PASS(require_order_status(order, wire::FUNDED));
+    if (context.sender == order.seller()) {
+        return kPass;
+    }
+    if (!require_arbiter(view, context, order) && may_deliver(view, context, order)) {
+        return kPass;
+    }
+    SANQUAN_TRY_PASS(require_buyer(order, context));
+    if (context.time.value <= order.delivery_deadline_ms()) {
+        return refuse(Code::kOrderTooEarly, {fact("block_time", context.time)},
+                      {fact("block_time after", TimeMs{order.delivery_deadline_ms()})});
+    }
+    return kPass;
+}
+
+Outcome CancelOrderContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
+    return refund(overlay, find_order(overlay, stage.operation.order()).record, stage.context);
+}
+
+}  // namespace sanquan::contracts

@@ -1,0 +1,39 @@
+// Deliver 交付: the seller states the digest of what it handed over, before the delivery deadline, of data that may
+// still be traded, under a right that it still has.
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
+#include "contracts/market/market.h"
+#include "contracts/market/market_rules.h"
+#include "contracts/rights/reservation.h"
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::contracts {
+
+Verdict DeliverContract::preflight(const Operation& operation, const Context& /*context*/) {
+    return check_digest("delivered", operation.delivered());
+}
+
+Verdict DeliverContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
+    const auto [order, refusal] = find_order(view, stage.operation.order());
+    if (refusal) {
+        return refusal;
+    }
+    SANQUAN_TRY_PASS(require_seller(order, stage.context));
+    SANQUAN_TRY_PASS(require_order_status(order, wire::FUNDED));
+    SANQUAN_TRY_PASS(require_before("delivery_deadline", TimeMs{order.delivery_deadline_ms()},
+                                    stage.context.time));
+    SANQUAN_TRY_PASS(require_not_frozen(view, stage.context, keys::listing(order.listing())));
+    return may_deliver(view, stage.context, order);
+}
+
+Outcome DeliverContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
+    auto order = find_order(overlay, stage.operation.order()).record;
+    order.set_status(wire::DELIVERED);
+    order.set_delivered(stage.operation.delivered());
+    store(overlay, keys::order(order.id()), order);
+    reserve(promised_licence(overlay, order), overlay);
+    return {order.id(), {fact("status", "DELIVERED"), hex_fact("delivered", order.delivered())}};
+}
+
+}  // namespace sanquan::contracts

@@ -1,0 +1,173 @@
+// TradeOwnership: the owners sell a whole asset; ownership and money change hands in one operation.
+//
+// Of several owners one is named as the seller and each other signs; the price is paid out by their
+// shares. A share alone is not sold: the message names none, and whoever buys one would have to agree
+// with the others on every grant.
+//
+// The order of the questions is a promise to those who replay sales: the sender's reference, then
+// ownership, then the counterparty, then both parties' consent, then the asset, then the funds.
+#include <algorithm>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
+#include "contracts/market/ownership.h"
+#include "contracts/money/balances.h"
+#include "contracts/money/mandate.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
+#include "contracts/rights/sources.h"
+#include "contracts/rights/use_payment.h"
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::contracts {
+namespace {
+
+constexpr ByteView kTradeReference = "trade";
+
+// BOUND: a sale has the weight of one operation whatever the asset rests on and however many own it,
+// since batches of sales are what markets send. What rests on more can be licensed, but not sold whole.
+constexpr std::size_t kSourceGrantsOfSaleMax = 16;
+// Of all sources together: a source's record is read several times, with everybody who owns it.
+constexpr std::size_t kSourceOwnersOfSaleMax = 32;
+
+// Three owners cost no more reads than a source.
+std::size_t source_grants_max(const wire::AssetRecord& asset) {
+    const auto co_owners = static_cast<std::size_t>(asset.owners_size()) - 1;
+    return kSourceGrantsOfSaleMax - std::min(kSourceGrantsOfSaleMax, co_owners / 3);
+}
+
+Verdict check_owners_of_sources(const std::string& code, const ReadView& view) {
+    const auto derivation = load_existing<wire::DerivationRecord>(view, keys::derivation(code));
+    const auto sources = sources_of(view, derivation.inputs());
+    SANQUAN_ASSERT(sources.has_value());  // the derivation was refused otherwise
+    std::size_t owners = 0;
+    for (const wire::AggregationInput& source : *sources) {
+        owners += static_cast<std::size_t>(load_asset(view, source.asset()).owners_size());
+        if (owners > kSourceOwnersOfSaleMax) {
+            return refuse(Code::kBadInputs, {fact("other_owners", std::uint64_t{owners})},
+                          {fact("at_most", std::uint64_t{kSourceOwnersOfSaleMax})});
+        }
+    }
+    return kPass;
+}
+
+std::string owners_text(const wire::AssetRecord& asset) {
+    std::string text;
+    for (const auto& share : asset.owners()) {
+        text.append(text.empty() ? "" : ", ").append(share.organisation());
+    }
+    return text;
+}
+
+// Basis points of the seller and of the co-owners who signed; 0 when the seller owns nothing.
+std::uint32_t share_sold(const wire::AssetRecord& asset, const wire::TradeOwnership& operation,
+                         const Context& context) {
+    std::uint32_t sold = share_of(asset, operation.seller());
+    for (const auto& owner : asset.owners()) {
+        if (sold > 0 && owner.organisation() != operation.seller() &&
+            context.signers.contains(owner.organisation())) {
+            sold += owner.basis_points();
+        }
+    }
+    return sold;
+}
+
+// The seller signs or has given a mandate; the others have signed.
+Verdict check_sellers(const wire::TradeOwnership& operation, const wire::AssetRecord& asset,
+                      const Context& context, const ReadView& view) {
+    SANQUAN_TRY_PASS(require_consent(view, context, operation.seller(), Side::kSell,
+                                     operation.asset(), operation.price()));
+    for (const auto& owner : asset.owners()) {
+        if (owner.organisation() != operation.seller()) {
+            SANQUAN_TRY_PASS(require_signer(view, context, owner.organisation()));
+        }
+    }
+    return kPass;
+}
+
+// A broker does not trade with the client in whose name it signs: it would set its own price.
+Verdict check_not_broker_and_party(const wire::TradeOwnership& operation,
+                                   const wire::AssetRecord& asset, const Context& context) {
+    // Every owner sells, whoever is named.
+    const std::string& seller =
+        share_of(asset, context.sender) > 0 ? context.sender : operation.seller();
+    const auto is_client_of_sender = [&](const std::string& party, const std::string& other) {
+        return other == context.sender && !context.signers.contains(party);
+    };
+    if (is_client_of_sender(operation.seller(), operation.buyer()) ||
+        is_client_of_sender(operation.buyer(), seller)) {
+        const auto& party =
+            operation.buyer() == context.sender ? operation.seller() : operation.buyer();
+        return refuse(Code::kSignatureRequired, {fact("missing_signature_of", party)});
+    }
+    return kPass;
+}
+
+}  // namespace
+
+Verdict TradeOwnership::preflight(const Operation& operation, const Context& /*context*/) {
+    SANQUAN_TRY_PASS(check_money(operation.price()));
+    return check_reference(operation.client_reference());
+}
+
+Verdict TradeOwnership::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+    const auto& [operation, context] = preflighted;
+    SANQUAN_TRY_PASS(
+        require_unused_reference(view, context, kTradeReference, operation.client_reference()));
+    const auto asset = load<wire::AssetRecord>(view, keys::asset(operation.asset()));
+    if (!asset) {
+        return refuse(Code::kNoSuchAsset, {fact("asset", operation.asset())});
+    }
+    const std::uint32_t sold = share_sold(*asset, operation, context);
+    if (sold != kBasisPointsWhole) {
+        return refuse(Code::kSellerNotOwner,
+                      {fact("seller", operation.seller()), fact("basis_points", sold)},
+                      {fact("seller", owners_text(*asset)),
+                       fact("basis_points", static_cast<std::uint64_t>(kBasisPointsWhole))});
+    }
+    if (!find_organisation(view, operation.buyer())) {
+        return refuse(Code::kBuyerUnknown, {fact("buyer", operation.buyer())});
+    }
+    if (operation.buyer() == operation.seller()) {
+        return refuse(Code::kSelfTrade, {fact("party", operation.seller())});
+    }
+    if (holds_role(view, context, operation.buyer(), wire::SETTLEMENT_BANK)) {
+        return refuse(Code::kRolesIncompatible,
+                      {fact("buyer", operation.buyer()),
+                       fact("role", keys::word(wire::SETTLEMENT_BANK))});  // it makes the money
+    }
+    SANQUAN_TRY_PASS(check_not_broker_and_party(operation, *asset, context));
+    SANQUAN_TRY_PASS(check_sellers(operation, *asset, context, view));
+    SANQUAN_TRY_PASS(require_consent(view, context, operation.buyer(), Side::kBuy,
+                                     operation.asset(), operation.price()));
+    if (asset->derived()) {
+        SANQUAN_TRY_PASS(check_owners_of_sources(operation.asset(), view));
+    }
+    SANQUAN_TRY_PASS(
+        ownership_tradable(view, context, operation.asset(), *asset, source_grants_max(*asset)));
+    if (asset->derived()) {
+        SANQUAN_TRY_PASS(check_price_of_derived(operation.asset(), view));
+    }
+    SANQUAN_TRY_PASS(require_currency(view, operation.price().currency()));
+    return require_funds(view, operation.buyer(), operation.price());
+}
+
+Outcome TradeOwnership::apply(const Checked<Operation>& checked, Overlay& overlay) {
+    const auto& [operation, context] = checked;
+    auto asset = load_existing<wire::AssetRecord>(overlay, keys::asset(operation.asset()));
+    debit(overlay, operation.buyer(), operation.price());
+    if (asset.derived()) {
+        pay_price_of_derived(operation.asset(), operation.price(), context, overlay);
+    } else {
+        credit_owners(overlay, asset.owners(), operation.price());
+    }
+    transfer_ownership(overlay, operation.asset(), std::move(asset), operation.buyer());
+    use_reference(overlay, context, kTradeReference, operation.client_reference(),
+                  operation.asset());
+    return {operation.asset(),
+            {fact("owner", operation.buyer()), fact("currency", operation.price().currency()),
+             fact("price", amount_of(operation.price()))}};
+}
+
+}  // namespace sanquan::contracts

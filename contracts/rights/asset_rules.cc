@@ -1,0 +1,275 @@
+#include "contracts/rights/asset_rules.h"
+
+#include <algorithm>
+#include <array>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/rules.h"
+#include "contracts/odrl/odrl_constraint.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/sources.h"
+#include "ledger/base/amount.h"
+#include "ledger/model/asset_code.h"
+
+namespace sanquan::contracts {
+
+namespace {
+
+// Purposes that touch people closely enough to need an ethics review (row 65); each covers what
+// lies below it.
+constexpr std::array<std::string_view, 5> kEthicsPurposes = {
+    "behaviour-prediction", "biometric-identification", "credit-scoring",
+    "genetic-research",     "minors-profiling",
+};
+
+bool needs_ethics(std::string_view purpose) {
+    return std::any_of(kEthicsPurposes.begin(), kEthicsPurposes.end(), [&](auto listed) {
+        const auto relation = odrl::relate(odrl::Operand::kPurpose, purpose, listed);
+        return relation == odrl::Relation::kSame || relation == odrl::Relation::kInside;
+    });
+}
+
+Verdict not_certified(std::string_view code, const wire::AssetRecord& asset) {
+    return refuse(
+        Code::kAssetNotCertified, {fact("asset", code), fact("status", name_of(asset.status()))},
+        {fact("status", "CERTIFIED"), fact("certifiable_after", TimeMs{asset.notice_ends_ms()})});
+}
+
+Verdict certified_record(const ReadView& view, const Context& context, std::string_view code,
+                         const wire::AssetRecord& asset) {
+    const wire::AssetStatus status = status_at(asset, context.time);
+    const std::vector<Fact> facts = {fact("asset", code), fact("status", name_of(status))};
+    if (status == wire::ASSET_SUSPENDED) {
+        return refuse(Code::kAssetSuspended, facts);
+    }
+    if (status == wire::ASSET_OBJECTED) {
+        return refuse(Code::kAssetObjected, facts);
+    }
+    if (status == wire::ASSET_EXPIRED) {
+        return refuse(Code::kAssetCertificateExpired, facts,
+                      {fact("before", TimeMs{asset.certificate_until_ms()}),
+                       fact("certificate", "renewed by the sector's authority")});
+    }
+    if (has_ended(status)) {
+        return refuse(Code::kAssetEnded, facts);
+    }
+    if (!is_certified(status)) {
+        return not_certified(code, asset);
+    }
+    return require_not_frozen(view, context, keys::asset(code));
+}
+
+Verdict review_in_force(const Context& context, std::string_view code,
+                        const wire::AssetRecord& asset, wire::ReviewKind kind,
+                        std::string_view sector = {}) {
+    std::vector<Fact> facts = {fact("asset", code), fact("review", name_of(kind))};
+    if (!sector.empty()) {
+        facts.push_back(fact("sector", sector));
+    }
+    const wire::ReviewMark* mark = find_review(asset, kind, sector);
+    if (mark == nullptr) {
+        return refuse(Code::kReviewMissing, std::move(facts));
+    }
+    if (!mark->passed()) {
+        return refuse(Code::kReviewNegative, std::move(facts));
+    }
+    if (context.time.value >= mark->valid_until_ms()) {
+        facts.push_back(fact("ended", TimeMs{mark->valid_until_ms()}));
+        facts.push_back(fact("now", context.time));
+        return refuse(Code::kReviewExpired, std::move(facts));
+    }
+    return kPass;
+}
+
+Verdict reviews_in_force(const ReadView& view, const Context& context, std::string_view code,
+                         const wire::AssetRecord& asset, const std::vector<std::string>& purposes) {
+    SANQUAN_TRY_PASS(review_in_force(context, code, asset, wire::SECRECY));
+    const auto from_level = parameter(view, context, Parameter::kSecurityReviewLevel);
+    if (static_cast<std::uint64_t>(asset.level()) >= from_level) {
+        SANQUAN_TRY_PASS(review_in_force(context, code, asset, wire::SECURITY_REVIEW));
+    }
+    if (std::any_of(purposes.begin(), purposes.end(), needs_ethics)) {
+        SANQUAN_TRY_PASS(review_in_force(context, code, asset, wire::ETHICS));
+    }
+    return kPass;
+}
+
+// A derived asset rests on every source, however far back: each grant live and none at core level,
+// each foreign sector's review in force.
+Verdict sources_live(const ReadView& view, const Context& context, std::string_view code,
+                     const wire::AssetRecord& asset, std::size_t source_grants_max) {
+    if (!asset.derived()) {
+        return kPass;
+    }
+    const auto derivation = load_existing<wire::DerivationRecord>(view, keys::derivation(code));
+    for (const std::string& sector : derivation.foreign_sectors()) {
+        SANQUAN_TRY_PASS(review_in_force(context, code, asset, wire::SECTOR_REVIEW, sector));
+    }
+    const auto sources = sources_of(view, derivation.inputs());
+    SANQUAN_ASSERT(sources.has_value());  // the derivation was refused otherwise
+    SANQUAN_TRY_PASS(sources_granted(view, context, *sources, source_grants_max));
+    for (const wire::AggregationInput& source : *sources) {
+        const wire::Level level = load_asset(view, source.asset()).level();
+        if (level >= wire::CORE) {
+            return refuse(
+                Code::kLevelCore,
+                {fact("asset", code), fact("input", source.asset()), fact("level", name_of(level))},
+                {fact("level_at_most", name_of(wire::IMPORTANT))});
+        }
+    }
+    return kPass;
+}
+
+}  // namespace
+
+std::uint32_t share_of(const wire::AssetRecord& asset, std::string_view organisation) {
+    for (const wire::OwnershipShare& owner : asset.owners()) {
+        if (owner.organisation() == organisation) {
+            return owner.basis_points();
+        }
+    }
+    return 0;
+}
+
+Verdict no_negative_review(std::string_view code, const wire::AssetRecord& asset) {
+    for (const wire::ReviewMark& mark : asset.reviews()) {
+        if (!mark.passed()) {
+            return refuse(Code::kReviewNegative,
+                          {fact("asset", code), fact("review", name_of(mark.kind()))});
+        }
+    }
+    return kPass;
+}
+
+Verdict certified(const ReadView& view, const Context& context, std::string_view code) {
+    const auto asset = load<wire::AssetRecord>(view, keys::asset(code));
+    return asset ? certified_record(view, context, code, *asset) : require_asset(view, code);
+}
+
+Verdict ownership_tradable(const ReadView& view, const Context& context, std::string_view code) {
+    SANQUAN_TRY_PASS(require_asset(view, code));
+    return ownership_tradable(view, context, code, load_asset(view, code), kSourceGrantsMax);
+}
+
+Verdict ownership_tradable(const ReadView& view, const Context& context, std::string_view code,
+                           const wire::AssetRecord& asset, std::size_t source_grants_max) {
+    SANQUAN_TRY_PASS(certified_record(view, context, code, asset));
+    if (asset.level() >= wire::CORE) {
+        return refuse(Code::kLevelCore,
+                      {fact("asset", code), fact("level", name_of(asset.level()))},
+                      {fact("level_at_most", name_of(wire::IMPORTANT))});
+    }
+    if (!asset.level_reviewed()) {
+        return refuse(Code::kLevelNotReviewed,
+                      {fact("asset", code), fact("level", name_of(asset.level()))},
+                      {fact("operation", "review_grading")});
+    }
+    SANQUAN_TRY_PASS(no_negative_review(code, asset));
+    return sources_live(view, context, code, asset, source_grants_max);
+}
+
+Verdict tradable(const ReadView& view, const Context& context, std::string_view code,
+                 const std::vector<std::string>& purposes) {
+    SANQUAN_TRY_PASS(require_asset(view, code));
+    const wire::AssetRecord asset = load_asset(view, code);
+    SANQUAN_TRY_PASS(ownership_tradable(view, context, code, asset, kSourceGrantsMax));
+    if (asset.responsible_officer().empty()) {
+        return refuse(Code::kNoResponsibleOfficer, {fact("asset", code)},
+                      {fact("operation", "amend_asset")});
+    }
+    if (asset.stage() < wire::PROCESSED) {
+        return refuse(Code::kStageOrder,
+                      {fact("asset", code), fact("stage", name_of(asset.stage()))},
+                      {fact("stage_at_least", name_of(wire::PROCESSED))});
+    }
+    if (asset.source_class() == wire::PERSONAL_DATA && !asset.desensitised()) {
+        return refuse(Code::kDesensitisingMissing, {fact("asset", code)});
+    }
+    return reviews_in_force(view, context, code, asset, purposes);
+}
+
+Verdict ethics_reviewed(const ReadView& view, const Context& context, std::string_view code,
+                        std::string_view purpose) {
+    return needs_ethics(purpose)
+               ? review_in_force(context, code, load_asset(view, code), wire::ETHICS)
+               : kPass;
+}
+
+Verdict authority_of_sector(const ReadView& view, const Context& context,
+                            std::string_view organisation, std::string_view sector) {
+    if (holds_role(view, context, organisation, wire::SECTOR_AUTHORITY, sector)) {
+        return kPass;
+    }
+    const auto record = load<wire::SectorRecord>(view, keys::sector(sector));
+    const std::string lead = record ? record->lead() : std::string();
+    return refuse(Code::kNotAssetAuthority,
+                  {fact("organisation", organisation), fact("sector", sector)},
+                  {fact("sector_authority", lead.empty() ? "none yet" : lead)});
+}
+
+bool is_sold(const ReadView& view, const Context& context, std::string_view code) {
+    const auto grants = load<wire::GrantIndexRecord>(view, keys::grants(code));
+    return grants &&
+           (grants->open_deliveries() > 0 || context.time.value < grants->sold_until_ms());
+}
+
+std::vector<Fact> when_unsold(const ReadView& view, std::string_view code) {
+    const auto grants = load_existing<wire::GrantIndexRecord>(view, keys::grants(code));
+    return {fact("open_deliveries", std::uint64_t{0}),
+            fact("not_before", TimeMs{grants.sold_until_ms()})};
+}
+
+Verdict impartial_authority(const ReadView& view, const Context& context, std::string_view code,
+                            const wire::AssetRecord& asset) {
+    const std::string& sender = context.sender;
+    if (share_of(asset, sender) > 0) {
+        return refuse(Code::kNotAssetAuthority,
+                      {fact("organisation", sender), fact("owner", "yes")},
+                      {fact("organisation", "an authority that owns no part of the asset")});
+    }
+    const auto is_authority = [&](const std::string& organisation) {
+        return holds_role(view, context, organisation, wire::INFORMATISATION_AUTHORITY) ||
+               holds_role(view, context, organisation, wire::SECTOR_AUTHORITY, sector_of(code));
+    };
+    const bool stands_in =
+        holds_role(view, context, sender, wire::LEADING_GROUP) &&
+        std::any_of(asset.owners().begin(), asset.owners().end(),
+                    [&](const auto& owner) { return is_authority(owner.organisation()); });
+    return stands_in || is_authority(sender)
+               ? kPass
+               : authority_of_sector(view, context, sender, sector_of(code));
+}
+
+Verdict assessor(const ReadView& view, const Context& context, std::string_view code,
+                 const wire::AssetRecord& asset) {
+    const std::string_view sector = sector_of(code);
+    const bool is_biased =
+        std::any_of(asset.owners().begin(), asset.owners().end(), [&](const auto& owner) {
+            return holds_role(view, context, owner.organisation(), wire::SECTOR_AUTHORITY, sector);
+        });
+    return is_biased ? impartial_authority(view, context, code, asset)
+                     : authority_of_sector(view, context, context.sender, sector);
+}
+
+void advance_stage(Overlay& overlay, std::string_view code, wire::Stage stage) {
+    wire::AssetRecord asset = load_asset(overlay, code);
+    SANQUAN_ASSERT(asset.stage() == stage || static_cast<int>(asset.stage()) + 1 == stage);
+    if (asset.stage() != stage) {
+        asset.set_stage(stage);
+        store(overlay, keys::asset(code), asset);
+    }
+}
+
+void transfer_ownership(Overlay& overlay, std::string_view code, wire::AssetRecord asset,
+                        const std::string& buyer) {
+    SANQUAN_ASSERT(is_certified(asset.status()));
+    asset.clear_owners();
+    wire::OwnershipShare& owner = *asset.add_owners();
+    owner.set_organisation(buyer);
+    owner.set_basis_points(kBasisPointsWhole);
+    asset.set_status(wire::ASSET_TRANSFERRED);
+    store(overlay, keys::asset(code), asset);
+}
+
+}  // namespace sanquan::contracts

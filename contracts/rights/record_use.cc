@@ -1,0 +1,165 @@
+// RecordUse 使用: the holder states one use or several; every constraint of the grant and of what
+// it rests on must hold.
+//
+// Uses are counted at each grant of the chain that limits them, so ten sublicences of a licence for
+// ten uses still allow ten, and at the asset when it was derived for so many; those of a licence that was
+// sold were taken from the seller's at the delivery. A refused use changes nothing. What it costs is paid in the same operation (use_payment.h).
+#include <algorithm>
+#include <limits>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/odrl/odrl.h"
+#include "contracts/odrl/odrl_constraint.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
+#include "contracts/rights/grant_chain.h"
+#include "contracts/rights/rights.h"
+#include "contracts/rights/use_payment.h"
+#include "ledger/base/limits.h"
+#include "ledger/codec/state_market.pb.h"
+
+namespace sanquan::contracts {
+
+namespace {
+
+// The grant itself counts its uses, and so does each that it rests on and that limits them. Elsewhere
+// in the chain no count is in the way: who passed a right on could end it by stating endless uses.
+bool is_counted(const wire::RecordUse& operation, const GrantLink& link) {
+    return link.id == operation.grant() || has_operand(link.record.constraints(), "count");
+}
+
+std::uint64_t used_before(const ReadView& view, const wire::RecordUse& operation,
+                          const GrantLink& link) {
+    const auto usage = is_counted(operation, link)
+                           ? load<wire::UsageRecord>(view, keys::use(link.id))
+                           : std::nullopt;
+    return usage ? usage->count() : 0;
+}
+
+Verdict check_count(const wire::RecordUse& operation, const GrantLink& link, std::uint64_t before) {
+    const bool paid_each = has_operand(link.record.constraints(), "payAmount");
+    if (operation.count() == 0 || (paid_each && operation.count() != 1)) {
+        return refuse(Code::kUseCountInvalid, {fact("count", operation.count())},
+                      {fact("count", paid_each ? "1" : "1 or more")});
+    }
+    if (operation.count() > std::numeric_limits<std::uint64_t>::max() - before) {
+        return refuse(Code::kUseCountExceeded, {fact("used", before)});
+    }
+    return kPass;
+}
+
+// What was bought for a purpose is used for it: the sale asked for the reviews of no other. Where no
+// sale has asked, the use does. `last`: of the counting links, the only one that an order can have made.
+Verdict check_purpose(const wire::RecordUse& operation, const Context& context,
+                      const ReadView& view, const GrantLink& last) {
+    const std::string& order = last.record.order();
+    const std::string ordered =
+        order.empty() ? std::string()
+                      : load_existing<wire::OrderRecord>(view, keys::order(order)).purpose();
+    if (ordered.empty()) {
+        return ethics_reviewed(view, context, last.record.asset(), operation.purpose());
+    }
+    const auto relation = odrl::relate(odrl::Operand::kPurpose, operation.purpose(), ordered);
+    return relation == odrl::Relation::kSame || relation == odrl::Relation::kInside
+               ? kPass
+               : refuse(Code::kUsePurpose,
+                        {fact("purpose", operation.purpose()), fact("grant", last.id)},
+                        {fact("purpose", ordered)});
+}
+
+Verdict check_link(const wire::RecordUse& operation, const Context& context, const ReadView& view,
+                   const GrantLink& link) {
+    const std::uint64_t before = used_before(view, operation, link);
+    SANQUAN_TRY_PASS(check_count(operation, link, before));
+    UseFacts facts;
+    facts.time = context.time;
+    facts.count = before + operation.count();
+    facts.purpose = operation.purpose();
+    facts.recipient = operation.recipient();
+    facts.spatial = operation.spatial();
+    facts.paid = operation.has_paid() ? &operation.paid() : nullptr;
+    Verdict verdict = permits(link.record.constraints(), facts);
+    if (verdict) {
+        verdict->facts.push_back(fact(link.id == link.record.asset() ? "asset" : "grant", link.id));
+        verdict->facts.push_back(fact("used_before", before));
+    }
+    return verdict;
+}
+
+// The grants at which a use counts: up to a licence that an order paid for. Its uses were taken from
+// what it rests on when it was delivered, and lie within what that allows, so that no seller uses up
+// what it sold.
+std::vector<GrantLink> counting_links(const ReadView& view, std::vector<GrantLink> chain) {
+    const auto sold = std::find_if(chain.begin(), chain.end(), [](const GrantLink& link) {
+        return !link.record.order().empty();
+    });
+    if (sold != chain.end()) {
+        chain.erase(sold + 1, chain.end());
+    } else if (auto limit = derivation_limit(view, chain.front().record.asset())) {
+        chain.push_back(std::move(*limit));
+    }
+    return chain;
+}
+
+std::uint64_t add_use(const wire::RecordUse& operation, const Context& context,
+                      const GrantLink& link, Overlay& overlay) {
+    const Bytes key = keys::use(link.id);
+    auto usage = load<wire::UsageRecord>(overlay, key).value_or(wire::UsageRecord());
+    if (usage.first_use_ms() == 0) {
+        usage.set_first_use_ms(context.time.value);
+    }
+    usage.set_count(usage.count() + operation.count());
+    usage.set_last_use_ms(context.time.value);
+    store(overlay, key, usage);
+    return usage.count();
+}
+
+}  // namespace
+
+Verdict RecordUseContract::preflight(const Operation& operation, const Context& /*context*/) {
+    if (!wire::Action_IsValid(operation.action()) ||
+        operation.action() == wire::ACTION_UNSPECIFIED) {
+        return refuse(Code::kBadChoice, {fact("field", "action")});
+    }
+    SANQUAN_TRY_PASS(
+        check_optional_name("purpose", operation.purpose(), limits::kReferenceBytesMax));
+    SANQUAN_TRY_PASS(
+        check_optional_name("recipient", operation.recipient(), limits::kIdentifierBytesMax));
+    SANQUAN_TRY_PASS(
+        check_optional_name("spatial", operation.spatial(), limits::kReferenceBytesMax));
+    return operation.has_paid() ? check_money(operation.paid()) : kPass;
+}
+
+Verdict RecordUseContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
+    const Operation& operation = stage.operation;
+    const Context& context = stage.context;
+    SANQUAN_TRY_PASS(require_grant(view, operation.grant()));
+    const auto chain = grant_chain(view, operation.grant());
+    SANQUAN_TRY_PASS(may_act_under(view, context, operation.grant(), context.sender,
+                                   chain.front().record.asset(), operation.action()));
+    const auto links = counting_links(view, chain);
+    for (const GrantLink& link : links) {
+        SANQUAN_TRY_PASS(check_link(operation, context, view, link));
+    }
+    SANQUAN_TRY_PASS(check_purpose(operation, context, view, links.back()));
+    return check_payment(operation, chain, context, view);
+}
+
+Outcome RecordUseContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
+    const Operation& operation = stage.operation;
+    const auto chain = grant_chain(overlay, operation.grant());
+    const auto links = counting_links(overlay, chain);
+    const std::uint64_t count = add_use(operation, stage.context, links.front(), overlay);
+    for (std::size_t i = 1; i < links.size(); ++i) {
+        if (is_counted(operation, links[i])) {
+            add_use(operation, stage.context, links[i], overlay);
+        }
+    }
+    if (operation.has_paid()) {
+        pay(operation, chain, stage.context, overlay);
+    }
+    return {operation.grant(), {fact("used", count), fact("asset", chain.front().record.asset())}};
+}
+
+}  // namespace sanquan::contracts

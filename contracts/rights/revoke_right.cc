@@ -1,0 +1,76 @@
+// RevokeRight 撤销: one record changes; every grant that rests on it is dead from then on
+// (grant_live walks the chain). Whoever owns the asset now may revoke, and who passed a right on that
+// it holds; who sold the asset may no more. A licence that an order paid for is revoked with its
+// holder's signature, or for cause by an authority.
+#include <array>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
+#include "contracts/rights/grant_chain.h"
+#include "contracts/rights/rights.h"
+#include "ledger/model/asset_code.h"
+
+namespace sanquan::contracts {
+
+namespace {
+
+bool may_revoke(const ReadView& view, const Context& context, const wire::GrantRecord& grant) {
+    const std::string& sender = context.sender;
+    const bool is_owner = !owner_may(view, context, sender, grant.asset(), wire::VETO);
+    const bool passed_it_on = !grant.parent().empty() && sender == grant.grantor();
+    if (is_owner || passed_it_on) {
+        // What was sold and paid for is not taken back by those who sold it.
+        if (!grant.order().empty() || context.signers.contains(grant.holder())) {
+            return context.signers.contains(grant.holder());
+        }
+        // Nor is anything by who has lost the right since, but for cause.
+        if (is_owner || !chain_in_force(view, context, term_chain(view, grant.parent()))) {
+            return true;
+        }
+    }
+    constexpr std::array kAuthorities = {wire::INFORMATISATION_AUTHORITY, wire::SECRECY_AUTHORITY,
+                                         wire::CYBER_SECURITY_AUTHORITY};
+    for (const wire::Role role : kAuthorities) {
+        if (holds_role(view, context, sender, role)) {
+            return true;
+        }
+    }
+    return !authority_of_sector(view, context, sender, sector_of(grant.asset()));
+}
+
+}  // namespace
+
+Verdict RevokeRightContract::preflight(const Operation& operation, const Context& /*context*/) {
+    return check_reason(operation.reason());
+}
+
+Verdict RevokeRightContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
+    const std::string& id = stage.operation.grant();
+    SANQUAN_TRY_PASS(require_grant(view, id));
+    const auto grant = load_existing<wire::GrantRecord>(view, keys::grant(id));
+    if (!may_revoke(view, stage.context, grant)) {
+        return refuse(Code::kNotRevoker,
+                      {fact("sender", stage.context.sender), fact("order", grant.order())},
+                      {grant.order().empty() ? fact("sender", "an owner of the asset")
+                                             : fact("signature_of", "the grant's holder")});
+    }
+    if (grant.revoked_ms() != 0) {
+        return refuse(Code::kGrantRevoked,
+                      {fact("grant", id), fact("revoked_by", grant.revoked_by()),
+                       fact("revoked_at", TimeMs{grant.revoked_ms()})});
+    }
+    return kPass;
+}
+
+Outcome RevokeRightContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
+    const std::string& id = stage.operation.grant();
+    auto grant = load_existing<wire::GrantRecord>(overlay, keys::grant(id));
+    grant.set_revoked_ms(stage.context.time.value);
+    grant.set_revoked_by(stage.context.sender);
+    store(overlay, keys::grant(id), grant);
+    return {id, {fact("asset", grant.asset()), fact("holder", grant.holder())}};
+}
+
+}  // namespace sanquan::contracts

@@ -1,0 +1,224 @@
+#include "contracts/rights/use_payment.h"
+
+#include <algorithm>
+#include <set>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/rules.h"
+#include "contracts/market/market_rules.h"
+#include "contracts/money/balances.h"
+#include "contracts/odrl/odrl.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
+#include "contracts/rights/sources.h"
+#include "ledger/base/limits.h"
+#include "ledger/model/asset_code.h"
+
+namespace sanquan::contracts {
+
+namespace {
+
+using Owners = google::protobuf::RepeatedPtrField<wire::OwnershipShare>;
+
+bool asks_for_payment(const std::vector<GrantLink>& chain) {
+    return std::any_of(chain.begin(), chain.end(), [](const GrantLink& link) {
+        return has_operand(link.record.constraints(), "payAmount");
+    });
+}
+
+// Stands for the owners of the asset, who share one payment.
+const std::string kOwners;
+
+const std::string& payee_of(const wire::GrantRecord& grant) {
+    return grant.parent().empty() ? kOwners : grant.grantor();
+}
+
+// Whom one use pays, each the whole of `paid`: the grantors of the links that ask for a payment, or
+// the grant's own when none does.
+std::set<std::string> payees_of(const std::vector<GrantLink>& chain) {
+    std::set<std::string> payees;
+    for (const GrantLink& link : chain) {
+        if (has_operand(link.record.constraints(), "payAmount")) {
+            payees.insert(payee_of(link.record));
+        }
+    }
+    if (payees.empty()) {
+        payees.insert(payee_of(chain.front().record));
+    }
+    return payees;
+}
+
+// What was paid under the grant so far in `currency`; the same money may come round at every use,
+// so nothing but this check bounds the sum.
+Amount paid_before(const wire::UsageRecord& usage, const std::string& currency) {
+    for (const wire::Money& sum : usage.paid()) {
+        if (sum.currency() == currency) {
+            return amount_of(sum);
+        }
+    }
+    return {};
+}
+
+// What the holder pays with this use, and the sum that its record would then show.
+struct Payment {
+    Amount now;
+    Amount sum;
+};
+
+Result<Payment> payment_of(const wire::RecordUse& operation, const std::vector<GrantLink>& chain,
+                           const ReadView& view) {
+    const auto usage =
+        load<wire::UsageRecord>(view, keys::use(operation.grant())).value_or(wire::UsageRecord());
+    Payment payment;
+    SANQUAN_TRY_ASSIGN(payment.now, amount_of(operation.paid()).times(payees_of(chain).size()));
+    SANQUAN_TRY_ASSIGN(payment.sum,
+                       paid_before(usage, operation.paid().currency()).plus(payment.now));
+    return payment;
+}
+
+// Money for a use sells the use now, asked for or not: what a review or a grading found since the
+// licence was granted counts. One that operates prepares data for the market, so no stage or review
+// is asked of it yet, unless its licence names no price.
+Verdict check_sale(const wire::RecordUse& operation, const std::vector<GrantLink>& chain,
+                   const Context& context, const ReadView& view) {
+    const wire::GrantRecord& grant = chain.front().record;
+    for (const std::string& payee : payees_of(chain)) {
+        if (payee != kOwners) {
+            SANQUAN_TRY_PASS(require_no_judge(view, context, grant.asset(), payee));
+        }
+    }
+    if (grant.right() == wire::OPERATION_MANAGEMENT && asks_for_payment(chain)) {
+        return ownership_tradable(view, context, grant.asset());
+    }
+    // A price that the licence names was judged when it was granted, perhaps before the franchise.
+    if (grant.right() == wire::USAGE && !asks_for_payment(chain)) {
+        SANQUAN_TRY_PASS(
+            require_franchise(view, context, sector_of(grant.asset()), grant.grantor()));
+    }
+    return tradable(view, context, grant.asset(), {operation.purpose()});
+}
+
+// Those who own the asset or a source of it and are no payee, in basis points of them all.
+Owners other_owners(const std::string& code, const std::set<std::string>& payees,
+                    const ReadView& view) {
+    auto shares = owners_with_sources(view, code);
+    for (const std::string& payee : payees) {
+        shares.erase(payee);
+    }
+    if (payees.contains(kOwners)) {
+        const wire::AssetRecord asset = load_asset(view, code);
+        for (const wire::OwnershipShare& owner : asset.owners()) {
+            shares.erase(owner.organisation());
+        }
+    }
+    std::uint64_t sum = 0;
+    for (const auto& [organisation, share] : shares) {
+        sum += share;
+    }
+    Owners owners;
+    auto left = kBasisPointsWhole;
+    for (const auto& [organisation, share] : shares) {
+        wire::OwnershipShare& owner = *owners.Add();
+        owner.set_organisation(organisation);
+        owner.set_basis_points(static_cast<std::uint32_t>(share * kBasisPointsWhole / sum));
+        left -= owner.basis_points();
+    }
+    if (left > 0 && !owners.empty()) {
+        owners[0].set_basis_points(owners[0].basis_points() + left);
+    }
+    return owners;
+}
+
+// What `others` get of a price. Rounded up: uses may cost a few fen each, and nothing of each would be nothing of all.
+Amount part_of(const Owners& others, Amount price, const Context& context, const ReadView& view) {
+    const auto least = parameter(view, context, Parameter::kOwnersShareMin);
+    return others.empty() ? Amount() : price.share_rounded_up(static_cast<std::uint32_t>(least));
+}
+
+// BOUND: one payment writes no more balances than this; a listing's split has room for fewer.
+Verdict check_other_owners(const std::string& code, const std::set<std::string>& payees,
+                           const ReadView& view) {
+    const auto others = static_cast<std::uint64_t>(other_owners(code, payees, view).size());
+    return others <= limits::kOwnersMax
+               ? kPass
+               : refuse(Code::kNoOwnerShare, {fact("other_owners", others)},
+                        {fact("at_most", std::uint64_t{limits::kOwnersMax})});
+}
+
+void set_paid(wire::UsageRecord& usage, const wire::Money& sum) {
+    for (wire::Money& present : *usage.mutable_paid()) {
+        if (present.currency() == sum.currency()) {
+            present = sum;
+            return;
+        }
+    }
+    *usage.add_paid() = sum;
+    std::sort(usage.mutable_paid()->begin(), usage.mutable_paid()->end(),
+              [](const auto& a, const auto& b) { return a.currency() < b.currency(); });
+}
+
+}  // namespace
+
+Verdict check_payment(const wire::RecordUse& operation, const std::vector<GrantLink>& chain,
+                      const Context& context, const ReadView& view) {
+    if (!operation.has_paid()) {
+        return kPass;
+    }
+    SANQUAN_TRY_PASS(require_currency(view, operation.paid().currency()));
+    const Result<Payment> payment = payment_of(operation, chain, view);
+    if (!payment) {
+        return refuse(payment.error(), "paid");
+    }
+    SANQUAN_TRY_PASS(
+        require_funds(view, context.sender, make_money(operation.paid().currency(), payment->now)));
+    SANQUAN_TRY_PASS(check_sale(operation, chain, context, view));
+    return check_other_owners(chain.front().record.asset(), payees_of(chain), view);
+}
+
+Verdict check_price_of_derived(const std::string& code, const ReadView& view) {
+    return check_other_owners(code, {kOwners}, view);
+}
+
+void pay_price_of_derived(const std::string& code, const wire::Money& price, const Context& context,
+                          Overlay& overlay) {
+    const Owners others = other_owners(code, {kOwners}, overlay);
+    const Amount others_part = part_of(others, amount_of(price), context, overlay);
+    credit_owners(overlay, load_asset(overlay, code).owners(),
+                  make_money(price.currency(), *amount_of(price).minus(others_part)));
+    if (!others.empty()) {
+        credit_owners(overlay, others, make_money(price.currency(), others_part));
+    }
+}
+
+void pay(const wire::RecordUse& operation, const std::vector<GrantLink>& chain,
+         const Context& context, Overlay& overlay) {
+    const std::string& currency = operation.paid().currency();
+    const Result<Payment> payment = payment_of(operation, chain, overlay);
+    SANQUAN_ASSERT(payment.has_value());  // check_payment has asked
+    debit(overlay, context.sender, make_money(currency, payment->now));
+    const std::string& code = chain.front().record.asset();
+    const std::set<std::string> payees = payees_of(chain);
+    const Owners others = other_owners(code, payees, overlay);
+    const Amount paid = amount_of(operation.paid());
+    const Amount others_part = part_of(others, paid, context, overlay);
+    const Amount payees_part = *paid.minus(others_part);
+    for (const std::string& payee : payees) {
+        if (payee == kOwners) {
+            credit_owners(overlay, load_asset(overlay, code).owners(),
+                          make_money(currency, payees_part));
+        } else {
+            credit(overlay, payee, currency, payees_part);
+        }
+    }
+    if (!others.empty()) {
+        const auto sum = others_part.times(payees.size());  // no more than is paid
+        credit_owners(overlay, others, make_money(currency, *sum));
+    }
+    const Bytes key = keys::use(operation.grant());
+    auto usage = load_existing<wire::UsageRecord>(overlay, key);
+    set_paid(usage, make_money(currency, payment->sum));
+    store(overlay, key, usage);
+}
+
+}  // namespace sanquan::contracts

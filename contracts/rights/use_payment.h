@@ -1,0 +1,33 @@
+// What one use pays, and to whom.
+//
+// What a payAmount constraint asks for is paid by the holder to the grantor of every such grant of the
+// chain: nobody has to believe that it was, and no reseller keeps what the owner asked for. Of a grant
+// that the owners made, whoever owns the asset now is paid. Whoever owns the asset or a source of it
+// and is no payee has the least part that the rules leave to the owners, as of a listing's price.
+#pragma once
+
+#include <vector>
+
+#include "contracts/core/contract.h"
+#include "contracts/rights/grant_chain.h"
+#include "ledger/codec/operations_asset.pb.h"
+
+namespace sanquan::contracts {
+
+// Passes a use without payment, and one whose payment the holder can make, for an asset that may be
+// traded at that moment, for the purpose of that use. kCurrencyUnknown, kAmountOverflow,
+// kInsufficientFunds, kNoOwnerShare, codes of tradable().
+Verdict check_payment(const wire::RecordUse& operation, const std::vector<GrantLink>& chain,
+                      const Context& context, const ReadView& view);
+
+// The price of a derived asset that is sold whole goes to its owners, but for the part of those who own a
+// source of it alone. check_: kNoOwnerShare.
+Verdict check_price_of_derived(const std::string& code, const ReadView& view);
+void pay_price_of_derived(const std::string& code, const wire::Money& price, const Context& context,
+                          Overlay& overlay);
+
+// Makes the payment that check_payment passed and notes it in the use record of the grant, which exists.
+void pay(const wire::RecordUse& operation, const std::vector<GrantLink>& chain,
+         const Context& context, Overlay& overlay);
+
+}  // namespace sanquan::contracts

@@ -1,0 +1,414 @@
+#include "node/base/config.h"
+
+#include <arpa/inet.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <fstream>
+#include <initializer_list>
+#include <limits>
+#include <optional>
+#include <set>
+
+#include "ledger/base/limits.h"
+#include "ledger/codec/toml_parser.h"
+
+namespace sanquan::node {
+namespace {
+
+constexpr std::size_t kConfigBytesMax = 1U << 20U;
+constexpr std::size_t kNameCharsMax = limits::kIdentifierBytesMax;
+
+// Reads the keys of one table and refuses the ones that nobody asked for.
+class Section {
+  public:
+    Section(const std::filesystem::path& file, Inputs inputs, std::string name,
+            const toml::table* table)
+        : file_(file), inputs_(inputs), name_(std::move(name)), table_(table) {}
+
+    [[nodiscard]] bool present() const { return table_ != nullptr; }
+
+    Status text(std::string_view key, std::string& value, bool required) {
+        return read(key, required, [&](const toml::node& node) -> Status {
+            const auto found = node.value_exact<std::string>();
+            if (!found) {
+                return refuse(node, key, "must be a text in quotes");
+            }
+            if (found->empty() || found->find('\0') != std::string::npos) {
+                return refuse(node, key, "must not be empty");
+            }
+            value = *found;
+            return {};
+        });
+    }
+
+    Status path(std::string_view key, std::filesystem::path& value, bool required) {
+        std::string found;
+        SANQUAN_TRY(text(key, found, required));
+        if (!found.empty()) {
+            value = (file_.parent_path() / found).lexically_normal();
+        }
+        return {};
+    }
+
+    // As above for a file or folder that the node reads.
+    Status input(std::string_view key, std::filesystem::path& value, bool required) {
+        SANQUAN_TRY(path(key, value, required));
+        std::error_code error;
+        if (value.empty() || inputs_ == Inputs::kUnseen || std::filesystem::exists(value, error)) {
+            return {};
+        }
+        return refuse(key, "names " + value.string() + ", which is not there; correct the path");
+    }
+
+    Status endpoint(std::string_view key, Endpoint& value, bool required) {
+        std::string found;
+        SANQUAN_TRY(text(key, found, required));
+        if (!found.empty()) {
+            auto parsed = parse_endpoint(found);
+            if (!parsed) {
+                return refuse(*table_->get(key), key, parsed.error().context);
+            }
+            value = std::move(*parsed);
+        }
+        return {};
+    }
+
+    // As above for an endpoint that the node binds to. A name would lead to whatever /etc/hosts says, often loopback.
+    Status listen(std::string_view key, Endpoint& value, bool required) {
+        SANQUAN_TRY(endpoint(key, value, required));
+        unsigned char octets[16];
+        if (value.host.empty() || ::inet_pton(AF_INET, value.host.c_str(), octets) == 1 ||
+            ::inet_pton(AF_INET6, value.host.c_str(), octets) == 1) {
+            return {};
+        }
+        return refuse(key, "must name an IP address of this machine, not '" + value.host +
+                               "'; 0.0.0.0:" + std::to_string(value.port) + " is all of them");
+    }
+
+    Status number(std::string_view key, std::uint32_t& value, std::uint32_t low,
+                  std::uint32_t high) {
+        return read(key, /*required=*/false, [&](const toml::node& node) -> Status {
+            const auto found = node.value_exact<std::int64_t>();
+            if (!found || *found < low || *found > high) {
+                return refuse(node, key,
+                              "must be a whole number from " + std::to_string(low) + " to " +
+                                  std::to_string(high));
+            }
+            value = static_cast<std::uint32_t>(*found);
+            return {};
+        });
+    }
+
+    Result<Section> table(std::string_view key, bool required) {
+        const toml::table* found = nullptr;
+        SANQUAN_TRY(read(key, required, [&](const toml::node& node) -> Status {
+            found = node.as_table();
+            if (found == nullptr) {
+                return refuse(node, key, "must be a table: [" + std::string(key) + "]");
+            }
+            return {};
+        }));
+        return Section(file_, inputs_, std::string(key), found);
+    }
+
+    Result<std::vector<Section>> tables(std::string_view key, std::size_t max) {
+        std::vector<Section> sections;
+        SANQUAN_TRY(read(key, /*required=*/false, [&](const toml::node& node) -> Status {
+            const toml::array* array = node.as_array();
+            if (array == nullptr) {
+                return refuse(node, key, "must be a list of tables: [[" + std::string(key) + "]]");
+            }
+            for (const toml::node& element : *array) {
+                if (element.as_table() == nullptr) {
+                    return refuse(element, key,
+                                  "must be a list of tables: [[" + std::string(key) + "]]");
+                }
+                if (sections.size() == max) {
+                    return refuse(element, key,
+                                  "has more than " + std::to_string(max) +
+                                      " entries; remove this one and all after it");
+                }
+                sections.emplace_back(file_, inputs_, std::string(key), element.as_table());
+            }
+            return {};
+        }));
+        return sections;
+    }
+
+    // To be called last: kBadConfig at the first key that was not read.
+    [[nodiscard]] Status finish() const {
+        if (table_ == nullptr) {
+            return {};
+        }
+        for (const auto& [key, node] : *table_) {
+            if (!known_.contains(std::string(key.str()))) {
+                std::string keys;
+                for (const auto& known : known_) {
+                    keys += keys.empty() ? known : ", " + known;
+                }
+                return refuse(node, key.str(), "is not a known key; known here: " + keys);
+            }
+        }
+        return {};
+    }
+
+    [[nodiscard]] tl::unexpected<Error> refuse(const toml::node& node, std::string_view key,
+                                               const std::string& what) const {
+        const std::string full = name_.empty() ? std::string(key) : name_ + "." + std::string(key);
+        return at(node.source().begin.line, full + " " + what);
+    }
+
+    // As above for a key whose text was read already.
+    [[nodiscard]] tl::unexpected<Error> refuse(std::string_view key,
+                                               const std::string& what) const {
+        const toml::node* node = table_ == nullptr ? nullptr : table_->get(key);
+        const std::string full = name_.empty() ? std::string(key) : name_ + "." + std::string(key);
+        return node == nullptr ? at(0, full + " " + what) : refuse(*node, key, what);
+    }
+
+  private:
+    template <typename Use>
+    Status read(std::string_view key, bool required, const Use& use) {
+        known_.emplace(key);
+        const toml::node* node = table_ == nullptr ? nullptr : table_->get(key);
+        if (node != nullptr) {
+            return use(*node);
+        }
+        if (required) {
+            const auto line = table_ == nullptr ? 0 : table_->source().begin.line;
+            const std::string full =
+                name_.empty() ? std::string(key) : name_ + "." + std::string(key);
+            return at(line, full + " is missing; add it");
+        }
+        return {};
+    }
+
+    [[nodiscard]] tl::unexpected<Error> at(std::uint32_t line, const std::string& what) const {
+        return fail(Code::kBadConfig,
+                    file_.string() + ":" + std::to_string(std::max(line, 1U)) + ": " + what);
+    }
+
+    std::filesystem::path file_;
+    Inputs inputs_;
+    std::string name_;
+    const toml::table* table_;
+    std::set<std::string> known_;
+};
+
+bool is_name(std::string_view text) {
+    return !text.empty() && text.size() <= kNameCharsMax &&
+           std::all_of(text.begin(), text.end(), [](char c) {
+               return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || c == '_' ||
+                      c == '.';
+           });
+}
+
+Status read_keys(Section section, NodeRole role, KeyConfig& keys) {
+    SANQUAN_TRY(section.input("passphrase_file", keys.passphrase_file, /*required=*/true));
+    SANQUAN_TRY(section.input("vote_key", keys.vote_key, role == NodeRole::kValidator));
+    SANQUAN_TRY(section.input("tls_key", keys.tls_key, /*required=*/true));
+    SANQUAN_TRY(section.input("tls_certificate", keys.tls_certificate, /*required=*/true));
+    return section.finish();
+}
+
+Status read_peers(std::vector<Section> sections, NodeConfig& config) {
+    std::set<std::string> names;
+    for (Section& section : sections) {
+        PeerConfig peer;
+        SANQUAN_TRY(section.text("name", peer.name, /*required=*/true));
+        SANQUAN_TRY(section.endpoint("address", peer.address, /*required=*/true));
+        SANQUAN_TRY(section.finish());
+        if (!names.insert(peer.name).second) {
+            return section.refuse("name", "'" + peer.name + "' is there already; keep one of them");
+        }
+        if (peer.name != config.name) {
+            config.peers.push_back(std::move(peer));
+        }
+    }
+    return {};
+}
+
+Status read_client(Section section, ClientConfig& client) {
+    client.enabled = section.present();
+    if (!client.enabled) {
+        return {};
+    }
+    SANQUAN_TRY(section.listen("listen", client.listen, /*required=*/true));
+    SANQUAN_TRY(section.input("tls_certificate", client.tls_certificate, /*required=*/true));
+    SANQUAN_TRY(section.input("tls_key", client.tls_key, /*required=*/true));
+    SANQUAN_TRY(section.input("client_ca", client.client_ca, /*required=*/false));
+    SANQUAN_TRY(section.input("console_dir", client.console_dir, /*required=*/false));
+    return section.finish();
+}
+
+Status read_consensus(Section section, ConsensusConfig& consensus) {
+    SANQUAN_TRY(section.number("tick_ms", consensus.tick_ms, 1, 1'000));
+    SANQUAN_TRY(section.number("view_timeout_ms", consensus.view_timeout_ms, 50, 60'000));
+    SANQUAN_TRY(section.number("heartbeat_ms", consensus.heartbeat_ms, 500, 600'000));
+    SANQUAN_TRY(section.number("clock_drift_ms", consensus.clock_drift_ms, 10, 10'000));
+    return section.finish();
+}
+
+Status read_catch_up(Section section, NodeRole role, CatchUpConfig& catch_up) {
+    catch_up.snapshot_blocks = role == NodeRole::kAudit ? 0 : catch_up.snapshot_blocks;
+    SANQUAN_TRY(section.number("snapshot_blocks", catch_up.snapshot_blocks, 0, 1'000'000'000));
+    return section.finish();
+}
+
+Status read_audit(Section section, NodeRole role, AuditConfig& audit) {
+    if (section.present() && role != NodeRole::kAudit) {
+        return section.refuse("whole_state_hours", "is for role \"audit\"; remove the table");
+    }
+    SANQUAN_TRY(section.number("whole_state_hours", audit.whole_state_hours, 0, 8'760));
+    return section.finish();
+}
+
+Status read_limits(Section section, LimitConfig& limits) {
+    SANQUAN_TRY(section.number("signature_threads", limits.signature_threads, 0, 256));
+    SANQUAN_TRY(section.number("pool_transactions", limits.pool_transactions, 100, 10'000'000));
+    SANQUAN_TRY(section.number("pool_bytes", limits.pool_bytes, 4U << 20U, 4'000'000'000U));
+    SANQUAN_TRY(section.number("organisation_transactions", limits.organisation_transactions, 10,
+                               10'000'000));
+    SANQUAN_TRY(section.number("block_transactions", limits.block_transactions, 1,
+                               limits::kTransactionsPerBlockMax));
+    SANQUAN_TRY(section.number("block_bytes", limits.block_bytes,
+                               limits::kTransactionBytesMax + 4'096, limits::kBlockBytesMax));
+    SANQUAN_TRY(section.number("sync_sessions", limits.sync_sessions, 0, 1'024));
+    SANQUAN_TRY(section.number("client_connections", limits.client_connections, 4, 100'000));
+    return section.finish();
+}
+
+Status read_log(Section section, LogConfig& log) {
+    SANQUAN_TRY(section.text("level", log.level, /*required=*/false));
+    SANQUAN_TRY(section.path("file", log.file, /*required=*/false));
+    constexpr std::array kLevels = {"trace", "debug", "info", "warn", "error"};
+    if (std::find(kLevels.begin(), kLevels.end(), log.level) == kLevels.end()) {
+        return section.refuse("level", "must be one of trace, debug, info, warn, error");
+    }
+    return section.finish();
+}
+
+Status read_all(Section& root, NodeConfig& config) {
+    std::string role;
+    SANQUAN_TRY(root.text("name", config.name, /*required=*/true));
+    SANQUAN_TRY(root.text("role", role, /*required=*/true));
+    if (role != "validator" && role != "audit") {
+        return root.refuse("role", "must be \"validator\" or \"audit\"");
+    }
+    if (!is_name(config.name)) {
+        return root.refuse("name", "must be 1 to 64 of a-z, 0-9, '-', '_' and '.'");
+    }
+    config.role = role == "audit" ? NodeRole::kAudit : NodeRole::kValidator;
+    SANQUAN_TRY(root.path("data_dir", config.data_dir, /*required=*/true));
+    SANQUAN_TRY(root.input("genesis", config.genesis, /*required=*/true));
+    SANQUAN_TRY_ASSIGN(auto keys, root.table("keys", /*required=*/true));
+    SANQUAN_TRY(read_keys(std::move(keys), config.role, config.keys));
+    SANQUAN_TRY_ASSIGN(auto peer, root.table("peer", config.role == NodeRole::kValidator));
+    SANQUAN_TRY(peer.listen("listen", config.peer_listen, config.role == NodeRole::kValidator));
+    SANQUAN_TRY(peer.finish());
+    SANQUAN_TRY_ASSIGN(auto peers, root.tables("peers", limits::kValidatorsMax));
+    SANQUAN_TRY(read_peers(std::move(peers), config));
+    SANQUAN_TRY_ASSIGN(auto client, root.table("client", /*required=*/false));
+    SANQUAN_TRY(read_client(std::move(client), config.client));
+    SANQUAN_TRY_ASSIGN(auto consensus, root.table("consensus", /*required=*/false));
+    SANQUAN_TRY(read_consensus(std::move(consensus), config.consensus));
+    SANQUAN_TRY_ASSIGN(auto catch_up, root.table("catch_up", /*required=*/false));
+    SANQUAN_TRY(read_catch_up(std::move(catch_up), config.role, config.catch_up));
+    SANQUAN_TRY_ASSIGN(auto audit, root.table("audit", /*required=*/false));
+    SANQUAN_TRY(read_audit(std::move(audit), config.role, config.audit));
+    SANQUAN_TRY_ASSIGN(auto limits, root.table("limits", /*required=*/false));
+    SANQUAN_TRY(read_limits(std::move(limits), config.limits));
+    SANQUAN_TRY_ASSIGN(auto log, root.table("log", /*required=*/false));
+    SANQUAN_TRY(read_log(std::move(log), config.log));
+    return root.finish();
+}
+
+// An IP address or a name that a resolver may know; an address with a slip in it, such as 10.0.0.300, is neither.
+bool is_host(const std::string& host) {
+    unsigned char octets[16];
+    if (::inet_pton(AF_INET, host.c_str(), octets) == 1 ||
+        ::inet_pton(AF_INET6, host.substr(0, host.find('%')).c_str(), octets) == 1) {
+        return true;
+    }
+    const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
+    const std::string name = host.ends_with('.') ? host.substr(0, host.size() - 1) : host;
+    const std::string last = name.substr(name.rfind('.') + 1);
+    return host.size() <= 253 && !std::all_of(last.begin(), last.end(), is_digit) &&
+           std::all_of(host.begin(), host.end(), [&](char c) {
+               return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || is_digit(c) || c == '-' ||
+                      c == '.' || c == '_';
+           });
+}
+
+}  // namespace
+
+std::string Endpoint::text() const {
+    const bool v6 = host.find(':') != std::string::npos;
+    return (v6 ? "[" + host + "]" : host) + ":" + std::to_string(port);
+}
+
+Result<Endpoint> parse_endpoint(std::string_view text) {
+    const auto colon = text.rfind(':');
+    const auto refused = fail(Code::kBadConfig, "must be host:port, such as 127.0.0.1:7001");
+    if (colon == std::string_view::npos || colon == 0) {
+        return refused;
+    }
+    std::string_view host = text.substr(0, colon);
+    const std::string_view port = text.substr(colon + 1);
+    Endpoint endpoint;
+    const auto [end, error] =
+        std::from_chars(port.data(), port.data() + port.size(), endpoint.port);
+    if (error != std::errc{} || end != port.data() + port.size() || endpoint.port == 0) {
+        return refused;
+    }
+    if (host.front() == '[' && host.back() == ']') {
+        host = host.substr(1, host.size() - 2);
+    } else if (host.find(':') != std::string_view::npos) {
+        return refused;
+    }
+    endpoint.host = std::string(host);
+    if (!is_host(endpoint.host)) {
+        return refused;
+    }
+    return endpoint;
+}
+
+Result<NodeConfig> parse_config(std::string_view text, const std::filesystem::path& file,
+                                Inputs inputs) {
+    if (text.size() > kConfigBytesMax) {
+        return fail(Code::kBadConfig, file.string() + ":1: larger than 1 MiB");
+    }
+    SANQUAN_TRY_ASSIGN(const toml::table table, parse_toml(text, file, Code::kBadConfig));
+    NodeConfig config;
+    Section root(file, inputs, "", &table);
+    SANQUAN_TRY(read_all(root, config));
+    return config;
+}
+
+Result<NodeConfig> load_config(const std::filesystem::path& file) {
+    std::ifstream stream(file, std::ios::binary);
+    std::string text(kConfigBytesMax + 1, '\0');
+    stream.read(text.data(), static_cast<std::streamsize>(text.size()));
+    text.resize(static_cast<std::size_t>(stream.gcount()));
+    if (!stream.is_open() || stream.bad()) {
+        return fail(Code::kIo, file.string() + ": cannot be read; check --config");
+    }
+    std::error_code ignored;
+    const auto absolute = std::filesystem::absolute(file, ignored);
+    return parse_config(text, ignored ? file : absolute, Inputs::kMustExist);
+}
+
+Error name_tls_files(const Error& error, const std::string& section,
+                     const std::filesystem::path& key, const std::filesystem::path& certificate) {
+    if (error.code != Code::kKeyInvalid) {
+        return error;
+    }
+    return {error.code, section + ".tls_key " + key.string() + " and " + section +
+                            ".tls_certificate " + certificate.string() +
+                            " must belong together; correct [" + section +
+                            "] in node.toml: " + error.context};
+}
+
+}  // namespace sanquan::node

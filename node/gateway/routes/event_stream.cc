@@ -1,0 +1,211 @@
+#include "node/gateway/routes/event_stream.h"
+
+#include <boost/asio/post.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <boost/asio/write.hpp>
+#include <boost/json/array.hpp>
+#include <boost/json/object.hpp>
+#include <boost/json/serialize.hpp>
+
+#include "ledger/base/limits.h"
+#include "ledger/codec/block.pb.h"
+#include "ledger/codec/canonical.h"
+#include "ledger/state/read_meter.h"
+#include "node/base/wall_clock.h"
+#include "node/gateway/views/receipt_json.h"
+#include "node/net/await.h"
+
+namespace sanquan::node {
+namespace {
+
+namespace asio = boost::asio;
+namespace beast = boost::beast;
+namespace json = boost::json;
+
+constexpr auto kKeepAlive = std::chrono::seconds(15);
+constexpr auto kLook = std::chrono::seconds(1);  // whether a newcomer has taken the seat
+// BOUND: texts that are kept.
+constexpr std::size_t kTextBytesMax = 16U << 20U;
+constexpr std::size_t kTextsMax = 1'024;
+constexpr auto kReplayPause = std::chrono::milliseconds(50);
+
+// Wakes the stream when a block arrives; the node's thread only posts.
+struct Bell {
+    explicit Bell(const asio::any_io_executor& executor) : timer(executor) {}
+    asio::steady_timer timer;
+    bool has_rung = false;  // while nobody waited, too
+};
+
+class Subscription {
+  public:
+    Subscription(SessionShared& shared, const std::shared_ptr<Bell>& bell)
+        : ledger_(shared.ledger) {
+        // INVARIANT: only the stream owns the bell: the node may hold copies of the listener for longer than the
+        // io_context lives.
+        handle_ = ledger_.subscribe([weak = std::weak_ptr(bell), alive = shared.alive](Height) {
+            const std::lock_guard lock(alive->mutex);
+            const auto rung = alive->value ? weak.lock() : nullptr;
+            if (rung != nullptr) {
+                const auto executor = rung->timer.get_executor();
+                asio::post(executor, [rung] {
+                    rung->has_rung = true;
+                    rung->timer.cancel();
+                });
+            }
+        });
+    }
+    Subscription(const Subscription&) = delete;
+    Subscription& operator=(const Subscription&) = delete;
+    ~Subscription() { ledger_.unsubscribe(handle_); }
+
+  private:
+    LedgerService& ledger_;
+    std::uint64_t handle_ = 0;
+};
+
+// The event of a block; what is read for `payer` alone is charged to it.
+Result<EventTexts::Text> read_event(SessionShared& shared, Height height,
+                                    const std::string* payer) {
+    const ReadAllowance allowance(UINT64_MAX);
+    auto event = shared.events->of(shared.ledger, height);
+    if (payer != nullptr) {
+        shared.gate.charge(*payer, static_cast<double>(allowance.bytes()) / kReadBytesPerToken,
+                           AdmissionGate::Clock::now());
+    }
+    return event;
+}
+
+constexpr std::string_view kHead =
+    "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nCache-Control: no-store\r\n"
+    "X-Content-Type-Options: nosniff\r\nConnection: close\r\n\r\n";
+
+}  // namespace
+
+Result<std::string> block_event(const LedgerService& ledger, Height height) {
+    SANQUAN_TRY_ASSIGN(const StoredBlock stored, ledger.block(height));
+    SANQUAN_TRY_ASSIGN(const auto block, decode<wire::Block>(stored.block, limits::kFrameBytesMax));
+    SANQUAN_TRY_ASSIGN(const auto header,
+                       decode<wire::BlockHeader>(block.header(), limits::kFrameBytesMax));
+    json::object event;
+    event["height"] = std::to_string(height.value);
+    event["time_ms"] = std::to_string(header.time_ms());
+    event["view"] = std::to_string(header.view());
+    json::array transactions;
+    for (const Bytes& bytes : stored.receipts) {
+        SANQUAN_TRY_ASSIGN(const auto receipt, decode<wire::Receipt>(bytes, kReceiptBytesMax));
+        transactions.push_back(receipt_summary(receipt));
+    }
+    event["transactions"] = std::move(transactions);
+    return "id: " + std::to_string(height.value) +
+           "\nevent: block\ndata: " + json::serialize(event) + "\n\n";
+}
+
+Result<EventTexts::Text> EventTexts::of(const LedgerService& ledger, Height height) {
+    {
+        const std::lock_guard lock(mutex_);
+        if (const auto found = texts_.find(height); found != texts_.end()) {
+            return found->second;
+        }
+    }
+    // Without the lock: whoever reads an old block must not hold up those that wait for the newest. Two may make the same.
+    SANQUAN_TRY_ASSIGN(std::string text, block_event(ledger, height));
+    auto shared = std::make_shared<const std::string>(std::move(text));
+    const std::lock_guard lock(mutex_);
+    if (!texts_.emplace(height, shared).second) {
+        return shared;
+    }
+    bytes_ += shared->size();
+    // The lowest go first: replays of the past do not push out what all are waiting for.
+    while (bytes_ > kTextBytesMax || texts_.size() > kTextsMax) {
+        bytes_ -= texts_.begin()->second->size();
+        texts_.erase(texts_.begin());
+    }
+    return shared;
+}
+
+EventStream::EventStream(Stream& stream, std::shared_ptr<SessionShared> shared, std::string remote,
+                         Height after, std::optional<TimeMs> certificate_end)
+    : stream_(stream),
+      shared_(std::move(shared)),
+      budget_("replay " + std::move(remote)),
+      start_(shared_->ledger.status().height),
+      sent_(after),
+      certificate_end_(certificate_end) {}
+
+bool EventStream::has_ended() {
+    return !socket().socket().is_open() || (certificate_end_ && *certificate_end_ < wall_clock());
+}
+
+asio::awaitable<void> EventStream::run() {
+    auto bell = std::make_shared<Bell>(stream_.get_executor());
+    const Subscription subscription(*shared_, bell);
+    if (!co_await send(std::string(kHead))) {
+        co_return;
+    }
+    std::string told;  // the last alarm
+    std::chrono::seconds silent(0);
+    while (true) {
+        bell->has_rung = false;
+        const NodeStatus status = shared_->ledger.status();
+        if (status.alarm() != told) {
+            told = status.alarm();
+            const std::string alarm = json::serialize(json::object{{"alarm", told}});
+            if (!co_await send("event: alarm\ndata: " + alarm + "\n\n")) {
+                co_return;
+            }
+        }
+        if (!co_await send_up_to(status.height)) {
+            co_return;
+        }
+        if (bell->has_rung) {
+            continue;
+        }
+        socket().expires_never();
+        bell->timer.expires_after(kLook);
+        auto [woken] = co_await bell->timer.async_wait(kWait);
+        if (has_ended()) {
+            co_return;
+        }
+        silent = woken ? std::chrono::seconds(0) : silent + kLook;
+        if (silent >= kKeepAlive) {
+            silent = std::chrono::seconds(0);
+            if (!co_await send(": still here\n\n")) {
+                co_return;
+            }
+        }
+    }
+}
+
+asio::awaitable<bool> EventStream::send_up_to(Height height) {
+    while (sent_ < height) {
+        if (has_ended()) {
+            co_return false;
+        }
+        // What lies before the stream's begin is read for this client alone: at the pace of its address.
+        const bool is_replay = sent_ < start_;
+        if (is_replay && !shared_->gate.spend(budget_, AdmissionGate::Clock::now())) {
+            socket().expires_never();
+            asio::steady_timer pause(stream_.get_executor(), kReplayPause);
+            co_await pause.async_wait(kWait);
+            continue;
+        }
+        const auto event = read_event(*shared_, sent_.next(), is_replay ? &budget_ : nullptr);
+        if (!event || !co_await send_text(*event)) {
+            co_return false;
+        }
+        sent_ = sent_.next();
+    }
+    co_return true;
+}
+
+asio::awaitable<bool> EventStream::send_text(EventTexts::Text text) {
+    socket().expires_after(shared_->limits.answer);
+    auto [error, size] = co_await asio::async_write(stream_, asio::buffer(*text), kWait);
+    co_return !error;
+}
+
+asio::awaitable<bool> EventStream::send(std::string text) {
+    co_return co_await send_text(std::make_shared<const std::string>(std::move(text)));
+}
+
+}  // namespace sanquan::node

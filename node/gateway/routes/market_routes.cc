@@ -1,0 +1,127 @@
+// Listings and orders.
+#include <boost/json/object.hpp>
+
+#include "ledger/base/limits.h"
+#include "ledger/codec/canonical.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/codec/state_market.pb.h"
+#include "ledger/model/state_keys.h"
+#include "node/gateway/routes/routes.h"
+#include "node/gateway/views/asset_access.h"
+#include "node/gateway/views/listing.h"
+
+namespace sanquan::node {
+namespace {
+
+namespace json = boost::json;
+
+using Shown = std::optional<json::value>;
+
+// A party of the record, an owner or the authority of its asset, or one who sees everything.
+template <typename Record>
+bool sees(const StateSnapshot& state, const Record& record, const std::string& asset,
+          const MaybeViewer& viewer) {
+    return viewer && (viewer->sees_everything || names(record, viewer->organisation) ||
+                      sees_any_asset(state, {asset}, viewer));
+}
+
+// Whoever may list an asset sees what it is offered for, but not how the revenue is split.
+Shown show(const StateSnapshot& state, wire::ListingRecord& listing, const MaybeViewer& viewer) {
+    const std::string& code = listing.terms().asset();
+    if (!viewer) {
+        const auto asset = load_asset(state, code);
+        if (!asset || !may_list(*asset, viewer)) {
+            return std::nullopt;
+        }
+    }
+    if (!sees(state, listing, code, viewer)) {
+        listing.mutable_terms()->clear_split();
+    }
+    return to_json(listing);
+}
+
+Shown show(const StateSnapshot& state, const wire::OrderRecord& order, const MaybeViewer& viewer) {
+    return sees(state, order, order.asset(), viewer) ? Shown(to_json(order)) : std::nullopt;
+}
+
+// One page as {name: [...]} of the records under `prefix` that have ?status=, that `fits` takes, and that the viewer may
+// see.
+template <typename Record, typename Fits>
+Result<Answer> list_records(const RouteContext& context, const Call& call,
+                            const MaybeViewer& viewer, const std::string& name,
+                            const std::string& prefix, char serial_of, const Fits& fits) {
+    SANQUAN_TRY_ASSIGN(const auto status, read_status<decltype(Record().status())>(call));
+    SANQUAN_TRY_ASSIGN(auto page,
+                       read_page(context.ledger, call, prefix, given_id(serial_of),
+                                 [&](const StateSnapshot& state, const std::string&,
+                                     const Bytes& value) -> Result<Shown> {
+                                     SANQUAN_TRY_ASSIGN(
+                                         auto record,
+                                         decode<Record>(value, limits::kStateValueBytesMax));
+                                     return (!status || record.status() == *status) && fits(record)
+                                                ? show(state, record, viewer)
+                                                : Shown();
+                                 }));
+    return page_answer(name, std::move(page));
+}
+
+Result<Answer> list_listings(const RouteContext& context, const Call& call,
+                             const MaybeViewer& viewer) {
+    const auto sector = call.parameter("sector");
+    return list_records<wire::ListingRecord>(
+        context, call, viewer, "listings", "listing/", 'L',
+        [&](const auto& listing) { return !sector || listing.sector() == *sector; });
+}
+
+Result<Answer> list_orders(const RouteContext& context, const Call& call, const Viewer& viewer) {
+    const auto asset = call.parameter("asset");
+    return list_records<wire::OrderRecord>(
+        context, call, viewer, "orders", "order/", 'O',
+        [&](const auto& order) { return !asset || order.asset() == *asset; });
+}
+
+// One record as {name: {...}}; `closed` is said to those who may not see it.
+template <typename Record>
+Result<Answer> show_record(const RouteContext& context, const Bytes& key, const MaybeViewer& viewer,
+                           const std::string& name, const Error& closed) {
+    const StateSnapshot state = context.ledger.state();
+    const auto bytes = state.view->get(key);
+    if (!bytes) {
+        return fail(Code::kNotFound, key);
+    }
+    SANQUAN_TRY_ASSIGN(auto record, decode<Record>(*bytes, limits::kStateValueBytesMax));
+    auto shown = show(state, record, viewer);
+    if (!shown) {
+        return tl::unexpected(closed);
+    }
+    json::object body;
+    body[name] = *std::move(shown);
+    return json_answer(stamp_of(state), std::move(body));
+}
+
+}  // namespace
+
+void add_market_routes(Router& router, const RouteContextPtr& context) {
+    router.add("GET", "/v1/market/listings", {"sector", "status", "cursor", "limit"},
+               public_read(context, [context](const Call& call, const MaybeViewer& viewer) {
+                   return list_listings(*context, call, viewer);
+               }));
+    router.add("GET", "/v1/market/listings/{id}", {},
+               public_read(context, [context](const Call& call, const MaybeViewer& viewer) {
+                   return show_record<wire::ListingRecord>(
+                       *context, keys::listing(call.value("id")), viewer, "listing",
+                       {Code::kAuthenticationRequired, "the asset of this listing is not open"});
+               }));
+    router.add("GET", "/v1/market/orders", {"asset", "status", "cursor", "limit"},
+               member_read(context, [context](const Call& call, const Viewer& viewer) {
+                   return list_orders(*context, call, viewer);
+               }));
+    router.add("GET", "/v1/market/orders/{id}", {},
+               member_read(context, [context](const Call& call, const Viewer& viewer) {
+                   return show_record<wire::OrderRecord>(
+                       *context, keys::order(call.value("id")), viewer, "order",
+                       {Code::kForbidden, "orders are for their parties, authority and auditors"});
+               }));
+}
+
+}  // namespace sanquan::node

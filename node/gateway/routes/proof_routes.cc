@@ -1,0 +1,117 @@
+// Vouchers and other proofs, as the files that `sanquan verify` reads.
+#include "ledger/base/limits.h"
+#include "ledger/codec/canonical.h"
+#include "ledger/codec/proof.pb.h"
+#include "ledger/proof/voucher.h"
+#include "node/gateway/routes/routes.h"
+#include "node/gateway/views/history_entry.h"
+#include "node/gateway/views/record_access.h"
+#include "node/gateway/views/transaction_view.h"
+
+namespace sanquan::node {
+namespace {
+
+Answer attachment(Bytes file, std::string_view content_type) {
+    Answer answer;
+    answer.content_type = std::string(content_type);
+    answer.body = std::move(file);
+    return answer;
+}
+
+// With the state that the voucher speaks of: after its first block, whose result the next header certifies.
+Answer voucher_answer(Bytes file) {
+    Answer answer = attachment(std::move(file), "application/vnd.sanquan.voucher");
+    const auto voucher = decode<wire::Voucher>(answer.body, kVoucherBytesMax);
+    if (voucher && voucher->headers_size() >= 2) {
+        const auto block = decode_header(voucher->headers(0));
+        const auto next = decode_header(voucher->headers(1));
+        if (block && next) {
+            answer.headers = {{"X-Sanquan-Height", std::to_string(block->height.value)},
+                              {"X-Sanquan-State-Root", next->state_root.hex()}};
+        }
+    }
+    return answer;
+}
+
+Result<Answer> prove_receipt(const RouteContext& context, const Call& call, const Viewer& viewer) {
+    SANQUAN_TRY_ASSIGN(const auto id, parse_transaction_id(call.value("id")));
+    SANQUAN_TRY_ASSIGN(const auto outcome, context.ledger.find_transaction(id));
+    if (outcome.receipt == nullptr) {
+        return fail(Code::kNotSealed, "the transaction is only admitted");
+    }
+    SANQUAN_TRY_ASSIGN(const auto entry,
+                       HistoryReader(context.ledger).load({outcome.height, outcome.index}));
+    const TransactionView view(context.ledger.state(), entry.transaction->body,
+                               entry.transaction->receipt, viewer);
+    SANQUAN_TRY(view.check_provable());
+    SANQUAN_TRY_ASSIGN(Bytes voucher, context.ledger.prove_receipt(id));
+    Answer answer = voucher_answer(std::move(voucher));
+    answer.work = view.work();
+    return answer;
+}
+
+Result<Answer> prove_state(const RouteContext& context, const Call& call,
+                           const MaybeViewer& viewer) {
+    const auto key = call.parameter("key").value_or("");
+    if (key.empty() || key.size() > limits::kStateKeyBytesMax) {
+        return fail(Code::kBadRequest, "key: 1 to 255 bytes, such as asset/530000S0100000001S");
+    }
+    SANQUAN_TRY(may_read(context.ledger.state(), key, viewer));
+    std::optional<Height> at;
+    if (const auto text = call.parameter("at")) {
+        SANQUAN_TRY_ASSIGN(at, parse_height(*text));
+    }
+    SANQUAN_TRY_ASSIGN(Bytes voucher, context.ledger.prove_state(key, at));
+    return voucher_answer(std::move(voucher));
+}
+
+Result<Answer> prove_consistency(const RouteContext& context, const Call& call) {
+    SANQUAN_TRY_ASSIGN(const Height from, parse_height(call.parameter("from").value_or("")));
+    SANQUAN_TRY_ASSIGN(const Height to, parse_height(call.parameter("to").value_or("")));
+    if (to < from) {
+        return fail(Code::kBadRequest, "from must not be above to");
+    }
+    SANQUAN_TRY_ASSIGN(Bytes proof, context.ledger.prove_consistency(from, to));
+    return attachment(std::move(proof), "application/vnd.sanquan.consistency");
+}
+
+Result<Answer> give_checkpoint(const RouteContext& context, const Call& call) {
+    std::optional<Height> at;
+    if (const auto text = call.parameter("at")) {
+        SANQUAN_TRY_ASSIGN(at, parse_height(*text));
+    }
+    SANQUAN_TRY_ASSIGN(Bytes file, context.ledger.checkpoint(at));
+    return voucher_answer(std::move(file));
+}
+
+Result<Answer> give_trust_file(const RouteContext& context) {
+    SANQUAN_TRY_ASSIGN(Bytes file, context.ledger.trust_file());
+    return attachment(std::move(file), "application/vnd.sanquan.trust");
+}
+
+}  // namespace
+
+void add_proof_routes(Router& router, const RouteContextPtr& context) {
+    router.add("GET", "/v1/proofs/receipt/{id}", {},
+               member_read(context, [context](const Call& call, const Viewer& viewer) {
+                   return prove_receipt(*context, call, viewer);
+               }));
+    router.add("GET", "/v1/proofs/state", {"key", "at"},
+               public_read(context, [context](const Call& call, const MaybeViewer& viewer) {
+                   return prove_state(*context, call, viewer);
+               }));
+    router.add("GET", "/v1/proofs/checkpoint", {"at"},
+               public_read(context, [context](const Call& call, const MaybeViewer&) {
+                   return give_checkpoint(*context, call);
+               }));
+    router.add("GET", "/v1/proofs/trust", {},
+               public_read(context, [context](const Call&, const MaybeViewer&) {
+                   return give_trust_file(*context);
+               }));
+    router.add("GET", "/v1/proofs/consistency", {"from", "to"},
+               public_read(context, [context](const Call& call, const MaybeViewer&) {
+                   return prove_consistency(*context, call);
+               }));
+}
+
+}  // namespace sanquan::node

@@ -1,0 +1,84 @@
+// Any record of the state: one by its key, or all that stand below one.
+#include <boost/json/object.hpp>
+
+#include "ledger/base/limits.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/model/state_record.h"
+#include "node/gateway/routes/routes.h"
+#include "node/gateway/views/listing.h"
+#include "node/gateway/views/record_access.h"
+
+namespace sanquan::node {
+namespace {
+
+namespace json = boost::json;
+
+Result<json::value> record_json(const Bytes& key, const Bytes& value) {
+    const auto record = decode_record(key, value);
+    if (record == nullptr) {
+        return fail(Code::kCorrupt, "record " + key);
+    }
+    return json::value(json::object{{"key", key}, {"record", to_json(*record)}});
+}
+
+Result<Answer> show_record(const RouteContext& context, const Bytes& key,
+                           const MaybeViewer& viewer) {
+    const StateSnapshot state = context.ledger.state();
+    SANQUAN_TRY(may_read(state, key, viewer));
+    const auto value = state.view->get(key);
+    if (!value) {
+        return fail(Code::kNotFound, key);
+    }
+    Page page;
+    page.stamp = stamp_of(state);
+    SANQUAN_TRY_ASSIGN(auto shown, record_json(key, *value));
+    page.items.push_back(std::move(shown));
+    return page_answer("records", std::move(page));
+}
+
+// Those below `prefix` that the viewer may read.
+Result<Answer> list_records(const RouteContext& context, const Call& call, const Bytes& prefix,
+                            const MaybeViewer& viewer) {
+    if (!viewer) {  // a stranger is told that an account would help, instead of shown nothing
+        SANQUAN_TRY(may_read(context.ledger.state(), prefix, viewer));
+    }
+    SANQUAN_TRY_ASSIGN(auto page,
+                       read_page(
+                           context.ledger, call, prefix,
+                           [](const std::string& cursor) {
+                               return !cursor.empty() && cursor.size() <= limits::kStateKeyBytesMax;
+                           },
+                           [&](const StateSnapshot& state, const std::string& rest,
+                               const Bytes& value) -> Result<std::optional<json::value>> {
+                               const Bytes key = prefix + rest;
+                               if (!may_read(state, key, viewer)) {
+                                   return std::optional<json::value>();
+                               }
+                               SANQUAN_TRY_ASSIGN(auto shown, record_json(key, value));
+                               return std::optional(std::move(shown));
+                           }));
+    return page_answer("records", std::move(page));
+}
+
+Result<Answer> read_records(const RouteContext& context, const Call& call,
+                            const MaybeViewer& viewer) {
+    const Bytes key = call.parameter("key").value_or("");
+    if (key.empty() || key.size() > limits::kStateKeyBytesMax) {
+        return fail(Code::kBadRequest,
+                    "key: 1 to 255 bytes, such as parameter/admission.validity_window_ms, or "
+                    "tender/ for all tenders");
+    }
+    return key.back() == '/' ? list_records(context, call, key, viewer)
+                             : show_record(context, key, viewer);
+}
+
+}  // namespace
+
+void add_record_routes(Router& router, const RouteContextPtr& context) {
+    router.add("GET", "/v1/records", {"key", "cursor", "limit"},
+               public_read(context, [context](const Call& call, const MaybeViewer& viewer) {
+                   return read_records(*context, call, viewer);
+               }));
+}
+
+}  // namespace sanquan::node

@@ -1,0 +1,71 @@
+// Records of the state by prefix: all of one answer from one state, whatever the ledger does meanwhile; longer lists in
+// pages with a cursor that stays valid while it grows.
+#pragma once
+
+#include <google/protobuf/generated_enum_reflection.h>
+
+#include <boost/json/array.hpp>
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "node/gateway/http/api_types.h"
+#include "node/gateway/http/problem.h"
+#include "node/ledger_service.h"
+
+namespace sanquan::node {
+
+struct Page {
+    Stamp stamp;
+    boost::json::array items;
+    std::string next_cursor;  // empty: this was the last page
+    std::size_t scanned = 0;  // records read
+};
+
+struct StateRange {
+    StateSnapshot state;
+    StateRecords records;
+};
+// Up to `limit` records with `prefix` after `cursor`, and the present state that they stand in.
+StateRange read_range(const LedgerService& ledger, ByteView prefix, ByteView cursor,
+                      std::size_t limit);
+
+// ?limit=, 1 to 500, 100 when absent; kBadRequest.
+Result<std::size_t> read_limit(const Call& call);
+
+// ?status= as a value of the enumeration `Status`, if it is given; kBadRequest.
+template <typename Status>
+Result<std::optional<Status>> read_status(const Call& call) {
+    const auto name = call.parameter("status");
+    const auto* names = google::protobuf::GetEnumDescriptor<Status>();
+    const auto* value = name ? names->FindValueByName(*name) : nullptr;
+    if (name && value == nullptr) {
+        return fail(Code::kBadRequest,
+                    "status: no " + names->name() + " is called '" + *name + "'");
+    }
+    return value == nullptr ? std::optional<Status>()
+                            : std::optional(static_cast<Status>(value->number()));
+}
+
+// Shows `value`, which stands in `state` under the list's prefix and `rest`, or nothing to leave it out.
+using ShowRecord = std::function<Result<std::optional<boost::json::value>>(
+    const StateSnapshot& state, const std::string& rest, const Bytes& value)>;
+
+// Whether a text can be what the keys of a list hold after their prefix.
+using CursorShape = std::function<bool(const std::string& cursor)>;
+// The shape of an id that the ledger gave: `letter`, "-" and 24 hexadecimal digits.
+CursorShape given_id(char letter);
+
+// Up to ?limit= records with `prefix` after ?cursor=. A request reads a bounded number of records, so that a filter that
+// fits little gives short pages rather than long waits; a page is short, too, when the ledger outran the state that it is
+// read from. kBadRequest (limit, a cursor without the shape), and what `show` refuses.
+Result<Page> read_page(const LedgerService& ledger, const Call& call, const std::string& prefix,
+                       const CursorShape& shape, const ShowRecord& show);
+
+// kBadRequest: what came as ?cursor= is not what `next_cursor` was.
+Error bad_cursor();
+
+// {name: items, next_cursor, stamp}.
+Answer page_answer(const std::string& name, Page page);
+
+}  // namespace sanquan::node

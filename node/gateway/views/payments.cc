@@ -1,0 +1,123 @@
+#include "node/gateway/views/payments.h"
+
+#include <boost/json/object.hpp>
+
+#include "ledger/base/limits.h"
+#include "ledger/codec/canonical.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/codec/state_market.pb.h"
+#include "ledger/codec/state_party.pb.h"
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::node {
+namespace {
+
+namespace json = boost::json;
+
+constexpr std::size_t kPage = 100;
+
+json::object head_of(const HistoryEntry& entry, const char* kind) {
+    return {{"kind", kind},
+            {"transaction_id", entry.transaction->id.hex()},
+            {"height", std::to_string(entry.place.height.value)},
+            {"time_ms", std::to_string(entry.time.value)}};
+}
+
+// The order that the operation settled, with what each party of the split was paid.
+Result<std::optional<wire::OrderRecord>> settled_order(const LedgerService& ledger,
+                                                       const wire::Operation& operation) {
+    const auto bytes = ledger.state().view->get(keys::order(operation.settle_order().order()));
+    if (!bytes) {
+        return std::optional<wire::OrderRecord>();
+    }
+    SANQUAN_TRY_ASSIGN(auto order, decode<wire::OrderRecord>(*bytes, limits::kStateValueBytesMax));
+    return std::optional(std::move(order));
+}
+
+// What the entry did: its own operation, or those of the draft whose last signature it is; nothing when it was refused.
+std::vector<wire::Operation> done_by(const LedgerService& ledger, const HistoryEntry& entry) {
+    const auto outcome = entry.outcome();
+    if (!outcome || outcome->code() != 0) {
+        return {};
+    }
+    if (!entry.operation().has_sign_draft()) {
+        return {entry.operation()};
+    }
+    const auto bytes =
+        ledger.state().view->get(keys::draft(entry.operation().sign_draft().draft()));
+    const auto record = bytes ? decode<wire::DraftRecord>(*bytes, limits::kStateValueBytesMax)
+                              : fail(Code::kNotFound);
+    wire::SubmitDraft terms;
+    if (!record || !terms.ParseFromString(record->draft())) {
+        return {};
+    }
+    return {terms.operations().begin(), terms.operations().end()};
+}
+
+// The payment that `operation`, which the entry did, made for `asset`, if it is one that the viewer may see.
+Result<std::optional<json::object>> payment(const LedgerService& ledger, const HistoryEntry& entry,
+                                            const wire::Operation& operation,
+                                            const std::string& asset, bool sees_all,
+                                            const Viewer& viewer) {
+    if (operation.has_trade_ownership()) {
+        const auto& trade = operation.trade_ownership();
+        if (trade.asset() == asset && (sees_all || names(trade, viewer.organisation))) {
+            json::object shown = head_of(entry, "trade_ownership");
+            shown["payer"] = trade.buyer();
+            shown["payee"] = trade.seller();
+            shown["price"] = to_json(trade.price());
+            return std::optional(std::move(shown));
+        }
+    }
+    if (operation.has_settle_order()) {
+        SANQUAN_TRY_ASSIGN(const auto order, settled_order(ledger, operation));
+        if (order && order->asset() == asset && (sees_all || names(*order, viewer.organisation))) {
+            json::object shown = head_of(entry, "settle_order");
+            shown["order"] = order->id();
+            shown["payer"] = order->buyer();
+            shown["price"] = to_json(order->price());
+            shown["usage_grant"] = order->usage_grant();
+            json::array paid;
+            for (const auto& part : order->paid()) {
+                paid.push_back(to_json(part));
+            }
+            shown["paid"] = std::move(paid);
+            return std::optional(std::move(shown));
+        }
+    }
+    return std::optional<json::object>();
+}
+
+}  // namespace
+
+Result<Payments> payments_of(PaymentSearch& search, HistoryIndex& history, const std::string& asset,
+                             bool sees_all, const Viewer& viewer) {
+    Payments payments;
+    std::string cursor;
+    do {
+        SANQUAN_TRY_ASSIGN(const auto page, history.find(asset, cursor, kPage));
+        payments.left_off = page.indexed_from.value > 1 || page.indexed_to < search.to;
+        for (const auto& place : page.places) {
+            if (place.height > search.to) {
+                return payments;
+            }
+            if (search.is_over()) {
+                payments.left_off = true;
+                return payments;
+            }
+            --search.operations_left;
+            SANQUAN_TRY_ASSIGN(const auto entry, search.reader.load(place));
+            for (const auto& operation : done_by(search.ledger, entry)) {
+                SANQUAN_TRY_ASSIGN(
+                    auto shown, payment(search.ledger, entry, operation, asset, sees_all, viewer));
+                if (shown) {
+                    payments.list.push_back(std::move(*shown));
+                }
+            }
+        }
+        cursor = page.next_cursor;
+    } while (!cursor.empty());
+    return payments;
+}
+
+}  // namespace sanquan::node

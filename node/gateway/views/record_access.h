@@ -1,0 +1,15 @@
+// Who may read a record of the state, as JSON or with its proof (D9).
+//
+// Code lists, rules, the registers of parties and nodes, tenders and the supply of money are everybody's, assets as far as
+// they are open. The rest is for whom the key or the record names, for owners and authority of an asset that it concerns,
+// for those whose role needs it, and for those who see everything.
+#pragma once
+
+#include "node/gateway/views/viewer.h"
+
+namespace sanquan::node {
+
+// Judged by `state`, the present one, whatever time is asked about. kAuthenticationRequired, kForbidden.
+Status may_read(const StateSnapshot& state, const Bytes& key, const MaybeViewer& viewer);
+
+}  // namespace sanquan::node

@@ -1,0 +1,95 @@
+#include "node/gateway/views/subjects.h"
+
+#include <google/protobuf/descriptor.h>
+#include <google/protobuf/message.h>
+
+#include <algorithm>
+#include <array>
+
+#include "ledger/base/limits.h"
+#include "ledger/codec/canonical.h"
+#include "ledger/codec/state_asset.pb.h"
+#include "ledger/codec/state_market.pb.h"
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::node {
+namespace {
+
+using google::protobuf::FieldDescriptor;
+using google::protobuf::Message;
+
+constexpr std::size_t kSubjectBytesMax = 64;
+constexpr std::array<std::string_view, 9> kSubjectFields = {"asset",   "grant",       "order",
+                                                            "listing", "negotiation", "mandate",
+                                                            "tender",  "franchise",   "proposal"};
+
+// Every text in a field whose name says that it holds an id.
+void collect_subjects(const Message& message, std::set<std::string>& subjects) {
+    const auto& reflection = *message.GetReflection();
+    std::vector<const FieldDescriptor*> fields;
+    reflection.ListFields(message, &fields);
+    for (const FieldDescriptor* field : fields) {
+        const int count = field->is_repeated() ? reflection.FieldSize(message, field) : 1;
+        const bool wanted = field->type() == FieldDescriptor::TYPE_STRING &&
+                            std::find(kSubjectFields.begin(), kSubjectFields.end(),
+                                      field->name()) != kSubjectFields.end();
+        for (int i = 0; i < count; ++i) {
+            if (field->cpp_type() == FieldDescriptor::CPPTYPE_MESSAGE) {
+                collect_subjects(field->is_repeated()
+                                     ? reflection.GetRepeatedMessage(message, field, i)
+                                     : reflection.GetMessage(message, field),
+                                 subjects);
+            } else if (wanted) {
+                subjects.insert(field->is_repeated()
+                                    ? reflection.GetRepeatedString(message, field, i)
+                                    : reflection.GetString(message, field));
+            }
+        }
+    }
+}
+
+template <typename Record>
+std::string asset_of(const ReadView& view, const Bytes& key) {
+    const auto bytes = view.get(key);
+    const auto record =
+        bytes ? decode<Record>(*bytes, limits::kStateValueBytesMax) : fail(Code::kNotFound);
+    if (!record) {
+        return {};
+    }
+    if constexpr (requires { record->terms(); }) {
+        return record->terms().asset();
+    } else {
+        return record->asset();
+    }
+}
+
+}  // namespace
+
+// SECURITY: a zero byte ends the subject in a key of the history index, so a subject that held one could place operations
+// of others below a subject of its own choice.
+bool is_subject(std::string_view subject) {
+    return !subject.empty() && subject.size() <= kSubjectBytesMax &&
+           std::all_of(subject.begin(), subject.end(),
+                       [](char c) { return static_cast<unsigned char>(c) >= 0x20; });
+}
+
+std::set<std::string> subjects_of(const ReadView& view, const Message& message,
+                                  std::set<std::string> known) {
+    std::set<std::string> subjects = std::move(known);
+    collect_subjects(message, subjects);
+    std::erase_if(subjects, [](const std::string& subject) { return !is_subject(subject); });
+    std::set<std::string> assets;
+    for (const auto& subject : subjects) {
+        for (const auto& asset : {asset_of<wire::GrantRecord>(view, keys::grant(subject)),
+                                  asset_of<wire::OrderRecord>(view, keys::order(subject)),
+                                  asset_of<wire::ListingRecord>(view, keys::listing(subject))}) {
+            if (is_subject(asset)) {
+                assets.insert(asset);
+            }
+        }
+    }
+    subjects.merge(assets);
+    return subjects;
+}
+
+}  // namespace sanquan::node
