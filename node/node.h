@@ -19,10 +19,10 @@
 #include "node/catchup/snapshot_join.h"
 #include "node/catchup/snapshot_server.h"
 #include "node/catchup/writes_server.h"
-#include "node/mempool/intake.h"
 #include "node/restart.h"
 #include "node/runtime/effects_runner.h"
 #include "node/service/full_check.h"
+#include "node/service/intake.h"
 #include "node/service/ledger_service_impl.h"
 #include "node/service/outcome_waiters.h"
 

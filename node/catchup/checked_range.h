@@ -4,8 +4,8 @@
 #pragma once
 
 #include "consensus/certificate.h"
+#include "node/base/shared.h"
 #include "node/net/peer_message.h"
-#include "node/runtime/block_memory.h"
 #include "node/verifier/verifier.h"
 
 namespace sanquan::node {

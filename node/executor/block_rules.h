@@ -9,6 +9,7 @@
 #include "contracts/admission.h"
 #include "node/base/worker_pool.h"
 #include "node/executor/executed_block.h"
+#include "node/mempool/tx_pool.h"
 
 namespace sanquan::node {
 

@@ -10,8 +10,8 @@
 #include "ledger/model/block.h"
 #include "ledger/proof/merkle_log.h"
 #include "ledger/state/state_version.h"
+#include "node/base/shared.h"
 #include "node/executor/epoch_plan.h"
-#include "node/mempool/tx_pool.h"
 
 namespace sanquan::node {
 

@@ -23,8 +23,6 @@
 
 namespace sanquan::node {
 
-using SharedBlock = std::shared_ptr<const Block>;
-
 struct ExecutorParts {
     Chain chain;
     StateStore& state;

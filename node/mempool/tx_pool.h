@@ -1,6 +1,6 @@
 // Admitted transactions that wait for a block: each id once, bounded as a whole and per sender, the senders in turn.
 //
-// Filled by admission (node/mempool/intake.h), read by the proposer, emptied by the executor when blocks become final.
+// Filled by admission (node/service/intake.h), read by the proposer, emptied by the executor when blocks become final.
 // Business rules have no say here: what the ledger will refuse is recorded with its receipt. Thread-safe.
 #pragma once
 
@@ -15,11 +15,9 @@
 
 #include "ledger/base/ids.h"
 #include "ledger/base/limits.h"
-#include "ledger/model/transaction.h"
+#include "node/base/shared.h"
 
 namespace sanquan::node {
-
-using SharedTransaction = std::shared_ptr<const Transaction>;
 
 struct TransactionIdHash {
     // Ids are digests: their first octets are as good as any hash.

@@ -9,11 +9,9 @@
 #include <map>
 #include <memory>
 
-#include "ledger/model/block.h"
+#include "node/base/shared.h"
 
 namespace sanquan::node {
-
-using SharedBlock = std::shared_ptr<const Block>;
 
 class BlockMemory {
   public:

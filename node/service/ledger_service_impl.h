@@ -12,11 +12,11 @@
 #include "ledger/store/state_store.h"
 #include "node/executor/executor.h"
 #include "node/ledger_service.h"
-#include "node/mempool/intake.h"
 #include "node/net/peer_network.h"
 #include "node/runtime/effects_runner.h"
 #include "node/service/divergence.h"
 #include "node/service/full_check.h"
+#include "node/service/intake.h"
 #include "node/service/outcome_waiters.h"
 
 namespace sanquan::node {

@@ -8,7 +8,7 @@
 
 #include "ledger/store/memory_kv_store.h"
 #include "node/executor/executor.h"
-#include "node/mempool/intake.h"
+#include "node/service/intake.h"
 #include "tests/support/sample_genesis.h"
 #include "tests/support/virtual_disk.h"
 

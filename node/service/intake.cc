@@ -1,4 +1,4 @@
-#include "node/mempool/intake.h"
+#include "node/service/intake.h"
 
 #include <algorithm>
 #include <utility>
