@@ -3,7 +3,8 @@
 
 Red when: the policy has a cycle; a folder with sources has no entry; a project include does not resolve from the
 source root; a component includes one that it may not; an external library is used where it does not belong;
-two files include each other, however indirectly. Of the CMakeLists.txt: red when a library or program depends on one of
+an include runs against a folder order; two files include each other, however indirectly.
+Of the CMakeLists.txt: red when a library or program depends on one of
 a component that its own may not include, on one that nobody defines, or on itself, however indirectly.
 """
 
@@ -90,6 +91,23 @@ def check_external(path, where, target, components, heavy, problems):
         problems.append(f"{where}: <{target}> is heavy and belongs into a .cc file")
 
 
+def check_folder_order(top: str, order: list[str], graph: dict[str, list[str]], problems: list[str]) -> None:
+    """Below `top`, every folder has a place in `order` and includes no later one."""
+    places = {}
+    for path in graph:
+        if not path.startswith(top + "/"):
+            continue
+        first, slash, _ = path.removeprefix(top + "/").partition("/")
+        place = first if slash or first in order else "."
+        if place in order:
+            places[path] = order.index(place)
+        else:
+            problems.append(f"{path}:1: '{place}' has no place in the folder order of {top} (scripts/include_policy.json)")
+    for path, own in places.items():
+        problems.extend(f'{path}:1: "{target}" comes later in the folder order of {top}'
+                        for target in graph[path] if places.get(target, own) > own)
+
+
 def read_targets(root):
     """Of every CMakeLists.txt: {target: its file} and the links [(file, line, target, what it depends on)]."""
     owners, links = {}, []
@@ -157,6 +175,8 @@ def main():
             else:
                 check_external(path, where, target, components, policy["heavy_headers"], problems)
         graph[path] = included
+    for top, order in policy["folder_order"]["of"].items():
+        check_folder_order(top, order, graph, problems)
     cycle = find_cycle(graph)
     if cycle:
         problems.append(f"{cycle[0]}:1: files include each other: " + " -> ".join(cycle))

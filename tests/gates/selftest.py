@@ -127,6 +127,9 @@ GATES = {
     "includes": (["python3", "scripts/check_includes.py"], [
         ("forbidden direction", planted("consensus/planted.h", '#include "contracts/core/contract.h"\n'),
          ["consensus/planted.h:1", "may not include contracts"]),
+        ("against the folder order", planted("node/base/planted.h", '#include "node/mempool/tx_pool.h"\n'),
+         ["node/base/planted.h:1", "comes later in the folder order"]),
+        ("folder without a place", planted("node/planted/planted.h", "\n"), ["'planted' has no place in the folder order"]),
         ("client reaches node", many(planted("node/planted.h", "\n"), planted("client/planted.h", '#include "node/planted.h"\n')),
          ["client/planted.h:1", "may not include node"]),
         ("tests are nobody's", many(planted("tests/planted.h", "\n"), planted("node/planted.cc", '#include "tests/planted.h"\n')),
