@@ -49,10 +49,9 @@ if ! command -v dpkg-query >/dev/null || ! command -v apt-get >/dev/null; then
     exit 1
 fi
 
-# The names whose status is exactly "installed"; unknown names are simply absent.
-# `dpkg-query` answers non-zero when a name is unknown: that is an answer here, not a failure.
-installed_now=$(dpkg-query -W -f '${db:Status-Status} ${Package}\n' "${wanted[@]}" 2>/dev/null |
-    sed -n 's/^installed //p' || true)
+# The installed packages and the names that they provide: some builds of nodejs include npm and conflict with Debian's.
+installed_now=$(dpkg-query -W -f '${db:Status-Status} ${Package}, ${Provides}\n' 2>/dev/null |
+    sed -n 's/^installed //p' | tr -s ', ' '\n' || true)
 missing=()
 for package in "${wanted[@]}"; do
     grep -qxF -- "$package" <<<"$installed_now" || missing+=("$package")

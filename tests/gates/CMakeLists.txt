@@ -26,6 +26,15 @@ if(TARGET sanquan_consensus AND TARGET sanquan_contracts AND NOT CMAKE_CXX_FLAGS
   sanquan_gate(purity scripts/check_purity.sh $<TARGET_FILE:sanquan_consensus> $<TARGET_FILE:sanquan_contracts>)
 endif()
 
+foreach(tool exempt ruff mypy eslint tsc clang-tidy)
+  add_test(NAME gate_lint_${tool} COMMAND ${Python3_EXECUTABLE} -B ${PROJECT_SOURCE_DIR}/scripts/check_lint.py
+                                          --only ${tool} --build ${PROJECT_BINARY_DIR})
+  set_tests_properties(gate_lint_${tool} PROPERTIES LABELS "gate;lint" TIMEOUT 600)
+endforeach()
+set_tests_properties(gate_lint_clang-tidy PROPERTIES TIMEOUT 1800 RUN_SERIAL ON) # it uses every core
+add_test(NAME gate_lint_is_red COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/lint_test.py)
+set_tests_properties(gate_lint_is_red PROPERTIES LABELS "gate;lint" TIMEOUT 600)
+
 add_test(NAME install COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/install_test.py)
 set_tests_properties(install PROPERTIES LABELS gate TIMEOUT 60)
 

@@ -10,11 +10,11 @@ import tempfile
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 
 
-def install(sudo):
+def install(sudo, query="exit 1"):
     """(exit code, what was said, what `apt-get` was asked) for a user whose `sudo` is this script."""
     with tempfile.TemporaryDirectory() as folder:
         asked = pathlib.Path(folder) / "asked"
-        programs = {"dpkg-query": "exit 1", "id": "echo 1000", "sudo": sudo, "apt-get": f'echo "$@" >> {asked}'}
+        programs = {"dpkg-query": query, "id": "echo 1000", "sudo": sudo, "apt-get": f'echo "$@" >> {asked}'}
         for name, text in programs.items():
             program = pathlib.Path(folder) / name
             program.write_text(f"#!/bin/sh\n{text}\n", encoding="utf-8")
@@ -31,6 +31,8 @@ def main():
     assert "install" in asked and set(wanted) <= set(asked.split()), asked
     code, said, asked = install(sudo="exit 1")
     assert code == 1 and f"apt-get install {' '.join(wanted)}" in said and not asked, (code, said, asked)
+    code, said, asked = install(sudo="exit 1", query=f"echo 'installed bundle, {' (= 1), '.join(wanted)}'")
+    assert code == 0 and not asked, (code, said, asked)
 
 
 if __name__ == "__main__":

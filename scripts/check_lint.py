@@ -1,0 +1,104 @@
+#!/usr/bin/env python3
+"""Gate: new files pass clang-tidy, ruff and ESLint. New files other than tests also pass mypy and tsc.
+
+A file is new unless scripts/lint/exempt.txt lists it.
+"""
+
+import argparse
+import os
+import re
+import sys
+from collections.abc import Callable
+from pathlib import Path
+
+from gate_lib import CPP, finish, parse_root, read, tree_files
+from lint.tidy import Tidy
+from lint.tools import HERE, complaints, node_modules, python_programs
+
+EXEMPT = "scripts/lint/exempt.txt"
+PYTHON = (".py", ".pyi")
+JAVASCRIPT = (".js", ".mjs", ".cjs", ".ts", ".mts", ".cts")
+UNTYPED = re.compile(r"(^|/)tests/|eslint\.config\.cjs$")
+
+Tool = Callable[[argparse.Namespace, list[str]], list[str]]
+
+
+def by_folder(names: list[str]) -> list[list[str]]:
+    folders: dict[Path, list[str]] = {}
+    for name in names:
+        folders.setdefault(Path(name).parent, []).append(name)
+    return list(folders.values())
+
+
+def clang_tidy(options: argparse.Namespace, names: list[str]) -> list[str]:
+    return Tidy(options.root, (options.root / options.build).resolve()).check(by_folder(names))
+
+
+def ruff(options: argparse.Namespace, names: list[str]) -> list[str]:
+    return complaints([f"{python_programs()}/ruff", "check", "--no-cache", "--output-format=concise", *names], options.root)
+
+
+def mypy(options: argparse.Namespace, names: list[str]) -> list[str]:
+    """Checks one folder at a time, because scripts in different folders may share a module name."""
+    command = [f"{python_programs()}/mypy", "--cache-dir=build/mypy"]
+    return [finding for folder in by_folder(names) for finding in complaints(command + folder, options.root)]
+
+
+def eslint(options: argparse.Namespace, names: list[str]) -> list[str]:
+    modules = node_modules()
+    return complaints([f"{modules}/.bin/eslint", "--config", f"{HERE}/eslint.config.cjs", "--max-warnings=0", *names],
+                      options.root, NODE_PATH=str(modules))
+
+
+def tsc(options: argparse.Namespace, names: list[str]) -> list[str]:
+    modules = node_modules()
+    return complaints([f"{modules}/.bin/tsc", "--noEmit", "--strict", "--allowJs", "--checkJs", "--skipLibCheck",
+                       "--target", "es2022", "--module", "preserve", "--typeRoots", f"{modules}/@types", "--types", "node",
+                       *names], options.root)
+
+
+TOOLS: dict[str, tuple[Tool, tuple[str, ...]]] = {
+    "ruff": (ruff, PYTHON),
+    "mypy": (mypy, PYTHON),
+    "eslint": (eslint, JAVASCRIPT),
+    "tsc": (tsc, JAVASCRIPT),
+    "clang-tidy": (clang_tidy, CPP),
+}
+
+
+def add_options(parser: argparse.ArgumentParser) -> None:
+    parser.add_argument("paths", nargs="*", type=Path, help="files or folders (default: the whole tree)")
+    parser.add_argument("--only", choices=[*TOOLS, "exempt"], help="run one tool, or only check the list of exempt files")
+    parser.add_argument("--build", default=os.environ.get("SANQUAN_BUILD_DIR", "build/ci"),
+                        help="a gcc or clang build, for its flags and generated headers (default: %(default)s)")
+
+
+def select(root: Path, names: list[str], path: Path) -> list[str]:
+    """The files at or below `path`. A mistyped path must not pass as clean."""
+    path = path.resolve()
+    found = [name for name in names if (root / name).is_relative_to(path)]
+    if not found:
+        sys.exit(f"{path} is not a file or folder of the project")
+    return found
+
+
+def main() -> None:
+    options = parse_root(__doc__, add_options)
+    tree = tree_files(options.root)
+    exempt = {name: line for line, name in enumerate(read(options.root, EXEMPT).splitlines(), 1) if not name.startswith("#")}
+    new = {name for path in options.paths or [options.root] for name in select(options.root, tree, path)} - exempt.keys()
+    problems, counts = [], []
+    if options.only in (None, "exempt") and not options.paths:
+        problems += [f"{EXEMPT}:{exempt[name]}: {name} is gone; write its new path or remove the line"
+                     for name in exempt.keys() - tree]
+        counts.append(f"{len(exempt)} exempt files")
+    for label, (tool, suffixes) in TOOLS.items():
+        if options.only in (None, label):
+            names = sorted(name for name in new if name.endswith(suffixes) and not (tool in (mypy, tsc) and UNTYPED.search(name)))
+            problems += tool(options, names) if names else []
+            counts.append(f"{len(names)} files for {label}")
+    finish("lint", problems, ", ".join(counts))
+
+
+if __name__ == "__main__":
+    main()
