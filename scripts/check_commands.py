@@ -11,7 +11,6 @@ import subprocess
 from gate_lib import finish, line_of, parse_root, read, tree_files
 
 PROGRAMS = ("sanquan", "sanquan-node")
-NOT_OURS = ("tests/vectors/", "tests/data/")
 # A command line in text: up to a comment, a pipe, the end of a list's entry, or another command. A backslash goes on below.
 _COMMAND = re.compile(r"(?<![\w./-])(sanquan(?:-node)?) (?=[a-z-])((?:\\\n|[^\n`#|&;()<>])+)")
 _SUBCOMMAND = re.compile(r"^  ([a-z][a-z-]*)(?: |$)", re.MULTILINE)
@@ -62,8 +61,6 @@ def main():
     programs = {name: Program(options.bin_dir.resolve(), name) for name in PROGRAMS}
     problems, shown = [], 0
     for name in tree_files(options.root, (".md",)):
-        if name.startswith(NOT_OURS):
-            continue
         text = read(options.root, name)
         for match in _COMMAND.finditer(text):
             shown += 1

@@ -155,7 +155,7 @@ raw checkpoint/more_entries '\x00\x3f\x00\x02'
 raw checkpoint/cut '\x00\x40\x02\x20'
 raw checkpoint/huge_front 'SQIX\x00\x00\x00\x01\xff\xff\xff\xff\xff\xff\xff\xff'
 
-raw catalogue/dcat_us '{"dataset":[{"identifier":"d1","title":"Oil  prices","publisher":{"name":"EIA"},"accessLevel":"public","accrualPeriodicity":"R/P1D","theme":["energy"],"keyword":["oil",""],"modified":"2015-05-18","distribution":[{"mediaType":"text/csv"}]}]}'
+raw catalogue/dcat_us '{"dataset":[{"identifier":"d1","title":"Tea  prices","publisher":{"name":"Tea Board"},"accessLevel":"public","accrualPeriodicity":"R/P1D","theme":["energy"],"keyword":["tea",""],"modified":"2015-05-18","distribution":[{"mediaType":"text/csv"}]}]}'
 raw catalogue/firstdata '[{"id":"s1","name":{"en":"Rainfall","zh":"\xe9\x99\x8d\xe9\x9b\xa8"},"organization":{"name":"Met"},"domains":["weather"],"update_frequency":"weekly","data_url":"https://met.example/x"}]'
 raw catalogue/no_title '{"dataset":[{"identifier":"d1"},{"title":7},[]]}'
 raw catalogue/mapping '{"format":1,"about":"a","unmapped":"P01","subjects":{"Energy":"S03"}}'

@@ -1,7 +1,11 @@
-// Goal: SM3 is SM3. Method: the stanzas of the OpenSSL family's evp_test file.
-#include <algorithm>
-#include <cctype>
-#include <sstream>
+// Goal: SM3 and SHA-256 are right at every padding boundary. Method: seeded messages of 0 to 300 bytes, hashed by the
+// node, by Crypto++ and by OpenSSL.
+#include <cryptopp/sha.h>
+#include <cryptopp/sm3.h>
+#include <openssl/evp.h>
+
+#include <array>
+#include <random>
 
 #include "tests/support/catch.h"
 #include "tests/vectors/vector_support.h"
@@ -9,34 +13,26 @@
 namespace sanquan::vectors_test {
 namespace {
 
-std::string lower(std::string text) {
-    std::transform(text.begin(), text.end(), text.begin(), [](char c) {
-        return static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-    });
-    return text;
+template <typename CryptoppHash>
+void check_digest(const char* algorithm, const Bytes& message) {
+    CAPTURE(algorithm, message.size());
+    const std::string ours =
+        text_of(ask({{"op", "hash"}, {"alg", algorithm}, {"msg", to_hex(message)}}), "out");
+    std::array<unsigned char, 32> cryptopp{};
+    CryptoppHash().CalculateDigest(cryptopp.data(), as_octets(message), message.size());
+    CHECK(ours == to_hex(as_view(cryptopp.data(), cryptopp.size())));
+    std::array<unsigned char, 32> openssl{};
+    REQUIRE(EVP_Q_digest(nullptr, algorithm, nullptr, message.data(), message.size(),
+                         openssl.data(), nullptr) == 1);
+    CHECK(openssl == cryptopp);
 }
 
-TEST_CASE("evp_test: SM3 digests", "[vectors][sm3]") {
-    std::istringstream lines(read_file("sm-evp/evpmd_sm3.txt"));
-    std::string line;
-    std::string input;
-    bool is_sm3 = false;
-    std::size_t count = 0;
-    while (std::getline(lines, line)) {
-        if (line.starts_with("Digest = ")) {
-            is_sm3 = line == "Digest = SM3";
-        } else if (line.starts_with("OneShotDigest = ")) {
-            is_sm3 = false;  // the file ends with other digests
-        } else if (line.starts_with("Input = ")) {
-            input = lower(line.substr(8));
-        } else if (line.starts_with("Output = ") && is_sm3) {
-            CAPTURE(input);
-            CHECK(text_of(ask({{"op", "hash"}, {"alg", "sm3"}, {"msg", input}}), "out") ==
-                  lower(line.substr(9)));
-            ++count;
-        }
+TEST_CASE("digests agree with Crypto++ and OpenSSL", "[vectors][sm3]") {
+    std::mt19937 random(1);
+    for (Bytes message; message.size() <= 300; message.push_back(static_cast<char>(random()))) {
+        check_digest<CryptoPP::SM3>("sm3", message);
+        check_digest<CryptoPP::SHA256>("sha256", message);
     }
-    CHECK(count >= 3);
 }
 
 }  // namespace

@@ -1,8 +1,12 @@
-// Goal: a key file opens with the key that PBKDF2 derives, whatever bytes its passphrase has. Method: Wycheproof's derived
-// keys close files that are made here, with Crypto++; the function that reads every key file opens them with the passphrase.
+// Goal: a key file opens with the key that PBKDF2 derives, whatever bytes its passphrase has. Method: Crypto++ encrypts
+// files under seeded passphrases and salts, and the function that reads every key file opens them.
 #include <cryptopp/aes.h>
 #include <cryptopp/base64.h>
 #include <cryptopp/modes.h>
+#include <cryptopp/pwdbased.h>
+#include <cryptopp/sha.h>
+
+#include <random>
 
 #include "ledger/crypto/signing_key.h"
 #include "tests/support/catch.h"
@@ -72,24 +76,38 @@ Bytes closed_file(const Bytes& derived, const Bytes& salt, std::int64_t iteratio
            "-----END ENCRYPTED PRIVATE KEY-----\n";
 }
 
-TEST_CASE("Wycheproof: key files under PBKDF2 with HMAC-SHA256", "[vectors][keys]") {
-    const PublicKey key = SigningKey::from_seed(kSeed).value().public_key();
-    const json::value document = read_json("wycheproof/pbkdf2_hmacsha256_test.json");
-    std::size_t count = 0;
-    for (const json::value& item : document.at("testGroups").at(0).at("tests").as_array()) {
-        const json::object& test = item.as_object();
-        CAPTURE(test.at("tcId"));
-        const Bytes passphrase = unhex(text_of(test, "password"));
-        const Bytes file = closed_file(unhex(text_of(test, "dk")), unhex(text_of(test, "salt")),
-                                       test.at("iterationCount").as_int64());
-        const auto opened = SigningKey::from_pem(file, passphrase);
-        // A key file is never without a passphrase.
-        CHECK(opened.has_value() == !passphrase.empty());
-        CHECK((!opened || opened->public_key() == key));
-        CHECK_FALSE(SigningKey::from_pem(file, passphrase + "x"));
-        ++count;
+Bytes seeded_bytes(std::mt19937& random, std::size_t size) {
+    Bytes bytes(size, '\0');
+    for (char& byte : bytes) {
+        byte = static_cast<char>(random());
     }
-    CHECK(count == 60);
+    return bytes;
+}
+
+TEST_CASE("key files that Crypto++ encrypted open with their passphrase", "[vectors][keys]") {
+    const PublicKey key = SigningKey::from_seed(kSeed).value().public_key();
+    std::mt19937 random(1);
+    // HMAC hashes a passphrase of more than 64 bytes first.
+    for (const std::size_t length : {0U, 1U, 8U, 63U, 64U, 65U, 129U, 257U}) {
+        for (const unsigned iterations : {1U, 2U, 128U, 4'096U}) {
+            CAPTURE(length, iterations);
+            Bytes passphrase = seeded_bytes(random, length);
+            if (length > 1) {
+                passphrase[length / 2] = '\0';  // must not end the passphrase
+            }
+            const Bytes salt = seeded_bytes(random, 8 + random() % 25);
+            Bytes derived(random() % 2 == 0 ? 16U : 32U, '\0');
+            CryptoPP::PKCS5_PBKDF2_HMAC<CryptoPP::SHA256>().DeriveKey(
+                octets_of(derived), derived.size(), 0, as_octets(passphrase), passphrase.size(),
+                as_octets(salt), salt.size(), iterations);
+            const Bytes file = closed_file(derived, salt, iterations);
+            const auto opened = SigningKey::from_pem(file, passphrase);
+            // A key file is never without a passphrase.
+            CHECK(opened.has_value() == !passphrase.empty());
+            CHECK((!opened || opened->public_key() == key));
+            CHECK_FALSE(SigningKey::from_pem(file, passphrase + "x"));
+        }
+    }
 }
 
 }  // namespace

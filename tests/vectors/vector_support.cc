@@ -1,6 +1,5 @@
 #include "tests/vectors/vector_support.h"
 
-#include <algorithm>
 #include <fstream>
 #include <sstream>
 
@@ -21,21 +20,6 @@ Bytes read_file(const std::filesystem::path& path) {
     std::ostringstream content;
     content << stream.rdbuf();
     return content.str();
-}
-
-json::value read_json(const std::filesystem::path& path) { return json::parse(read_file(path)); }
-
-std::vector<std::filesystem::path> files_below(const std::filesystem::path& folder,
-                                               const std::string& extension) {
-    std::vector<std::filesystem::path> files;
-    for (const auto& entry : std::filesystem::recursive_directory_iterator(kRoot / folder)) {
-        if (entry.is_regular_file() && entry.path().extension() == extension) {
-            files.push_back(std::filesystem::relative(entry.path(), kRoot));
-        }
-    }
-    std::sort(files.begin(), files.end());
-    REQUIRE_FALSE(files.empty());
-    return files;
 }
 
 std::vector<json::object> ask_all(const std::vector<json::object>& questions) {
@@ -67,26 +51,5 @@ std::string text_of(const json::object& object, const std::string& member) {
 }
 
 bool is_ok(const json::object& answer) { return answer.at("ok").as_bool(); }
-
-Bytes from_base64(const std::string& text) {
-    constexpr std::string_view kAlphabet =
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    Bytes bytes;
-    unsigned bits = 0;
-    unsigned held = 0;
-    for (const char c : text) {
-        const std::size_t value = kAlphabet.find(c);
-        if (value == std::string_view::npos) {
-            break;  // padding
-        }
-        bits = (bits << 6U | static_cast<unsigned>(value)) & 0xffffU;
-        held += 6;
-        if (held >= 8) {
-            held -= 8;
-            bytes.push_back(static_cast<char>(static_cast<std::uint8_t>(bits >> held)));
-        }
-    }
-    return bytes;
-}
 
 }  // namespace sanquan::vectors_test
