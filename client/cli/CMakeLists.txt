@@ -19,7 +19,7 @@ set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/build_id.cc PROPERTIES S
 
 sanquan_library(
   cli
-  FOLDERS shell operations network catalogue proofs queries bench
+  FOLDERS shell queries operations operations/table network catalogue proofs bench
   SOURCES ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc
   DEPENDS sanquan_client
   PRIVATE_DEPENDS CLI11::CLI11 OpenSSL::Crypto Threads::Threads)

@@ -11,7 +11,7 @@
 
 #include "client/cli/bench/bench_load.h"
 #include "client/cli/bench/bench_world.h"
-#include "client/cli/network/node_status.h"
+#include "client/cli/queries/node_status.h"
 #include "client/cli/shell/command.h"
 
 namespace sanquan::cli {

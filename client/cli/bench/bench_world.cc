@@ -5,7 +5,7 @@
 #include <chrono>
 #include <thread>
 
-#include "client/cli/operations/signing_keys.h"
+#include "client/cli/shell/signing_keys.h"
 #include "ledger/base/amount.h"
 #include "ledger/base/bytes.h"
 #include "ledger/crypto/digest.h"

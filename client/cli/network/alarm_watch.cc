@@ -1,6 +1,6 @@
 #include "client/cli/network/alarm_watch.h"
 
-#include "client/cli/network/node_status.h"
+#include "client/cli/queries/node_status.h"
 
 namespace sanquan::cli {
 namespace {

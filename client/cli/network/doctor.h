@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "client/cli/network/node_status.h"
+#include "client/cli/queries/node_status.h"
 #include "client/cli/shell/command.h"
 
 namespace sanquan::cli {

@@ -12,8 +12,8 @@
 
 #include "client/cli/network/doctor.h"
 #include "client/cli/network/node_process.h"
-#include "client/cli/network/node_register.h"
 #include "client/cli/network/node_toml.h"
+#include "client/cli/queries/node_register.h"
 #include "client/cli/shell/reader.h"
 #include "ledger/model/genesis.h"
 

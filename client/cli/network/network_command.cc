@@ -5,7 +5,7 @@
 
 #include "client/cli/network/network_files.h"
 #include "client/cli/network/node_process.h"
-#include "client/cli/network/node_status.h"
+#include "client/cli/queries/node_status.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/host_port.h"
 

@@ -7,8 +7,8 @@
 #include "client/cli/network/network_join.h"
 #include "client/cli/network/network_parts.h"
 #include "client/cli/network/node_process.h"
-#include "client/cli/network/node_register.h"
-#include "client/cli/network/node_status.h"
+#include "client/cli/queries/node_register.h"
+#include "client/cli/queries/node_status.h"
 #include "client/cli/shell/command.h"
 #include "ledger/proof/voucher.h"
 

@@ -6,16 +6,16 @@
 #include <iostream>
 
 #include "client/cli/network/node_keys.h"
-#include "client/cli/network/node_register.h"
 #include "client/cli/network/part_file.h"
 #include "client/cli/operations/key_registration.h"
 #include "client/cli/operations/operation_examples.h"
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/send_transaction.h"
-#include "client/cli/operations/signing_keys.h"
+#include "client/cli/queries/node_register.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
+#include "client/cli/shell/signing_keys.h"
 #include "ledger/base/quorum.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/key_possession.h"

@@ -12,7 +12,7 @@
 #include <sstream>
 #include <thread>
 
-#include "client/cli/network/node_status.h"
+#include "client/cli/queries/node_status.h"
 
 namespace sanquan::cli {
 namespace {

@@ -8,7 +8,7 @@
 #include <mutex>
 
 #include "client/cli/network/alarm_watch.h"
-#include "client/cli/network/node_status.h"
+#include "client/cli/queries/node_status.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_json.h"
 #include "client/lib/ledger_client.h"

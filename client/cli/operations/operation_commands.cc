@@ -6,11 +6,11 @@
 #include <CLI/CLI.hpp>
 #include <boost/json/array.hpp>
 
-#include "client/cli/network/node_register.h"
 #include "client/cli/operations/key_registration.h"
 #include "client/cli/operations/operation_examples.h"
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/send_transaction.h"
+#include "client/cli/queries/node_register.h"
 #include "client/cli/shell/command.h"
 #include "ledger/codec/json_format.h"
 

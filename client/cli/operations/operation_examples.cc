@@ -4,12 +4,11 @@
 #include <boost/json/array.hpp>
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
+#include <cctype>
 #include <set>
 #include <sstream>
 
-#include "client/cli/network/network_plan.h"
 #include "client/cli/operations/operation_fields.h"
-#include "client/cli/operations/operation_samples.h"
 #include "ledger/base/assert.h"
 
 namespace sanquan::cli {
@@ -23,15 +22,13 @@ json::object fields_of(const OperationSample& sample) {
     return json::parse(json::string_view(sample.fields.data(), sample.fields.size())).as_object();
 }
 
-// The founding organisation's alias, which the profile of every created network knows.
+// The examples name founding organisations, whose alias is their id in lower case without "X-".
 std::string founder_alias(const std::string& id) {
-    static const auto kPlan = plan_network(4);
-    for (const auto& organisation : kPlan->organisations) {
-        if (organisation.id == id) {
-            return organisation.alias;
-        }
-    }
-    return id;
+    std::string alias = id.substr(2);
+    std::ranges::transform(alias, alias.begin(), [](unsigned char letter) {
+        return static_cast<char>(std::tolower(letter));
+    });
+    return alias;
 }
 
 const json::value* value_at(const json::object& fields, std::string_view path) {

@@ -1,4 +1,4 @@
-// Examples of the operations, made from operation_samples.h: as a command line for the help, as a
+// Examples of the operations, made from operation_table.h: as a command line for the help, as a
 // document for `sanquan submit`.
 #pragma once
 

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "client/cli/operations/signing_keys.h"
+#include "client/cli/shell/signing_keys.h"
 #include "client/lib/profile.h"
 #include "client/lib/transaction_builder.h"
 #include "ledger/base/result.h"

@@ -1,7 +1,8 @@
 // Which flags fill which operation: the table behind `sanquan org | asset | right | market |
-// trade`, the words of its help in English and 中文 side by side.
+// trade`, the words of its help in English and 中文 side by side. Its rows are in table/.
 #pragma once
 
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -44,10 +45,29 @@ struct OperationCommand {
     std::vector<FieldFlag> fields;
 };
 
+// What `sanquan submit --example` prints, and the source of the example in a command's help.
+struct OperationSample {
+    std::string_view operation;  // member of the oneof in transaction.proto
+    std::string_view sender;     // organisation id
+    std::string_view also;       // ids of cosigners, separated by blanks
+    std::string_view fields;     // JSON; a time may be "+30d" from now; a placeholder for what
+                                 // the reader has
+};
+
+// Everything that the CLI knows about one operation.
+struct OperationEntry {
+    OperationSample sample;
+    std::string_view command = "";  // empty: the operation can only be written in a file
+    const char* about = "";
+    const char* about_zh = "";
+    std::vector<FieldFlag> fields = {};
+};
+
 struct OperationGroup {
     std::string_view name;
     const char* about = "";
     const char* about_zh = "";
+    std::vector<OperationEntry> entries;
 };
 
 const std::vector<OperationCommand>& operation_commands();
@@ -57,9 +77,13 @@ const std::vector<OperationGroup>& operation_groups();
 // Names of the enum that the field holds, without the unspecified one; empty for another type.
 std::vector<std::string> choices_of(const OperationCommand& command, const FieldFlag& field);
 
-// The parts of operation_commands(), each in a file of its own.
-std::vector<OperationCommand> party_commands();
-std::vector<OperationCommand> node_and_draft_commands();
-std::vector<OperationCommand> asset_and_market_commands();
+// All operations, in the order of the help.
+std::span<const OperationSample> operation_samples();
+
+// The words in capitals that stand for an id, or for a part of a key, of the reader's own.
+std::span<const std::string_view> placeholders();
+
+// nullptr for an unknown operation.
+const OperationSample* find_sample(std::string_view operation);
 
 }  // namespace sanquan::cli

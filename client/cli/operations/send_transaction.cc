@@ -3,9 +3,9 @@
 #include <CLI/CLI.hpp>
 #include <boost/json/array.hpp>
 
-#include "client/cli/operations/signing_keys.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/receipt_text.h"
+#include "client/cli/shell/signing_keys.h"
 #include "client/cli/shell/write_file.h"
 #include "client/lib/ledger_client.h"
 

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "client/cli/operations/signing_keys.h"
 #include "client/cli/shell/command.h"
+#include "client/cli/shell/signing_keys.h"
 #include "client/lib/transaction_builder.h"
 #include "ledger/model/transaction.h"
 

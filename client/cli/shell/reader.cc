@@ -5,7 +5,7 @@
 #include <fstream>
 #include <iostream>
 
-#include "client/cli/operations/signing_keys.h"
+#include "client/cli/shell/signing_keys.h"
 
 namespace sanquan::cli {
 

@@ -6,7 +6,7 @@
 #include <iostream>
 #include <sstream>
 
-#include "client/cli/network/node_status.h"
+#include "client/cli/queries/node_status.h"
 #include "client/cli/shell/program.h"
 #include "client/lib/profile.h"
 #include "node/gateway/routes/event_stream.h"

@@ -1,4 +1,4 @@
-#include "client/cli/operations/signing_keys.h"
+#include "client/cli/shell/signing_keys.h"
 
 #include <algorithm>
 #include <boost/json/array.hpp>

@@ -1,9 +1,9 @@
-#include "client/cli/network/node_register.h"
+#include "client/cli/queries/node_register.h"
 
 #include <algorithm>
 #include <boost/json/array.hpp>
 
-#include "client/cli/network/node_status.h"
+#include "client/cli/queries/node_status.h"
 #include "client/cli/shell/record_json.h"
 
 namespace sanquan::cli {

@@ -1,4 +1,4 @@
-#include "client/cli/network/node_status.h"
+#include "client/cli/queries/node_status.h"
 
 #include <boost/json/object.hpp>
 #include <thread>

@@ -1,0 +1,78 @@
+// The operations of `sanquan right`, each with its flags, help and example.
+#include "client/cli/operations/table/groups.h"
+
+namespace sanquan::cli::groups {
+namespace {
+
+OperationEntry grant_right() {
+    constexpr auto kExample = R"({
+        "asset": "530000S0100000001S", "holder": "X-PLATFORM-COMPANY",
+        "right": "OPERATION_MANAGEMENT",
+        "actions": ["AGGREGATE", "PROCESS", "LIST", "PRICE", "SUBLICENSE"],
+        "valid_from_ms": "+0s", "valid_until_ms": "+365d"})";
+    return {.sample = {"grant_right", kSector, "", kExample},
+            .command = "grant",
+            .about = "Grant an operation-management or usage right",
+            .about_zh = "授予经营管理权或使用权",
+            .fields = {
+                kAsset,
+                {"holder", "holder", K::kOrganisation, kMust, "Receiving organisation", "获得方"},
+                {"right", "right", K::kText, kMust, "OPERATION_MANAGEMENT or USAGE",
+                 "权利：OPERATION_MANAGEMENT（经营管理权）或 USAGE（使用权）"},
+                {"action", "actions", K::kTexts, kMust, "What the holder may do, in this order",
+                 "允许的行为，按此顺序"},
+                {"exclusive", "exclusive", K::kFlag, kMay, "Make the grant exclusive", "独家"},
+                {"from", "valid_from_ms", K::kTime, kMay, "Start time (default: now)",
+                 "生效时间（默认现在）", "+0s"},
+                {"until", "valid_until_ms", K::kTime, kMust, "End, such as +365d",
+                 "截止时间，如 +365d"},
+                {"constraint", "constraints", K::kConstraints, kMay,
+                 "ODRL constraint as OPERAND:OPERATOR:VALUE, such as count:lteq:5, "
+                 "purpose:isAnyOf:research,health, dateTime:lt:2027-01-01T00:00:00Z, "
+                 "payAmount:lteq:100:CNY; also recipient and spatial",
+                 "限制条件（ODRL）：操作数:运算符:值，如 "
+                 "count:lteq:5、purpose:isAnyOf:research,health、dateTime:lt:2027-01-01T00:00:"
+                 "00Z、payAmount:lteq:100:CNY；另有 recipient、spatial"},
+                {"parent", "parent", K::kText, kMay, "Parent grant, when delegating",
+                 "转授权所依据的上级授权"},
+                {"depth", "delegation_depth", K::kText, kMay,
+                 "Number of further delegation levels allowed", "可再转授的层数"}}};
+}
+
+OperationEntry revoke_right() {
+    constexpr auto kExample = R"({"grant": "GRANT", "reason": "the agreement ended"})";
+    return {.sample = {"revoke_right", kSector, "", kExample},
+            .command = "revoke",
+            .about = "Revoke a grant and all grants derived from it",
+            .about_zh = "撤销授权及其下级授权",
+            .fields = {{"grant", "grant", K::kText, kMust, "Grant id", "授权编号"}, kReason}};
+}
+
+OperationEntry record_use() {
+    constexpr auto kExample = R"({
+        "grant": "GRANT", "action": "USE", "purpose": "research", "count": "1"})";
+    return {
+        .sample = {"record_use", kInformatisation, "", kExample},
+        .command = "use",
+        .about = "Record a use of a usage right",
+        .about_zh = "记录一次使用",
+        .fields = {{"grant", "grant", K::kText, kMust, "Grant id", "授权编号"},
+                   {"action", "action", K::kText, kMust, "What was done", "行为"},
+                   {"purpose", "purpose", K::kText, kMay, "ODRL purpose", "用途（ODRL purpose）"},
+                   {"recipient", "recipient", K::kText, kMay, "ODRL recipient",
+                    "接收方（ODRL recipient）"},
+                   {"spatial", "spatial", K::kText, kMay, "ODRL spatial", "地域（ODRL spatial）"},
+                   {"count", "count", K::kText, kMust, "How many uses", "使用次数"},
+                   {"paid", "paid", K::kMoney, kMay, "MINOR_UNITS:CURRENCY", "最小单位数:币种"}}};
+}
+
+}  // namespace
+
+OperationGroup right() {
+    return {"right",
+            "Grants of operation-management and usage rights",
+            "经营管理权与使用权的授予",
+            {grant_right(), revoke_right(), record_use()}};
+}
+
+}  // namespace sanquan::cli::groups

@@ -1,0 +1,100 @@
+// The operations of `sanquan tender`, each with its flags, help and example.
+#include "client/cli/operations/table/groups.h"
+
+namespace sanquan::cli::groups {
+namespace {
+
+OperationEntry open_tender() {
+    constexpr auto kExample = R"({
+        "reference": "tender-1", "sector": "S02", "title": {"en": "Operation of sector S02"},
+        "bids_open_ms": "+30d", "bids_close_ms": "+45d", "reveal_ends_ms": "+60d",
+        "franchise_term_ms": "94608000000", "exclusive": true})";
+    return {.sample = {"open_tender", kSector, "", kExample},
+            .command = "open",
+            .about = "Sector authority: open a tender for the franchise of a sector",
+            .about_zh = "行业主管部门：发布行业特许经营招标",
+            .fields = {kReference,
+                       {"sector", "sector", K::kText, kMust, "S01 to S20, or a pilot sector",
+                        "S01 至 S20，或试点行业"},
+                       {"title-zh", "title.zh", K::kText, kMay,
+                        "Title in Chinese (required without --title-en)",
+                        "中文标题；与 --title-en 至少填写一项"},
+                       {"title-en", "title.en", K::kText, kMay, "Title in English", "英文标题"},
+                       {"source", "source", K::kText, kMay, "Where it was published", "公告来源"},
+                       {"bids-open", "bids_open_ms", K::kTime, kMust,
+                        "When bidding opens, after the notice period, such as +30d",
+                        "公示后开始投标，如 +30d"},
+                       {"bids-close", "bids_close_ms", K::kTime, kMust,
+                        "When bidding closes, such as +45d", "截止投标，如 +45d"},
+                       {"reveal-ends", "reveal_ends_ms", K::kTime, kMust,
+                        "Deadline to reveal bids, such as +60d", "开标截止，如 +60d"},
+                       {"franchise-ms", "franchise_term_ms", K::kText, kMust,
+                        "Term of the franchise, milliseconds", "特许经营期限，毫秒"},
+                       {"exclusive", "exclusive", K::kFlag, kMay, "Make the franchise exclusive",
+                        "独家经营"}}};
+}
+
+OperationEntry submit_bid() {
+    constexpr auto kExample = R"({
+        "tender": "TENDER",
+        "commitment": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"})";
+    return {.sample = {"submit_bid", kPlatform, "", kExample},
+            .command = "bid",
+            .about = "Submit a sealed bid (see sanquan bid-commitment)",
+            .about_zh = "提交密封投标的承诺值（见 sanquan bid-commitment）",
+            .fields = {{"tender", "tender", K::kText, kMust, "Tender id", "招标编号"},
+                       {"commitment", "commitment", K::kText, kMust, "64 hexadecimal digits",
+                        "承诺值，64 位十六进制"}}};
+}
+
+OperationEntry reveal_bid() {
+    constexpr auto kExample = R"({
+        "tender": "TENDER", "price": {"currency": "CNY", "amount": "990000"},
+        "proposal": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08",
+        "salt": "60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752"})";
+    return {
+        .sample = {"reveal_bid", kPlatform, "", kExample},
+        .command = "reveal",
+        .about = "Reveal your sealed bid",
+        .about_zh = "公开报价（开标）",
+        .fields = {{"tender", "tender", K::kText, kMust, "Tender id", "招标编号"},
+                   {"price", "price", K::kMoney, kMust, "MINOR_UNITS:CURRENCY", "最小单位数:币种"},
+                   {"proposal", "proposal", K::kText, kMust,
+                    "SHA-256 of the bid documents, hexadecimal", "投标文件的 SHA-256，十六进制"},
+                   {"salt", "salt", K::kText, kMust, "64 hexadecimal digits, as committed",
+                    "承诺时的盐值，64 位十六进制"}}};
+}
+
+OperationEntry award_tender() {
+    constexpr auto kExample = R"({
+        "tender": "TENDER", "winner": "X-PLATFORM-COMPANY", "reason": "the lowest price"})";
+    return {
+        .sample = {"award_tender", kSector, "", kExample},
+        .command = "award",
+        .about = "Award the tender and its franchise",
+        .about_zh = "定标并授予特许经营权",
+        .fields = {{"tender", "tender", K::kText, kMust, "Tender id", "招标编号"},
+                   {"winner", "winner", K::kOrganisation, kMust,
+                    "Winning bidder; its bid must have been revealed", "中标方（须已公开报价）"},
+                   kReason}};
+}
+
+OperationEntry cancel_tender() {
+    constexpr auto kExample = R"({"tender": "TENDER", "reason": "the terms change"})";
+    return {.sample = {"cancel_tender", kSector, "", kExample},
+            .command = "cancel",
+            .about = "End a tender without an award",
+            .about_zh = "取消招标",
+            .fields = {{"tender", "tender", K::kText, kMust, "Tender id", "招标编号"}, kReason}};
+}
+
+}  // namespace
+
+OperationGroup tender() {
+    return {"tender",
+            "Tenders, sealed bids, awards",
+            "招标、密封投标、定标",
+            {open_tender(), submit_bid(), reveal_bid(), award_tender(), cancel_tender()}};
+}
+
+}  // namespace sanquan::cli::groups

@@ -1,0 +1,165 @@
+// The operations of `sanquan trade`, each with its flags, help and example.
+#include "client/cli/operations/table/groups.h"
+
+namespace sanquan::cli::groups {
+namespace {
+
+OperationEntry place_order() {
+    constexpr auto kExample = R"({
+        "client_reference": "order-1", "listing": "LISTING",
+        "price": {"currency": "CNY", "amount": "9900"}, "delivery_deadline_ms": "+1d",
+        "acceptance_deadline_ms": "+2d", "purpose": "research"})";
+    return {
+        .sample = {"place_order", kInformatisation, "", kExample},
+        .command = "order",
+        .about = "Order at the listed or negotiated price; the money goes into escrow",
+        .about_zh = "按挂牌价或协商价下单；资金进入托管",
+        .fields = {
+            {"reference", "client_reference", K::kText, kMust,
+             "Your own reference, unique for the lifetime of the order", "订单存续期内唯一编号"},
+            {"listing", "listing", K::kText, kMust, "Listing id", "挂牌编号"},
+            {"negotiation", "negotiation", K::kText, kMay, "Id of a finalized negotiation",
+             "已达成的协商编号"},
+            {"price", "price", K::kMoney, kMay, "MINOR_UNITS:CURRENCY; none in AUTHORISE_MODE",
+             "最小单位数:币种；AUTHORISE_MODE 下省略"},
+            {"deliver-by", "delivery_deadline_ms", K::kTime, kMust,
+             "Delivery deadline, such as +1d", "交付期限，如 +1d"},
+            {"accept-by", "acceptance_deadline_ms", K::kTime, kMust,
+             "Acceptance deadline, such as +2d", "验收期限，如 +2d"},
+            {"purpose", "purpose", K::kText, kMust, "Intended use of the data", "用途"}}};
+}
+
+OperationEntry deliver() {
+    constexpr auto kExample = R"({
+        "order": "ORDER",
+        "delivered": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"})";
+    return {.sample = {"deliver", kPlatform, "", kExample},
+            .command = "deliver",
+            .about = "Seller: record delivery of the data",
+            .about_zh = "卖方：数据已交付",
+            .fields = {{"order", "order", K::kText, kMust, "Order id", "订单编号"},
+                       {"delivered", "delivered", K::kText, kMust,
+                        "SHA-256 of the data, hexadecimal", "交付内容的 SHA-256，十六进制"}}};
+}
+
+OperationEntry accept_delivery() {
+    constexpr auto kExample = R"({
+        "order": "ORDER",
+        "received": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"})";
+    return {.sample = {"accept_delivery", kInformatisation, "", kExample},
+            .command = "accept",
+            .about = "Buyer: confirm that the data arrived intact",
+            .about_zh = "买方：验收，确认数据完整无误",
+            .fields = {{"order", "order", K::kText, kMust, "Order id", "订单编号"},
+                       {"received", "received", K::kText, kMust, "SHA-256 of the data, hexadecimal",
+                        "收到内容的 SHA-256，十六进制"}}};
+}
+
+OperationEntry complain() {
+    constexpr auto kExample = R"({
+        "order": "ORDER", "reason": "half of the rows are missing",
+        "evidence": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"})";
+    return {
+        .sample = {"complain", kInformatisation, "", kExample},
+        .command = "complain",
+        .about = "Buyer: file a complaint",
+        .about_zh = "买方：提出投诉",
+        .fields = {{"order", "order", K::kText, kMust, "Order id", "订单编号"},
+                   {"reason", "reason", K::kText, kMust, "Reason for the complaint", "投诉内容"},
+                   kEvidence}};
+}
+
+OperationEntry resolve_complaint() {
+    constexpr auto kExample = R"({
+        "order": "ORDER", "refund": true, "reason": "the buyer is right"})";
+    return {.sample = {"resolve_complaint", kExchange, "", kExample},
+            .command = "resolve-complaint",
+            .about = "Exchange: decide a complaint",
+            .about_zh = "交易中心：裁定投诉",
+            .fields = {{"order", "order", K::kText, kMust, "Order id", "订单编号"},
+                       {"refund", "refund", K::kFlag, kMay,
+                        "Refund the buyer (default: the order continues)", "退款；省略则订单继续"},
+                       kReason}};
+}
+
+OperationEntry settle_order() {
+    constexpr auto kExample = R"({"order": "ORDER"})";
+    return {.sample = {"settle_order", kExchange, "", kExample},
+            .command = "settle",
+            .about = "Split and pay out the escrow",
+            .about_zh = "按比例分配并支付托管资金",
+            .fields = {{"order", "order", K::kText, kMust, "Order id", "订单编号"}}};
+}
+
+OperationEntry cancel_order() {
+    constexpr auto kExample = R"({"order": "ORDER", "reason": "ordered twice"})";
+    return {.sample = {"cancel_order", kInformatisation, "", kExample},
+            .command = "cancel",
+            .about = "Cancel an order and refund the escrow",
+            .about_zh = "取消订单并退回托管资金",
+            .fields = {{"order", "order", K::kText, kMust, "Order id", "订单编号"},
+                       {"reason", "reason", K::kText, kMay, "Reason", "原因"}}};
+}
+
+OperationEntry record_application() {
+    constexpr auto kExample = R"({
+        "order": "ORDER", "title": {"en": "Clean air report"}, "purpose": "research",
+        "output": "60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752",
+        "published": true})";
+    return {.sample = {"record_application", kInformatisation, "", kExample},
+            .command = "application",
+            .about = "Buyer: record what was built with the data; a voucher needs one",
+            .about_zh = "买方：记录数据的应用；签发凭证须有应用记录",
+            .fields = {{"order", "order", K::kText, kMust, "Order id", "订单编号"},
+                       {"title-zh", "title.zh", K::kText, kMay,
+                        "Title in Chinese (required without --title-en)",
+                        "中文标题；与 --title-en 至少填写一项"},
+                       {"title-en", "title.en", K::kText, kMay, "Title in English", "英文标题"},
+                       {"purpose", "purpose", K::kText, kMust, "The order's purpose", "订单的用途"},
+                       {"output", "output", K::kText, kMust,
+                        "SHA-256 of what was built, hexadecimal", "成果的 SHA-256，十六进制"},
+                       {"published", "published", K::kFlag, kMay, "The result was published",
+                        "已公开发布"}}};
+}
+
+OperationEntry issue_voucher() {
+    constexpr auto kExample = R"({"order": "ORDER"})";
+    return {.sample = {"issue_voucher", kExchange, "", kExample},
+            .command = "voucher",
+            .about = "Exchange: issue the voucher of a settled order with an application",
+            .about_zh = "交易中心：为已结算且有应用记录的订单签发凭证",
+            .fields = {{"order", "order", K::kText, kMust, "Order id", "订单编号"}}};
+}
+
+OperationEntry trade_ownership() {
+    constexpr auto kExample = R"({
+        "asset": "530000S0100000001S", "seller": "X-SECTOR-AUTHORITY",
+        "buyer": "X-INFORMATISATION-AUTHORITY",
+        "price": {"currency": "CNY", "amount": "9900"}, "client_reference": "sale-1"})";
+    return {.sample = {"trade_ownership", kSector, "X-INFORMATISATION-AUTHORITY", kExample},
+            .command = "ownership",
+            .about = "Sell the ownership of an asset",
+            .about_zh = "整体出售资产所有权",
+            .fields = {
+                kAsset,
+                {"seller", "seller", K::kOrganisation, kMust,
+                 "Current owner (signs, or has granted a mandate)", "现所有权人（签名或已委托）"},
+                {"buyer", "buyer", K::kOrganisation, kMust,
+                 "New owner (signs, or has granted a mandate)", "新所有权人（签名或已委托）"},
+                {"price", "price", K::kMoney, kMust, "MINOR_UNITS:CURRENCY", "最小单位数:币种"},
+                {"reference", "client_reference", K::kText, kMust,
+                 "Your own reference, unique per sender", "业务编号，同一发送方不得重复"}}};
+}
+
+}  // namespace
+
+OperationGroup trade() {
+    return {
+        "trade",
+        "Orders, delivery, settlement, ownership sales",
+        "订单、交付、结算、所有权买卖",
+        {place_order(), deliver(), accept_delivery(), complain(), resolve_complaint(),
+         settle_order(), cancel_order(), record_application(), issue_voucher(), trade_ownership()}};
+}
+
+}  // namespace sanquan::cli::groups
