@@ -147,7 +147,7 @@ Error network_error(const NodeAddress& node, const boost::system::error_code& er
 Result<std::shared_ptr<ServerTrust>> make_server_trust(const NodeAddress& node) {
     auto trust = std::make_shared<ServerTrust>();
     if (SSL_CTX_set_min_proto_version(trust->context.native_handle(), TLS1_3_VERSION) != 1) {
-        return fail(Code::kInternal, "this OpenSSL cannot do TLS 1.3");
+        return fail(Code::kInternal, "this OpenSSL does not support TLS 1.3");
     }
     SSL_CTX_set1_groups_list(trust->context.native_handle(), kTlsKeyExchanges);
     // SECURITY: check_server judges after the handshake, which proves possession of the key, and before a byte is sent.

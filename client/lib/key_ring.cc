@@ -44,7 +44,7 @@ Result<const SecretBytes*> KeyRing::passphrase() {
 
 Result<std::vector<const SigningKey*>> KeyRing::keys_of(const std::string& organisation) {
     if (!is_file_name(organisation)) {
-        return fail(Code::kNoSigningKey, "'" + organisation + "' is no organisation id");
+        return fail(Code::kNoSigningKey, "'" + organisation + "' is not an organisation id");
     }
     auto& keys = keys_[organisation];
     const bool keys_are_new = keys.empty();
@@ -75,8 +75,8 @@ Result<SigningKey> KeyRing::derived(const std::string& organisation) {
         std::error_code ignored;
         if (!fs::exists(file, ignored)) {
             return fail(Code::kNoSigningKey, "no " + file_of(organisation, 1).string() +
-                                                 "; make it with `sanquan key new " + organisation +
-                                                 "`");
+                                                 "; create it with `sanquan key new " +
+                                                 organisation + "`");
         }
         SANQUAN_TRY_ASSIGN(const auto* secret, passphrase());
         SANQUAN_TRY_ASSIGN(wallet_, load_key(file.string(), *secret));
@@ -106,7 +106,7 @@ Status KeyRing::prepare_directory() {
     std::error_code error;
     fs::create_directories(keys_dir_, error);
     if (error) {
-        return fail(Code::kIo, "cannot make " + keys_dir_.string() + ": " + error.message());
+        return fail(Code::kIo, "cannot create " + keys_dir_.string() + ": " + error.message());
     }
     if (!fs::exists(passphrase_file_, error)) {
         SANQUAN_TRY(create_passphrase_file(passphrase_file_.string()));
@@ -127,7 +127,7 @@ Result<const SigningKey*> KeyRing::create(const std::string& organisation, KeyAl
     }
     const std::size_t number = last + 1;
     if (number > kKeysPerOrganisationMax) {
-        return fail(Code::kTooLong, organisation + " has a key file with the last number, 64");
+        return fail(Code::kTooLong, organisation + " has reached the highest key file number, 64");
     }
     keys_.erase(organisation);
     const auto key = SigningKey::generate(algorithm);

@@ -32,7 +32,7 @@ bool flag_of(const json::object& object, std::string_view name) {
 Result<json::object> parse_object(const std::string& text) {
     auto document = parse_strict_json(text, kAnswerBytesMax);
     if (!document || !document->is_object()) {
-        return fail(Code::kBadAnswer, "the answer is no JSON object");
+        return fail(Code::kBadAnswer, "the response is not a JSON object");
     }
     return std::move(document->get_object());
 }
@@ -88,7 +88,7 @@ Result<SubmitAnswer> parse_submit_answer(const HttpResponse& response) {
     const auto id_bytes = from_hex(text_of(body, "id"));
     const auto id = id_bytes ? TransactionId::from_bytes(*id_bytes) : fail(Code::kBadHex);
     if (!id) {
-        return fail(Code::kBadAnswer, "the answer names no transaction");
+        return fail(Code::kBadAnswer, "the response has no transaction id");
     }
     answer.id = *id;
     answer.stage = text_of(body, "stage");
@@ -98,7 +98,7 @@ Result<SubmitAnswer> parse_submit_answer(const HttpResponse& response) {
     const bool is_final = answer.stage == "final" || answer.stage == "sealed";
     // An answer that leaves the outcome open must not pass for a refusal by the ledger.
     if (answer.stage != "admitted" && (!is_final || error != std::errc() || stop != end)) {
-        return fail(Code::kBadAnswer, "the answer does not say what became of the transaction");
+        return fail(Code::kBadAnswer, "the response does not state the transaction's outcome");
     }
     answer.duplicate = flag_of(body, "duplicate");
     answer.accepted = flag_of(body, "accepted");
@@ -128,7 +128,7 @@ void LedgerClient::sign(HttpRequest& request) const {
 
 Result<HttpResponse> LedgerClient::send(HttpRequest request, std::chrono::milliseconds timeout) {
     if (nodes_.empty()) {
-        return fail(Code::kBadProfile, "the profile names no node");
+        return fail(Code::kBadProfile, "the profile lists no nodes");
     }
     sign(request);
     const auto deadline = std::chrono::steady_clock::now() + timeout;

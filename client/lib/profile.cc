@@ -34,7 +34,7 @@ class Reader {
         const auto value = node == nullptr ? std::nullopt : node->value_exact<std::string>();
         if (!value || value->empty()) {
             return refuse(node == nullptr ? static_cast<const toml::node&>(table) : *node,
-                          std::string(key) + " must be a text in quotes");
+                          std::string(key) + " must be a quoted string");
         }
         return *value;
     }

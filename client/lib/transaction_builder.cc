@@ -53,7 +53,7 @@ TransactionBuilder& TransactionBuilder::add(wire::Operation operation) {
 Result<UnsignedTransaction> TransactionBuilder::build() {
     const auto count = static_cast<std::size_t>(body_.operations_size());
     if (count == 0) {
-        return fail(Code::kMissingField, "operations: at least one");
+        return fail(Code::kMissingField, "operations: at least one is required");
     }
     if (count > limits::kOperationsPerTransactionMax) {
         return fail(Code::kTransactionTooLarge, std::to_string(count) + " operations");
@@ -81,7 +81,7 @@ UnsignedTransaction unsigned_transaction(const Chain& chain, Bytes body) {
 Result<SignedTransaction> assemble_transaction(const UnsignedTransaction& transaction,
                                                std::vector<wire::Signature> signatures) {
     if (signatures.empty()) {
-        return fail(Code::kMissingField, "signatures: at least one");
+        return fail(Code::kMissingField, "signatures: at least one is required");
     }
     std::sort(signatures.begin(), signatures.end(),
               [](const auto& a, const auto& b) { return a.key_id() < b.key_id(); });

@@ -61,10 +61,10 @@ class Report {
         body_["transactions_ceiling"] = v * share_;
         body_["batch_size"] = flags.sizes.batch;
         body_["assets"] = flags.sizes.assets + flags.sizes.signed_groups * flags.sizes.batch;
+        rows_.push_back({"signature checks per core and second, all cores at work",
+                         "每核每秒验签数（全部核心满载）", v, 0});
         rows_.push_back(
-            {"signature checks per core and second, all cores at work", "全核每核每秒验签", v, 0});
-        rows_.push_back(
-            {"signature checks per second, one core alone", "单核独占每秒验签", alone, 0});
+            {"signature checks per second, one core alone", "每秒验签数（仅用单核）", alone, 0});
     }
 
     // `execution`: processor seconds that one node spends on an operation; 0 where signatures alone make the ceiling.
@@ -110,7 +110,7 @@ class Report {
         std::vector<std::vector<std::string>> lines = {
             {context_.say("figure", "指标"), context_.say("value", "数值"),
              context_.say("limit (same run)", "极限（同次测量）"), context_.say("ratio", "比值"),
-             context_.say("processor µs each, all processes", "每笔处理器微秒（全部进程）")}};
+             context_.say("processor µs each, all processes", "每笔耗用处理器微秒数（全部进程）")}};
         for (const Row& row : rows_) {
             lines.push_back({context_.say(row.english, row.chinese), rounded(row.value),
                              row.ceiling > 0 ? rounded(row.ceiling) : "",
@@ -172,7 +172,7 @@ Status measure_load(Context& context, const BenchFlags& flags, BenchWorld& world
                        run_load(nodes, all_nodes, [&] { return world.under_mandates(1); },
                                 {flags.transactions, flags.connections, world.single_period(1)}));
     report.add("transactions_per_second", "single-operation transactions per second",
-               "每秒单笔交易", single, 1, 1);
+               "每秒单操作提交数", single, 1, 1);
     progress.update(context.say("batches under mandates", "委托批量"));
     SANQUAN_TRY_ASSIGN(
         const auto batches,
@@ -228,7 +228,7 @@ Status bench(Context& context, const BenchFlags& flags) {
         verifying += state.answered ? 1U : 0U;
     }
     if (verifying == 0) {
-        return fail(Code::kUnreachable, "no node answers");
+        return fail(Code::kUnreachable, "no node is responding");
     }
     Progress progress(context, context.say("Measuring", "测量中"));
     SANQUAN_TRY_ASSIGN(const auto world, BenchWorld::make(context, flags.sizes, progress));
@@ -250,7 +250,7 @@ Status bench(Context& context, const BenchFlags& flags) {
     report.add_latency("finality_ms", "final at light load, p50 / p99, ms",
                        "轻载确定 p50 / p99 毫秒", final_ms, floor_ms);
     report.add_latency("sealed_ms", "sealed at light load, p50 / p99, ms",
-                       "轻载封存 p50 / p99 毫秒", sealed_ms, floor_ms);
+                       "轻载最终确认 p50 / p99 毫秒", sealed_ms, floor_ms);
     report.show();
     return {};
 }
@@ -260,19 +260,18 @@ Status bench(Context& context, const BenchFlags& flags) {
 void add_bench_command(CLI::App& app, Context& context) {
     const auto flags = std::make_shared<BenchFlags>();
     auto* command = app.add_subcommand(
-        "bench", context.say("Measure the network through its public API: ownership sales of "
-                             "assets that the command "
-                             "registers first (network of the profile demo)",
+        "bench", context.say("Benchmark a demo network through its public API by registering "
+                             "assets and trading their ownership",
                              "经公开接口测量网络：先登记资产，再买卖其所有权（须为 demo 类网络）"));
     command->footer(example_footer(context,
                                    "sanquan bench\n"
                                    "  sanquan bench --transactions 2000 --batches 50 --json"));
     command
         ->add_option("--transactions", flags->transactions,
-                     context.say("Single-operation transactions", "单操作交易数"))
+                     context.say("Single-operation transactions", "单操作提交数"))
         ->check(CLI::Range(1, 10'000'000));
     command
-        ->add_option("--batches", flags->batches, context.say("Batch transactions", "批量交易数"))
+        ->add_option("--batches", flags->batches, context.say("Batch transactions", "批量提交数"))
         ->check(CLI::Range(1, 1'000'000));
     command
         ->add_option("--batch-size", flags->sizes.batch,
@@ -280,29 +279,31 @@ void add_bench_command(CLI::App& app, Context& context) {
         ->check(CLI::Range(2, 200));
     command
         ->add_option("--assets", flags->sizes.assets,
-                     context.say("Assets that go to and fro", "往返买卖的资产数"))
+                     context.say("Number of assets to trade back and forth", "往返买卖的资产数"))
         ->check(CLI::Range(256, 1'000'000));
     command
         ->add_option("--light", flags->light,
-                     context.say("Transactions for the latency figures", "用于测量时延的交易数"))
+                     context.say("Transactions for the latency figures", "用于测量时延的提交数"))
         ->check(CLI::Range(1, 100'000));
     command
-        ->add_option("--light-rate", flags->light_per_second,
-                     context.say("Of these per second", "其中每秒发送数"))
+        ->add_option(
+            "--light-rate", flags->light_per_second,
+            context.say("Send rate for the latency test, per second", "测量时延时的每秒发送数"))
         ->check(CLI::Range(1, 1'000));
     command
         ->add_option("--connections", flags->connections,
-                     context.say("Transactions under way at once", "同时进行的交易数"))
+                     context.say("Concurrent transactions", "并发提交数"))
         ->check(CLI::Range(1, 4'096));
     command
         ->add_option("--batch-connections", flags->batch_connections,
-                     context.say("Batches under way at once", "同时进行的批数"))
+                     context.say("Concurrent batches", "并发批数"))
         ->check(CLI::Range(1, 256));
     command
-        ->add_option("--rate", flags->rate,
-                     context.say("Only so many single sales a second, whether or not earlier ones "
-                                 "are answered",
-                                 "仅按此速率每秒发送单笔交易，不等待此前交易的答复"))
+        ->add_option(
+            "--rate", flags->rate,
+            context.say(
+                "Only send single sales, at this rate per second, without waiting for responses",
+                "仅按此速率每秒发送单笔交易，不等待此前交易的答复"))
         ->check(CLI::Range(1, 100'000));
     command
         ->add_option("--cores", flags->cores,

@@ -204,7 +204,7 @@ Result<ExecutionWork> execution_work(const std::vector<client::NodeAddress>& nod
         const auto operations = metric(answer.body, "sanquan_operations_total");
         const auto seconds = metric(answer.body, "sanquan_execute_seconds_total");
         if (!operations || !seconds) {
-            return fail(Code::kBadAnswer, node.name + " does not say how long it executed");
+            return fail(Code::kBadAnswer, node.name + " does not report its execution time");
         }
         work.operations += *operations;
         work.processor_seconds += *seconds;

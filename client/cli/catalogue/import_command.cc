@@ -252,7 +252,7 @@ void show_totals(Context& context, const ImportTotals& totals, bool sent) {
                         std::to_string(totals.organisations_new)});
         rows.push_back(
             {context.say("assets registered", "新登记资产"), std::to_string(totals.assets_new)});
-        rows.push_back({context.say("were there already", "此前已登记"),
+        rows.push_back({context.say("already registered", "此前已登记"),
                         std::to_string(totals.already_there)});
         rows.push_back({context.say("refused", "被拒绝"), std::to_string(totals.refused)});
     }
@@ -288,7 +288,7 @@ Status import_catalogue(Context& context, ImportFlags& flags) {
         flags.catalogue = std::filesystem::path(flags.file).filename().string();
     }
     if (!flags.dry_run && flags.as.empty()) {
-        return fail(Code::kBadRequest, "--as ORG is needed (the registering authority)");
+        return fail(Code::kBadRequest, "--as ORG is required (the registering authority)");
     }
     SANQUAN_TRY_ASSIGN(flags.region, registering_region(context, flags));
     SANQUAN_TRY_ASSIGN(const auto mapping, load_sector_mapping(flags.mapping));
@@ -321,7 +321,7 @@ Status import_catalogue(Context& context, ImportFlags& flags) {
 void add_import_commands(CLI::App& app, Context& context) {
     auto* importer = app.add_subcommand(
         "import",
-        context.say("Bring published catalogues onto the ledger", "将已发布的目录导入账本"));
+        context.say("Import published catalogues into the ledger", "将已发布的目录导入账本"));
     importer->require_subcommand(1);
     importer->footer(example_footer(context, "sanquan import catalogue --help"));
     const auto flags = std::make_shared<ImportFlags>();
@@ -339,7 +339,7 @@ void add_import_commands(CLI::App& app, Context& context) {
         ->check(CLI::IsMember({"dcat-us", "firstdata"}));
     command
         ->add_option("--mapping", flags->mapping,
-                     context.say("Table from subjects to sectors", "主题到行业的映射表"))
+                     context.say("File that maps subjects to sectors", "主题到行业的映射表"))
         ->required();
     command->add_option(
         "--as", flags->as,
@@ -348,7 +348,7 @@ void add_import_commands(CLI::App& app, Context& context) {
         "--catalogue", flags->catalogue,
         context.say("Name of the catalogue (default: the file's)", "目录名称（默认取文件）"));
     command->add_option("--region", flags->region,
-                        context.say("Region of what is registered (default: that of --as)",
+                        context.say("Region to register in (default: the region of --as)",
                                     "登记所在行政区划（默认取 --as 机构）"));
     command->add_option("--report", flags->report,
                         context.say("Write what was normalised and decided, one line per record",
@@ -358,10 +358,10 @@ void add_import_commands(CLI::App& app, Context& context) {
         context.say("Write the transactions for `sanquan submit --connections 1 --jsonl`: "
                     "owners come before their assets",
                     "写出供 `sanquan submit --connections 1 --jsonl` "
-                    "使用的交易：先所有权人，后资产"));
+                    "使用的文件：先登记所有权人，再登记资产"));
     command
         ->add_option("--batch", flags->batch,
-                     context.say("Operations per transaction", "每笔交易的操作数"))
+                     context.say("Operations per transaction", "每次提交的操作数量"))
         ->check(CLI::Range(1, 500));
     command->add_flag("--dry-run", flags->dry_run, context.say("Send nothing", "不发送"));
     command->footer(

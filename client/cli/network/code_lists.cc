@@ -48,7 +48,7 @@ std::vector<std::string> split(std::string_view line, std::size_t columns) {
 
 Status check_cell(const std::string& cell) {
     if (cell.find('"') != std::string::npos) {
-        return fail(Code::kBadText, "write it without quotes; the last column may hold commas");
+        return fail(Code::kBadText, "remove the quotes; the last column may contain commas");
     }
     return cell.empty() ? Status() : check_name(cell);
 }
@@ -75,7 +75,7 @@ Status add_currency(const std::string& file, const CodeRow& row, wire::Genesis& 
         const char* end = text.data() + text.size();
         const auto [stop, error] = std::from_chars(text.data(), end, exponent);
         if (error != std::errc() || stop != end) {
-            return refuse(file, row.line, "the exponent of " + code + " is no number");
+            return refuse(file, row.line, "the exponent of " + code + " is not a number");
         }
     }
     auto& currency = *genesis.add_currencies();
@@ -111,7 +111,7 @@ Result<std::vector<CodeRow>> parse_code_list(std::string_view text, const std::s
         rows.push_back(std::move(row));
     }
     if (rows.empty()) {
-        return refuse(file, 2, "the list has no entry");
+        return refuse(file, 2, "the list is empty");
     }
     const auto code_of = [](const CodeRow& row) -> const std::string& { return row.cells.front(); };
     std::sort(rows.begin(), rows.end(), [&](const CodeRow& left, const CodeRow& right) {
@@ -123,7 +123,7 @@ Result<std::vector<CodeRow>> parse_code_list(std::string_view text, const std::s
     if (twice != rows.end()) {
         return refuse(
             file, std::next(twice)->line,
-            code_of(*twice) + " stands on line " + std::to_string(twice->line) + " already");
+            code_of(*twice) + " appears on line " + std::to_string(twice->line) + " already");
     }
     return rows;
 }

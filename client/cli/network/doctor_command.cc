@@ -49,14 +49,15 @@ Status doctor(Context& context) {
 void add_doctor_command(CLI::App& app, Context& context) {
     auto* command = app.add_subcommand(
         "doctor",
-        context.say("Check the profile's folder and its nodes: what is wrong and what to do",
-                    "检查配置目录及其节点：有何问题、如何处理"));
+        context.say("Check the profile folder and its nodes for problems, and suggest fixes",
+                    "检查配置目录及其节点，列出问题和处理办法"));
     command->footer(
-        std::string(context.say(
-            "Looks at files and their modes, certificates, ports, disk, clocks, releases, heights, "
-            "state roots and connections.\nExit code 1 when there is a problem.\n",
-            "检查文件及权限、证书、端口、磁盘、时钟、版本、高度、状态根与连接。\n"
-            "有问题时退出码为 1。\n")) +
+        std::string(
+            context.say("Checks files and permissions, certificates, ports, disk space, clocks, "
+                        "releases, heights, state roots and connections.\n"
+                        "Exits with 1 if there is a problem.\n",
+                        "检查文件及权限、证书、端口、磁盘、时钟、版本、高度、状态根与连接。\n"
+                        "有问题时退出码为 1。\n")) +
         example_footer(context,
                        "sanquan doctor\n"
                        "  sanquan --profile net doctor --json | jq '.findings[] | .en'"));

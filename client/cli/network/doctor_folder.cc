@@ -32,11 +32,11 @@ void check_secret(const fs::path& file, Findings& findings) {
         findings.push_back({true,
                             file.string(),
                             {"is missing", "缺失"},
-                            {"put it back from the backup", "请从备份恢复"}});
+                            {"restore it from a backup", "请从备份恢复"}});
     } else if ((info.st_mode & 077U) != 0) {
         findings.push_back({true,
                             file.string(),
-                            {"others on this machine can read it", "本机其他用户可读取"},
+                            {"other users on this machine can read it", "本机其他用户可读取"},
                             {"chmod 600 " + file.string(), "chmod 600 " + file.string()}});
     }
 }
@@ -64,7 +64,7 @@ std::set<std::string> check_genesis(const client::Profile& profile, Findings& fi
         findings.push_back(
             {true,
              profile.genesis.string(),
-             {genesis ? "is the genesis of another chain than client.toml names"
+             {genesis ? "does not match the chain in client.toml"
                       : "cannot be used: " + to_string(genesis.error()),
               genesis ? "与 client.toml 所列的链不符" : "无法使用：" + to_string(genesis.error())},
              {"copy genesis.bin from another member's folder",
@@ -106,19 +106,19 @@ void check_certificate(const LocalNode& node, Findings& findings) {
         return;
     }
     const Bilingual action = {
-        "put a new certificate for the same key in its place (docs/X509_PROFILE.md)",
+        "replace it with a new certificate for the same key (docs/X509_PROFILE.md)",
         "请为同一密钥签发新证书并替换（见 docs/X509_PROFILE.md）"};
     const std::string file = node.tls_certificate.string();
     if (!days) {
-        findings.push_back({true, file, {"is no certificate", "不是证书"}, action});
+        findings.push_back({true, file, {"is not a certificate", "不是证书"}, action});
     } else if (*days < 0) {
-        findings.push_back({true, file, {"the certificate has ended", "证书已过期"}, action});
+        findings.push_back({true, file, {"the certificate has expired", "证书已过期"}, action});
     } else {
         const std::string left = std::to_string(*days);
         findings.push_back(
             {false,
              file,
-             {"the certificate ends in " + left + " days", "证书将在 " + left + " 天后到期"},
+             {"the certificate expires in " + left + " days", "证书将在 " + left + " 天后到期"},
              action});
     }
 }
@@ -136,7 +136,7 @@ void check_disk(const LocalNode& node, Findings& findings) {
                         place.string(),
                         {left + " are left on the disk; a node that cannot write stops",
                          "磁盘仅剩 " + left + "；节点无法写入时会停止"},
-                        {"make room or move data_dir", "请腾出空间或迁移 data_dir"}});
+                        {"free some disk space or move data_dir", "请腾出空间或迁移 data_dir"}});
 }
 
 bool is_port_taken(const std::string& address) {
@@ -164,17 +164,16 @@ void explain_silence(const fs::path& directory, const LocalNode& node, Findings&
                 {true,
                  node.name,
                  {"does not answer, and " + address +
-                      " is in use: it hangs, or another program has "
-                      "the port",
+                      " is in use: the node is stuck, or another program is using the port",
                   "未响应，而 " + address + " 已被占用：节点停滞，或端口被其他程序使用"},
-                 {"ss -ltnp shows who listens; the end of node.log says more",
+                 {"run ss -ltnp to see what is listening, and check the end of node.log",
                   "用 ss -ltnp 查看占用者；详见 node.log 末尾"}});
             return;
         }
     }
     const std::string start =
         "sanquan network start --dir " + directory.string() + " --only " + node.name;
-    findings.push_back({true, node.name, {"does not run", "未运行"}, {start, start}});
+    findings.push_back({true, node.name, {"is not running", "未运行"}, {start, start}});
 }
 
 void check_peers(const LocalNode& node, const std::set<std::string>& listed, Findings& findings) {
@@ -184,8 +183,7 @@ void check_peers(const LocalNode& node, const std::set<std::string>& listed, Fin
                 {false,
                  node.name,
                  {"its [[peers]] name '" + peer.name +
-                      "', which the ledger does not list: no use "
-                      "is made of it",
+                      "', which is ignored because the ledger does not list it",
                   "其 [[peers]] 中的 '" + peer.name + "' 未在账本登记，不会被使用"},
                  {"correct the name, or wait until the leading group has admitted it",
                   "请更正名称，或等待领导小组准入"}});

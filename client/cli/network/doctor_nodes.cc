@@ -33,33 +33,35 @@ void check_answers(const fs::path& directory, const std::vector<NodeState>& stat
             findings.push_back({true,
                                 name,
                                 {"does not answer: " + state.failure, "未响应：" + state.failure},
-                                {"ask its operator; its address and pin stand in client.toml",
-                                 "请联系其运营方；地址与公钥固定见 client.toml"}});
+                                {"contact its operator; its address and pin are in client.toml",
+                                 "请联系其运营方；地址与公钥指纹见 client.toml"}});
         }
         if (state.diverged) {
+            findings.push_back({true,
+                                name,
+                                {"got a different result when it re-executed the chain: " +
+                                     visible(state.divergence),
+                                 "重新执行的结果不同：" + visible(state.divergence)},
+                                {"keep its data directory and contact the other operators: a node "
+                                 "is computing wrong results",
+                                 "请保留其数据目录并联系其他运营方：有节点计算有误"}});
+        }
+        if (!state.halted.empty()) {
             findings.push_back(
                 {true,
                  name,
-                 {"re-executed the chain with another result: " + visible(state.divergence),
-                  "重新执行的结果不同：" + visible(state.divergence)},
-                 {"keep its directory and ask the other operators: somebody's node "
-                  "computes wrongly",
-                  "请保留其数据目录并联系其他运营方：有节点计算有误"}});
-        }
-        if (!state.halted.empty()) {
-            findings.push_back({true,
-                                name,
-                                {"signs nothing more: " + visible(state.halted),
-                                 "已停止签名：" + visible(state.halted)},
-                                {"keep its log; more validators are faulty than the ledger bears",
-                                 "请保留其日志；故障验证节点已超出容许数量"}});
+                 {"has stopped signing: " + visible(state.halted),
+                  "已停止签名：" + visible(state.halted)},
+                 {"keep its log; more validators are faulty than the ledger tolerates",
+                  "请保留其日志；故障验证节点已超出容许数量"}});
         }
         if (!state.abstaining.empty()) {
-            findings.push_back({false,
-                                name,
-                                {"does not vote for now: " + visible(state.abstaining),
-                                 "暂不投票：" + visible(state.abstaining)},
-                                {"nothing; it goes on by itself", "无需处理，将自行恢复"}});
+            findings.push_back(
+                {false,
+                 name,
+                 {"is temporarily not voting: " + visible(state.abstaining),
+                  "暂不投票：" + visible(state.abstaining)},
+                 {"no action needed; it will resume automatically", "无需处理，将自行恢复"}});
         }
     }
 }
@@ -79,7 +81,7 @@ void check_builds(const States& up, Findings& findings) {
     }
     findings.push_back({false,
                         "build",
-                        {"not all run the same release: " + text, "版本不一致：" + text},
+                        {"different releases are running: " + text, "版本不一致：" + text},
                         {"finish the upgrade", "请完成升级"}});
 }
 
@@ -95,17 +97,16 @@ void check_agreement(const States& up, Findings& findings) {
             findings.push_back({true,
                                 name,
                                 {"is " + lag + " blocks behind", "落后 " + lag + " 个区块"},
-                                {"it catches up by itself if it has peers and room on its disk: "
-                                 "see its log",
+                                {"it will catch up if it has peers and disk space; check its log",
                                  "若连接与磁盘正常将自行追上：请查看其日志"}});
         }
         if (state->peers == 0 && up.size() > 1) {
             findings.push_back({true,
                                 name,
-                                {"is connected to no other node", "未与任何其他节点连接"},
+                                {"is not connected to any other node", "未与任何其他节点连接"},
                                 {"open its peer port to the others, and check [[peers]] in its "
                                  "node.toml",
-                                 "请向其他节点开放其对等端口，并检查其 node.toml 的 [[peers]]"}});
+                                 "请向其他节点开放其节点间端口，并检查其 node.toml 的 [[peers]]"}});
         }
         const auto [known, is_first] = first_at.emplace(state->height, state);
         if (!is_first && known->second->state_root != state->state_root) {
@@ -115,7 +116,7 @@ void check_agreement(const States& up, Findings& findings) {
                 {true,
                  both,
                  {"have different states at height " + height, "在高度 " + height + " 的状态不同"},
-                 {"sanquan-node verify-data on both, stopped one after the other",
+                 {"stop each node in turn and run sanquan-node verify-data on it",
                   "请依次停止两个节点并运行 sanquan-node verify-data"}});
         }
     }
@@ -170,7 +171,7 @@ void check_clocks(const NodeState& witness, Findings& findings) {
                                      "'s; beyond the drift bound its blocks are refused",
                                  "其时钟与 " + witness.address.name + " 相差 " + skew +
                                      "；超出容许范围时其区块会被拒绝"},
-                                {"timedatectl set-ntp true, on both",
+                                {"run timedatectl set-ntp true on both machines",
                                  "在两台机器上执行 timedatectl set-ntp true"}});
         }
     }

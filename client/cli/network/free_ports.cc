@@ -20,7 +20,7 @@ Result<std::vector<std::uint16_t>> free_ports(const std::string& host, std::size
     boost::system::error_code error;
     const auto address = boost::asio::ip::make_address(host, error);
     if (error) {
-        return fail(Code::kBadRequest, "'" + host + "' is no address");
+        return fail(Code::kBadRequest, "'" + host + "' is not an address");
     }
     // Below the range from which systems take ports for outgoing connections (32768 up): one of
     // those could occupy a port between now and the start of the node. All stay bound until the

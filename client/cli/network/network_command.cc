@@ -150,12 +150,13 @@ Status stop(Context& context, const fs::path& directory, std::chrono::seconds de
 
 void add_create(CLI::App& network, Context& context) {
     auto* command = network.add_subcommand(
-        "create", context.say("Make keys, genesis and one configuration per node for a new network",
-                              "为新网络生成密钥、创世文件和各节点配置"));
+        "create",
+        context.say("Generate the keys, genesis and node configurations for a new network",
+                    "为新网络生成密钥、创世文件和各节点配置"));
     auto flags = std::make_shared<CreateFlags>();
     command
         ->add_option("--dir", flags->options.directory,
-                     context.say("Folder to write (must be empty)", "输出目录（须为空）"))
+                     context.say("Output folder (must be empty)", "输出目录（须为空）"))
         ->required();
     command->add_option(
         "--validators", flags->options.validators,
@@ -163,8 +164,8 @@ void add_create(CLI::App& network, Context& context) {
     command
         ->add_option(
             "--kind", flags->kind,
-            context.say("demo: periods are seconds; production: working days (Monday to "
-                        "Friday, public holidays too)",
+            context.say("demo: periods are seconds; production: working days (Monday to Friday, "
+                        "including public holidays)",
                         "demo：期限以秒计；production：以工作日计（周一至周五，含法定节假日）"))
         ->check(CLI::IsMember({"demo", "production"}));
     command->add_option("--hash", flags->hash, context.say("Hash algorithm", "哈希算法"))
@@ -178,18 +179,18 @@ void add_create(CLI::App& network, Context& context) {
                         context.say("Name of the network in genesis", "创世文件中的网络名称"));
     command->add_option(
         "--region", flags->options.region,
-        context.say("Region of the organisations (GB/T 2260): assets are registered in that of "
-                    "their registrant",
-                    "各机构所在地区（GB/T 2260）；资产登记于登记机构所在地区"));
-    command->add_option("--host", flags->options.host,
-                        context.say("Name or address at which the nodes are reached (default "
-                                    "127.0.0.1: this machine alone)",
-                                    "访问节点所用的域名或地址（默认 127.0.0.1，仅限本机）"));
+        context.say(
+            "Region of the organisations (GB/T 2260); an asset takes its registrant's region",
+            "各机构所在地区（GB/T 2260）；资产登记于登记机构所在地区"));
+    command->add_option(
+        "--host", flags->options.host,
+        context.say("Host name or address of the nodes (default 127.0.0.1: this machine only)",
+                    "访问节点所用的域名或地址（默认 127.0.0.1，仅限本机）"));
     command->add_option(
         "--listen", flags->options.listen,
-        context.say("IP address that the nodes bind to (default: --host, or "
-                    "0.0.0.0 where that is a name)",
-                    "节点绑定的 IP 地址（默认同 --host；--host 为域名时为 0.0.0.0）"));
+        context.say(
+            "IP address that the nodes bind to (default: --host, or 0.0.0.0 if that is a name)",
+            "节点绑定的 IP 地址（默认同 --host；--host 为域名时为 0.0.0.0）"));
     command->add_option(
         "--base-port", flags->options.base_port,
         context.say("First port (default: free ones)", "首个端口（默认取空闲端口）"));
@@ -224,7 +225,7 @@ CLI::App* add_runner(CLI::App& network, const Context& context, const char* name
 void add_network_commands(CLI::App& app, Context& context) {
     auto* network = app.add_subcommand(
         "network",
-        context.say("Create, start, stop and look at a network", "创建、启动、停止和查看网络"));
+        context.say("Create, start, stop and inspect a network", "创建、启动、停止和查看网络"));
     network->require_subcommand(1);
     network->footer(
         example_footer(context,
@@ -261,9 +262,9 @@ void add_network_commands(CLI::App& app, Context& context) {
                     stop_flags->only);
     });
     const auto status_flags = std::make_shared<RunFlags>();
-    auto* status =
-        add_runner(*network, context, "status",
-                   context.say("Ask every node how it is", "查询每个节点的状态"), status_flags);
+    auto* status = add_runner(*network, context, "status",
+                              context.say("Show the status of every node", "查询每个节点的状态"),
+                              status_flags);
     status->footer(example_footer(context, "sanquan network status --dir net --json"));
     on_call(status, context, [&context, status_flags] {
         return show_network(context, status_flags->directory, /*judge_all=*/true);

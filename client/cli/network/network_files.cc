@@ -79,7 +79,7 @@ Status prepare_directory(const fs::path& directory) {
     }
     fs::create_directories(directory / "nodes", error);
     if (error) {
-        return fail(Code::kIo, "cannot make " + directory.string() + ": " + error.message());
+        return fail(Code::kIo, "cannot create " + directory.string() + ": " + error.message());
     }
     fs::permissions(directory, fs::perms::owner_all, error);
     return {};
@@ -214,7 +214,7 @@ Result<NodeIdentity> create_node_keys(const fs::path& directory, const PlannedNo
     std::error_code error;
     fs::create_directories(folder, error);
     if (error) {
-        return fail(Code::kIo, "cannot make " + folder.string() + ": " + error.message());
+        return fail(Code::kIo, "cannot create " + folder.string() + ": " + error.message());
     }
     SANQUAN_TRY(create_passphrase_file((folder / "passphrase").string()));
     NodeIdentity identity;

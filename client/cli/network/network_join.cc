@@ -30,9 +30,9 @@ Result<Genesis> load_genesis(const fs::path& directory) {
 tl::unexpected<Error> of_other_network(const fs::path& file) {
     return fail(Code::kIo,
                 file.string() +
-                    " is of another network. If that was a trial, stop its nodes and "
-                    "remove genesis.bin, client.toml, *.signature.json, "
-                    "nodes/*/node.toml and nodes/*/data there; keys and parts stay good");
+                    " belongs to another network. If that was a trial, stop its nodes and remove "
+                    "genesis.bin, client.toml, *.signature.json, nodes/*/node.toml and "
+                    "nodes/*/data there; you can reuse the keys and parts");
 }
 
 // Writes genesis.bin, or leaves the same one.
@@ -84,7 +84,7 @@ Result<bool> is_in_genesis(const Genesis& genesis, const NodeIdentity& own) {
         return false;
     }
     if (listed->second != own.tls_pin().hex() || has_vote_key(genesis, own) != own.node.validator) {
-        return fail(Code::kGenesisInvalid, own.node.name + "'s keys in genesis are others");
+        return fail(Code::kGenesisInvalid, own.node.name + " has different keys in genesis");
     }
     return true;
 }
@@ -231,8 +231,8 @@ Result<std::string> sign_genesis(const JoinOptions& options, const Genesis& gene
         }
     }
     return fail(Code::kGenesisInvalid, options.organisation +
-                                           "'s key in genesis is another one; if it has been "
-                                           "replaced since, add --only-configure");
+                                           " has a different key in genesis; if the key has since "
+                                           "been replaced, add --only-configure");
 }
 
 // Refuses an address that would be written nowhere: node.toml is its operator's once it is there.
@@ -245,10 +245,10 @@ Status check_listen_used(const JoinOptions& options, const std::vector<NodeIdent
     for (const auto& node : own) {
         files += (files.empty() ? "" : ", ") + node_toml_path(options, node).string();
     }
-    return fail(Code::kBadRequest,
-                "--listen is for a node's first configuration; now change the two "
-                "`listen` lines of " +
-                    files + " to " + options.listen + ":PORT");
+    return fail(
+        Code::kBadRequest,
+        "--listen applies only to a node's first configuration; edit the two `listen` lines of " +
+            files + " to " + options.listen + ":PORT");
 }
 
 // The first block is later than genesis, and no validator votes for one that lies ahead of its clock.
@@ -258,11 +258,11 @@ Status check_has_begun(const Genesis& genesis) {
     if (time <= now + kGenesisAheadMsMax) {
         return {};
     }
-    return fail(Code::kGenesisInvalid,
-                "it was made " + std::to_string((time - now) / 1'000) +
-                    " s ahead of this machine's clock, and the ledger would stand still until "
-                    "then; correct the clock that is wrong, and if it is that of whoever "
-                    "assembled it, assemble it anew");
+    return fail(
+        Code::kGenesisInvalid,
+        "it was made " + std::to_string((time - now) / 1'000) +
+            " s ahead of this machine's clock, and the ledger would stall until then; correct the "
+            "wrong clock, and assemble genesis again if it was the assembling machine's");
 }
 
 // Signs genesis, unless that is done or not for this folder to do, and keeps it.

@@ -53,7 +53,7 @@ Result<std::optional<PlannedNode>> check_part(const PartOptions& options) {
                                   client::host_kind(options.host) == client::HostKind::kInvalid)) {
         return fail(Code::kBadRequest,
                     "a node needs --host (a DNS name or an IP address), --peer-port and "
-                    "--client-port: the others connect there");
+                    "--client-port so that others can connect to it");
     }
     if (options.chain) {
         SANQUAN_TRY(check_organisation_id(options.organisation));
@@ -82,14 +82,14 @@ Status check_is_new(const PartOptions& options, const fs::path& file) {
     if (!has_file && !has_keys) {
         return {};
     }
-    std::string text = has_file ? file.string() + " is there already; it can be sent as it is"
+    std::string text = has_file ? file.string() + " already exists; you can send it as it is"
                                 : folder.string() + " holds the keys of an earlier part";
     if (has_keys && fs::exists(folder / "node.toml", ignored)) {
-        return fail(Code::kIo, text + "; its node has joined a network already");
+        return fail(Code::kIo, text + "; its node has already joined a network");
     }
     text += "; to change it, remove " + (has_file ? file.string() : std::string()) +
             (has_file && has_keys ? " and " : "") + (has_keys ? folder.string() : std::string());
-    return fail(Code::kIo, text + ", then run this again; the organisation's key stays");
+    return fail(Code::kIo, text + ", then run this again; the organisation's key is kept");
 }
 
 // What the organisation runs on its machine for its part in the plan.
@@ -180,9 +180,9 @@ Result<client::Profile> assemble_network(const NetworkOptions& options,
     }
     for (const auto& [id, part] : parts) {
         if (!ascending.contains(id)) {
-            return fail(Code::kBadRequest, id + " has no place among " +
+            return fail(Code::kBadRequest, id + " is not part of a network with " +
                                                std::to_string(options.validators) +
-                                               " validators; give the right --validators");
+                                               " validators; check --validators");
         }
     }
     std::vector<NodeIdentity> nodes;
@@ -200,9 +200,10 @@ Result<client::Profile> assemble_network(const NetworkOptions& options,
     }
     std::error_code error;
     if (fs::exists(options.directory / "genesis.bin", error)) {
-        return fail(Code::kIo, options.directory.string() +
-                                   " holds a genesis already; remove that folder or name another "
-                                   "one with --dir");
+        return fail(
+            Code::kIo,
+            options.directory.string() +
+                " already contains a genesis; remove that folder or choose another with --dir");
     }
     fs::create_directories(options.directory, error);
     return finish_network(options.directory, std::move(genesis), nodes);

@@ -39,7 +39,7 @@ Result<std::optional<Chain>> running_chain(const KeysFlags& flags) {
 Status make_part(Context& context, KeysFlags& flags) {
     SANQUAN_TRY_ASSIGN(flags.part.chain, running_chain(flags));
     if (flags.part.audit && !flags.part.chain) {
-        return fail(Code::kBadRequest, "--audit goes with --from or --chain");
+        return fail(Code::kBadRequest, "--audit requires --from or --chain");
     }
     SANQUAN_TRY_ASSIGN(const auto file, create_part(flags.part));
     show(context, {{"part", file.string()}},
@@ -73,7 +73,7 @@ Status assemble(Context& context, AssembleFlags& flags) {
     show(context,
          {{"directory", flags.options.directory.string()}, {"chain_id", profile.chain.id.hex()}},
          std::string(context.say("Genesis digest: ", "创世摘要：")) + profile.chain.id.hex() +
-             context.say("\nEach organisation compares it by another channel, then:\n",
+             context.say("\nEach organisation confirms it over a separate channel, then runs:\n",
                          "\n各机构经另一渠道核对后执行：\n") +
              "  sanquan network join --dir MINE --from " + flags.options.directory.string() +
              " --organisation ID --digest " + profile.chain.id.hex() +
@@ -112,15 +112,16 @@ std::string next_steps(const Context& context, const JoinOptions& options, const
     }
     for (const auto& node : joined.nodes) {
         if (!node.in_genesis) {
-            text += node.name +
-                    context.say(
-                        ": genesis does not list it, so the ledger must admit it before "
-                        "the others let it connect:\n  sanquan node admit --part ",
-                        "：创世文件未列出该节点，须经账本准入后其他节点才允许其连接：\n"
-                        "  sanquan node admit --part ") +
-                    (options.directory / (node.name + ".part.json")).string() +
-                    context.say(" …   (a member of the leading group)\n",
-                                " …   （由领导小组成员执行）\n");
+            text +=
+                node.name +
+                context.say(
+                    ": this node is not in genesis, so it must be admitted before it can connect:\n"
+                    "  sanquan node admit --part ",
+                    "：创世文件未列出该节点，须经账本准入后其他节点才允许其连接：\n"
+                    "  sanquan node admit --part ") +
+                (options.directory / (node.name + ".part.json")).string() +
+                context.say(" …   (a member of the leading group)\n",
+                            " …   （由领导小组成员执行）\n");
         }
     }
     text += context.say("Next:\n", "下一步：\n");
@@ -164,8 +165,8 @@ Status join(Context& context, const JoinOptions& options) {
             std::cerr
                 << node->name
                 << context.say(
-                       ": the ledger counts on its votes already. It begins as after a lost "
-                       "disk, and votes once it can contradict no earlier vote\n",
+                       ": this node is already a validator. It starts as if it had lost its disk, "
+                       "and votes once it cannot contradict an earlier vote\n",
                        "：账本已将其列为投票节点。按磁盘丢失后的方式启动，确认不会与此前的投票"
                        "矛盾后再投票\n");
         }
@@ -204,7 +205,7 @@ Status check_signatures(Context& context, const SignatureFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto missing, missing_signatures(flags.directory, flags.files));
     boost::json::array list;
     std::string text =
-        std::to_string(flags.files.size()) + context.say(" signatures are good", " 个签名有效");
+        std::to_string(flags.files.size()) + context.say(" signatures are valid", " 个签名有效");
     for (const auto& organisation : missing) {
         list.push_back(boost::json::string(organisation));
         text += context.say("\n  missing: ", "\n  缺少：") + organisation;
@@ -221,13 +222,14 @@ void add_keys(CLI::App& network, Context& context) {
     PartOptions& part = flags->part;
     auto* keys = network.add_subcommand(
         "keys",
-        context.say("One organisation's keys and public part: for a network of several machines, "
-                    "or for a node that joins a running one",
+        context.say("Generate one organisation's keys and public part, for a multi-machine network "
+                    "or to join a running one",
                     "生成一个机构的密钥与公开部分：用于多机网络，或用于加入运行中网络的节点"));
     keys->add_option("--dir", part.directory, context.say("Folder on this machine", "本机目录"))
         ->required();
-    keys->add_option("--organisation", part.organisation,
-                     context.say("Its id, such as X-DATA-EXCHANGE", "机构编号，如 X-DATA-EXCHANGE"))
+    keys->add_option(
+            "--organisation", part.organisation,
+            context.say("Organisation id, such as X-DATA-EXCHANGE", "机构编号，如 X-DATA-EXCHANGE"))
         ->required();
     keys->add_option(
         "--node", part.node,
@@ -244,7 +246,8 @@ void add_keys(CLI::App& network, Context& context) {
                          context.say("To join a running network: its folder, with client.toml",
                                      "加入运行中的网络时：其目录（含 client.toml）"));
     keys->add_option("--chain", flags->chain,
-                     context.say("The same by its genesis digest", "同上，直接给出创世摘要"))
+                     context.say("To join a running network: its genesis digest, instead of --from",
+                                 "同上，直接给出创世摘要"))
         ->excludes(from);
     keys->add_flag("--audit", part.audit,
                    context.say("With --from or --chain: a node that never votes",
@@ -268,11 +271,10 @@ void add_keys(CLI::App& network, Context& context) {
 void add_assemble(CLI::App& network, Context& context) {
     const auto assembly = std::make_shared<AssembleFlags>();
     auto* assembler = network.add_subcommand(
-        "assemble", context.say("Make genesis from the parts of all organisations",
+        "assemble", context.say("Assemble genesis from the parts of all organisations",
                                 "由各机构的公开部分汇总创世文件"));
     assembler
-        ->add_option("--dir", assembly->options.directory,
-                     context.say("Folder to write", "输出目录"))
+        ->add_option("--dir", assembly->options.directory, context.say("Output folder", "输出目录"))
         ->required();
     assembler->add_option("parts", assembly->parts, context.say("The part files", "各公开部分文件"))
         ->required();
@@ -284,10 +286,11 @@ void add_assemble(CLI::App& network, Context& context) {
         ->check(CLI::IsMember({"sha256", "sm3"}));
     assembler->add_option("--name", assembly->options.network_name,
                           context.say("Name of the network in genesis", "创世文件中的网络名称"));
-    assembler->add_option("--region", assembly->options.region,
-                          context.say("Region of the organisations (GB/T 2260): assets are "
-                                      "registered in that of their registrant",
-                                      "各机构所在地区（GB/T 2260）；资产登记于登记机构所在地区"));
+    assembler->add_option(
+        "--region", assembly->options.region,
+        context.say(
+            "Region of the organisations (GB/T 2260); an asset takes its registrant's region",
+            "各机构所在地区（GB/T 2260）；资产登记于登记机构所在地区"));
     assembler->add_option("--codes", assembly->options.codes,
                           context.say("Folder of code lists", "代码表目录"));
     assembler->footer(example_footer(
@@ -298,8 +301,8 @@ void add_assemble(CLI::App& network, Context& context) {
 void add_join(CLI::App& network, Context& context) {
     const auto joining = std::make_shared<JoinOptions>();
     auto* joiner = network.add_subcommand(
-        "join", context.say("Take part: check genesis against its digest and one's keys, configure "
-                            "and initialise one's node",
+        "join", context.say("Join a network: check genesis against its digest and your keys, then "
+                            "configure and initialise your node",
                             "加入网络：按摘要与本方密钥核对创世文件，配置并初始化本方节点"));
     joiner
         ->add_option("--dir", joining->directory,
@@ -310,16 +313,18 @@ void add_join(CLI::App& network, Context& context) {
                      context.say("The assembled folder, or that of a running network",
                                  "汇总后的目录，或运行中网络的目录"))
         ->required();
-    joiner->add_option("--organisation", joining->organisation, context.say("Its id", "机构编号"))
+    joiner
+        ->add_option("--organisation", joining->organisation,
+                     context.say("Organisation id", "机构编号"))
         ->required();
     joiner
-        ->add_option(
-            "--digest", joining->digest,
-            context.say("Genesis digest, from another channel", "经另一渠道得到的创世摘要"))
+        ->add_option("--digest", joining->digest,
+                     context.say("Genesis digest, obtained over a separate channel",
+                                 "经另一渠道得到的创世摘要"))
         ->required();
     joiner->add_option("--listen", joining->listen,
-                       context.say("IP address that one's node binds to (default: its --host, or "
-                                   "0.0.0.0 where that is a name)",
+                       context.say("IP address that your node binds to (default: its --host, or "
+                                   "0.0.0.0 if that is a name)",
                                    "本方节点绑定的 IP 地址（默认同其 --host；--host 为域名时为 "
                                    "0.0.0.0）"));
     joiner->add_option(
@@ -329,10 +334,11 @@ void add_join(CLI::App& network, Context& context) {
     joiner->add_option(
         "--validators", joining->validators,
         context.say("Number of validators that the members agreed on", "各方约定的验证节点数"));
-    joiner->add_flag("--only-configure", joining->only_configure,
-                     context.say("Sign nothing: that is done, or the key in genesis has been "
-                                 "replaced since",
-                                 "不签署：已经签署，或创世文件中的密钥此后已更换"));
+    joiner->add_flag(
+        "--only-configure", joining->only_configure,
+        context.say(
+            "Skip signing, if you have already signed or have replaced the key listed in genesis",
+            "不签署：已经签署，或创世文件中的密钥此后已更换"));
     joiner->footer(example_footer(context,
                                   "sanquan network join --dir mine --from shared --organisation "
                                   "X-DATA-EXCHANGE --digest d9d9…"));

@@ -73,8 +73,8 @@ Status check_possession(const Chain& chain, const Part& part, const wire::Public
         return {};
     }
     return fail(Code::kPossessionInvalid,
-                "the part's keys are not proven for this chain: make the part with "
-                "`sanquan network keys --from` or `--chain`");
+                "the part's proofs of possession are not valid for this chain; create the part "
+                "with `sanquan network keys --from` or `--chain`");
 }
 
 // That the part is the organisation's own, by the register, and the node's keys in its hands.
@@ -97,7 +97,7 @@ Status check_part(Context& context, const Part& part) {
 Status admit(Context& context, const AdmitFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto part, load_part(flags.part));
     if (!part.node) {
-        return fail(Code::kBadRequest, flags.part.string() + " describes no node");
+        return fail(Code::kBadRequest, flags.part.string() + " does not describe a node");
     }
     SANQUAN_TRY(check_part(context, part));
     wire::SubmitProposal proposal;
@@ -122,7 +122,7 @@ std::vector<std::string> node_row(const Context& context, const ListedNode& node
         : node.validator_now
             ? (node.validator_next
                    ? context.say("votes", "投票")
-                   : context.say("votes, not from the next epoch on", "投票，下一纪元起不再投票"))
+                   : context.say("votes until this epoch ends", "投票，下一纪元起不再投票"))
         : node.validator_next ? context.say("votes from the next epoch on", "下一纪元起投票")
                               : context.say("does not vote", "不投票");
     const std::string ready =
@@ -168,8 +168,8 @@ Status list(Context& context) {
 // What is to be done with a vote key that votes no more (D6).
 std::string destroy_old_key(const Context& context) {
     return context.say(
-        "destroy the file that vote_key in node.toml named till then, and every copy: with a "
-        "quorum of old keys a false past can be signed",
+        "destroy the old vote_key file from node.toml and every copy of it: a quorum of old keys "
+        "can sign a forged history",
         "销毁 node.toml 中 vote_key 此前所指的文件及全部副本：凑足法定数量的旧密钥即可伪造历史");
 }
 
@@ -188,18 +188,19 @@ Status preview(Context& context, const std::vector<std::string>& names) {
     const std::size_t quorum = quorum_of(names.size());
     const std::string counts =
         std::to_string(quorum) + context.say(" of ", " / ") + std::to_string(names.size());
-    std::cerr << nodes_table(context, all, nodes) << context.say("With this change ", "变更后须有 ")
-              << counts
-              << context.say(
-                     " must be up. Each new one, and as many of all, must have reported "
-                     "lately: sanquan node ready\n",
-                     " 个节点在线。每个新节点以及同样多的全部节点须在近期报告就绪："
-                     "sanquan node ready\n");
+    std::cerr
+        << nodes_table(context, all, nodes) << context.say("With this change ", "变更后须有 ")
+        << counts
+        << context.say(
+               " must be up. That many, including every new validator, must have reported "
+               "readiness recently: sanquan node ready\n",
+               " 个节点在线。近期报告就绪的节点须达到此数，且包含所有新节点：sanquan node ready\n");
     for (const ListedNode& node : all.nodes) {
         if (node.validator_now && std::find(names.begin(), names.end(), node.name) == names.end()) {
             std::cerr << node.name
-                      << context.say(" leaves. Its operator must, once the next epoch has begun, ",
-                                     " 退出。下一纪元开始后，其运营方须")
+                      << context.say(
+                             " is leaving. Once the next epoch has begun, its operator must ",
+                             " 退出。下一纪元开始后，其运营方须")
                       << destroy_old_key(context) << '\n';
         }
     }
@@ -226,7 +227,7 @@ Status new_key(Context& context, const KeyFlags& flags) {
     std::error_code ignored;
     if (!is_node_name(flags.node) || !fs::exists(folder / "node.toml", ignored)) {
         return fail(Code::kDirectoryMissing,
-                    "no " + (folder / "node.toml").string() + "; run this where the node is");
+                    "no " + (folder / "node.toml").string() + "; run this on the node's machine");
     }
     const std::string stem = free_stem(folder, flags.kind);
     const bool is_tls = flags.kind == "tls";
@@ -250,16 +251,16 @@ Status new_key(Context& context, const KeyFlags& flags) {
         auto& addition = *operation.mutable_add_node_key();
         addition.set_node(flags.node);
         SANQUAN_TRY(from_json(registration, *addition.mutable_tls_key()));
-        next = context.say("then start the node again, and end the old key: ",
+        next = context.say("then restart the node and revoke the old key: ",
                            "然后重启节点，并吊销旧密钥：") +
                ("sanquan node revoke-key --name " + flags.node + " --tls-key OLD …");
     } else {
         auto& change = *operation.mutable_replace_vote_key();
         change.set_node(flags.node);
         SANQUAN_TRY(from_json(registration, *change.mutable_vote_key()));
-        next = std::string(
-                   context.say("from the next epoch on, which `sanquan node validators` begins",
-                               "自下一纪元起生效，由 `sanquan node validators` 开始")) +
+        next = std::string(context.say(
+                   "it takes effect in the next epoch; start one with `sanquan node validators`",
+                   "自下一纪元起生效；可用 `sanquan node validators` 开启新纪元")) +
                context.say("\n  once it has begun, ", "\n  该纪元开始后，") +
                destroy_old_key(context);
     }
@@ -273,21 +274,23 @@ Status new_key(Context& context, const KeyFlags& flags) {
 }
 
 void add_proposal_flags(CLI::App* command, const Context& context, ProposalFlags& flags) {
-    command->add_option("--reason", flags.reason, context.say("Why", "原因"))->required();
-    command->add_option("--voting-ends", flags.voting_ends,
-                        context.say("Such as +2d (default +7d; +30m on a demo chain)",
-                                    "表决截止，如 +2d（默认 +7d；演示链为 +30m）"));
-    command->add_option("--reference", flags.reference,
-                        context.say("Unique per sender; to propose the same once more",
-                                    "发送方内唯一编号；再次提出相同提案时使用"));
+    command->add_option("--reason", flags.reason, context.say("Reason", "原因"))->required();
+    command->add_option(
+        "--voting-ends", flags.voting_ends,
+        context.say("Voting deadline, such as +2d (default +7d; +30m on a demo chain)",
+                    "表决截止，如 +2d（默认 +7d；演示链为 +30m）"));
+    command->add_option(
+        "--reference", flags.reference,
+        context.say("Your own reference, unique per sender; use it to repeat a proposal",
+                    "业务编号，同一发送方不得重复；再次提出相同提案时使用"));
     add_send_flags(command, context, flags.sending);
 }
 
 void add_admit(CLI::App& group, Context& context) {
     const auto flags = std::make_shared<AdmitFlags>();
     auto* command = group.add_subcommand(
-        "admit", context.say("Leading group: propose to let a new node connect",
-                             "领导小组成员：提案准入新节点"));
+        "admit",
+        context.say("Leading group: propose to admit a new node", "领导小组成员：提案准入新节点"));
     command
         ->add_option("--part", flags->part,
                      context.say("File that `sanquan network keys --from` wrote",
@@ -306,11 +309,11 @@ void add_admit(CLI::App& group, Context& context) {
 void add_validators(CLI::App& group, Context& context) {
     const auto flags = std::make_shared<ValidatorFlags>();
     auto* command = group.add_subcommand(
-        "validators", context.say("Leading group: propose who votes from the next epoch on",
+        "validators", context.say("Leading group: propose the validators of the next epoch",
                                   "领导小组成员：提案确定下一纪元起的验证节点"));
     command
         ->add_option("nodes", flags->nodes,
-                     context.say("Names of all validators, present ones that stay included",
+                     context.say("Names of all validators, including those that stay",
                                  "全部验证节点的名称，含留任者"))
         ->required();
     add_proposal_flags(command, context, flags->proposal);
@@ -323,19 +326,19 @@ void add_validators(CLI::App& group, Context& context) {
 
 void add_new_key(CLI::App& group, Context& context) {
     const auto flags = std::make_shared<KeyFlags>();
-    auto* command = group.add_subcommand(
-        "new-key", context.say("Make the next key of one's own node and register it",
-                               "为本方节点生成下一个密钥并登记"));
+    auto* command =
+        group.add_subcommand("new-key", context.say("Generate and register a new key for your node",
+                                                    "为本方节点生成下一个密钥并登记"));
     command->add_option("--name", flags->node, context.say("Name of the node", "节点名称"))
         ->required();
     command
         ->add_option("--kind", flags->kind,
-                     context.say("tls: for connections (default); vote: a validator's",
+                     context.say("tls: for connections (default); vote: for a validator's votes",
                                  "tls：连接密钥（默认）；vote：验证节点的投票密钥"))
         ->check(CLI::IsMember({"tls", "vote"}));
     command->add_flag("--print", flags->only_print,
-                      context.say("Register nothing, print the registration for the order of a "
-                                  "restart (sanquan-node restart --help)",
+                      context.say("Print the registration for a restart order instead of sending "
+                                  "it (sanquan-node restart --help)",
                                   "不登记，仅打印重启令所需的登记信息"
                                   "（见 sanquan-node restart --help）"));
     add_send_flags(command, context, flags->sending);
@@ -359,9 +362,9 @@ void add_node_commands(CLI::App& app, Context& context) {
         group->require_subcommand(1);
         group->footer(example_footer(context, "sanquan node list"));
     }
-    auto* lister =
-        group->add_subcommand("list", context.say("Every node that the ledger lists, and who votes",
-                                                  "账本登记的全部节点及投票情况"));
+    auto* lister = group->add_subcommand(
+        "list", context.say("List the nodes on the ledger and show which ones vote",
+                            "账本登记的全部节点及投票情况"));
     lister->footer(example_footer(context, "sanquan node list --json"));
     on_call(lister, context, [&context] { return list(context); });
     add_admit(*group, context);

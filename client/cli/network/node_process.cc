@@ -150,11 +150,11 @@ Status start_node(const fs::path& directory, const std::string& name) {
         const auto began = fs::last_write_time(folder / "node.pid", ignored);
         return fs::last_write_time(folder / "node.toml", ignored) <= began
                    ? Status()
-                   : fail(Code::kDirectoryLocked,
-                          name + " (pid " + std::to_string(*pid) +
-                              ") runs since before node.toml was changed: sanquan network stop "
-                              "--dir " +
-                              directory.string() + " --only " + name + ", then start it");
+                   : fail(
+                         Code::kDirectoryLocked,
+                         name + " (pid " + std::to_string(*pid) +
+                             ") was started before node.toml changed: sanquan network stop --dir " +
+                             directory.string() + " --only " + name + ", then start it");
     }
     SANQUAN_TRY_ASSIGN(
         const pid_t pid,
@@ -187,7 +187,7 @@ Status wait_until_all_answer(const fs::path& directory, const client::Profile& p
             silent += (silent.empty() ? "" : ", ") + state.address.name;
             if (!running_pid(directory, state.address.name)) {
                 const auto log = folder_of(directory, state.address.name) / "node.log";
-                return fail(Code::kIo, state.address.name + " has ended; the end of " +
+                return fail(Code::kIo, state.address.name + " has exited; the end of " +
                                            log.string() + ":\n" + log_tail(log));
             }
         }

@@ -62,7 +62,7 @@ Result<json::object> parse_object(ByteView text) {
 Result<std::string> text_member(const json::object& object, std::string_view name) {
     const auto* value = object.if_contains(name);
     if (value == nullptr || !value->is_string()) {
-        return fail(Code::kBadRequest, "member '" + std::string(name) + "' must be a text");
+        return fail(Code::kBadRequest, "member '" + std::string(name) + "' must be a string");
     }
     return std::string(value->get_string());
 }
@@ -181,7 +181,7 @@ Result<std::string> parse_statement(ByteView text, const Genesis& genesis) {
     SANQUAN_TRY_ASSIGN(const auto signature_text, text_member(object, "signature"));
     SANQUAN_TRY_ASSIGN(const auto signature, from_hex(signature_text));
     if (digest != genesis.chain.id.hex()) {
-        return fail(Code::kGenesisInvalid, "another genesis is signed: " + digest);
+        return fail(Code::kGenesisInvalid, "the signature is for a different genesis: " + digest);
     }
     for (const auto& entry : genesis.message.organisations()) {
         if (entry.id() != organisation) {

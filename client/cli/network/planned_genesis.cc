@@ -60,8 +60,8 @@ std::string entry_text(const json::value* entry) {
 
 tl::unexpected<Error> refuse_entry(const std::string& name, const json::value* present,
                                    const json::value* planned) {
-    return fail(Code::kGenesisInvalid, name + ": " + entry_text(present) +
-                                           " stands there, expected " + entry_text(planned));
+    return fail(Code::kGenesisInvalid,
+                name + ": " + entry_text(present) + " found, expected " + entry_text(planned));
 }
 
 // Entry by entry, so that the refusal names one and not the list.

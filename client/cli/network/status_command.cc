@@ -45,8 +45,8 @@ Status status(Context& context, bool audit_only) {
     json::array list;
     std::vector<std::vector<std::string>> rows = {
         {context.say("node", "节点"), context.say("role", "角色"), context.say("state", "状态"),
-         context.say("height", "高度"), context.say("peers", "对等"), context.say("pool", "待处理"),
-         context.say("state root", "状态根")}};
+         context.say("height", "高度"), context.say("peers", "已连节点"),
+         context.say("pool", "待处理"), context.say("state root", "状态根")}};
     bool well = !nodes.empty();
     const auto states = ask_nodes(nodes, std::chrono::milliseconds(3'000));
     for (const auto& state : states) {
@@ -131,11 +131,12 @@ Status events(Context& context, const EventFlags& flags) {
 
 void add_status_commands(CLI::App& app, Context& context) {
     auto* plain = app.add_subcommand(
-        "status", context.say("How every node of the profile is", "配置中各节点的状态"));
+        "status",
+        context.say("Show the status of every node in the profile", "配置中各节点的状态"));
     on_call(plain, context, [&context] { return status(context, /*audit_only=*/false); });
 
-    auto* audit =
-        app.add_subcommand("audit", context.say("What the audit nodes found", "审计节点的结果"));
+    auto* audit = app.add_subcommand(
+        "audit", context.say("Show the audit nodes' findings", "审计节点的结果"));
     audit->require_subcommand(1);
     audit->footer(example_footer(context, "sanquan audit status"));
     plain->footer(example_footer(context, "sanquan status --json | jq .all_well"));
@@ -156,7 +157,7 @@ void add_status_commands(CLI::App& app, Context& context) {
                 std::from_chars(text.data(), text.data() + text.size(), number);
             return error == std::errc() && stop == text.data() + text.size()
                        ? std::string()
-                       : "'" + text + "' is no height";
+                       : "'" + text + "' is not a height";
         },
         "HEIGHT");
     const auto flags = std::make_shared<EventFlags>();
@@ -168,7 +169,7 @@ void add_status_commands(CLI::App& app, Context& context) {
                                  "从该高度之后继续（默认从现在起）"))
         ->check(height);
     follower->add_option("--count", flags->count,
-                         context.say("Stop after so many events", "收到若干事件后停止"));
+                         context.say("Stop after this many events", "收到指定数量的事件后停止"));
     follower
         ->add_option("--until", flags->until, context.say("Stop at this height", "到该高度停止"))
         ->check(height);

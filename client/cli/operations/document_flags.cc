@@ -8,14 +8,14 @@ void add_document_flags(CLI::App* command, const Context& context, SubmitDefault
                         std::string& file) {
     command->add_option(
         "--as", defaults.sender,
-        context.say("Organisation that sends (alias or id)", "发送方机构（别名或编号）"));
+        context.say("Sending organisation (alias or id)", "发送方机构（别名或编号）"));
     command
         ->add_option("--also", defaults.also,
-                     context.say("Further organisations that sign", "共同签名的其他机构"))
+                     context.say("Other organisations that cosign", "共同签名的其他机构"))
         ->allow_extra_args(false);  // one each time: the file may come next
     command
         ->add_option("--mode", defaults.mode,
-                     context.say("All operations or none, or each for itself",
+                     context.say("Apply the operations atomically or independently",
                                  "全部成功或全不执行，或各自独立"))
         ->check(CLI::IsMember({"ATOMIC", "INDEPENDENT"}));
     const std::string validity = std::to_string(defaults.valid_ms);

@@ -84,24 +84,24 @@ void add_key_commands(CLI::App& app, Context& context) {
         std::string algorithm = "ed25519";
     };
     const auto flags = std::make_shared<Flags>();
-    auto* maker =
-        key->add_subcommand("new", context.say("Make an encrypted key file for each organisation",
-                                               "为每个机构生成加密的密钥文件"));
+    auto* maker = key->add_subcommand(
+        "new", context.say("Generate an encrypted key file for each organisation",
+                           "为每个机构生成加密的密钥文件"));
     maker
         ->add_option("organisation", flags->organisations,
                      context.say("Organisation ids", "机构编号"))
         ->required();
-    maker->add_option("--algorithm", flags->algorithm, context.say("Of the key", "密钥算法"))
+    maker->add_option("--algorithm", flags->algorithm, context.say("Key algorithm", "密钥算法"))
         ->check(CLI::IsMember({"ed25519", "sm2", "ecdsa-p256"}));
     maker->footer(
         std::string(context.say(
-            "With --json the answer holds the \"registration\" that register_organisation and "
-            "add_key "
-            "take.\nA further key of an organisation signs nothing until the ledger lists it "
-            "(`sanquan "
-            "org add-key`),\nand nothing more once it is revoked: with several key files each "
-            "command "
-            "asks a node\nwhich of them are registered. When no node answers, all of them sign.\n",
+            "With --json, the output includes the \"registration\" for register_organisation and "
+            "add_key.\n"
+            "An additional key signs only after it is registered (`sanquan org add-key`) and until "
+            "it is revoked.\n"
+            "If an organisation has several key files, each command asks a node which are "
+            "registered.\n"
+            "If no node answers, all of them sign.\n",
             "加 --json 时，结果含 register_organisation 与 add_key 所需的 registration。\n"
             "已有机构的新增密钥在账本登记（`sanquan org "
             "add-key`）之前不参与签名，吊销之后亦不再签名：\n"
@@ -112,7 +112,7 @@ void add_key_commands(CLI::App& app, Context& context) {
     });
     const auto show_flags = std::make_shared<Flags>();
     auto* shower = key->add_subcommand(
-        "show", context.say("Public part and proof of possession", "公钥与持有证明"));
+        "show", context.say("Show the public key and proof of possession", "公钥与持有证明"));
     shower
         ->add_option("organisation", show_flags->organisations,
                      context.say("Ids or aliases", "机构编号或别名"))
@@ -121,18 +121,19 @@ void add_key_commands(CLI::App& app, Context& context) {
     on_call(shower, context,
             [&context, show_flags] { return show_keys(context, show_flags->organisations); });
     auto* lister = key->add_subcommand(
-        "list", context.say("Organisations that have a key file here", "此处有密钥文件的机构"));
+        "list",
+        context.say("List the organisations that have a key file here", "此处有密钥文件的机构"));
     lister->footer(example_footer(context, "sanquan key list"));
     on_call(lister, context, [&context] { return list_keys(context); });
     auto* wallet = key->add_subcommand(
         "wallet",
-        context.say("Make one wallet key from which the keys of all members without a file follow",
+        context.say("Generate a wallet key that derives the keys of all members without a key file",
                     "生成钱包密钥，由其派生无密钥文件的各成员密钥"));
     wallet->footer(example_footer(context, "sanquan key wallet"));
     on_call(wallet, context, [&context]() -> Status {
         SANQUAN_TRY_ASSIGN(auto* ring, context.keys());
         SANQUAN_TRY(ring->create_wallet());
-        show(context, {{"wallet", true}}, context.say("Wallet key made", "钱包密钥已生成"));
+        show(context, {{"wallet", true}}, context.say("Wallet key generated", "钱包密钥已生成"));
         return {};
     });
 }

@@ -65,7 +65,7 @@ void add_field(CLI::App* app, const Context& context, const std::shared_ptr<Type
     const std::string about =
         context.say(field.about, field.about_zh) +
         std::string(is_observed(command, field)
-                        ? context.say(" (default: the node is asked)", "（默认向该节点查询）")
+                        ? context.say(" (default: ask the node)", "（默认向该节点查询）")
                         : "");
     if (field.kind == FieldKind::kFlag) {
         app->add_flag_callback(flag, [typed, index] { typed->fields.flags[index] = 1; }, about);
@@ -85,8 +85,8 @@ std::string footer_of(const Context& context, const OperationCommand& command) {
     const std::string example = example_of(command);
     const std::string words = placeholders_in(example);
     return (words.empty() ? std::string()
-                          : context.say("Replace by your own in the example: ",
-                                        "请将示例中的下列词替换为您的值：") +
+                          : context.say("Replace these placeholders in the example: ",
+                                        "请将示例中的下列占位符替换为实际值：") +
                                 words + '\n') +
            example_footer(context, example);
 }
@@ -109,8 +109,8 @@ std::string stages_in_files(const Context& context, const OperationGroup& group)
     if (group.name != "asset") {
         return {};
     }
-    return context.say("Aggregation and processing are written in a file, from an example:\n",
-                       "整合汇集与处理加工写在文件中，可由示例开始：\n") +
+    return context.say("To aggregate or process assets, submit a file. Start from an example:\n",
+                       "整合汇集与处理加工须以文件提交，可在示例基础上修改：\n") +
            std::string(
                "  sanquan submit --example aggregate_assets > aggregate.json\n"
                "  sanquan submit --example process_asset > process.json\n");

@@ -158,7 +158,7 @@ std::string example_of(const OperationCommand& command) {
 Result<json::object> example_document(std::string_view operation) {
     const OperationSample* sample = find_sample(operation);
     if (sample == nullptr) {
-        return fail(Code::kBadRequest, "no operation '" + std::string(operation) + "'");
+        return fail(Code::kBadRequest, "unknown operation '" + std::string(operation) + "'");
     }
     json::value fields = fields_of(*sample);
     SANQUAN_TRY(fix_times(fields));

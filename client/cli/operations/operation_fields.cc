@@ -167,8 +167,7 @@ Result<std::uint64_t> parse_time_ms(const std::string& text) {
     }
     const std::uint64_t now = client::now_ms().value;
     if (number > (std::numeric_limits<std::uint64_t>::max() - now) / factor) {
-        return fail(Code::kBadRequest,
-                    "'" + text + "': beyond the last moment that can be written");
+        return fail(Code::kBadRequest, "'" + text + "': too far in the future");
     }
     return now + number * factor;
 }

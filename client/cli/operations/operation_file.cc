@@ -57,8 +57,9 @@ Status read_member(const std::string& name, json::value& value, Document& docume
             document.settings.also.push_back(std::move(organisation));
         }
     } else {
-        return fail(Code::kUnknownField,
-                    name + ": known here: as, also, mode, valid_ms, valid_until_ms, operations");
+        return fail(
+            Code::kUnknownField,
+            name + ": allowed fields are as, also, mode, valid_ms, valid_until_ms, operations");
     }
     return {};
 }

@@ -98,7 +98,8 @@ Status commit_bid(Context& context, const BidFlags& flags) {
         bid_commitment(profile->chain, profile->organisation_id(flags.bidder), reveal);
     show(context, {{"commitment", commitment.hex()}, {"salt", salt}},
          std::string(context.say("commitment ", "承诺值 ")) + commitment.hex() + '\n' +
-             context.say("salt, to be kept until the reveal ", "盐值，保存到揭标 ") + salt + '\n');
+             context.say("salt, to be kept until the reveal ", "盐值（请保存至开标） ") + salt +
+             '\n');
     return {};
 }
 
@@ -115,11 +116,11 @@ void add_get(CLI::App& app, Context& context) {
                      context.say("Paths with query; - reads them from standard input, one per line",
                                  "带查询参数的路径；- 表示从标准输入逐行读取"))
         ->required();
-    command->add_option(
-        "--as", flags->as,
-        context.say("Ask as this organisation (signed challenge)", "以该机构身份查询（签名应答）"));
+    command->add_option("--as", flags->as,
+                        context.say("Authenticate as this organisation (signed challenge)",
+                                    "以该机构身份查询（签名应答）"));
     command->add_option("--out", flags->out,
-                        context.say("Write the answer to a file", "将答复写入文件"));
+                        context.say("Write the response to a file", "将答复写入文件"));
     on_call(command, context, [&context, flags] { return get(context, *flags); });
 }
 
@@ -130,8 +131,8 @@ void add_raw_commands(CLI::App& app, Context& context) {
     const auto flags = std::make_shared<BidFlags>();
     auto* command = app.add_subcommand(
         "bid-commitment",
-        context.say("The commitment of a sealed bid, for submit_bid; reveal_bid opens it",
-                    "密封投标的承诺值，用于 submit_bid，由 reveal_bid 揭示"));
+        context.say("Compute a sealed bid's commitment for submit_bid; reveal_bid opens it",
+                    "计算密封投标的承诺值，供 submit_bid 使用；开标时用 reveal_bid 公开报价"));
     command->add_option("--tender", flags->tender, context.say("Tender id", "招标编号"))
         ->required();
     command
@@ -145,7 +146,7 @@ void add_raw_commands(CLI::App& app, Context& context) {
         ->required();
     command
         ->add_option("--proposal", flags->proposal,
-                     context.say("SHA-256 of the offered documents", "投标文件的 SHA-256"))
+                     context.say("SHA-256 of the bid documents", "投标文件的 SHA-256"))
         ->required();
     command->add_option(
         "--salt", flags->salt,

@@ -26,22 +26,23 @@ std::string joined(const std::vector<std::string>& words) {
 
 void add_send_flags(CLI::App* command, const Context& context, SendOptions& options) {
     command
-        ->add_option(
-            "--as", options.as,
-            context.say("Organisation that sends (alias or id)", "发送方机构（别名或编号）"))
+        ->add_option("--as", options.as,
+                     context.say("Sending organisation (alias or id)", "发送方机构（别名或编号）"))
         ->required();
     command
         ->add_option("--also", options.also,
-                     context.say("Further organisations that sign", "共同签名的其他机构"))
+                     context.say("Other organisations that cosign", "共同签名的其他机构"))
         ->allow_extra_args(false);  // one each time: names of nodes may come next
     command
-        ->add_option("--wait", options.wait,
-                     context.say("Answer when it is so far", "到达该阶段后返回"))
+        ->add_option(
+            "--wait", options.wait,
+            context.say("Return when the transaction is admitted, final or sealed",
+                        "在提交已受理（admitted）、已确定（final）或已最终确认（sealed）后返回"))
         ->check(CLI::IsMember({"admitted", "final", "sealed"}));
     command->add_option(
         "--out", options.out,
-        context.say("Send nothing; write the transaction to this file, for those who "
-                    "sign on other machines (sanquan cosign)",
+        context.say("Write the transaction to this file instead of sending it, for signers on "
+                    "other machines (sanquan cosign)",
                     "不发送，写入该文件，供其他机器上的签名方使用（sanquan cosign）"));
 }
 
@@ -73,8 +74,8 @@ Result<client::SignedTransaction> sign_whole(Context& context,
     if (!partly.missing.empty()) {
         return fail(Code::kNoSigningKey,
                     joined(partly.missing) +
-                        ": no key here; where it is on another machine, write a file with --out "
-                        "(this command, or `sanquan sign`) and run `sanquan cosign FILE` there");
+                        ": no key here; if it is on another machine, write a file with --out (this "
+                        "command, or `sanquan sign`) and run `sanquan cosign FILE` there");
     }
     return std::move(partly.transaction);
 }

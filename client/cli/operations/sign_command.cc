@@ -67,7 +67,7 @@ Status sign(Context& context, const SignFlags& flags) {
 Result<Transaction> cosign_file(Context& context, const CosignFlags& flags, const Chain& chain,
                                 const Transaction& transaction, const std::string& organisation) {
     if (!signers_of(transaction.body).contains(organisation)) {
-        return fail(Code::kSignerNotNamed, organisation + " is not asked to sign this transaction");
+        return fail(Code::kSignerNotNamed, organisation + " is not a signer of this transaction");
     }
     SANQUAN_TRY_ASSIGN(const auto keys, keys_here(context)(organisation));
     if (keys.empty()) {
@@ -115,22 +115,23 @@ void add_sign(CLI::App& app, Context& context) {
     const auto flags = std::make_shared<SignFlags>();
     flags->defaults.valid_ms = kCosignedValidityMs;
     auto* command = app.add_subcommand(
-        "sign", context.say("Sign operations with the keys that are here, and send nothing",
+        "sign", context.say("Sign operations with local keys without sending them",
                             "用本机密钥签名操作，不发送"));
     add_document_flags(command, context, flags->defaults, flags->file);
     command->add_option("--out", flags->out,
                         context.say("File for the signed transaction (default: standard output)",
-                                    "签名交易的输出文件（默认标准输出）"));
+                                    "签名结果的输出文件（默认标准输出）"));
     command->add_option("--chain", flags->chain,
-                        context.say("Id of another chain instead of the profile's",
+                        context.say("Sign for this chain id instead of the profile's",
                                     "以另一条链的编号代替配置中的链"));
     command->footer(
-        std::string(context.say(
-            "Where a signer's keys are on another machine, the file goes there (sanquan cosign).\n"
-            "All must have signed and it must be sent within nine minutes; what takes longer is a "
-            "draft on the ledger.\n",
-            "签名方的密钥在其他机器上时，将文件交给该方执行 sanquan cosign。\n"
-            "全部签名与发送须在九分钟内完成；需时更长者请使用账本上的待签文件。\n")) +
+        std::string(
+            context.say("If a signer's keys are on another machine, take the file there and run "
+                        "sanquan cosign.\n"
+                        "Collect all signatures and send it within nine minutes. If you need "
+                        "longer, use sanquan draft.\n",
+                        "签名方的密钥在其他机器上时，将文件交给该方执行 sanquan cosign。\n"
+                        "全部签名与发送须在九分钟内完成；需时更长者请使用账本上的待签文件。\n")) +
         example_footer(
             context,
             "sanquan sign ops.json --as settlement-bank --also data-exchange --out redeem.tx\n"
@@ -142,17 +143,16 @@ void add_sign(CLI::App& app, Context& context) {
 void add_cosign(CLI::App& app, Context& context) {
     const auto flags = std::make_shared<CosignFlags>();
     auto* command = app.add_subcommand(
-        "cosign", context.say("Show a transaction that others signed, and add one's signature",
-                              "查看他方已签名的交易，并加上本方签名"));
+        "cosign", context.say("Show a transaction that others have signed, and add your signature",
+                              "查看他方已签名的内容，并加上本方签名"));
     command
         ->add_option("file", flags->file,
-                     context.say("File of `sanquan sign`; the signature is added to it",
+                     context.say("File from `sanquan sign`; your signature is added to it",
                                  "`sanquan sign` 生成的文件；签名写回其中"))
         ->required();
     command->add_option("--as", flags->as,
-                        context.say("Organisation that signs; without it the transaction is shown "
-                                    "only",
-                                    "签名机构；不给则仅显示交易"));
+                        context.say("Signing organisation; omit it to only view the transaction",
+                                    "签名机构；省略则仅显示内容"));
     command->footer(
         example_footer(context,
                        "sanquan cosign redeem.tx                         # read it first\n"
@@ -163,16 +163,20 @@ void add_cosign(CLI::App& app, Context& context) {
 void add_send(CLI::App& app, Context& context) {
     const auto flags = std::make_shared<SendFlags>();
     auto* command = app.add_subcommand(
-        "send", context.say("Send signed bytes; the same bytes count once, however often sent",
-                            "发送已签名的字节；相同字节无论发送几次只计一次"));
+        "send",
+        context.say(
+            "Send a signed transaction; it takes effect only once, however often it is sent",
+            "发送已签名的内容；重复发送只生效一次"));
     command
         ->add_option("raw", flags->raw,
                      context.say("Hexadecimal, as `sanquan sign` prints it",
                                  "十六进制，即 `sanquan sign` 的输出"))
         ->required();
     command
-        ->add_option("--wait", flags->wait,
-                     context.say("Answer when it is so far", "到达该阶段后返回"))
+        ->add_option(
+            "--wait", flags->wait,
+            context.say("Return when the transaction is admitted, final or sealed",
+                        "在提交已受理（admitted）、已确定（final）或已最终确认（sealed）后返回"))
         ->check(CLI::IsMember({"admitted", "final", "sealed"}));
     command->footer(example_footer(
         context, "sanquan send \"$(sanquan sign ops.json --as settlement-bank)\" --wait final"));

@@ -187,8 +187,8 @@ Status submit(Context& context, const SubmitFlags& flags) {
         show(context, document, text);
         // Beside the document, which may go to a file.
         if (const std::string words = placeholders_in(text); !words.empty()) {
-            std::cerr << context.say("Replace by your own before sending: ",
-                                     "发送前请替换为您的值：")
+            std::cerr << context.say("Replace these placeholders before sending: ",
+                                     "发送前请替换下列占位符：")
                       << words << '\n';
         }
         return {};
@@ -255,27 +255,30 @@ void add_submit(CLI::App& app, Context& context) {
     command->add_option(
         "--jsonl", flags->lines,
         context.say("One transaction per line, sent over many connections; - for standard input",
-                    "每行一笔交易，经多条连接发送；- 表示标准输入"));
+                    "每行一笔提交，经多条连接发送；- 表示标准输入"));
     command
-        ->add_option("--wait", flags->wait,
-                     context.say("Answer when it is so far", "到达该阶段后返回"))
+        ->add_option(
+            "--wait", flags->wait,
+            context.say("Return when the transaction is admitted, final or sealed",
+                        "在提交已受理（admitted）、已确定（final）或已最终确认（sealed）后返回"))
         ->check(CLI::IsMember({"admitted", "final", "sealed"}));
-    command->add_option("--timeout-ms", flags->timeout_ms,
-                        context.say("Longest wait per transaction", "每笔交易最长等待，毫秒"));
+    command->add_option(
+        "--timeout-ms", flags->timeout_ms,
+        context.say("Maximum wait per transaction, in milliseconds", "每笔提交最长等待，毫秒"));
     command
         ->add_option("--connections", flags->connections,
-                     context.say("Transactions under way at once", "同时进行的交易数"))
+                     context.say("Concurrent transactions", "并发提交数"))
         ->check(CLI::Range(1, 1'000));
     command->add_flag("--stop-on-refusal", flags->stop_on_refusal,
-                      context.say("Send no more after a refusal", "遇拒绝即停止发送"));
+                      context.say("Stop sending after a refusal", "遇拒绝即停止发送"));
     std::vector<std::string> operations;
     for (const auto& sample : operation_samples()) {
         operations.emplace_back(sample.operation);
     }
     command
         ->add_option("--example", flags->example,
-                     context.say("Print a document of this operation to start from, such as "
-                                 "issue_money; sends nothing (a wrong name lists all)",
+                     context.say("Print an example document for an operation, such as issue_money, "
+                                 "without sending it (an unknown name lists all)",
                                  "打印该操作（如 issue_money）的示例文档；不发送"
                                  "（名称有误时列出全部）"))
         ->check(CLI::IsMember(operations))
@@ -284,7 +287,7 @@ void add_submit(CLI::App& app, Context& context) {
         std::string(context.say("A document is an operation, a list of operations, or\n",
                                 "文档可以是一个操作、操作列表，或\n")) +
         "  {\"as\": ORG, \"also\": [ORG…], \"mode\": \"ATOMIC\", \"operations\": […]}\n" +
-        context.say("A file of `sanquan sign` is sent as it is, once all have signed.\n",
+        context.say("A file from `sanquan sign` is sent unchanged once everyone has signed.\n",
                     "`sanquan sign` 生成的文件在全部签名齐备后原样发送。\n") +
         example_footer(
             context,

@@ -119,7 +119,7 @@ std::string about(const Context& context, std::string_view operation) {
 Result<Transaction> parse_transaction_text(std::string_view text, const Chain& chain) {
     const auto raw = from_hex(trimmed(text));
     return raw ? decode_transaction(*raw, chain)
-               : fail(Code::kBadHex, "this is no transaction of `sanquan sign`");
+               : fail(Code::kBadHex, "this is not a transaction from `sanquan sign`");
 }
 
 bool is_transaction_text(std::string_view text) {
@@ -182,14 +182,15 @@ json::object transaction_json(const Transaction& transaction,
 std::string transaction_text(const Context& context, const Transaction& transaction,
                              const std::vector<SignerState>& states) {
     const auto& body = transaction.body;
-    std::string text = context.say("transaction ", "交易 ") + transaction.id.hex() +
+    std::string text = context.say("transaction ", "提交编号 ") + transaction.id.hex() +
                        context.say("\n  sender ", "\n  发送方 ") + visible(body.sender()) +
                        context.say("\n  valid until ", "\n  有效期至 ") +
                        utc_text(body.valid_until_ms()) + '\n';
     if (body.operations_size() > 1) {
-        text += body.mode() == wire::ATOMIC
-                    ? context.say("  all operations or none\n", "  全部操作成功或全不执行\n")
-                    : context.say("  each operation for itself\n", "  各操作相互独立\n");
+        text +=
+            body.mode() == wire::ATOMIC
+                ? context.say("  all operations or none\n", "  全部操作成功或全不执行\n")
+                : context.say("  each operation is applied independently\n", "  各操作相互独立\n");
     }
     std::size_t number = 0;
     for (const auto& operation : body.operations()) {

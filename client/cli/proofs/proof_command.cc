@@ -48,9 +48,10 @@ Result<VerifiedFact> check_answer(const client::Profile& profile, const Bytes& f
                                   const Answers& answers) {
     SANQUAN_TRY_ASSIGN(VerifiedFact fact, verify_voucher(profile.chain.id, file));
     if (!answers(fact)) {
-        return fail(Code::kProofInvalid, "the node answered another question: its voucher shows " +
-                                             std::string(name(fact.kind)) + " at height " +
-                                             std::to_string(fact.height.value));
+        return fail(Code::kProofInvalid,
+                    "the node's voucher does not match the request: it shows " +
+                        std::string(name(fact.kind)) + " at height " +
+                        std::to_string(fact.height.value));
     }
     return fact;
 }
@@ -135,11 +136,10 @@ Status prove_all_rights(Context& context, const ProveFlags& flags) {
         cursor = next == nullptr ? std::string() : std::string(next->as_string());
     } while (!cursor.empty());
     std::cerr << context.say(
-        "Each file proves its record. That no further record concerns the asset is the word of the "
-        "node "
-        "that was asked; for one holder: sanquan prove rights ASSET HOLDER\n",
-        "每个文件证明其记录；是否还有其他记录涉及该资产，仅凭所询节点之言；针对单个持有者请用："
-        "sanquan prove rights ASSET HOLDER\n");
+        "Each file proves one record. The files do not prove that the node listed every record of "
+        "the asset. For a complete proof about one holder: sanquan prove rights ASSET HOLDER\n",
+        "每个文件证明一条记录，但不能证明节点已列出该资产的全部记录。如需单个持有方的完整证明，请用"
+        "：sanquan prove rights ASSET HOLDER\n");
     return tell(context, flags.out, bytes, flags.out + "/*.voucher");
 }
 
@@ -149,7 +149,7 @@ Result<Bytes> ask_auditor(const client::Profile& profile, const client::NodeAddr
     const auto bytes = from_hex(node.tls_pin);
     const auto pin = bytes ? SpkiHash::from_bytes(*bytes) : fail(Code::kBadHex);
     if (!pin) {
-        return fail(Code::kKeyInvalid, "the profile has no tls_pin of this audit node");
+        return fail(Code::kKeyInvalid, "the profile has no tls_pin for this audit node");
     }
     client::LedgerClient auditor(profile.chain, {node});
     SANQUAN_TRY_ASSIGN(const Bytes signed_one, auditor.get_file(target));
@@ -208,20 +208,19 @@ Status prove_checkpoint(Context& context, const ProveFlags& flags) {
 CLI::App* add_prover(CLI::App& prove_app, const Context& context, const char* name,
                      const char* about, const std::shared_ptr<ProveFlags>& flags) {
     auto* command = prove_app.add_subcommand(name, about);
-    command->add_option("-o,--out", flags->out, context.say("File to write", "输出文件"))
-        ->required();
+    command->add_option("-o,--out", flags->out, context.say("Output file", "输出文件"))->required();
     command->add_option(
         "--as", flags->as,
-        context.say("Organisation that asks (alias or id)", "查询方机构（别名或编号）"));
+        context.say("Organisation to query as (alias or id)", "查询方机构（别名或编号）"));
     return command;
 }
 
 void add_receipt_proof(CLI::App& prover, Context& context) {
     const auto receipt = std::make_shared<ProveFlags>();
-    auto* command =
-        add_prover(prover, context, "receipt",
-                   context.say("That a receipt stands on the ledger", "证明回执已上账"), receipt);
-    command->add_option("id", receipt->first, context.say("Transaction id", "交易编号"))
+    auto* command = add_prover(
+        prover, context, "receipt",
+        context.say("Prove that a receipt is on the ledger", "证明回执已记入账本"), receipt);
+    command->add_option("id", receipt->first, context.say("Transaction id", "提交编号"))
         ->required();
     command->footer(
         example_footer(context, "sanquan prove receipt 3fa9… --as data-exchange -o sale.voucher"));
@@ -233,10 +232,11 @@ void add_receipt_proof(CLI::App& prover, Context& context) {
 
 void add_state_proof(CLI::App& prover, Context& context) {
     const auto state = std::make_shared<ProveFlags>();
-    auto* command = add_prover(prover, context, "state",
-                               context.say("A state key's value or absence, now or at a height",
-                                           "证明状态键的值或其不存在（当前或某高度）"),
-                               state);
+    auto* command =
+        add_prover(prover, context, "state",
+                   context.say("Prove a state key's value or absence, now or at a given height",
+                               "证明状态键的值或其不存在（当前或某高度）"),
+                   state);
     command
         ->add_option("key", state->first,
                      context.say("State key, such as asset/530000S0100000001S",
@@ -255,16 +255,17 @@ void add_state_proof(CLI::App& prover, Context& context) {
 
 void add_rights_proof(CLI::App& prover, Context& context) {
     const auto rights = std::make_shared<ProveFlags>();
-    auto* command = add_prover(prover, context, "rights",
-                               context.say("What a holder was (or never was) granted on an asset",
-                                           "证明某方对资产获得过（或从未获得）的授权"),
-                               rights);
+    auto* command =
+        add_prover(prover, context, "rights",
+                   context.say("Prove which rights to an asset a holder was granted, if any",
+                               "证明某方对资产获得过（或从未获得）的授权"),
+                   rights);
     command->add_option("asset", rights->first, context.say("Asset code", "资产编码"))->required();
     command->add_option(
         "holder", rights->holder,
-        context.say("Organisation (alias or id); without it: everybody, one file a record "
-                    "into the folder --out",
-                    "机构（别名或编号）；不给则为全部机构，每条记录一个文件，写入 --out 目录"));
+        context.say("Organisation (alias or id); omit it to write every holder's records to the "
+                    "--out folder, one per file",
+                    "机构（别名或编号）；省略则为全部机构，每条记录一个文件，写入 --out 目录"));
     command->add_option("--at", rights->at, context.say("Height", "高度"));
     command->footer(example_footer(
         context,
@@ -285,17 +286,19 @@ void add_rights_proof(CLI::App& prover, Context& context) {
 
 void add_anchor_proofs(CLI::App& prover, Context& context) {
     const auto trust = std::make_shared<ProveFlags>();
-    auto* command = add_prover(
-        prover, context, "trust",
-        context.say("The chain of validator sets from genesis", "自创世起的验证节点集合链"), trust);
+    auto* command = add_prover(prover, context, "trust",
+                               context.say("Fetch the chain of validator sets since genesis",
+                                           "获取自创世起历届验证节点的更替证明"),
+                               trust);
     command->footer(
         example_footer(context, "sanquan prove trust -o trust.file && sanquan verify trust.file"));
     on_call(command, context, [&context, trust] { return prove_trust(context, *trust); });
     const auto checkpoint = std::make_shared<ProveFlags>();
-    command = add_prover(prover, context, "checkpoint",
-                         context.say("A final block as an anchor, with the audit nodes' signatures",
-                                     "作为信任锚的已确定区块，附审计节点签名"),
-                         checkpoint);
+    command = add_prover(
+        prover, context, "checkpoint",
+        context.say("Fetch a final block to use as an anchor, with the audit nodes' signatures",
+                    "获取可作为信任锚点的已确定区块，附审计节点签名"),
+        checkpoint);
     command->add_option("--at", checkpoint->at,
                         context.say("Height (default: the newest)", "高度（默认最新）"));
     command->footer(example_footer(context, "sanquan prove checkpoint -o today.checkpoint"));

@@ -155,33 +155,51 @@ std::string demo_warning(const Context& context, const Chain& chain) {
 }
 
 std::string restarts_text(const Context& context, std::uint64_t restarts) {
-    return restarts == 0
-               ? std::string()
-               : context.say(
-                     "  restarts by the leading group between, in which more than half of it "
-                     "was honest: ",
-                     "  其间由领导小组重启账本的次数（假定其过半数成员诚实）：") +
-                     std::to_string(restarts) + '\n';
+    return restarts == 0 ? std::string()
+                         : context.say(
+                               "  more than half of the leading group was honest at each restart; "
+                               "restarts in between: ",
+                               "  其间由领导小组重启账本的次数（假定其过半数成员诚实）：") +
+                               std::to_string(restarts) + '\n';
+}
+
+std::string headline(const Context& context, const VerifiedFact& fact) {
+    const std::string height = std::to_string(fact.height.value);
+    if (context.chinese) {
+        switch (fact.kind) {
+            case FactKind::kReceipt:
+                return "：此回执已记入账本（高度 " + height + "）";
+            case FactKind::kHeld:
+                return "：高度 " + height + " 时账本存有此记录";
+            case FactKind::kAbsent:
+                return "：高度 " + height + " 时账本没有此记录";
+            case FactKind::kHeldAt:
+                return "：高度 " + std::to_string(fact.at.value) + " 时账本存有此记录";
+            case FactKind::kAbsentAt:
+                return "：高度 " + std::to_string(fact.at.value) + " 时账本没有此记录";
+            case FactKind::kCheckpoint:
+                return "：高度 " + height + " 的区块已确定，可作为信任锚点";
+        }
+    }
+    return "  " + std::string(name(fact.kind)) + " at height " + height;
 }
 
 std::string fact_text(Context& context, const VerifiedFact& fact) {
     std::string text =
-        paint(context, 'g', context.say("VERIFIED", "验证通过")) + "  " +
-        std::string(name(fact.kind)) + context.say(" at height ", "，高度 ") +
-        std::to_string(fact.height.value) + '\n' + pretty_json(fact_json(context, fact), 2) +
-        context.say("\nThis assumes:\n", "\n所作假设：\n") +
+        paint(context, 'g', context.say("VERIFIED", "验证通过")) + headline(context, fact) + '\n' +
+        pretty_json(fact_json(context, fact), 2) + context.say("\nThis assumes:\n", "\n前提：\n") +
         (fact.anchor_height.value == 0
              ? context.say("  the anchor is the genesis digest that you trust; network ",
                            "  锚点为您所信任的创世摘要；网络 ")
              : context.say("  the anchor is the checkpoint that you gave; network ",
                            "  锚点为您给出的检查点；网络 ")) +
-        fact.network + '\n' + context.say("  the anchor's age: made at ", "  锚点时间：") +
+        fact.network + '\n' + context.say("  the anchor was made at ", "  锚点时间：") +
         format_rfc3339(static_cast<std::int64_t>(fact.anchor_time.value / 1'000)) +
         context.say(", ", "，") + age_text(context, fact) + '\n' +
-        context.say("  validator set changes between: ", "  其间验证节点集合变更次数：") +
+        context.say("  validator set changes in between: ", "  其间验证节点集合变更次数：") +
         std::to_string(fact.set_changes) + '\n' +
         context.say("  fewer than a quorum of the keys of each of these sets were stolen\n",
-                    "  各集合被盗密钥数均少于法定数\n") +
+                    "  历届验证节点中，密钥被盗者均未达法定人数\n") +
         restarts_text(context, fact.restarts) + context.say("  signed by ", "  签名方：");
     for (const auto& signer : fact.signers) {
         text += signer + ' ';
@@ -203,7 +221,7 @@ Result<ChainId> parse_genesis(Context& context, const std::string& digest) {
         const auto profile = context.profile();
         if (!profile) {
             return fail(Code::kBadRequest,
-                        context.say("say what you trust: --genesis-digest DIGEST, or --anchor "
+                        context.say("specify a trust anchor: --genesis-digest DIGEST, or --anchor "
                                     "HEIGHT:DIGEST --checkpoint FILE",
                                     "请说明所信任的锚点：--genesis-digest 摘要，或 --anchor "
                                     "高度:摘要 --checkpoint 文件"));
@@ -237,8 +255,7 @@ Result<Trusted> read_trusted(Context& context, const VerifyFlags& flags) {
     Trusted trusted;
     if (flags.anchor.empty()) {
         if (!flags.checkpoint.empty()) {
-            return fail(Code::kBadRequest,
-                        "--checkpoint brings the bytes of an anchor: give --anchor too");
+            return fail(Code::kBadRequest, "--checkpoint requires --anchor");
         }
         SANQUAN_TRY_ASSIGN(trusted.genesis, parse_genesis(context, flags.genesis));
         return trusted;
@@ -284,7 +301,7 @@ std::string trust_text(const Context& context, const TrustChain& trust) {
         }
         text += '\n';
     }
-    text += std::string(context.say("This assumes:\n", "所作假设：\n")) +
+    text += std::string(context.say("This assumes:\n", "前提：\n")) +
             context.say("  the anchor is the genesis digest that you trust; made at ",
                         "  锚点为您所信任的创世摘要；锚点时间：") +
             format_rfc3339(static_cast<std::int64_t>(trust.genesis_time.value / 1'000)) + '\n' +
@@ -293,7 +310,7 @@ std::string trust_text(const Context& context, const TrustChain& trust) {
     if (trust.sets.size() > 1) {
         text += context.say(
             "  fewer than a quorum of the keys of each set before the last were stolen\n",
-            "  最后一个集合之前，各集合被盗密钥数均少于法定数\n");
+            "  除最后一届外，历届验证节点中密钥被盗者均未达法定人数\n");
     }
     return text + restarts_text(context, trust.restarts);
 }
@@ -306,23 +323,25 @@ tl::unexpected<Error> refuse_file(const Context& context, const Trusted& trusted
     if (error.code == Code::kGenesisInvalid) {
         return fail(
             Code::kWrongChain,
-            head + (trusted.anchor ? context.say("it is of another chain than the anchor",
-                                                 "与锚点不属于同一条链")
-                                   : context.say("it is of another chain than the genesis digest ",
-                                                 "所属的链与此创世摘要不符：") +
-                                         trusted.genesis.hex()));
+            head + (trusted.anchor
+                        ? context.say("it belongs to a different chain than the anchor",
+                                      "与锚点不属于同一条链")
+                        : context.say("it belongs to a different chain than the genesis digest ",
+                                      "所属的链与此创世摘要不符：") +
+                              trusted.genesis.hex()));
     }
     static constexpr std::array kUnreadable = {Code::kBadEncoding, Code::kNotCanonical,
                                                Code::kUnknownField, Code::kTooDeep, Code::kBadUtf8};
     if (content.empty() ||
         std::find(kUnreadable.begin(), kUnreadable.end(), error.code) != kUnreadable.end()) {
-        return fail(Code::kBadEncoding,
-                    head + (trusted.anchor
-                                ? context.say("it or the checkpoint's file is no voucher, or was "
-                                              "cut short or changed",
-                                              "该文件或检查点文件不是凭证，或已被截断或改动")
-                                : context.say("it is no voucher, or it was cut short or changed",
-                                              "不是凭证，或已被截断或改动")));
+        return fail(
+            Code::kBadEncoding,
+            head + (trusted.anchor
+                        ? context.say("it or the checkpoint file is not a voucher, or has been "
+                                      "truncated or altered",
+                                      "该文件或检查点文件不是凭证，或已被截断或改动")
+                        : context.say("it is not a voucher, or has been truncated or altered",
+                                      "不是凭证，或已被截断或改动")));
     }
     return fail(error.code, head + error.context);
 }
@@ -401,7 +420,7 @@ Status verify_files(Context& context, const VerifyFlags& flags) {
 void add_verify_command(CLI::App& app, Context& context) {
     const auto flags = std::make_shared<VerifyFlags>();
     auto* verifier = app.add_subcommand(
-        "verify", context.say("Check vouchers offline: needs no node and no network",
+        "verify", context.say("Verify vouchers offline, without a node or network",
                               "离线验证凭证：无需节点和网络"));
     verifier
         ->add_option("file", flags->files,
@@ -412,10 +431,9 @@ void add_verify_command(CLI::App& app, Context& context) {
                              context.say("Chain id that you trust (default: the profile's)",
                                          "所信任的链编号（默认取配置）"));
     verifier
-        ->add_option(
-            "--anchor", flags->anchor,
-            context.say("HEIGHT:DIGEST of a block that you trust instead, newer than genesis",
-                        "改为信任的区块，写作 高度:摘要，晚于创世"))
+        ->add_option("--anchor", flags->anchor,
+                     context.say("HEIGHT:DIGEST of a later block to trust instead of genesis",
+                                 "代替创世摘要作为锚点的区块，格式为 高度:摘要"))
         ->excludes(genesis);
     verifier->add_option("--checkpoint", flags->checkpoint,
                          context.say("File of that block, from `sanquan prove checkpoint`",

@@ -81,7 +81,7 @@ Status explain(Context& context, const std::string& what, const std::string& as)
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, as));
     const auto found = ledger.get("/v1/transactions/" + what);
     if (!found && found.error().code == Code::kNotFound) {
-        return fail(Code::kNotFound, "transaction " + what + " is in no block, or not yet");
+        return fail(Code::kNotFound, "transaction " + what + " is not in any block yet");
     }
     SANQUAN_TRY_ASSIGN(const auto answer, found);
     const bool chosen = context.chinese;
@@ -102,17 +102,17 @@ void add_explain_command(CLI::App& app, Context& context) {
         std::string as;
     };
     const auto flags = std::make_shared<Flags>();
-    auto* command = app.add_subcommand(
-        "explain", context.say("What a code means, or what became of a transaction and why",
-                               "说明代码含义，或交易结果及其原因"));
+    auto* command =
+        app.add_subcommand("explain", context.say("Explain a code or the outcome of a transaction",
+                                                  "说明代码含义，或提交结果及其原因"));
     command
         ->add_option(
             "what", flags->what,
-            context.say("A code, its number, or a transaction id", "代码、代码编号或交易编号"))
+            context.say("A code, its number, or a transaction id", "代码、代码编号或提交编号"))
         ->required();
-    command->add_option(
-        "--as", flags->as,
-        context.say("Ask as this organisation, to see the facts", "以该机构身份查询，以查看事实"));
+    command->add_option("--as", flags->as,
+                        context.say("Query as this organisation to see the facts",
+                                    "以该机构身份查询，可查看判定依据"));
     command->footer(example_footer(context,
                                    "sanquan explain KEY_REVOKED\n"
                                    "  sanquan explain 3fa9… --as data-exchange"));

@@ -46,7 +46,7 @@ Result<std::string> root_after(const Chain& chain, const client::NodeAddress& no
     const auto* header = answer.if_contains("header");
     return header != nullptr && header->is_object()
                ? Result<std::string>(member_text(header->get_object(), "state_root"))
-               : fail(Code::kBadAnswer, node.name + " answers no header");
+               : fail(Code::kBadAnswer, node.name + " did not return a header");
 }
 
 struct Witness {
@@ -88,7 +88,7 @@ Result<NodeRegister> read_node_register(client::LedgerClient& ledger) {
         const auto* list = page.if_contains("nodes");
         const auto* stamp = page.if_contains("stamp");
         if (list == nullptr || !list->is_array() || stamp == nullptr || !stamp->is_object()) {
-            return fail(Code::kBadAnswer, "/v1/nodes answers no list");
+            return fail(Code::kBadAnswer, "/v1/nodes did not return a list");
         }
         for (const auto& value : list->get_array()) {
             SANQUAN_TRY_ASSIGN(auto node, read_entry(value));
@@ -122,7 +122,7 @@ Status observe_readiness(Context& context, wire::ReportReadiness& report) {
         }
         witness = find_witness(profile->chain, ask_nodes(others, kStatusTimeout), state.height);
         if (witness && witness->state_root != state.state_root) {
-            return fail(Code::kDiverged, report.node() + " has another state at height " +
+            return fail(Code::kDiverged, report.node() + " has a different state at height " +
                                              std::to_string(state.height) + " than " +
                                              witness->node + "; it must not vote");
         }

@@ -62,7 +62,7 @@ Status ask_pages(Context& context, const QueryFlags& flags, const std::string& t
         }
     } while (!cursor.empty() && flags.all);
     if (!missing_below.empty()) {
-        std::cerr << context.say("this node has nothing of blocks below ",
+        std::cerr << context.say("this node has no records from blocks below ",
                                  "该节点没有此高度之前的记录：")
                   << missing_below
                   << context.say("; ask another with --node\n", "；请用 --node 询问其他节点\n");
@@ -95,19 +95,19 @@ struct Query {
 };
 
 void add_page_flags(CLI::App* command, const Context& context, QueryFlags& flags) {
-    command->add_option("--limit", flags.limit, context.say("Records a page", "每页记录数"))
+    command->add_option("--limit", flags.limit, context.say("Records per page", "每页记录数"))
         ->check(CLI::Range(1, 500));
     command->add_option("--cursor", flags.cursor,
-                        context.say("Go on where the page before ended", "从上一页结束处继续"));
-    command->add_flag("--all", flags.all, context.say("All pages", "全部页"));
+                        context.say("Continue from the previous page", "从上一页结束处继续"));
+    command->add_flag("--all", flags.all, context.say("Fetch all pages", "获取所有页"));
 }
 
 const char* argument_text(const Context& context, std::string_view argument) {
     return argument == "organisation" ? context.say("Alias or id", "别名或编号")
-           : argument == "asset"      ? context.say("Its code", "资产编码")
+           : argument == "asset"      ? context.say("Asset code", "资产编码")
            : argument == "key" ? context.say("Such as network, or proposal/ for all proposals",
                                              "如 network；proposal/ 为全部提案")
-                               : context.say("Its id", "编号");
+                               : context.say("Id", "编号");
 }
 
 CLI::App* add_query(CLI::App& app, Context& context, const Query& query,
@@ -117,7 +117,7 @@ CLI::App* add_query(CLI::App& app, Context& context, const Query& query,
         ->required();
     command->add_option(
         "--as", flags->as,
-        context.say("Organisation that asks (alias or id)", "查询方机构（别名或编号）"));
+        context.say("Organisation to query as (alias or id)", "查询方机构（别名或编号）"));
     command->footer(example_footer(
         context, std::string("sanquan ") + query.group + " " + query.name + " " + query.example));
     if (query.list != nullptr) {
@@ -152,7 +152,7 @@ void add_list(CLI::App& app, Context& context, const List& list) {
         command->add_option("--owner", flags->owner,
                             context.say("Only this owner", "仅该所有权人"));
     }
-    command->add_option("--as", flags->as, context.say("Organisation that asks", "查询方机构"));
+    command->add_option("--as", flags->as, context.say("Organisation to query as", "查询方机构"));
     add_page_flags(command, context, *flags);
     command->footer(
         example_footer(context, std::string("sanquan ") + list.group + " list " + list.example));
@@ -197,25 +197,24 @@ void add_groups(CLI::App& app, const Context& context) {
 void add_lists(CLI::App& app, Context& context) {
     add_list(app, context,
              {"epoch",
-              context.say("Validators by epoch, the newest first", "各纪元的验证节点，最新在前"),
+              context.say("List validators by epoch, newest first", "各纪元的验证节点，最新在前"),
               "/v1/epochs?", "epochs", "--limit 1"});
     add_list(
         app, context,
-        {"draft",
-         context.say("Open drafts that concern the one who asks", "与查询方有关的未完成待签文件"),
+        {"draft", context.say("List open drafts that involve you", "与查询方有关的未完成待签文件"),
          "/v1/drafts?", "drafts", "--as data-exchange"});
     add_list(app, context,
-             {"asset", context.say("The catalogue", "资产目录"), "/v1/assets?", "assets",
-              "--sector S12 --all --json", true, true});
+             {"asset", context.say("List the assets in the catalogue", "资产目录"), "/v1/assets?",
+              "assets", "--sector S12 --all --json", true, true});
     add_list(app, context,
-             {"market", context.say("What is for sale", "在售挂牌"), "/v1/market/listings?",
+             {"market", context.say("List what is for sale", "在售挂牌"), "/v1/market/listings?",
               "listings", "--sector S12", true, false});
     add_list(app, context,
-             {"org", context.say("The register of organisations", "机构名册"), "/v1/organisations?",
-              "organisations", "--limit 20"});
+             {"org", context.say("List the registered organisations", "机构名册"),
+              "/v1/organisations?", "organisations", "--limit 20"});
     add_list(app, context,
              {"trade",
-              context.say("One's own orders; all of them for auditors", "本方订单；审计方可见全部"),
+              context.say("List your orders (auditors see all orders)", "本方订单；审计方可见全部"),
               "/v1/market/orders?", "orders", "--as data-exchange"});
 }
 
@@ -227,19 +226,19 @@ void add_record_queries(CLI::App& app, Context& context) {
         };
     };
     add_query(app, context,
-              {"trade", "show", context.say("One order", "查看一个订单"), "order",
+              {"trade", "show", context.say("Show an order", "查看一个订单"), "order",
                "ORDER --as data-exchange", at("/v1/market/orders/")});
     add_query(app, context,
-              {"market", "show", context.say("One listing", "查看一个挂牌"), "listing", "LISTING",
-               at("/v1/market/listings/")});
+              {"market", "show", context.say("Show a listing", "查看一个挂牌"), "listing",
+               "LISTING", at("/v1/market/listings/")});
     add_query(
         app, context,
         {"draft", "show",
-         context.say("One draft, with the content that signers name", "查看一个待签文件及其内容"),
+         context.say("Show a draft and the content digest to sign", "查看一个待签文件及其内容"),
          "draft", "DRAFT --as data-exchange", at("/v1/drafts/")});
     add_query(app, context,
               {"record", "show",
-               context.say("A record by its key, or all below a key that ends with /",
+               context.say("Show a record by its key, or all records under a key that ends with /",
                            "按键查看记录；键以 / 结尾时列出其下全部记录"),
                "key", "proposal/ --as regulator",
                [](const QueryFlags& flags, const client::Profile&) {
@@ -258,35 +257,37 @@ void add_query_commands(CLI::App& app, Context& context) {
         };
     };
     add_query(app, context,
-              {"asset", "show", context.say("One asset", "查看一个资产"), "asset",
+              {"asset", "show", context.say("Show an asset", "查看一个资产"), "asset",
                "530000S0100000001S", asset_path("")});
+    add_query(
+        app, context,
+        {"asset", "history", context.say("List every operation on an asset", "资产的全部操作记录"),
+         "asset", "530000S0100000001S --as regulator", asset_path("/history?"), "entries"});
     add_query(app, context,
-              {"asset", "history", context.say("Every operation on an asset", "资产的全部操作记录"),
-               "asset", "530000S0100000001S --as regulator", asset_path("/history?"), "entries"});
-    add_query(app, context,
-              {"asset", "provenance", context.say("Where an asset comes from", "资产溯源"), "asset",
-               "530000S0100000001S --json", asset_path("/provenance")});
-    add_query(app, context,
-              {"org", "show",
-               context.say("An organisation, its roles and keys", "查看机构及其角色与密钥"),
-               "organisation", "data-exchange",
-               [](const QueryFlags& flags, const client::Profile& profile) {
-                   return "/v1/organisations/" +
-                          client::percent_encode(profile.organisation_id(flags.first));
-               }});
-    add_query(app, context,
-              {"org", "balance", context.say("What an organisation can spend", "机构可用余额"),
-               "organisation", "data-exchange --as data-exchange",
-               [](const QueryFlags& flags, const client::Profile& profile) {
-                   return "/v1/balances/" +
-                          client::percent_encode(profile.organisation_id(flags.first));
-               }});
+              {"asset", "provenance", context.say("Show an asset's provenance", "资产溯源"),
+               "asset", "530000S0100000001S --json", asset_path("/provenance")});
+    add_query(
+        app, context,
+        {"org", "show",
+         context.say("Show an organisation with its roles and keys", "查看机构及其角色与密钥"),
+         "organisation", "data-exchange",
+         [](const QueryFlags& flags, const client::Profile& profile) {
+             return "/v1/organisations/" +
+                    client::percent_encode(profile.organisation_id(flags.first));
+         }});
+    add_query(
+        app, context,
+        {"org", "balance", context.say("Show an organisation's available balance", "机构可用余额"),
+         "organisation", "data-exchange --as data-exchange",
+         [](const QueryFlags& flags, const client::Profile& profile) {
+             return "/v1/balances/" + client::percent_encode(profile.organisation_id(flags.first));
+         }});
     add_record_queries(app, context);
     const auto rights = std::make_shared<QueryFlags>();
     auto* command = add_query(
         app, context,
         {"right", "list",
-         context.say("Who may use an asset, or might at a past height",
+         context.say("Show who may use an asset, now or at a past height",
                      "当前或过去某高度可使用资产的各方"),
          "asset", "530000S0100000001S --at 120 --as regulator",
          [](const QueryFlags& flags, const client::Profile& profile) {
@@ -298,12 +299,12 @@ void add_query_commands(CLI::App& app, Context& context) {
                     (flags.cursor.empty() ? "" : "&cursor=" + client::percent_encode(flags.cursor));
          }},
         rights);
-    command->add_option("--holder", rights->holder, context.say("Only this holder", "仅该获得方"));
+    command->add_option("--holder", rights->holder, context.say("Only this holder", "仅该持有方"));
     command->add_option("--at", rights->at,
                         context.say("Height (default: now)", "高度（默认当前）"));
     command->add_option(
         "--cursor", rights->cursor,
-        context.say("next_cursor of the answer before", "上次答复中的 next_cursor"));
+        context.say("next_cursor from the previous response", "上次答复中的 next_cursor"));
     add_lists(app, context);
 }
 

@@ -72,7 +72,7 @@ constexpr const char* kFunction =
 
 void add_completion_command(CLI::App& app, Context& context) {
     auto* completion = app.add_subcommand(
-        "completion", context.say("Script for the shell's completion", "命令行补全脚本"));
+        "completion", context.say("Print a shell completion script", "命令行补全脚本"));
     completion->require_subcommand(1);
     completion->footer(example_footer(context, "source <(sanquan completion bash)"));
     auto* bash = completion->add_subcommand(

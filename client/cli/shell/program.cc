@@ -33,12 +33,12 @@ constexpr const char* kExamples =
     "  sanquan submit ops.json\n"
     "  sanquan explain KEY_REVOKED --lang zh";
 constexpr const char* kExitCodes =
-    "Every command has --help with an example. Exit codes: 0 done; 1 a file, the network or this "
-    "machine\n"
-    "failed; 2 what was given is wrong; 3 the ledger or a verification said no.\n";
+    "Every command has --help with an example. Exit codes: 0 success; 1 file, network or system "
+    "error;\n"
+    "2 invalid input; 3 refused by the ledger, or verification failed.\n";
 constexpr const char* kExitCodesZh =
-    "每个命令都有带示例的 --help。退出码：0 完成；1 文件、网络或本机故障；2 输入有误；"
-    "3 账本或验证拒绝。\n";
+    "每个命令都有带示例的 --help。退出码：0 完成；1 文件、网络或本机故障；2 输入有误；3 "
+    "被账本拒绝或验证未通过。\n";
 
 std::string version_text(const Context& context) {
     if (context.json) {
@@ -60,13 +60,14 @@ void add_global_flags(CLI::App& app, Context& context) {
         context.say("One JSON object or line per result", "每个结果输出一个 JSON 对象或一行"));
     app.add_option_function<std::string>(
            "--lang", [&context](const std::string& value) { context.chinese = value == "zh"; },
-           context.say("Language of texts: en or zh", "文本语言"))
+           context.say("Output language: en or zh", "输出语言：en 或 zh"))
         ->check(CLI::IsMember({"en", "zh"}));
-    app.add_option("--profile", context.profile_dir,
-                   context.say("Folder of client.toml (default: $SANQUAN_PROFILE or here)",
-                               "client.toml 所在目录（默认 $SANQUAN_PROFILE 或当前目录）"));
+    app.add_option(
+        "--profile", context.profile_dir,
+        context.say("Folder with client.toml (default: $SANQUAN_PROFILE or the current folder)",
+                    "client.toml 所在目录（默认 $SANQUAN_PROFILE 或当前目录）"));
     app.add_option("--node", context.node,
-                   context.say("Ask this node of the profile only", "仅询问配置中的该节点"));
+                   context.say("Use only this node from the profile", "仅使用配置中的该节点"));
     app.add_flag_callback(
         "--version", [&context] { throw CLI::CallForVersion(version_text(context), 0); },
         context.say("Version, build and protocol", "版本、构建与协议"));
@@ -184,14 +185,14 @@ std::string unknown_command(const Context& context, const CLI::App& root, int ar
         }
         if (chosen == nullptr) {
             const std::string quoted = "`" + path + (nearest.empty() ? "" : " " + nearest) + "`";
-            std::string text = "'" + word + "'";
-            text.append(context.say(" is no command of `", " 不是 `")).append(path);
+            std::string text = context.say("unknown command '", "'") + word + "'";
+            text.append(context.say(" for `", " 不是 `")).append(path);
             text.append(context.say("`; ", "` 的命令；"));
-            return nearest.empty()
-                       ? text.append(context.say("there are: ", "可用命令：")).append(names)
-                       : text.append(context.say("did you mean ", "是否想用 "))
-                             .append(quoted)
-                             .append(context.say("?", "？"));
+            return nearest.empty() ? text.append(context.say("available commands: ", "可用命令："))
+                                         .append(names)
+                                   : text.append(context.say("did you mean ", "是否想用 "))
+                                         .append(quoted)
+                                         .append(context.say("?", "？"));
         }
         app = chosen;
         path += " " + word;

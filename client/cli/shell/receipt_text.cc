@@ -54,11 +54,11 @@ std::string result_text(const Context& context, const json::object& result, std:
     }
     text += "      " + shown_text(result, context.chinese ? "zh" : "en") + '\n';
     if (const std::string facts = facts_text(context, result, "facts"); !facts.empty()) {
-        text += std::string(context.say("    facts read:\n", "    规则读取的事实：\n")) + facts;
+        text += std::string(context.say("    facts read:\n", "    判定依据：\n")) + facts;
     }
     if (const std::string passing = facts_text(context, result, "would_pass"); !passing.empty()) {
-        text +=
-            std::string(context.say("    what would pass:\n", "    可通过的条件：\n")) + passing;
+        text += std::string(context.say("    what would pass:\n", "    满足以下条件即可通过：\n")) +
+                passing;
     }
     return text;
 }
@@ -71,7 +71,7 @@ std::string stage_text(const Context& context, const json::object& answer) {
     }
     const char* chinese = stage == "admitted" ? "已受理"
                           : stage == "final"  ? "已确定"
-                          : stage == "sealed" ? "已封存"
+                          : stage == "sealed" ? "已最终确认，可出具证明"
                                               : "";
     return *chinese == '\0' ? stage : chinese + ("（" + stage + "）");
 }
@@ -81,7 +81,7 @@ std::string stage_text(const Context& context, const json::object& answer) {
 std::string receipt_text(const Context& context, const json::object& answer) {
     std::string text;
     if (const std::string id = shown_text(answer, "id"); !id.empty()) {
-        text += context.say("transaction ", "交易 ") + id + '\n';
+        text += context.say("transaction ", "提交编号 ") + id + '\n';
     }
     if (const std::string stage = stage_text(context, answer); !stage.empty()) {
         text += "  " + stage;

@@ -48,7 +48,7 @@ Result<SigningKeys> ask(Context& context, const std::string& organisation) {
         return live.empty() ? held : live;
     }
     if (entry.error().code != Code::kNotFound) {
-        std::cerr << context.say("no node says which keys are registered, so all ",
+        std::cerr << context.say("no node could report which keys are registered, so all ",
                                  "无节点可查询已登记密钥，故使用 ")
                   << organisation << context.say(" key files sign: ", " 的全部密钥文件签名：")
                   << held.size() << '\n';

@@ -32,7 +32,7 @@ constexpr std::array kMessages = {
     Phrase{"(.*) was given a disallowed flag override", "$1 是开关，不接受取值"},
     Phrase{"(.*): (.*) not in \\{(.*)\\}", "$1 不接受取值 $2；可选：$3"},
     Phrase{"(.*): Value (.*) not in range (.*) to (.*)", "$1 的取值 $2 不在 $3 至 $4 之间"},
-    Phrase{"(.*): '(.*)' is no height", "$1 的取值“$2”不是高度"},
+    Phrase{"(.*): '(.*)' is not a height", "$1 的取值“$2”不是高度"},
 };
 
 }  // namespace

@@ -53,9 +53,9 @@ TEST_CASE("the doctor finds what is wrong with a folder", "[cli][doctor]") {
         << "[[[";
     const std::string broken = findings(options.directory);
     INFO(broken);
-    CHECK(broken.find("vote.pem: others on this machine can read it") != std::string::npos);
+    CHECK(broken.find("vote.pem: other users on this machine can read it") != std::string::npos);
     CHECK(broken.find("tls.pem: is missing") != std::string::npos);
-    CHECK(broken.find("tls.crt: is no certificate") != std::string::npos);
+    CHECK(broken.find("tls.crt: is not a certificate") != std::string::npos);
     CHECK(broken.find("genesis.bin: cannot be used") != std::string::npos);
     CHECK(broken.find("platform-company: BAD_CONFIG") != std::string::npos);
     fs::remove(options.directory / "keys" / "passphrase");

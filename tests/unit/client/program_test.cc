@@ -120,7 +120,7 @@ TEST_CASE("wrong command lines say what to do next", "[cli]") {
         {{}, 2, ""},
         {{"stauts"}, 2, "did you mean `sanquan status`?"},
         {{"asset", "lsit"}, 2, "did you mean `sanquan asset list`?"},
-        {{"supply"}, 2, "there are:"},
+        {{"supply"}, 2, "available commands:"},
         {{"--profile", "x", "asset", "nothing-like-it"}, 2, "no command of `sanquan asset`"},
         {{"asset"}, 2, "sanquan asset --help"},
         {{"asset", "show"}, 2, "sanquan asset show --help"},
@@ -269,10 +269,11 @@ TEST_CASE("an example says which words the reader replaces", "[cli]") {
     CHECK(said.err.find("PUBLIC-KEY, POSSESSION") != std::string::npos);
     CHECK(run({"submit", "--example", "issue_money"}).err.empty());
     CHECK(run({"--lang", "zh", "submit", "--example", "revoke_key"})
-              .err.find("替换为您的值：KEY-ID") != std::string::npos);
+              .err.find("替换下列占位符：KEY-ID") != std::string::npos);
     CHECK(run({"org", "add-key", "--help"})
-              .out.find("Replace by your own in the example: PUBLIC-KEY") != std::string::npos);
-    CHECK(run({"key", "new", "--help"}).out.find("signs nothing until the ledger lists it") !=
+              .out.find("Replace these placeholders in the example: PUBLIC-KEY") !=
+          std::string::npos);
+    CHECK(run({"key", "new", "--help"}).out.find("signs only after it is registered") !=
           std::string::npos);
     CHECK(run({"--lang", "zh", "key", "new", "--help"}).out.find("登记") != std::string::npos);
 }
@@ -314,8 +315,8 @@ TEST_CASE("a trust file is verified with its assumption, and from genesis only",
     const Said wrong = run({"verify", file.c_str(), "--genesis-digest", other.c_str()});
     CHECK(wrong.code == 3);
     CHECK(wrong.err.find(
-              "WRONG_CHAIN: demo.trust: it is of another chain than the genesis digest " + other) !=
-          std::string::npos);
+              "WRONG_CHAIN: demo.trust: it belongs to a different chain than the genesis digest " +
+              other) != std::string::npos);
 }
 
 TEST_CASE("a file that is no voucher is told as that", "[cli][verify]") {

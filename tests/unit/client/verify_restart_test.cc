@@ -66,8 +66,8 @@ TEST_CASE("a trust file across a restart says what that assumes", "[cli][verify]
     const SetChange restart = restart_of(genesis);
     CHECK(sentence({restart}).ends_with(
         "and more than half of the leading group was honest at each of 1 restarts"));
-    CHECK(verified({restart}, /*as_json=*/false).find("more than half of it was honest: 1\n") !=
-          std::string::npos);
+    CHECK(verified({restart}, /*as_json=*/false)
+              .find("was honest at each restart; restarts in between: 1\n") != std::string::npos);
     CHECK(sentence({}).find("leading group") == std::string::npos);
 }
 

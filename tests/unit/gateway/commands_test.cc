@@ -173,7 +173,7 @@ TEST_CASE("a stranger is told what became of a transaction, and of none", "[gate
     const std::string unknown(64, 'f');
     const cli::Said none = desk.run({"explain", unknown});
     CHECK(none.code == 3);
-    CHECK(none.err.find("transaction " + unknown + " is in no block") != std::string::npos);
+    CHECK(none.err.find("transaction " + unknown + " is not in any block") != std::string::npos);
 }
 
 TEST_CASE("history and records are read beyond their first page", "[gateway][cli]") {
@@ -260,7 +260,8 @@ TEST_CASE("whoever proposes validators is told whose vote keys are to be destroy
     const cli::Said said = desk.run({"node", "validators", "node-0", "node-1", "node-2", "--as",
                                      "X-BANK", "--reason", "node-3 goes"});
     INFO(said.out << said.err);
-    CHECK(said.err.find("node-3 leaves. Its operator must") != std::string::npos);
+    CHECK(said.err.find("node-3 is leaving. Once the next epoch has begun, its operator must") !=
+          std::string::npos);
     CHECK(said.err.find("node-2 leaves") == std::string::npos);
     CHECK(said.err.find("audit-0 leaves") == std::string::npos);
 }
