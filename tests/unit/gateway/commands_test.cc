@@ -156,7 +156,8 @@ TEST_CASE("a genuine voucher of something else is no answer", "[gateway][cli]") 
     const cli::Said said = desk.run({"prove", "state", "network", "-o", out});
     INFO(said.out << said.err);
     CHECK(said.code == 3);
-    CHECK(said.err.find("PROOF_INVALID: the node answered another question") != std::string::npos);
+    CHECK(said.err.find("PROOF_INVALID: the node's voucher does not match the request") !=
+          std::string::npos);
     CHECK_FALSE(std::filesystem::exists(out));
 }
 
@@ -262,8 +263,8 @@ TEST_CASE("whoever proposes validators is told whose vote keys are to be destroy
     INFO(said.out << said.err);
     CHECK(said.err.find("node-3 is leaving. Once the next epoch has begun, its operator must") !=
           std::string::npos);
-    CHECK(said.err.find("node-2 leaves") == std::string::npos);
-    CHECK(said.err.find("audit-0 leaves") == std::string::npos);
+    CHECK(said.err.find("node-2 is leaving") == std::string::npos);
+    CHECK(said.err.find("audit-0 is leaving") == std::string::npos);
 }
 
 }  // namespace
