@@ -37,7 +37,7 @@ TEST_CASE("the doctor finds what is wrong with a folder", "[cli][doctor]") {
     REQUIRE(create_network(options));
     const std::string still = findings(options.directory);
     INFO(still);
-    CHECK(still.find("data-exchange: does not run") != std::string::npos);
+    CHECK(still.find("data-exchange: is not running") != std::string::npos);
     CHECK(still.find("can read it") == std::string::npos);
     CHECK(still.find("genesis") == std::string::npos);
     CHECK(still.find("certificate") == std::string::npos);
@@ -70,7 +70,8 @@ TEST_CASE("an unknown peer is noted", "[cli][doctor]") {
     REQUIRE(create_network(options));
     std::ofstream(options.directory / "nodes" / "data-exchange" / "node.toml", std::ios::app)
         << "\n[[peers]]\nname = \"stranger\"\naddress = \"127.0.0.1:1\"\n";
-    CHECK(findings(options.directory).find("'stranger', which the ledger does not list") !=
+    CHECK(findings(options.directory)
+              .find("'stranger', which is ignored because the ledger does not list") !=
           std::string::npos);
 }
 

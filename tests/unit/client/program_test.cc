@@ -121,7 +121,7 @@ TEST_CASE("wrong command lines say what to do next", "[cli]") {
         {{"stauts"}, 2, "did you mean `sanquan status`?"},
         {{"asset", "lsit"}, 2, "did you mean `sanquan asset list`?"},
         {{"supply"}, 2, "available commands:"},
-        {{"--profile", "x", "asset", "nothing-like-it"}, 2, "no command of `sanquan asset`"},
+        {{"--profile", "x", "asset", "nothing-like-it"}, 2, "' for `sanquan asset`"},
         {{"asset"}, 2, "sanquan asset --help"},
         {{"asset", "show"}, 2, "sanquan asset show --help"},
         {{"status", "--nope"}, 2, "--nope"},
@@ -328,7 +328,7 @@ TEST_CASE("a file that is no voucher is told as that", "[cli][verify]") {
         std::ofstream(file, std::ios::trunc) << content;
         const Said said = run({"verify", file, "--genesis-digest", digest});
         CHECK(said.code == 3);
-        CHECK(said.err.find("note.txt: it is no voucher") != std::string::npos);
+        CHECK(said.err.find("note.txt: it is not a voucher") != std::string::npos);
         CHECK(run({"--lang", "zh", "verify", file, "--genesis-digest", digest})
                   .err.find("不是凭证") != std::string::npos);
         CHECK(run({"--lang", "zh", "--profile", "/nonexistent", "verify", file})
@@ -357,7 +357,7 @@ TEST_CASE("help pages have one column of explanations, and say defaults", "[cli]
     }
     CHECK(page.find("（默认 production）") != std::string::npos);
     const std::string list = run({"asset", "list", "--help"}).out;
-    CHECK(list.find("  --limit UINT:[1 - 500]      Records a page (default 100)\n") !=
+    CHECK(list.find("  --limit UINT:[1 - 500]      Records per page (default 100)\n") !=
           std::string::npos);
     CHECK(list.find("--owner TEXT                Only this owner\n") != std::string::npos);
 }
