@@ -28,5 +28,11 @@ def text(zh, en):
     return {"zh": zh, "en": en}
 
 
+def organisation(party, name, kind, key):
+    """The operation that registers a party with its own key. A person has no name on the ledger."""
+    return {"register_organisation": {"id": party, **({"name": text(*name)} if name else {}), "kind": kind,
+                                      "region": "530000", "keys": [key], "threshold": 1}}
+
+
 def money(currency, minor_units):
     return {"currency": currency, "amount": str(minor_units)}

@@ -2,7 +2,7 @@
 
 import os
 
-from . import cast, catalogue, crash, governance, market_replay, money, production, proofs, refusals, stages
+from . import amounts, cast, catalogue, crash, governance, market_replay, money, production, proofs, refusals, stages
 from .network import code_of
 from .progress import Step, bold
 from .waiting import wait_for_block_time
@@ -13,13 +13,13 @@ VICTIM = "platform-company"
 class Stage:
     """Where the story plays: folders, the network, and what earlier chapters leave for later ones."""
 
-    def __init__(self, root, out, network, short):
+    def __init__(self, root, out, network, market, short):
         self.root = root
         self.out = out
-        self.data = os.path.join(root, "network-config", "demo-data")
+        self.market = market
         self.network = network
         self.short = short
-        self.story = stages.Story()
+        self.story = stages.Story(market.plot)
         self.imported = {}
         self.certifiable_ms = 0
         self.replayed = None
@@ -53,32 +53,38 @@ def start_network(stage, step, figures):
 def govern(stage, step, figures):
     network = stage.network
     step.doing("registering parties")
-    parties = governance.register_parties(network)
-    step.note(f"{parties} parties registered with keys; an accredited desensitising provider, two exchange members")
+    parties = governance.register_parties(network) + governance.register_platforms(network, stage.market)
+    step.note(f"{parties} parties register their keys, including two buyers and an accredited desensitising provider.")
     governance.approve_pilot_sector(network)
-    step.note(f"pilot sector {cast.PILOT} approved for what the 20 sectors do not cover")
-    tender, bids = governance.run_tender(network, stage.data)
-    for bidder, price in bids.items():
-        step.note(f"sealed bid    {bidder}: {price['currency']} {price['amount']}, committed, then revealed")
-    step.note(f"award         tender {tender} to {cast.PLATFORM}; with it the exclusive franchise of {cast.SECTOR}")
+    step.note(f"The authority approves pilot sector {cast.PILOT} for data outside the 20 standard sectors.")
+    opened, bids = governance.run_tenders(network, stage.market.tenders)
+    for tender, terms in opened.items():
+        step.note(bold(f"{terms.title.en} {terms.title.zh}"))
+        for bidder, opening in bids:
+            if opening["tender"] == tender:
+                step.note(f"  sealed bid of {amounts.shown(**opening['price'])} from {bidder}")
+        step.note(f"  {terms.winner} wins tender {tender} and the exclusive franchise for {terms.sector}.")
 
 
 def import_catalogues(stage, step, figures):
-    stage.imported, counts = catalogue.import_all(stage.network, stage.root, stage.data, stage.out)
+    stage.imported, counts = catalogue.import_all(stage.network, stage.root, stage.out, stage.market.catalogues)
     stage.certifiable_ms = stage.network.now_ms() + stages.NOTICE_MS
-    for layout, count in counts.items():
-        step.note(f"{layout:<10} {count['registered']} of {count['expected']} records registered; "
-                  f"{count['normalisations']} values normalised, {count['pilot']} put into the pilot sector, "
-                  f"{count['organisations']} owners, unclaimed")
-    step.note("each record's changes and decisions: import-dcat-us.report.jsonl, import-firstdata.report.jsonl")
+    for file, count in counts.items():
+        step.note(f"{file}: {count['registered']} of {count['records']} {stage.market.kind} datasets registered "
+                  f"for {count['organisations']} owners")
+        step.note(f"  {count['pilot']} went to the pilot sector; {count['normalisations']:,} values were normalised.")
+    step.note("The files import-*.report.jsonl explain what happened to each record.")
     figures["datasets_imported"] = sum(count["registered"] for count in counts.values())
 
 
 def five_stages(stage, step, figures):
     network, story = stage.network, stage.story
     stages.claim_owners(network, story, stage.imported)
-    step.note(f"claimed      {', '.join(stages.SOURCES)}: their owners came with evidence and keys 认领")
-    wait_for_block_time(network, stage.certifiable_ms, "the notice of the imported assets")
+    for source in story.plot.sources:
+        title = stage.imported[source]["title"]
+        step.note(f"source       {title['en']} {title['zh']}")
+    step.note("claimed      both owners prove who they are and register their keys 认领")
+    wait_for_block_time(network, stage.certifiable_ms, "the imported assets' notice period")
     for certificate in stages.certify(network, story.sources):
         if certificate["profile"] != "demo":
             raise AssertionError(f"a certificate of a demo chain must say so: {certificate}")
@@ -87,27 +93,29 @@ def five_stages(stage, step, figures):
     stages.license_sources(network, story)
     step.note(f"licensed     {story.sources[0]} and {story.sources[1]} 授权许可")
     stages.aggregate(network, story)
-    step.note(f"aggregated   {story.product}, level and licence within both sources' 整合汇集")
+    step.note(f"aggregated   {story.product}, bound by the level and licence of both sources 整合汇集")
+    step.note(f"             {story.plot.title.en} {story.plot.title.zh}")
     stages.process(network, story)
-    step.note("processed    cleaning; desensitising, signed by an accredited provider 处理加工")
+    step.note("processed    cleaned, then desensitised by an accredited provider 处理加工")
     early = stages.listing_refused(network, story)
     step.note(f"too early    a listing before the secrecy review is refused: {early['code']}, {early['zh']}")
     stages.review(network, story)
-    step.note("reviewed     secrecy and security 保密与安全审查")
+    step.note("reviewed     passed the secrecy and security reviews 保密与安全审查")
     negotiation = stages.list_and_negotiate(network, story)
     step.note(f"listed       {story.listing}; negotiated in six messages: {negotiation} 挂牌")
     stages.trade(network, story, negotiation)
-    step.note(f"settled      {story.order}: escrow, delivery, acceptance, revenue split (minor units: 分) 清结算")
+    step.note(f"settled      {story.order}: the buyer accepts delivery, and the {amounts.shown('CNY', stages.NEGOTIATED)} "
+              "in escrow is paid out 清结算")
     for name, value in story.paid.items():
-        if name not in ("status", "usage_grant"):
-            step.note(f"               {name:<36} {value}")
+        if name.partition(" ")[0].isupper():  # a part of the split, such as "TAX X-DEMO-TAX"
+            step.note(f"               {name:<36} {amounts.shown(*value.split()):>14}")
     stages.apply_and_voucher(network, story)
     step.note(f"applied      {story.application} 应用; voucher {story.voucher} 凭证")
     figures["product"] = story.product
 
 
 def replay(stage, step, figures):
-    stage.replayed = market_replay.play(stage.network, stage.data, step)
+    stage.replayed = market_replay.play(stage.network, stage.market, step)
     figures.update(stage.replayed.figures)
 
 
@@ -126,13 +134,14 @@ def refuse(stage, step, figures):
     refusals.someone_elses_sector(told)
     ending = refusals.EndingGrant(network, story)
     refusals.grants(told)
-    refusals.market(told, refusals.unreviewed(network, stage.imported), core)
+    refusals.market(told, refusals.unreviewed(network, stage.imported, story.plot), core)
     refusals.mandates(told, stage.replayed)
     ending.use(told)
+    step.note("Receipts count money in minor units: 100 fen make one yuan. 回执中的人民币金额以分计。")
     show_refusals(step, told.shown)
     unclaimed = next(record["owner"] for record in stage.imported.values() if record["owner"] not in story.owners)
     not_admitted, (first, second) = refusals.not_admitted(network, unclaimed)
-    step.note("Not even admitted, so never on the ledger: 未予受理")
+    step.note("Nodes turn these away before they reach the ledger. 未予受理")
     for title, answer in not_admitted:
         step.note(bold(f" - {title}"))
         step.note(f"   {code_of(answer)}: {answer['error']['en']}")
@@ -140,9 +149,9 @@ def refuse(stage, step, figures):
     same = first["height"] == second["height"] and second["duplicate"] and not first["duplicate"]
     if not same:
         raise AssertionError(f"the same bytes twice: {first}, {second}")
-    step.note(bold(" - the same bytes sent twice"))
-    step.note(f"   counted once: both answers are the receipt of height {first['height']}, the second marked duplicate")
-    step.note("   同一交易重复提交只计一次")
+    step.note(bold(" - The same transaction is sent twice"))
+    step.note(f"   It counts once. Both replies carry the receipt from height {first['height']}; the second says duplicate.")
+    step.note("   重复提交只计一次")
     explained = [result for _, result in told.shown if refusals.is_explained(result)]
     figures["denials_explained"] = len(explained)
     figures["denial_kinds"] = len({result["code"] for result in explained})
@@ -151,7 +160,7 @@ def refuse(stage, step, figures):
 def production_chain(stage, step, figures):
     binaries = os.path.dirname(stage.network.sanquan)
     shown = production.play(binaries, os.path.join(stage.out, "production"), step.doing)
-    step.note("A second chain with the profile `production`: notices count working days, not seconds.")
+    step.note("A second chain uses the `production` profile, where notice periods last working days instead of seconds.")
     show_refusals(step, shown)
     figures["production_refusals"] = len(shown)
 
@@ -167,14 +176,14 @@ def provenance(stage, step, figures):
         owners, usable, proven = proofs.who_could_use(prover, story.product, height)
         if [held["grant"]["holder"] for held in usable] != holders or not owners or proven == 0:
             raise AssertionError(f"at height {height} {holders} could use {story.product}, not {usable} ({proven} proofs)")
-        step.note(bold(f"Who could use it at height {height}? 何人可用"))
+        step.note(bold(f"Who could use it at height {height}? 谁有权使用"))
         step.note(f"  its owners 所有权人: {', '.join(owners)}")
         for held in usable:
             grant = held["grant"]
             step.note(f"  {grant['holder']} under {held['id']} from {grant['grantor']}: {', '.join(grant['actions'])}")
         if not usable:
-            step.note("  nobody else: no grant that stood then allows its use")
-        step.note(f"  proven by {proven} records of that height, each in a file of its own 附证明")
+            step.note("  nobody else: no grant allowed its use at that height")
+        step.note(f"  proven by {proven} records at that height, each saved as a proof file 附证明")
     stage.files = proofs.save(prover, story)
     for name, expected in (("right", "held"), ("right before", "absent-at"), ("no right", "absent")):
         kind = prover.fact(stage.files[name])["kind"]
@@ -187,32 +196,32 @@ def provenance(stage, step, figures):
 def kill(stage, step, figures):
     network = stage.network
     outcomes, before, back = crash.kill_in_mid_load(network, VICTIM, 300 if stage.short else 1500)
-    step.note(f"kill -9 of {VICTIM} after {before} answers of {len(outcomes)}; it answered again after {back}")
+    step.note(f"The {VICTIM} node was killed after {before} of {len(outcomes)} transactions and was back after {back}.")
     nodes = crash.wait_until_equal(network)
     acknowledged, lost = crash.lost_on(network, VICTIM, outcomes)
     figures["kill9_acknowledged"] = acknowledged
     figures["kill9_lost_transactions"] = lost
-    step.note(f"{acknowledged} acknowledged as final, {acknowledged - before} of them after the kill; "
-              f"{lost} lost on {VICTIM}")
-    step.note(f"state root {nodes[0]['state_root'][:16]}... at height {nodes[0]['height']} on all {len(nodes)} nodes, "
-              "the audit node's re-executed")
+    step.note(f"{acknowledged} were confirmed as final, {acknowledged - before} of them after the kill; "
+              f"the restarted node lost {lost}.")
+    step.note(f"All {len(nodes)} nodes have state root {nodes[0]['state_root'][:16]}... at height {nodes[0]['height']}. "
+              "The audit node re-executed every block.")
 
 
 def measure(stage, step, figures):
     transactions, batches, light = (1000, 20, 100) if stage.short else (4000, 60, 200)
-    step.doing("sending loads")
+    step.doing("measuring throughput and latency")
     answer = stage.network.json(
         "bench", "--transactions", str(transactions), "--batches", str(batches), "--assets", "3000",
         "--batch-connections", "12", "--light", str(light), "--light-rate", "50", timeout=600)
-    for name, text in (("transactions_per_second", "sales a second, one a transaction, under mandates"),
-                       ("both_signed_transactions_per_second", "sales a second, one a transaction, signed by both"),
-                       ("operations_per_second", "sales a second in batches of 100, under mandates"),
-                       ("finality_ms_p50", "ms until final at light load, median"),
-                       ("finality_ms_p99", "ms until final at light load, 99 of 100")):
+    for name, text in (("transactions_per_second", "sales per second, sent singly, under mandates"),
+                       ("both_signed_transactions_per_second", "sales per second, sent singly, signed by both"),
+                       ("operations_per_second", "sales per second, in batches of 100, under mandates"),
+                       ("finality_ms_p50", "ms to finality under light load, median"),
+                       ("finality_ms_p99", "ms to finality under light load, 99th percentile")):
         figures[name] = round(answer[name], 1)
         step.note(f"{figures[name]:>8}  {text}")
     if answer["transactions_failed"] != 0:
-        raise AssertionError(f"{answer['transactions_failed']} transactions of the loads were not accepted: {answer}")
+        raise AssertionError(f"{answer['transactions_failed']} benchmark transactions were not accepted: {answer}")
     stage.network.tally.add(answer["trades_submitted"], answer["trades_settled"])
 
 
@@ -224,14 +233,15 @@ def count_money(stage, step, figures):
     figures["state_roots_equal"] = len({node["state_root"] for node in nodes}) == 1
     figures["validators"] = sum(1 for node in nodes if node["role"] == "validator")
     figures["audit_nodes"] = sum(1 for node in nodes if node["role"] == "audit")
-    step.note(f"after the last load all {len(nodes)} nodes are at height {figures['height']} with one state root; there:")
+    step.note(f"All {len(nodes)} nodes agree on the state at height {figures['height']}.")
     for currency, issued in figures["money_issued"].items():
-        step.note(f"{currency}  issued {issued:>24}  found with all {figures['money_holders']} organisations "
-                  f"{figures['money_accounted_for'][currency]:>24}")
+        step.note(f"The bank issued {amounts.shown(currency, issued)}; the {figures['money_holders']} organisations hold "
+                  f"{amounts.shown(currency, figures['money_accounted_for'][currency])}.")
+    step.note("The crash test uses JPY, and the speed test uses the test currency XTS.")
     tally = network.tally
     figures.update({"trades_submitted": tally.submitted, "trades_settled": tally.settled,
                     "trades_denied": tally.denied, "trades_not_admitted": tally.not_admitted})
-    step.note(f"trades: {tally.submitted} submitted, {tally.settled} settled, {tally.denied} refused by rules, "
+    step.note(f"All trades, including the speed test: {tally.submitted} submitted, {tally.settled} settled, {tally.denied} refused, "
               f"{tally.not_admitted} not admitted")
 
 
@@ -239,15 +249,15 @@ def offline(stage, step, figures):
     network = stage.network
     step.doing("stopping the network")
     network.stop()
-    step.note(f"The network is stopped: {len(network.leftovers())} nodes run. Given is only the genesis digest.")
+    step.note(f"The network is stopped ({len(network.leftovers())} nodes running). The verifier knows only the genesis digest.")
     for line in proofs.verify_text(network, stage.files["voucher"], stage.genesis).splitlines():
         step.note("  " + line)
     step.note("  " + proofs.verify_text(network, stage.files["voucher"], stage.genesis, "zh").splitlines()[-1])
     figures["voucher_verified"] = all(proofs.verify(network, path, stage.genesis)[0] for path in stage.files.values())
     answers = proofs.changed_copies(network, stage.files["voucher"], stage.genesis, stage.out)
     (_, code, detail), *fields = answers
-    step.note(f"one byte of the voucher changed: {code}, {detail} 改动一字节即被拒绝")
-    step.note(f"each of its {len(fields)} fields changed in a copy of its own, the checksum made right again: 逐字段改动")
+    step.note(f"A copy with one changed byte is refused: {code}, {detail} 改动一字节即被拒绝")
+    step.note(f"A forger changes each of the {len(fields)} fields in turn and repairs the checksum. 逐字段篡改")
     for what, code, detail in fields:
         if what.startswith("voucher field"):
             step.note(f"  {what:<29} {code}, {detail}")
@@ -264,15 +274,15 @@ def offline(stage, step, figures):
 
 CHAPTERS = (
     ("Four validators and an audit node 四个验证节点与一个审计节点", start_network),
-    ("Governance: parties, pilot sector, tender, franchise 治理与招标", govern),
-    ("Catalogues: 482 + 768 real records become registered assets 目录导入", import_catalogues),
-    ("Five stages of one real pair of sources 五阶段", five_stages),
-    ("Replay of 3,253 real sales, 2017-2019 真实交易回放", replay),
-    ("What the rules refuse, and why 规则拒绝与说明", refuse),
-    ("The same on a production chain: refused for time 生产链：期限未到", production_chain),
-    ("Provenance, rights at a height 溯源与时点权利", provenance),
-    ("kill -9 of a validator in mid-load 故障恢复", kill),
-    ("Measurements 性能", measure),
-    ("Money: issued and accounted for 资金守恒", count_money),
-    ("Vouchers without a network 离线验证凭证", offline),
+    ("Platform companies bid for franchises 治理与招标", govern),
+    ("Catalogue entries become registered assets 目录导入", import_catalogues),
+    ("Two datasets become a product in five stages 数据资产化的五个阶段", five_stages),
+    ("Assets change hands on the exchange 市场交易", replay),
+    ("What the rules refuse, and why 违规操作及拒绝理由", refuse),
+    ("A production chain enforces full notice periods 生产链：期限未到", production_chain),
+    ("Where the data came from, and who could use it 溯源与历史权利查询", provenance),
+    ("A validator is killed under load (kill -9) 故障恢复", kill),
+    ("Speed 性能", measure),
+    ("All money is accounted for 资金对账", count_money),
+    ("Vouchers verify offline 离线验证凭证", offline),
 )

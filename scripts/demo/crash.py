@@ -28,7 +28,7 @@ class Load:
             {"issue_money": {"to": cast.OTHER_BUYER, "money": cast.money("JPY", 1), "reference": f"kill9-{number}"}}]}
             for number in range(self.count)]
         try:
-            self.outcomes = self.network.submit_many(transactions, connections=32, what="load", on_answer=self.note)
+            self.outcomes = self.network.submit_many(transactions, connections=32, what="sending", on_answer=self.note)
         except Exception as failure:  # told to the thread that waits
             self.failure = failure
         self.note(self.count)
@@ -47,7 +47,7 @@ class Load:
         """The outcomes of all transactions; an exception unless each of them has one."""
         self.thread.join(DEADLINE_SECONDS)
         if self.thread.is_alive():
-            raise TimeoutError(f"the load still runs: {self.answered} of {self.count} transactions answered")
+            raise TimeoutError(f"the load is still running: {self.answered} of {self.count} transactions answered")
         if self.failure:
             raise self.failure
         if len(self.outcomes) != self.count:

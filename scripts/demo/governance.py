@@ -1,18 +1,19 @@
-"""Chapter 2: parties and roles, a pilot sector, a tender with sealed bids, its award and the franchise that follows."""
+"""Chapter 2: parties and roles, a pilot sector, tenders with sealed bids, their awards and the franchises that follow."""
 
-import json
-import os
 import secrets
 
 from . import cast
 from .network import Refused, digest
 from .waiting import wait_for_block_time
+from .yunnan_names import invented
 
 # The notice is two periods, which are seconds on a demo chain; bidding and reveal are as long as the tender says.
 NOTICE_MS = 2_000
 LEAD_MS = 400     # until the operation stands in a block
 BIDDING_MS = 1_800
 REVEAL_MS = 1_800
+WINNING_BID = 880_000_00  # in fen, for the first tender
+BID_STEP = 30_000_00
 PACES = (1, 4, 12)
 TOO_LATE = ("NOTICE_TOO_SHORT", "BIDDING_NOT_OPEN", "REVEAL_NOT_OPEN")
 
@@ -20,7 +21,7 @@ TOO_LATE = ("NOTICE_TOO_SHORT", "BIDDING_NOT_OPEN", "REVEAL_NOT_OPEN")
 def register_parties(network):
     """The buyer, a rival, a rival platform, a desensitising provider and the tax office, each with its own key."""
     parties = [
-        (cast.BUYER, "云南气候服务有限公司", "Yunnan Climate Services Ltd", "ENTERPRISE"),
+        (cast.BUYER, "云南预测分析有限公司", "Yunnan Forecasting Ltd", "ENTERPRISE"),
         (cast.OTHER_BUYER, "昆明数据应用有限公司", "Kunming Data Applications Ltd", "ENTERPRISE"),
         (cast.RIVAL_PLATFORM, "外省大数据平台公司", "Out-of-Province Platform Company", "ENTERPRISE"),
         (cast.DESENSITISER, "滇池数据脱敏服务中心", "Dianchi Desensitising Service", "INSTITUTION"),
@@ -28,10 +29,7 @@ def register_parties(network):
     ]
     keys = network.key_registrations([party[0] for party in parties])
     network.accept(cast.INFORMATISATION, [
-        {"register_organisation": {
-            "id": party, "name": cast.text(zh, en), "kind": kind, "region": "530000",
-            "keys": [keys[party]], "threshold": 1}}
-        for party, zh, en, kind in parties])
+        cast.organisation(party, invented(zh, en), kind, keys[party]) for party, zh, en, kind in parties])
     network.accept(cast.INFORMATISATION, [
         {"grant_role": {"organisation": cast.DESENSITISER, "role": "SERVICE_PROVIDER",
                         "provider_kind": "DESENSITISING"}}])
@@ -39,6 +37,16 @@ def register_parties(network):
         {"grant_role": {"organisation": party, "role": "EXCHANGE_MEMBER"}}
         for party in (cast.BUYER, cast.OTHER_BUYER)])
     return len(parties)
+
+
+def register_platforms(network, market):
+    """Registers the future franchise holders that the genesis file does not list. Returns their number."""
+    platforms = [tender.winner for tender in market.tenders if tender.winner != cast.PLATFORM]
+    if platforms:
+        keys = network.key_registrations(platforms)
+        network.accept(cast.INFORMATISATION, [
+            cast.organisation(party, market.companies[party], "ENTERPRISE", keys[party]) for party in platforms])
+    return len(platforms)
 
 
 def approve_pilot_sector(network):
@@ -50,12 +58,6 @@ def approve_pilot_sector(network):
             "reason": "the 20 sectors of the policy do not cover the catalogues' energy records"}}])
 
 
-def tender_terms(data):
-    with open(os.path.join(data, "tenders", "uk-contracts-finder.json")) as file:
-        release = json.load(file)
-    return release["ocid"], release["tender"]["title"].strip()
-
-
 def commitment(network, bidder, opening):
     return network.json("bid-commitment", "--tender", opening["tender"], "--bidder", bidder,
                         "--currency", opening["price"]["currency"], "--amount", opening["price"]["amount"],
@@ -63,50 +65,52 @@ def commitment(network, bidder, opening):
 
 
 def send_each(network, operations):
-    """One operation from each organisation, all of which must be accepted."""
+    """One transaction for each (sender, operation), all of which must be accepted."""
     network.accept_all([{"as": sender, "mode": "ATOMIC", "operations": [operation]}
-                        for sender, operation in operations.items()])
+                        for sender, operation in operations])
 
 
-def open_tender(network, data, pace):
-    """Opens the tender with periods `pace` times the shortest; answers (tender, its three moments)."""
-    ocid, title = tender_terms(data)
+def open_tenders(network, tenders, pace):
+    """Opens the tenders with periods `pace` times the shortest. Returns ({id: tender}, their three deadlines)."""
     opens = network.now_ms() + NOTICE_MS + pace * LEAD_MS
     closes = opens + pace * BIDDING_MS
     ends = closes + pace * REVEAL_MS
-    [tender] = network.accept(cast.SECTOR_AUTHORITY, [{"open_tender": {
-        "reference": f"tender-{ocid[-12:]}-{pace}", "sector": cast.SECTOR,
-        "title": cast.text("气候数据服务合作（公开招标）", title), "source": ocid,
+    ids = network.accept(cast.SECTOR_AUTHORITY, [{"open_tender": {
+        "reference": f"tender-{tender.sector}-{pace}", "sector": tender.sector,
+        "title": cast.text(*tender.title), "source": tender.source,
         "bids_open_ms": str(opens), "bids_close_ms": str(closes), "reveal_ends_ms": str(ends),
-        "franchise_term_ms": str(3 * 365 * cast.DAY_MS), "exclusive": True}}])
-    return tender, (opens, closes, ends)
+        "franchise_term_ms": str(3 * 365 * cast.DAY_MS), "exclusive": True}} for tender in tenders])
+    return dict(zip(ids, tenders)), (opens, closes, ends)
 
 
-def bid(network, tender, moments):
-    """Two sealed bids, each revealed after the close; answers their prices."""
+def bid(network, opened, moments):
+    """Two sealed bids for each tender, revealed after the close. Returns [(bidder, revealed bid)]."""
     opens, closes, ends = moments
-    bids = {cast.PLATFORM: cast.money("CNY", 880_000_00), cast.RIVAL_PLATFORM: cast.money("CNY", 910_000_00)}
-    openings = {bidder: {"tender": tender, "price": price, "proposal": digest(f"proposal of {bidder}"),
-                         "salt": secrets.token_hex(32)} for bidder, price in bids.items()}
-    sealed = {bidder: commitment(network, bidder, opening) for bidder, opening in openings.items()}
-    wait_for_block_time(network, opens, "the notice of the tender")
-    send_each(network, {bidder: {"submit_bid": {"tender": tender, "commitment": sealed[bidder]}} for bidder in bids})
-    wait_for_block_time(network, closes, "the end of bidding")
-    send_each(network, {bidder: {"reveal_bid": opening} for bidder, opening in openings.items()})
-    wait_for_block_time(network, ends, "the end of the reveal")
+    bids = [(bidder, {"tender": tender, "price": cast.money("CNY", WINNING_BID + (rank - 5 * number) * BID_STEP),
+                      "proposal": digest(f"proposal of {bidder} for {tender}"), "salt": secrets.token_hex(32)})
+            for number, (tender, terms) in enumerate(opened.items())
+            for rank, bidder in enumerate((terms.winner, cast.RIVAL_PLATFORM))]
+    sealed = [(bidder, {"submit_bid": {"tender": opening["tender"], "commitment": commitment(network, bidder, opening)}})
+              for bidder, opening in bids]
+    wait_for_block_time(network, opens, "bidding to open")
+    send_each(network, sealed)
+    wait_for_block_time(network, closes, "bidding to close")
+    send_each(network, [(bidder, {"reveal_bid": opening}) for bidder, opening in bids])
+    wait_for_block_time(network, ends, "the deadline for revealing bids")
     return bids
 
 
-def run_tender(network, data):
-    """Tender, bids, award; answers (tender, the bids). A machine so busy that a period passed begins again, slower."""
+def run_tenders(network, tenders):
+    """Tenders, bids, awards. Returns ({id: tender}, the bids). After a missed deadline it starts again, more slowly."""
     for pace in PACES:
         try:
-            tender, moments = open_tender(network, data, pace)
-            bids = bid(network, tender, moments)
+            opened, moments = open_tenders(network, tenders, pace)
+            bids = bid(network, opened, moments)
             break
         except Refused as refused:
             if refused.code not in TOO_LATE or pace == PACES[-1]:
                 raise
-    network.accept(cast.SECTOR_AUTHORITY, [{"award_tender": {
-        "tender": tender, "winner": cast.PLATFORM, "reason": "lower price, complete proposal"}}])
-    return tender, bids
+    send_each(network, [(cast.SECTOR_AUTHORITY, {"award_tender": {
+        "tender": tender, "winner": terms.winner, "reason": "lower price, complete proposal"}})
+        for tender, terms in opened.items()])
+    return opened, bids

@@ -2,24 +2,27 @@
 
 import argparse
 import contextlib
+import csv
 import fcntl
 import os
+import pathlib
+import secrets
 import shutil
 import signal
 import subprocess
 import sys
 import time
 
-from . import chapters, progress, summary
+from . import chapters, progress, real_data, summary, yunnan
 from .network import CommandFailed, Network
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 
 FAILURES = (CommandFailed, AssertionError, TimeoutError, LookupError, ValueError, OSError, subprocess.SubprocessError)
 
-SHORT = """--short plays every chapter and checks every figure; only two loads are smaller: 300 transactions instead of
-1,500 around the kill -9, and 1,000 single ones and 20 batches instead of 4,000 and 60 in the measurements, with half
-as many samples of the latency."""
+SHORT = """--short plays every chapter and checks every figure with smaller loads. The crash test sends 300 transactions
+instead of 1,500. The speed test sends 1,000 single sales and 20 batches instead of 4,000 and 60, and takes half as
+many latency samples."""
 
 
 def arguments():
@@ -27,8 +30,9 @@ def arguments():
     parser.add_argument("--build", required=True, help="build directory with bin/sanquan and bin/sanquan-node")
     parser.add_argument("--out", default=os.path.join(ROOT, "build", "demo"),
                         help="folder for the network and the results (default: build/demo)")
-    for flag, about in (("fresh", "1: forget earlier runs first"), ("keep", "1: leave the network running"),
-                        ("stop", "1: end a network that was left running, and nothing else"),
+    parser.add_argument("--data", type=pathlib.Path, help="folder with the real input (default: an invented market)")
+    for flag, about in (("fresh", "1: delete earlier runs first"), ("keep", "1: leave the network running"),
+                        ("stop", "1: only stop a network that was left running"),
                         ("short", "1: smaller loads, see below")):
         parser.add_argument(f"--{flag}", type=int, choices=(0, 1), default=0, help=about)
     return parser.parse_args()
@@ -55,7 +59,7 @@ def put_aside(network, out):
         for name in ("network", "proofs", "summary.json"):
             if os.path.exists(os.path.join(out, name)):
                 os.rename(os.path.join(out, name), os.path.join(previous, name))
-        progress.SCREEN.print(f"The network of the run before is stopped; its files are in {shown(previous)}.")
+        progress.SCREEN.print(f"The previous run's network is stopped; its files are in {shown(previous)}.")
 
 
 def forget(network, out):
@@ -110,16 +114,17 @@ def told_of_interrupt(interrupt):
     return 128 + (interrupt.args[0] if interrupt.args else signal.SIGINT)
 
 
-def play(options, networks, out):
+def play(options, market, networks, out):
     """Plays the story; answers (exit code, figures)."""
     started = time.monotonic()
-    figures = {}
+    figures = {"market": market.kind}
     running = finished = False
     network = networks[0]
     try:
-        chapters.play(chapters.Stage(ROOT, out, network, bool(options.short)), figures)
+        summary.show_origin(market)
+        chapters.play(chapters.Stage(ROOT, out, network, market, bool(options.short)), figures)
         figures["wall_seconds"] = round(time.monotonic() - started, 1)
-        summary.check(figures)
+        summary.check(figures, market)
         if options.keep:
             network.start()
             running = True
@@ -129,7 +134,7 @@ def play(options, networks, out):
         return told_of_interrupt(interrupt), figures
     except FAILURES as problem:
         progress.SCREEN.print(f"\n{progress.paint('31', 'The demo stopped')}: {type(problem).__name__}: {problem}")
-        progress.SCREEN.print(f"The nodes' logs are {shown(network.directory)}/nodes/*/node.log.")
+        progress.SCREEN.print(f"The nodes' logs are in {shown(network.directory)}/nodes/*/node.log.")
         return 1, figures
     finally:
         figures.setdefault("wall_seconds", round(time.monotonic() - started, 1))
@@ -146,12 +151,17 @@ def main():
         running = len(network.leftovers()) + len(production.leftovers())
         network.stop()
         production.stop()
-        print(f"{running} nodes stopped." if running else "No node of the demo's network was running.")
+        print(f"{running} nodes stopped." if running else "No demo nodes were running.")
         return 0
+    try:
+        market = real_data.read_market(options.data, secrets.token_bytes(32)) if options.data else yunnan.make_market()
+    except (OSError, ValueError, csv.Error) as problem:
+        print(f"demo: {problem}.\nSee scripts/demo/README.md for the input, or run ./demo without --data.", file=sys.stderr)
+        return 2
     os.makedirs(out, exist_ok=True)
     lock = only_one(out)
     if lock is None:
-        print(f"Another demo is playing in {shown(out)}; wait for it or end it with Ctrl-C.", file=sys.stderr)
+        print(f"Another demo is running in {shown(out)}. Wait for it, or stop it with Ctrl-C.", file=sys.stderr)
         return 1
     for number in ENDING:
         signal.signal(number, interrupted)
@@ -160,10 +170,10 @@ def main():
         (forget if options.fresh else put_aside)(network, out)
     except KeyboardInterrupt as interrupt:
         return told_of_interrupt(interrupt)
-    code, figures = play(options, (network, production), out)
+    code, figures = play(options, market, (network, production), out)
     if code == 0:
         summary.write(os.path.join(out, "summary.json"), figures)
-        summary.show(figures, shown(out), shown(os.path.join(binaries, "sanquan")), bool(options.keep))
+        summary.show(figures, market, shown(out), shown(os.path.join(binaries, "sanquan")), bool(options.keep))
     return code
 
 

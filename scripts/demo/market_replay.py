@@ -1,15 +1,12 @@
 """Chapter 5: registers parties and assets, issues the money, sends the sales in order."""
 
-import secrets
-
-from . import cast, replay
+from . import amounts, cast, replay
 from .network import digest, facts_of, results_of
 from .waiting import wait_for_block_time
+from .yunnan_sales import PATTERNS
 
-SECTOR = "S08"  # 文化: the sector under which the replayed assets are registered
 CHUNK = 200
 NOTICE_MS = 2_000
-PRICE_MAX = 10**30  # of a mandate: above every listed price
 MANDATE_DAYS = 30
 NO_CONSENT = ("SIGNATURE_REQUIRED", "BROKER_NOT_EXCHANGE", "MANDATE_")  # answers to what a party did not sign
 
@@ -19,10 +16,8 @@ class Replayed:
 
     def __init__(self):
         self.figures = {}
-        self.codes = {}       # source id -> asset code
-        self.owners = {}      # asset code -> owner after the last sale
-        self.mandates = {}    # party -> mandate id
-        self.parties = []
+        self.mandates = {}   # party -> mandate id
+        self.last_sale = {}  # the last ownership trade that settled
 
 
 def chunks(items, size=CHUNK):
@@ -34,31 +29,40 @@ def batches(sender, operations, size=CHUNK):
     return [{"as": sender, "mode": "INDEPENDENT", "operations": chunk} for chunk in chunks(operations, size)]
 
 
-def register_parties(network, parties):
+def register_parties(network, parties, companies):
+    """The authority registers each party with its own key, and the exchange admits it as a member."""
     keys = network.key_registrations(parties)
+    network.accept_all(batches(cast.INFORMATISATION, [
+        cast.organisation(party, companies.get(party), "ENTERPRISE" if party in companies else "INDIVIDUAL", keys[party])
+        for party in parties]), what="registering parties")
     network.accept_all(batches(cast.EXCHANGE, [
-        {"register_organisation": {"id": party, "kind": "INDIVIDUAL", "region": "530000",
-                                   "keys": [keys[party]], "threshold": 1}} for party in parties]),
-        what="registering parties")
+        {"grant_role": {"organisation": party, "role": "EXCHANGE_MEMBER"}} for party in parties]),
+        what="admitting members")
 
 
-def issue(network, sums):
+def issue(network, sums, currency):
     network.accept_all(batches(cast.BANK, [
-        {"issue_money": {"to": party, "money": cast.money(replay.CURRENCY, amount), "reference": f"purchases-{party}"}}
+        {"issue_money": {"to": party, "money": cast.money(currency, amount), "reference": f"purchases-{party}"}}
         for party, amount in sorted(sums.items()) if amount > 0]), what="issuing money")
 
 
+def asset_operation(asset, owner):
+    return {"register_asset": {
+        "dataset": {"identifier": asset.identifier, "catalogue": asset.catalogue, "title": cast.text(*asset.title),
+                    "publisher": owner, "media_type": asset.media_type, "access": "PUBLIC"},
+        "owners": [{"organisation": owner, "basis_points": 10000}],
+        "sector": asset.sector, "region": "530000", "level": "GENERAL", "source_class": "ENTERPRISE_DATA",
+        "content": digest(f"content of {asset.identifier}")}}
+
+
 def register_assets(network, owners):
-    """One asset per collectible, owned by the seller of its first sale; answers {source id: asset code}."""
-    ids = sorted(owners, key=int)
-    codes = network.accept_all(batches(cast.EXCHANGE, [{"register_asset": {
-        "dataset": {"identifier": f"punk-{number}", "catalogue": "punks-sales",
-                    "title": cast.text(f"收藏品 {number} 号", f"Collectible {number}"),
-                    "publisher": "punks-sales", "media_type": "image/png", "access": "PUBLIC"},
-        "owners": [{"organisation": owners[number], "basis_points": 10000}],
-        "sector": SECTOR, "region": "530000", "level": "GENERAL", "source_class": "ENTERPRISE_DATA",
-        "content": digest(f"punk {number}")}} for number in ids]), what="registering assets")
-    return dict(zip(ids, codes))
+    """The authority registers each asset, and its first owner signs too. Returns {asset: code}."""
+    assets = sorted(owners, key=owners.get)
+    codes = network.accept_all([
+        {"as": cast.INFORMATISATION, "also": sorted({owners[asset] for asset in chunk}), "mode": "INDEPENDENT",
+         "operations": [asset_operation(asset, owners[asset]) for asset in chunk]}
+        for chunk in chunks(assets, replay.SIGNERS_MAX)], what="registering assets")
+    return dict(zip(assets, codes))
 
 
 def certify_assets(network, codes):
@@ -68,14 +72,14 @@ def certify_assets(network, codes):
         {"certify_asset": {"asset": code}})]), what="certifying assets")
 
 
-def grant_mandates(network, parties):
+def grant_mandates(network, limits):
     """Each party lets the exchange buy and sell in its name; signed by the party itself."""
     until = str(network.now_ms() + MANDATE_DAYS * cast.DAY_MS)
     ids = network.accept_all([{"as": party, "mode": "INDEPENDENT", "operations": [{"grant_mandate": {
         "reference": "replay", "broker": cast.EXCHANGE, "may_buy": True, "may_sell": True,
-        "price_max": cast.money(replay.CURRENCY, PRICE_MAX), "valid_until_ms": until}}]}
-        for party in parties], connections=64, what="granting mandates")
-    return dict(zip(parties, ids))
+        **limits[party], "valid_until_ms": until}}]}
+        for party in limits], connections=64, what="granting mandates")
+    return dict(zip(limits, ids))
 
 
 def signed_by_both(transaction, outcome):
@@ -90,10 +94,10 @@ def signed_by_both(transaction, outcome):
                if {sale["seller"], sale["buyer"]} <= signers and not result["code"].startswith(NO_CONSENT))
 
 
-def send_sales(network, sales, codes):
+def send_sales(network, sales, codes, currency):
     """One transaction after the other, so that the ledger's order is the source's; answers (results, signed by both)."""
-    planned = list(replay.transactions(sales, codes, cast.EXCHANGE))
-    outcomes = network.submit_many(planned, connections=1, what="replaying sales")
+    planned = list(replay.transactions(sales, codes, currency, cast.EXCHANGE))
+    outcomes = network.submit_many(planned, connections=1, what="sending sales")
     results = [result for outcome in outcomes for result in results_of(outcome)]
     if len(results) != len(sales):
         raise AssertionError(f"{len(results)} answers to {len(sales)} sales: {str(outcomes[0])[:500]}")
@@ -101,38 +105,57 @@ def send_sales(network, sales, codes):
 
 
 def settlements(results):
-    """(how many sales were settled, what they paid together, {asset code: owner after its last sale}), as the receipts say."""
-    settled = [(result["subject"], facts_of(result)) for result in results if result["code"] == "OK"]
-    return (len(settled), sum(int(facts["price"]) for _, facts in settled),
-            {asset: facts["owner"] for asset, facts in settled})
+    """(how many sales were settled, what they paid together), as the receipts say."""
+    prices = [int(facts_of(result)["price"]) for result in results if result["code"] == "OK"]
+    return len(prices), sum(prices)
 
 
-def play(network, data, step):
-    done = Replayed()
-    sales = replay.read_sales(data, salt=secrets.token_bytes(32))
-    owners = replay.first_owners(sales)
-    done.parties = replay.parties_of(sales)
-    register_parties(network, done.parties)
-    done.codes = register_assets(network, owners)
-    notice_ends = network.now_ms() + NOTICE_MS
-    issue(network, replay.purchases_of(sales))
-    done.mandates = grant_mandates(network, done.parties)
-    wait_for_block_time(network, notice_ends, "the notice of the assets")
-    certify_assets(network, list(done.codes.values()))
-    step.note(f"{len(done.parties)} parties with keys, money and mandates; {len(done.codes)} certified assets")
-    results, signed = send_sales(network, sales, done.codes)
-    step.note(f"{len(sales)} sales in block order: {signed} signed by buyer and seller themselves, "
-              f"the others in batches of the exchange under their mandates")
-    done.owners = {done.codes[number]: owner for number, owner in owners.items()}
-    settled, value, new_owners = settlements(results)
-    done.owners |= new_owners
+def show_refused(step, results):
     reasons = {}
     for result in results:
         if result["code"] != "OK":
             reasons.setdefault(result["code"], [result, 0])[1] += 1
-    done.figures = {"replay_settled": settled, "replay_refused": len(sales) - settled, "replay_value": str(value),
-                    "replay_signed_by_both": signed}
-    step.note(f"settled {settled}, worth {value} wei (XTS, exponent 18)")
     for code, (result, count) in sorted(reasons.items()):
-        step.note(f"refused {count} with {code}: {result['en']} {result['zh']}")
+        step.note(f"{count:,} refused with {code}: {result['en']} {result['zh']}")
+
+
+def show_planted(step, settled, codes, currency):
+    """Shows the last sale of each planted pattern. Returns {pattern: the references of its sales}."""
+    planted = {}
+    for number, sale in settled.items():
+        if sale.pattern:
+            planted.setdefault(sale.pattern, []).append(number)
+    if planted:
+        step.note("These suspicious trades were planted for a regulator to find. 预设的可疑交易")
+    for pattern, numbers in planted.items():
+        last = settled[numbers[-1]]
+        step.note(f"- {PATTERNS[pattern]} ({len(numbers)} sales)")
+        step.note(f"    last sale: {last.seller} to {last.buyer} for {amounts.shown(currency, last.price)}")
+        step.note(f"    {codes[last.asset]}  {' '.join(last.asset.title)}")
+    return {pattern: [replay.reference(number) for number in numbers] for pattern, numbers in planted.items()}
+
+
+def play(network, market, step):
+    done = Replayed()
+    sales, currency = market.sales, market.currency
+    parties = replay.parties_of(sales)
+    register_parties(network, parties, market.companies)
+    codes = register_assets(network, replay.first_owners(sales))
+    notice_ends = network.now_ms() + NOTICE_MS
+    issue(network, replay.purchases_of(sales), currency)
+    done.mandates = grant_mandates(network, replay.mandate_limits(sales, codes, currency))
+    wait_for_block_time(network, notice_ends, "the assets' notice period")
+    certify_assets(network, list(codes.values()))
+    step.note(f"{len(parties)} parties trade {len(codes):,} certified assets in {len(sales):,} {market.kind} sales.")
+    results, signed = send_sales(network, sales, codes, currency)
+    step.note(f"Buyer and seller both signed {signed} of them. The exchange sent the later ones under mandates.")
+    count, value = settlements(results)
+    step.note(f"{count:,} settled, worth {amounts.shown(currency, value)}")
+    show_refused(step, results)
+    settled = {number: sale for number, sale in enumerate(sales) if results[number]["code"] == "OK"}
+    last = max(settled)
+    done.last_sale = replay.trade_operation(last, sales[last], codes, currency)["trade_ownership"]
+    done.figures = {"replay_settled": count, "replay_refused": len(sales) - count, "replay_value": str(value),
+                    "replay_currency": currency, "replay_signed_by_both": signed,
+                    "planted_trades": show_planted(step, settled, codes, currency)}
     return done

@@ -41,7 +41,7 @@ def account(network):
         if moments == {(nodes[0]["height"], nodes[0]["state_root"])}:
             break
         if time.monotonic() > deadline:
-            raise TimeoutError(f"the ledger does not rest: {moments}")
+            raise TimeoutError(f"the ledger kept changing while the balances were read: {moments}")
     found = {}
     for entry in balances:
         for currency, amount in entry.items():

@@ -32,16 +32,17 @@ def play(binaries, directory, report):
     network.stop()
     shutil.rmtree(directory, ignore_errors=True)
     try:
-        report("starting a production chain of one node")
+        report("starting a one-node production chain")
         network.raw("network", "create", "--validators", "1", "--kind", "production", "--dir", directory, profile=False)
         network.start()
         tender = network.submit(cast.SECTOR_AUTHORITY, [tender_in_seconds(network.now_ms())])
         [code] = network.accept(cast.SECTOR_AUTHORITY, [asset()])
-        wait_for_block_time(network, network.now_ms() + 2_000, "the notice period of a demo chain")
+        wait_for_block_time(network, network.now_ms() + 2_000, "two seconds of the notice period")
         certificate = network.submit(cast.INFORMATISATION, [{"certify_asset": {"asset": code}}])
     finally:
         network.stop()
-    answers = [("a tender whose bids open in seconds", tender), ("a certificate two seconds after registration", certificate)]
+    answers = [("A tender gives only seconds of notice", tender),
+               ("An authority certifies an asset two seconds after registration", certificate)]
     for (title, outcome), expected in zip(answers, EXPECTED):
         if code_of(outcome) != expected:
             raise AssertionError(f"{title}: expected {expected}, the ledger answered {outcome}")

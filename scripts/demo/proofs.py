@@ -4,7 +4,7 @@ import json
 import os
 import re
 
-from . import cast, tamper
+from . import amounts, cast, tamper
 
 ACCEPTED = "ACCEPTED"
 
@@ -14,15 +14,12 @@ def provenance(network, asset):
     return network.get(f"/v1/assets/{asset}/provenance", cast.SECTOR_AUTHORITY)
 
 
-def amount_text(money):
-    return f"{money['currency']} {money['amount']}"
-
-
 def payment_lines(payment):
-    yield (f"paid {amount_text(payment['price'])} by {payment['payer']} at height {payment['height']} "
+    currency = payment["price"]["currency"]
+    yield (f"{payment['payer']} paid {amounts.shown(currency, payment['price']['amount'])} at height {payment['height']} "
            f"({payment.get('order') or 'ownership'})")
     for part in payment.get("paid", []):
-        yield f"  {part['part']:<13} {part['amount']:>9}  {part['organisation']}"
+        yield f"  {part['part']:<13} {amounts.shown(currency, part['amount']):>14}  {part['organisation']}"
 
 
 def tree_lines(answer, index=0, lead=""):
@@ -37,7 +34,7 @@ def tree_lines(answer, index=0, lead=""):
     inside += [list(payment_lines(payment)) for payment in node.get("payments", [])]
     for source in node.get("sources", []):
         grant = source.get("grant_record", {})
-        inside.append([f"made of, under grant {source['grant']} from {grant.get('grantor', '?')} "
+        inside.append([f"source, used under grant {source['grant']} from {grant.get('grantor', '?')} "
                        f"to {grant.get('holder', '?')}:"]
                       + ["  " + line for line in tree_lines(answer, source["node"])])
     for number, lines in enumerate(inside):

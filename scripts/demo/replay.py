@@ -1,46 +1,27 @@
-"""Replay of the 3,253 sales of 2017-2019, in block order, as ownership trades between their 542 parties.
+"""Turns a market's sales into ownership trades, in their original order.
 
 Nothing is invented between sales: a sale whose seller is not the owner, or whose buyer the source did not record, is
 submitted all the same, and the ledger's refusal is the answer.
 """
 
-import csv
-import hashlib
-import os
+from . import cast
 
-ZERO_ADDRESS = "0x" + "0" * 40
-CURRENCY = "XTS"
 BATCH = 100
 SIGNED_BY_BOTH = 400  # sales that carry both parties' own signatures
 SIGNERS_MAX = 60      # of one transaction; a node takes at most 64 signatures
-
-
-def party_id(address, salt):
-    """What the ledger calls a person: a pseudonym that nobody without the salt can lead back to the address.
-
-    Empty for the zero address: the source did not record who bought.
-    """
-    if address == ZERO_ADDRESS:
-        return ""
-    return "X-P" + hashlib.sha256(salt + address.encode()).hexdigest()[:20].upper()
-
-
-def read_sales(data, salt):
-    """The rows of the source in its order, `from` and `to` as the ledger calls them."""
-    with open(os.path.join(data, "trades", "punks-sales-2017-2019.csv"), newline="") as file:
-        return [row | {side: party_id(row[side], salt) for side in ("from", "to")} for row in csv.DictReader(file)]
+MANDATE_ASSETS_MAX = 256
 
 
 def parties_of(sales):
-    return sorted({sale[side] for sale in sales for side in ("from", "to")} - {""})
+    return sorted({party for sale in sales for party in sale.parties})
 
 
 def purchases_of(sales):
     """What the settlement bank issues each registered buyer: the sum of all its listed purchases, refused ones too."""
     sums = {}
     for sale in sales:
-        if sale["to"]:
-            sums[sale["to"]] = sums.get(sale["to"], 0) + int(sale["price_wei"])
+        if sale.buyer:
+            sums[sale.buyer] = sums.get(sale.buyer, 0) + sale.price
     return sums
 
 
@@ -48,31 +29,45 @@ def first_owners(sales):
     """The seller named in an asset's first sale is its first owner, whether or not that sale succeeds."""
     owners = {}
     for sale in sales:
-        owners.setdefault(sale["id"], sale["from"])
+        owners.setdefault(sale.asset, sale.seller)
     return owners
 
 
-def trade_operation(number, sale, codes):
+def mandate_limits(sales, codes, currency):
+    """For each party, limits that allow the assets and the price range of its own sales and purchases."""
+    deals = {}
+    for sale in sales:
+        for party in sale.parties:
+            deals.setdefault(party, []).append(sale)
+    limits = {}
+    for party, own in deals.items():
+        prices = [max(sale.price, 1) for sale in own]  # a limit cannot be zero
+        assets = sorted({codes[sale.asset] for sale in own})
+        limits[party] = {"price_min": cast.money(currency, min(prices)), "price_max": cast.money(currency, max(prices)),
+                         "assets": assets if len(assets) <= MANDATE_ASSETS_MAX else []}
+    return limits
+
+
+def reference(number):
+    return f"sale-{number:05d}"
+
+
+def trade_operation(number, sale, codes, currency):
     return {"trade_ownership": {
-        "asset": codes[sale["id"]],
-        "seller": sale["from"],
-        "buyer": sale["to"],
-        "price": {"currency": CURRENCY, "amount": sale["price_wei"]},
-        "client_reference": f"sale-{number:05d}",
+        "asset": codes[sale.asset],
+        "seller": sale.seller,
+        "buyer": sale.buyer,
+        "price": cast.money(currency, sale.price),
+        "client_reference": reference(number),
     }}
-
-
-def parties_to(sale):
-    """Who must agree: the seller and, where the source recorded it, the buyer."""
-    return [sale[side] for side in ("from", "to") if sale[side]]
 
 
 def mandated(operations, exchange):
     return {"as": exchange, "also": [], "mode": "INDEPENDENT", "operations": operations}
 
 
-def transactions(sales, codes, exchange):
-    """The sales in block order.
+def transactions(sales, codes, currency, exchange):
+    """The sales in their original order.
 
     The first sales are signed by everybody whom they name, as many sales in a transaction as signatures fit into one;
     the rest go in batches that the exchange signs under the parties' mandates.
@@ -82,16 +77,16 @@ def transactions(sales, codes, exchange):
         signers, operations, both = {}, [], 0
         while number < len(sales) and signed + both < SIGNED_BY_BOTH:
             sale = sales[number]
-            wanted = signers | dict.fromkeys(parties_to(sale))
+            wanted = signers | dict.fromkeys(sale.parties)
             if len(wanted) > SIGNERS_MAX:
                 break
             signers = wanted
-            operations.append(trade_operation(number, sale, codes))
-            both += len(parties_to(sale)) == 2
+            operations.append(trade_operation(number, sale, codes, currency))
+            both += len(sale.parties) == 2
             number += 1
         first, *others = signers
         yield {"as": first, "also": others, "mode": "INDEPENDENT", "operations": operations}
         signed += both
-    rest = [trade_operation(at, sales[at], codes) for at in range(number, len(sales))]
+    rest = [trade_operation(at, sales[at], codes, currency) for at in range(number, len(sales))]
     for start in range(0, len(rest), BATCH):
         yield mandated(rest[start:start + BATCH], exchange)

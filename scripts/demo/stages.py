@@ -1,13 +1,11 @@
-"""Chapter 4: five stages of one real pair of sources, from the licence to the voucher."""
+"""Chapter 4: five stages of one pair of sources, from the licence to the voucher."""
 
 from . import cast
 from .network import accepted_subjects, digest, facts_of, results_of
 from .waiting import wait_for_block_time
 
-SOURCES = ("china-ncc", "china-mee")  # 国家气候中心, 生态环境部: two of the 768 imported sources
-
 OPERATE = ["AGGREGATE", "PROCESS", "LIST", "PRICE", "SUBLICENSE"]
-PURPOSE = "climate-risk-service"
+PRODUCT_CONTENT = digest("desensitised content")  # what processing yields is what is reviewed and delivered
 NOTICE_MS = 2_000        # the notice period of a demo chain
 PRICE = 120_000_00       # CNY, in fen
 NEGOTIATED = 115_000_00
@@ -16,7 +14,8 @@ NEGOTIATED = 115_000_00
 class Story:
     """What the chapter made; later chapters ask for it."""
 
-    def __init__(self):
+    def __init__(self, plot=None):
+        self.plot = plot
         self.sources = []       # asset codes
         self.owners = []        # organisation ids
         self.grants = []
@@ -34,7 +33,7 @@ class Story:
 
 def claim_owners(network, story, imported):
     """The two publishers come with evidence and keys: from now on they can grant."""
-    for identifier in SOURCES:
+    for identifier in story.plot.sources:
         record = imported[identifier]
         story.sources.append(record["asset"])
         story.owners.append(record["owner"])
@@ -55,6 +54,10 @@ def certify(network, assets):
     return [facts_of(result) for result in results_of(outcome)]
 
 
+def licensed_purposes(story):
+    return [{"left_operand": "purpose", "operator": "isAnyOf", "right_operand": sorted([story.plot.purpose, "research"])}]
+
+
 def license_sources(network, story):
     """Stage 1 授权许可: each owner grants the platform the right to operate, and the platform takes up the licence."""
     now = network.now_ms()
@@ -63,8 +66,7 @@ def license_sources(network, story):
             "asset": asset, "holder": cast.PLATFORM, "right": "OPERATION_MANAGEMENT", "actions": OPERATE,
             "exclusive": True, "valid_from_ms": str(now), "valid_until_ms": str(now + 730 * cast.DAY_MS),
             "delegation_depth": 2,
-            "constraints": [{"left_operand": "purpose", "operator": "isAnyOf",
-                             "right_operand": [PURPOSE, "research"]}]}}])
+            "constraints": licensed_purposes(story)}}])
         story.grants.append(grant)
         network.accept(cast.PLATFORM, [{"license_asset": {"asset": asset, "grant": grant}}])
 
@@ -76,19 +78,19 @@ def aggregate(network, story):
     [story.product] = network.accept(cast.PLATFORM, [{"aggregate_assets": {
         "output": {
             "dataset": {
-                "identifier": "yn-climate-risk-2026", "catalogue": "sanquan-demo",
-                "title": cast.text("气候与环境风险综合数据", "Climate and environment risk, combined"),
+                "identifier": story.plot.identifier, "catalogue": "sanquan-demo",
+                "title": cast.text(*story.plot.title),
                 "description": digest("combined product description"),
                 "publisher": "platform-company", "media_type": "text/csv",
                 "accrual_periodicity": "R/P1D", "license": "by agreement", "access": "RESTRICTED_PUBLIC",
-                "keywords": ["climate", "environment", "risk"], "issued": "2026-01-15", "modified": "2026-01-15"},
+                "keywords": story.plot.keywords, "issued": "2026-01-15", "modified": "2026-01-15"},
             "owners": [{"organisation": owner, "basis_points": 5000} for owner in owners],
-            "sector": cast.SECTOR, "region": "530000", "level": "GENERAL", "source_class": "PUBLIC_DATA",
+            "sector": story.plot.sector, "region": "530000", "level": "GENERAL", "source_class": "PUBLIC_DATA",
             "content": digest("combined content"), "responsible_officer": cast.PLATFORM},
         "inputs": [{"asset": asset, "grant": grant} for asset, grant in inputs],
-        "constraints": [{"left_operand": "purpose", "operator": "isAnyOf", "right_operand": [PURPOSE, "research"]}]}}],
+        "constraints": licensed_purposes(story)}}],
         also=owners)
-    wait_for_block_time(network, network.now_ms() + NOTICE_MS, "the notice of the derived asset")
+    wait_for_block_time(network, network.now_ms() + NOTICE_MS, "the product's notice period")
     certify(network, [story.product])
     now = network.now_ms()
     first, second = story.owners
@@ -96,13 +98,13 @@ def aggregate(network, story):
         "asset": story.product, "holder": cast.PLATFORM, "right": "OPERATION_MANAGEMENT", "actions": OPERATE,
         "exclusive": True, "valid_from_ms": str(now), "valid_until_ms": str(now + 700 * cast.DAY_MS),
         "delegation_depth": 2,
-        "constraints": [{"left_operand": "purpose", "operator": "isAnyOf", "right_operand": [PURPOSE, "research"]}]}}],
+        "constraints": licensed_purposes(story)}}],
         also=[second])
 
 
 def process(network, story):
     """Stage 3 处理加工: cleaning by the platform, desensitising by an accredited provider that signs its step."""
-    content, cleaned, safe = digest("combined content"), digest("cleaned content"), digest("desensitised content")
+    content, cleaned, safe = digest("combined content"), digest("cleaned content"), PRODUCT_CONTENT
     network.accept(cast.PLATFORM, [{"process_asset": {
         "asset": story.product, "grant": story.product_grant, "steps": [
             {"kind": "STEP_CLEANING", "tool": "pandas", "tool_version": "1.5.3", "input": content, "output": cleaned,
@@ -138,9 +140,9 @@ def listing_operation(network, story, reference, asset=None, grant=None, price=P
         "actions": ["USE"],
         "constraints": [
             {"left_operand": "count", "operator": "lteq", "right_operand": ["2"]},
-            {"left_operand": "purpose", "operator": "isAnyOf", "right_operand": [PURPOSE]}],
+            {"left_operand": "purpose", "operator": "isAnyOf", "right_operand": [story.plot.purpose]}],
         "licence_term_ms": str(365 * cast.DAY_MS), "valid_until_ms": str(network.now_ms() + 90 * cast.DAY_MS),
-        "exchange": cast.EXCHANGE, "purposes": [PURPOSE]}}
+        "exchange": cast.EXCHANGE, "purposes": [story.plot.purpose]}}
 
 
 def listing_refused(network, story):
@@ -174,7 +176,7 @@ def order_operation(network, story, reference, price, negotiation=""):
     return {"place_order": {
         "client_reference": reference, "listing": story.listing, "negotiation": negotiation,
         "price": cast.money("CNY", price), "delivery_deadline_ms": str(now + 600_000),
-        "acceptance_deadline_ms": str(now + 1_200_000), "purpose": PURPOSE}}
+        "acceptance_deadline_ms": str(now + 1_200_000), "purpose": story.plot.purpose}}
 
 
 def trade(network, story, negotiation):
@@ -182,9 +184,8 @@ def trade(network, story, negotiation):
     network.accept(cast.BANK, [{"issue_money": {
         "to": cast.BUYER, "money": cast.money("CNY", 200_000_00), "reference": "bank-booking-1"}}])
     [story.order] = network.accept(cast.BUYER, [order_operation(network, story, "order-1", NEGOTIATED, negotiation)])
-    delivered = digest("desensitised content, as delivered")
-    network.accept(cast.PLATFORM, [{"deliver": {"order": story.order, "delivered": delivered}}])
-    network.accept(cast.BUYER, [{"accept_delivery": {"order": story.order, "received": delivered}}])
+    network.accept(cast.PLATFORM, [{"deliver": {"order": story.order, "delivered": PRODUCT_CONTENT}}])
+    network.accept(cast.BUYER, [{"accept_delivery": {"order": story.order, "received": PRODUCT_CONTENT}}])
     outcome = network.submit(cast.EXCHANGE, [{"settle_order": {"order": story.order}}])
     accepted_subjects([outcome])
     story.paid = facts_of(results_of(outcome)[0])
@@ -198,13 +199,14 @@ def use(network, story, times):
         network.accept(cast.BUYER, [use_operation(story)])
 
 
-def use_operation(story, purpose=PURPOSE):
+def use_operation(story, purpose=""):
+    purpose = purpose or story.plot.purpose
     return {"record_use": {"grant": story.usage_grant, "action": "USE", "purpose": purpose, "count": "1"}}
 
 
 def apply_and_voucher(network, story):
     """Application record, then the exchange issues the voucher."""
     [story.application] = network.accept(cast.BUYER, [{"record_application": {
-        "order": story.order, "title": cast.text("县域气候风险服务", "County climate risk service"), "purpose": PURPOSE,
-        "output": digest("county climate risk service"), "published": False}}])
+        "order": story.order, "title": cast.text(*story.plot.application), "purpose": story.plot.purpose,
+        "output": digest(story.plot.application.en), "published": False}}])
     [story.voucher] = network.accept(cast.EXCHANGE, [{"issue_voucher": {"order": story.order}}], wait="sealed")

@@ -9,7 +9,7 @@ MARGIN_MS = 200
 def wait_for_block_time(network, moment_ms, what=""):
     """Returns once a block sent now would carry a time past `moment_ms`."""
     if what:
-        network.report(f"waiting for block time: {what}")
+        network.report(f"waiting for {what}")
     deadline = time.monotonic() + DEADLINE_SECONDS
     while network.now_ms() <= moment_ms + MARGIN_MS:
         if time.monotonic() > deadline:

@@ -20,8 +20,8 @@ DEADLINE_SECONDS = 120
 POLL_SECONDS = 0.05
 
 EXACT = {
-    "validators": 4, "audit_nodes": 1, "state_roots_equal": True, "datasets_imported": 1250,
-    "replay_settled": 2189, "replay_refused": 1064, "replay_value": "823815404262026330926",
+    "validators": 4, "audit_nodes": 1, "state_roots_equal": True, "datasets_imported": 256,
+    "market": "invented", "replay_currency": "CNY", "replay_settled": 767, "replay_refused": 18, "replay_value": "1943063000",
     "voucher_verified": True, "tampered_voucher_refused": True, "kill9_lost_transactions": 0,
     "kill9_acknowledged": 300, "replay_signed_by_both": 400, "trades_not_admitted": 0, "denials_explained": 15,
     "denial_kinds": 15, "production_refusals": 2,
@@ -79,6 +79,10 @@ def story(build, out):
     assert figures["money_issued"]["JPY"] == str(figures["kill9_acknowledged"]), figures
     assert all(amount.isdigit() for amount in figures["money_issued"].values()), figures
     assert figures["build"], figures
+    assert len(figures["planted_trades"]) == 6, figures
+    last_screen = text.partition("What happened")[2]
+    assert "An invented Yunnan market" in last_screen and "settled for CNY 19,430,630.00" in last_screen, last_screen
+    assert "大理州景区实时客流" in text.partition("Provenance of the sold asset")[2], "the ledger holds no Chinese title"
 
 
 def try_next(told):

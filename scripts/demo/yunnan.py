@@ -1,0 +1,117 @@
+"""Invents the Yunnan data market that `./demo` plays by default. The same seed gives the same market."""
+
+import json
+import re
+from itertools import product
+from random import Random
+
+from . import cast, yunnan_sales
+from .market import Asset, Catalogue, Market, Name, Plot, Tender
+from .yunnan_names import BRANDS, BUSINESSES, COMPANY_DATA, PLACES, PUBLIC_DATA, SUSPECTS, THEMES, invented
+
+SEED = 530000
+YEARS = (2024, 2025)
+ERRORS = 18
+SECTORS = {"tourism": "S01", "transport": "S06", "forestry": "S02"}
+PLATFORMS = {"tourism": cast.PLATFORM, "transport": "X-TRANSPORT-PLATFORM", "forestry": "X-FORESTRY-PLATFORM"}
+
+PLOT = Plot(
+    sector=SECTORS["tourism"],
+    sources=("dali-live-visitor-counts-at-scenic-sites", "lijiang-star-rated-hotel-occupancy"),
+    identifier="northwest-yunnan-visitor-flows",
+    title=Name("滇西北旅游客流综合数据", "Northwest Yunnan visitor flows"),
+    keywords=("hotels", "tourism", "visitors"),
+    purpose="visitor-forecasting",
+    application=Name("节假日客流预测服务", "Holiday visitor forecasts"),
+)
+
+
+def slug(text: str) -> str:
+    return re.sub("[^a-z0-9]+", "-", text.lower().replace("'", ""))
+
+
+def company_id(name: str) -> str:
+    return "X-" + slug(name).upper()
+
+
+def make_catalogue(random: Random) -> Catalogue:
+    """The public datasets of all prefectures, in DCAT-US."""
+    entries = []
+    chinese = {}
+    for place, (theme, name) in product(PLACES, THEMES.items()):
+        publisher = invented(f"{place.zh}{name.zh}数据中心", f"{place.en} {name.en} Data Centre")
+        chinese[publisher.en] = publisher.zh
+        for topic, periodicity in PUBLIC_DATA[theme]:
+            title = f"{place.en}: {topic.en}"
+            chinese[title] = place.zh + topic.zh
+            entries.append(
+                {
+                    "identifier": slug(title),
+                    "title": title,
+                    "description": "This dataset was invented for the Sanquan demo.",
+                    "publisher": {"name": publisher.en},
+                    "theme": [theme],
+                    "keyword": [theme, "invented"],
+                    "spatial": f"{place.en}, Yunnan",
+                    "accessLevel": "public",
+                    "accrualPeriodicity": periodicity,
+                    "modified": f"{YEARS[-1]}-{random.randint(1, 12):02}-{random.randint(1, 28):02}",
+                    "distribution": [{"mediaType": "text/csv"}],
+                }
+            )
+    content = json.dumps({"dataset": entries}, indent=1).encode()
+    return Catalogue("invented-yunnan.data.json", content, "dcat-us", "yunnan.json", chinese)
+
+
+def make_producers() -> tuple[dict[str, Name], dict[Asset, str]]:
+    """One company for each place and sector, and the first owner of each dataset that is for sale."""
+    companies = {}
+    owners = {}
+    for place, (theme, sector) in product(PLACES, SECTORS.items()):
+        name = THEMES[theme]
+        company = company_id(f"{place.en} {theme}")
+        companies[company] = invented(f"{place.zh}{name.zh}信息服务有限公司", f"{place.en} {name.en} Information Ltd")
+        for topic, year in product(COMPANY_DATA[theme], YEARS):
+            title = Name(f"{year}年{place.zh}{topic.zh}", f"{place.en}: {topic.en}, {year}")
+            owners[Asset(slug(title.en), title, sector, "invented-yunnan-market", "text/csv")] = company
+    return companies, owners
+
+
+def make_tender(theme: str) -> Tender:
+    title = Name(f"云南省{THEMES[theme].zh}公共数据特许经营项目", f"Franchise to operate Yunnan's public {theme} data")
+    return Tender(SECTORS[theme], title, "invented", PLATFORMS[theme])
+
+
+def make_market(seed: int = SEED) -> Market:
+    random = Random(seed)
+    producers, owners = make_producers()
+    platforms = {
+        company: invented(f"云南{THEMES[theme].zh}数据平台有限公司", f"Yunnan {THEMES[theme].en} Data Platform Ltd")
+        for theme, company in PLATFORMS.items()
+    }
+    buyers = {
+        company_id(f"{brand.en} {line.en}"): invented(f"云南{brand.zh}{line.zh}有限公司", f"{brand.en} {line.en} Ltd")
+        for brand, line in product(BRANDS, BUSINESSES)
+    }
+    suspects = {
+        company_id(f"trader {name.en}"): invented(f"{name.zh}商贸公司", f"Trading Company {name.en}")
+        for name in SUSPECTS
+    }
+    valid = yunnan_sales.make_sales(random, owners, list(buyers), list(suspects))
+    return Market(
+        kind="invented",
+        label="An invented Yunnan market: no company, dataset or price is real. 云南模拟市场：机构、数据和价格均为虚构。",
+        credits=[],
+        catalogues=[make_catalogue(random)],
+        tenders=[make_tender(theme) for theme in SECTORS],
+        plot=PLOT,
+        companies=platforms | producers | buyers | suspects,
+        currency="CNY",
+        sales=yunnan_sales.with_errors(random, valid, ERRORS),
+        expected={
+            "datasets_imported": len(PLACES) * sum(map(len, PUBLIC_DATA.values())),
+            "replay_settled": len(valid),
+            "replay_refused": ERRORS,
+            "replay_value": str(sum(sale.price for sale in valid)),
+        },
+    )
