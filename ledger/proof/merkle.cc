@@ -197,6 +197,9 @@ Status verify_consistency(HashAlgorithm algorithm, const MerkleTreeHead& earlier
         if (!proof.empty()) {
             return proof_length();
         }
+        if (earlier.size == 0 && earlier.root != merkle_root(algorithm, {})) {
+            return fail(Code::kProofInvalid, "the root is not that of an empty tree");
+        }
         return earlier.root == later.root ? Status() : Status(other_root());
     }
     if (earlier.size == 0) {

@@ -110,6 +110,8 @@ TEST_CASE("the corners of consistency", "[proof][merkle]") {
     const MerkleTreeHead three{3, merkle_root(kHash, leaves)};
     CHECK_FALSE(verify_consistency(kHash, empty, three, {}));
     CHECK(verify_consistency(kHash, empty, empty, {}));
+    CHECK_FALSE(verify_consistency(kHash, {0, three.root}, {0, three.root}, {}));
+    CHECK_FALSE(verify_consistency(kHash, empty, {0, three.root}, {}));
     CHECK_FALSE(verify_consistency(kHash, {0, three.root}, three, {}));
     CHECK_FALSE(verify_consistency(kHash, empty, three, leaves));
     CHECK_FALSE(verify_consistency(kHash, three, empty, {}));
