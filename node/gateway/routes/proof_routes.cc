@@ -5,6 +5,7 @@
 #include "ledger/proof/voucher.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/history_entry.h"
+#include "node/gateway/views/proof_access.h"
 #include "node/gateway/views/record_access.h"
 #include "node/gateway/views/transaction_view.h"
 
@@ -62,6 +63,7 @@ Result<Answer> prove_state(const RouteContext& context, const Call& call,
         SANQUAN_TRY_ASSIGN(at, parse_height(*text));
     }
     SANQUAN_TRY_ASSIGN(Bytes voucher, context.ledger.prove_state(key, at));
+    SANQUAN_TRY(check_neighbours(context.ledger.state(), voucher, viewer));
     return voucher_answer(std::move(voucher));
 }
 

@@ -5,9 +5,14 @@
 // for those whose role needs it, and for those who see everything.
 #pragma once
 
+#include "node/gateway/views/key_shape.h"
 #include "node/gateway/views/viewer.h"
 
 namespace sanquan::node {
+
+// Whether the viewer reads the whole range around such a key: an asset's records, a tender's bids, all balances
+// or all proposals.
+bool oversees(const StateSnapshot& state, const KeyShape& shape, const Viewer& viewer);
 
 // Judged by `state`, the present one, whatever time is asked about. kAuthenticationRequired, kForbidden.
 Status may_read(const StateSnapshot& state, const Bytes& key, const MaybeViewer& viewer);

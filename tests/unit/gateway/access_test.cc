@@ -91,7 +91,7 @@ TEST_CASE("a record is proved to the parties that it names, not to those whose i
         REQUIRE_FALSE(refused);
         CHECK(refused.error().code == Code::kForbidden);
         client.authenticate_with(&longer);
-        CHECK(client.get_file(target).value() == "voucher");
+        CHECK(client.get_file(target).value() == kBlankVoucher);
     }
 }
 
@@ -116,17 +116,17 @@ TEST_CASE("records of an asset are proved to whoever may read them", "[gateway]"
     member.authenticate_with(&key);
     for (const char* kind : {"asset/", "dataset/"}) {
         const std::string target = std::string("/v1/proofs/state?key=") + kind;
-        CHECK(anonymous.get_file(target + open).value() == "voucher");
+        CHECK(anonymous.get_file(target + open).value() == kBlankVoucher);
         CHECK(anonymous.get_file(target + closed).error().code == Code::kAuthenticationRequired);
         CHECK(anonymous.get_file(target + closed + "&at=1").error().code ==
               Code::kAuthenticationRequired);
-        CHECK(member.get_file(target + closed).value() == "voucher");
+        CHECK(member.get_file(target + closed).value() == kBlankVoucher);
         // That there is none is no secret.
-        CHECK(anonymous.get_file(target + unused).value() == "voucher");
+        CHECK(anonymous.get_file(target + unused).value() == kBlankVoucher);
         // The same as for reading.
         CHECK(anonymous.get("/v1/assets/" + closed).error().code == Code::kAuthenticationRequired);
     }
-    CHECK(anonymous.get_file("/v1/proofs/state?key=network").value() == "voucher");
+    CHECK(anonymous.get_file("/v1/proofs/state?key=network").value() == kBlankVoucher);
     CHECK(anonymous.get_file("/v1/proofs/state?key=grant/g1").error().code ==
           Code::kAuthenticationRequired);
 }

@@ -23,6 +23,9 @@
 
 namespace sanquan::node {
 
+// An encoded voucher of format 1 that claims nothing.
+constexpr ByteView kBlankVoucher = "\x08\x01";
+
 class MapView final : public ReadView {
   public:
     std::map<Bytes, Bytes> entries;
@@ -113,7 +116,10 @@ class FakeLedger final : public LedgerService {
     // As a node that began with a snapshot: the blocks below are not there.
     void begin_at(std::uint64_t height) { first_ = height; }
     // What every proof of a receipt or of the state is.
-    void prove_with(Bytes voucher) { voucher_ = std::move(voucher); }
+    void prove_with(Bytes voucher) {
+        const std::lock_guard lock(mutex_);
+        voucher_ = std::move(voucher);
+    }
     // As an audit node that found another result.
     void diverge(const std::string& where) {
         {
@@ -275,10 +281,12 @@ class FakeLedger final : public LedgerService {
         return StoredBlock{height, encode(block), certificate_, {*known_.receipt}};
     }
     [[nodiscard]] Result<Bytes> prove_receipt(const TransactionId&) const override {
-        return voucher_;
+        const std::lock_guard lock(mutex_);
+        return voucher_.value_or("voucher");
     }
     [[nodiscard]] Result<Bytes> prove_state(ByteView, std::optional<Height>) const override {
-        return voucher_;
+        const std::lock_guard lock(mutex_);
+        return voucher_.value_or(Bytes(kBlankVoucher));
     }
     [[nodiscard]] Result<Bytes> checkpoint(std::optional<Height>) const override {
         return Bytes("checkpoint");
@@ -374,7 +382,7 @@ class FakeLedger final : public LedgerService {
     std::atomic<std::uint64_t> height_ = 1;
     std::atomic<bool> repeats_ = false;
     std::atomic<std::uint64_t> first_ = 0;
-    Bytes voucher_ = "voucher";
+    std::optional<Bytes> voucher_;
     std::string divergence_;
     std::string halted_;
     std::atomic<bool> holds_ = false;

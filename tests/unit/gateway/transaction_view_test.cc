@@ -185,7 +185,8 @@ TEST_CASE("no route tells one party of a batch of the others", "[gateway]") {
     CHECK(refused.error().code == Code::kForbidden);
     CHECK(refused.error().context.find("/v1/proofs/state?key=asset/") != std::string::npos);
     CHECK(client.get(transaction + "?proof=1").error().code == Code::kForbidden);
-    CHECK(client.get_file("/v1/proofs/state?key=asset/" + sales()[0].asset).value() == "voucher");
+    CHECK(client.get_file("/v1/proofs/state?key=asset/" + sales()[0].asset).value() ==
+          kBlankVoucher);
 
     client.authenticate_with(&exchange);
     CHECK(says(client.get(transaction).value(), "7222"));

@@ -1,0 +1,107 @@
+#include "node/gateway/views/key_shape.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <utility>
+
+namespace sanquan::node {
+namespace {
+
+enum class SecretPart : std::uint8_t { kNeither, kKey, kDigest };
+
+struct KeyPattern {
+    std::string_view text;  // PARTY, ASSET, ID and * match one segment; ... matches the rest
+    SecretPart secret;
+};
+
+// Every record that is not public; the first match counts. Ids and asset codes are not secret: events show them.
+// A digest is not secret when the value holds only ids, counters or provenance, or cannot be guessed without
+// a digest of evidence or a commitment.
+constexpr auto kKeyPatterns = std::to_array<KeyPattern>({
+    {"application/ID", SecretPart::kDigest},
+    {"asset/ASSET", SecretPart::kNeither},
+    {"asset-serial/*/*", SecretPart::kNeither},
+    {"balance/PARTY/*", SecretPart::kDigest},
+    {"bid/ID/PARTY", SecretPart::kKey},
+    {"dataset/ASSET", SecretPart::kNeither},
+    {"dataset-id/*", SecretPart::kNeither},
+    {"derivation/ASSET", SecretPart::kNeither},
+    {"draft/ID", SecretPart::kDigest},
+    {"escrow/ID", SecretPart::kDigest},
+    {"freeze/asset/ASSET", SecretPart::kNeither},
+    {"freeze/organisation/PARTY", SecretPart::kNeither},
+    {"freeze/*/ID", SecretPart::kNeither},
+    {"grant/ID", SecretPart::kDigest},
+    {"grants/ASSET", SecretPart::kNeither},
+    {"grants/ASSET/*", SecretPart::kNeither},
+    {"listing/ID", SecretPart::kDigest},
+    {"mandate/ID", SecretPart::kDigest},
+    {"mandates/PARTY/PARTY", SecretPart::kKey},
+    {"negotiation/ID", SecretPart::kDigest},
+    {"not-needed/ASSET/*", SecretPart::kNeither},
+    {"objection/ASSET/PARTY", SecretPart::kKey},
+    {"order/ID", SecretPart::kDigest},
+    {"processing/ASSET/*", SecretPart::kNeither},
+    {"proposal/ID", SecretPart::kDigest},
+    {"reference/PARTY/*/...", SecretPart::kKey},
+    {"review/ASSET/*", SecretPart::kNeither},
+    {"review/ASSET/*/*", SecretPart::kNeither},
+    {"right/ASSET/PARTY", SecretPart::kKey},
+    {"use/ID", SecretPart::kDigest},
+    {"voucher/ID", SecretPart::kDigest},
+});
+
+// Removes the first segment and its slash from `text`.
+std::string_view take_segment(std::string_view& text) {
+    const std::string_view segment = text.substr(0, text.find('/'));
+    text.remove_prefix(std::min(text.size(), segment.size() + 1));
+    return segment;
+}
+
+std::optional<KeyShape> match_key(const KeyPattern& pattern, std::string_view key) {
+    KeyShape shape;
+    shape.secret_key = pattern.secret == SecretPart::kKey;
+    shape.secret_digest = pattern.secret == SecretPart::kDigest;
+    const bool ends_in_slash = key.ends_with('/');
+    for (std::string_view places = pattern.text; !places.empty();) {
+        const std::string_view place = take_segment(places);
+        if (place == "...") {
+            return shape;
+        }
+        const std::string_view segment = take_segment(key);
+        if (segment.empty()) {
+            return std::nullopt;
+        }
+        if (place == "PARTY") {
+            shape.parties.emplace_back(segment);
+        } else if (place == "ASSET") {
+            shape.asset = segment;
+        } else if (place == "ID") {
+            shape.id = segment;
+        } else if (place != "*" && place != segment) {
+            return std::nullopt;
+        }
+    }
+    if (!key.empty() || ends_in_slash) {
+        return std::nullopt;
+    }
+    return shape;
+}
+
+}  // namespace
+
+KeyShape shape_of(std::string_view key) {
+    KeyShape shape;
+    for (const KeyPattern& pattern : kKeyPatterns) {
+        if (auto matched = match_key(pattern, key)) {
+            shape = *std::move(matched);
+            break;
+        }
+    }
+    shape.type = take_segment(key);
+    return shape;
+}
+
+}  // namespace sanquan::node

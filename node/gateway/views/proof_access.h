@@ -1,0 +1,15 @@
+// Who may receive a state proof, judged by what it shows of other records.
+//
+// A proof of absence is the entry before the gap: its key, the unsalted digest of its value, and the next key.
+// A proof of presence names the next key. The gateway inspects the finished proof, so the check covers every
+// height and cannot race with a block. docs/THREAT_MODEL.md lists what remains visible.
+#pragma once
+
+#include "node/gateway/views/viewer.h"
+
+namespace sanquan::node {
+
+// For a voucher whose own key has passed may_read(); kAuthenticationRequired, kForbidden, or a decoding error.
+Status check_neighbours(const StateSnapshot& state, ByteView voucher, const MaybeViewer& viewer);
+
+}  // namespace sanquan::node
