@@ -14,9 +14,10 @@
 #include "ledger/crypto/x509_profile.h"
 #include "node/base/listen_advice.h"
 #include "node/base/wall_clock.h"
+#include "node/gateway/http/event_stream.h"
 #include "node/gateway/http/session.h"
-#include "node/gateway/routes/event_stream.h"
 #include "node/gateway/routes/routes.h"
+#include "node/gateway/views/block_event.h"
 #include "node/net/await.h"
 #include "node/net/handler_loop.h"
 
@@ -168,7 +169,7 @@ Result<std::unique_ptr<Gateway>> Gateway::start(GatewayConfig config, LedgerServ
     SANQUAN_TRY(parts->listen());
     parts->shared = std::make_shared<SessionShared>(
         SessionShared{*parts->router, ledger, parts->gate, parts->config.limits, parts->tls,
-                      std::make_shared<EventTexts>()});
+                      std::make_shared<EventTexts>(&block_event)});
     asio::co_spawn(parts->context, parts->accept_clients(), rethrow);
     for (unsigned i = 0; i < std::max(parts->config.threads, 1U); ++i) {
         parts->threads.emplace_back(

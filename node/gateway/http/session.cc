@@ -17,10 +17,10 @@
 #include "ledger/base/limits.h"
 #include "node/base/wall_clock.h"
 #include "node/gateway/http/client_certificate.h"
+#include "node/gateway/http/event_stream.h"
 #include "node/gateway/http/growing_body.h"
 #include "node/gateway/http/problem.h"
 #include "node/gateway/http/request_head.h"
-#include "node/gateway/routes/event_stream.h"
 #include "node/net/address_count.h"
 #include "node/net/await.h"
 

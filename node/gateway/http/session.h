@@ -12,9 +12,10 @@
 #include <mutex>
 #include <utility>
 
-#include "node/gateway/gateway.h"
 #include "node/gateway/http/admission_gate.h"
+#include "node/gateway/http/gateway_config.h"
 #include "node/gateway/http/router.h"
+#include "node/ledger_service.h"
 
 namespace sanquan::node {
 

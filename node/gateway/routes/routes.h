@@ -5,8 +5,8 @@
 #include <memory>
 #include <mutex>
 
-#include "node/gateway/gateway.h"
 #include "node/gateway/http/admission_gate.h"
+#include "node/gateway/http/gateway_config.h"
 #include "node/gateway/http/problem.h"
 #include "node/gateway/http/router.h"
 #include "node/gateway/views/history_index.h"

@@ -9,7 +9,8 @@
 #include "client/cli/queries/node_status.h"
 #include "client/cli/shell/program.h"
 #include "client/lib/profile.h"
-#include "node/gateway/routes/event_stream.h"
+#include "node/gateway/http/event_stream.h"
+#include "node/gateway/views/block_event.h"
 #include "tests/support/catch.h"
 #include "tests/unit/client/temporary_folder.h"
 #include "tests/unit/gateway/test_server.h"
@@ -75,7 +76,7 @@ TEST_CASE("Last-Event-ID is where a cut stream goes on, and wins over ?after=",
 TEST_CASE("a block that is slow to read holds up no other block's event", "[gateway][events]") {
     FakeLedger ledger;
     ledger.grow_to(2);
-    EventTexts texts;
+    EventTexts texts(&block_event);
     std::promise<void> reading;
     std::promise<void> go_on;
     auto told = go_on.get_future();

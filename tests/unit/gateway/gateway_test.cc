@@ -18,8 +18,9 @@
 #include "client/lib/bulk_submitter.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/state_asset.pb.h"
+#include "node/gateway/http/event_stream.h"
 #include "node/gateway/http/session.h"
-#include "node/gateway/routes/event_stream.h"
+#include "node/gateway/views/block_event.h"
 #include "node/net/address_count.h"
 #include "node/net/handler_loop.h"
 #include "tests/support/catch.h"
@@ -437,7 +438,7 @@ TEST_CASE("streams share the text of a block's event", "[gateway]") {
     const auto key = SigningKey::generate();
     ledger.submit(sample_transaction(ledger.chain(), key).raw, WaitFor::kFinal,
                   std::chrono::seconds(1), [](const auto&) {});
-    EventTexts texts;
+    EventTexts texts(&block_event);
     const auto first = texts.of(ledger, Height{1});
     REQUIRE(first);
     CHECK(**first == block_event(ledger, Height{1}).value());

@@ -1,7 +1,4 @@
 // Server-sent events: one "block" event per finalized block, resumable by height (Last-Event-ID).
-//
-// Each event names transactions, codes, rules and subjects, which everyone may see; facts with
-// prices and parties stay behind GET /v1/transactions/{id}.
 #pragma once
 
 #include <boost/asio/awaitable.hpp>
@@ -17,17 +14,18 @@
 
 namespace sanquan::node {
 
-// The event of one block as its lines, ending with an empty one; kNotFound, kCorrupt.
-Result<std::string> block_event(const LedgerService& ledger, Height height);
-
 // The events of the newest blocks, made once for all streams. Thread-safe; one for each gateway.
 class EventTexts {
   public:
     using Text = std::shared_ptr<const std::string>;
-    // block_event(), or what an earlier call made.
+    using Render = Result<std::string> (*)(const LedgerService&, Height);
+
+    explicit EventTexts(Render render) : render_(render) {}
+    // Renders the block's event, or returns what an earlier call made.
     Result<Text> of(const LedgerService& ledger, Height height);
 
   private:
+    Render render_;
     std::mutex mutex_;
     std::map<Height, Text> texts_;
     std::size_t bytes_ = 0;

@@ -1,18 +1,13 @@
-#include "node/gateway/routes/event_stream.h"
+#include "node/gateway/http/event_stream.h"
 
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/write.hpp>
-#include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
 #include <boost/json/serialize.hpp>
 
-#include "ledger/base/limits.h"
-#include "ledger/codec/block.pb.h"
-#include "ledger/codec/canonical.h"
 #include "ledger/state/read_meter.h"
 #include "node/base/wall_clock.h"
-#include "node/gateway/views/receipt_json.h"
 #include "node/net/await.h"
 
 namespace sanquan::node {
@@ -81,25 +76,6 @@ constexpr std::string_view kHead =
 
 }  // namespace
 
-Result<std::string> block_event(const LedgerService& ledger, Height height) {
-    SANQUAN_TRY_ASSIGN(const StoredBlock stored, ledger.block(height));
-    SANQUAN_TRY_ASSIGN(const auto block, decode<wire::Block>(stored.block, limits::kFrameBytesMax));
-    SANQUAN_TRY_ASSIGN(const auto header,
-                       decode<wire::BlockHeader>(block.header(), limits::kFrameBytesMax));
-    json::object event;
-    event["height"] = std::to_string(height.value);
-    event["time_ms"] = std::to_string(header.time_ms());
-    event["view"] = std::to_string(header.view());
-    json::array transactions;
-    for (const Bytes& bytes : stored.receipts) {
-        SANQUAN_TRY_ASSIGN(const auto receipt, decode<wire::Receipt>(bytes, kReceiptBytesMax));
-        transactions.push_back(receipt_summary(receipt));
-    }
-    event["transactions"] = std::move(transactions);
-    return "id: " + std::to_string(height.value) +
-           "\nevent: block\ndata: " + json::serialize(event) + "\n\n";
-}
-
 Result<EventTexts::Text> EventTexts::of(const LedgerService& ledger, Height height) {
     {
         const std::lock_guard lock(mutex_);
@@ -108,7 +84,7 @@ Result<EventTexts::Text> EventTexts::of(const LedgerService& ledger, Height heig
         }
     }
     // Without the lock: whoever reads an old block must not hold up those that wait for the newest. Two may make the same.
-    SANQUAN_TRY_ASSIGN(std::string text, block_event(ledger, height));
+    SANQUAN_TRY_ASSIGN(std::string text, render_(ledger, height));
     auto shared = std::make_shared<const std::string>(std::move(text));
     const std::lock_guard lock(mutex_);
     if (!texts_.emplace(height, shared).second) {
