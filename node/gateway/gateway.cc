@@ -51,7 +51,7 @@ Status configure_tls(asio::ssl::context& context, const GatewayConfig& config,
     SSL_CTX* native = context.native_handle();
     if (SSL_CTX_set_min_proto_version(native, TLS1_3_VERSION) != 1 ||
         SSL_CTX_set_num_tickets(native, 0) != 1) {
-        return fail(Code::kInternal, "this OpenSSL cannot do TLS 1.3");
+        return fail(Code::kInternal, "this OpenSSL build does not support TLS 1.3");
     }
     SSL_CTX_set1_groups_list(native, kTlsKeyExchanges);
     boost::system::error_code error;
@@ -121,7 +121,8 @@ struct Gateway::Parts {
         boost::system::error_code error;
         const auto address = asio::ip::make_address(config.host, error);
         if (error) {
-            return fail(Code::kBadConfig, "client.listen: '" + config.host + "' is no address");
+            return fail(Code::kBadConfig,
+                        "client.listen: '" + config.host + "' is not an IP address");
         }
         const tcp::endpoint endpoint(address, config.port);
         acceptor.open(endpoint.protocol(), error);

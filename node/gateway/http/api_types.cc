@@ -29,13 +29,13 @@ Result<std::string> percent_decode(std::string_view text, bool plus_is_blank) {
         const int high = i + 2 < text.size() ? hex_digit(text[i + 1]) : -1;
         const int low = i + 2 < text.size() ? hex_digit(text[i + 2]) : -1;
         if (high < 0 || low < 0) {
-            return fail(Code::kBadRequest, "the target holds a broken % escape");
+            return fail(Code::kBadRequest, "the target contains an invalid % escape");
         }
         decoded.push_back(static_cast<char>(high * 16 + low));
         i += 2;
     }
     if (!check_free_text(decoded, decoded.size())) {
-        return fail(Code::kBadRequest, "the target holds control characters or is not UTF-8");
+        return fail(Code::kBadRequest, "the target contains control characters or is not UTF-8");
     }
     return decoded;
 }

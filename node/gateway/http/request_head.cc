@@ -56,7 +56,7 @@ std::string_view trim(std::string_view text) {
 Result<std::string_view> take_line(std::string_view& rest) {
     const auto end = rest.find_first_of(kLineEnd);
     if (end == std::string_view::npos || rest.substr(end, 2) != kLineEnd) {
-        return refuse("lines end with CR LF and hold neither alone");
+        return refuse("lines must end with CR LF and contain no bare CR or LF");
     }
     const auto line = rest.substr(0, end);
     rest.remove_prefix(end + 2);
@@ -68,7 +68,7 @@ Status parse_request_line(std::string_view line, RequestHead& head) {
     const auto last = line.rfind(' ');
     if (first == std::string_view::npos || first == last ||
         line.substr(first + 1, last - first - 1).find(' ') != std::string_view::npos) {
-        return refuse("a request line is METHOD SP TARGET SP VERSION");
+        return refuse("the request line must be METHOD SP TARGET SP VERSION");
     }
     head.method = std::string(line.substr(0, first));
     head.target = std::string(line.substr(first + 1, last - first - 1));
@@ -85,7 +85,7 @@ Status parse_request_line(std::string_view line, RequestHead& head) {
         !std::all_of(head.target.begin(), head.target.end(),
                      [](char c) { return c > 0x20 && c < 0x7f && c != '#'; })) {
         return refuse(
-            "the target must begin with / and hold at most 4096 visible ASCII characters");
+            "the target must begin with / and have at most 4096 visible ASCII characters");
     }
     return {};
 }
@@ -96,13 +96,13 @@ Status parse_field(std::string_view line, RequestHead& head) {
     }
     const auto colon = line.find(':');
     if (colon == std::string_view::npos || !is_token(line.substr(0, colon))) {
-        return refuse("a header line is NAME \":\" VALUE, without a blank before the colon");
+        return refuse("a header line must be NAME \":\" VALUE, with no space before the colon");
     }
     const auto value = trim(line.substr(colon + 1));
     if (std::any_of(value.begin(), value.end(), [](char c) {
             return (static_cast<unsigned char>(c) < 0x20 && c != '\t') || c == 0x7f;
         })) {
-        return refuse("a header value holds a control character");
+        return refuse("a header value contains a control character");
     }
     if (head.headers.size() == kHeaderFieldsMax) {
         return refuse("more than 64 header fields");
@@ -155,10 +155,10 @@ Status check_framing(RequestHead& head) {
         }
     }
     if (hosts > 1 || (hosts == 0 && head.version_1_1)) {
-        return refuse("exactly one Host is needed");
+        return refuse("exactly one Host header is required");
     }
     if (lengths > 0 && encodings > 0) {
-        return refuse("Content-Length and Transfer-Encoding exclude each other");
+        return refuse("Content-Length and Transfer-Encoding cannot be used together");
     }
     return {};
 }
@@ -176,7 +176,7 @@ std::string_view RequestHead::header(std::string_view name) const {
 
 Result<RequestHead> parse_request_head(ByteView head_bytes) {
     if (head_bytes.size() > limits::kHttpHeaderBytesMax) {
-        return fail(Code::kTooLong, "the request head has more than 16 KiB");
+        return fail(Code::kTooLong, "the request head exceeds 16 KiB");
     }
     RequestHead head;
     std::string_view rest = head_bytes;
@@ -190,7 +190,7 @@ Result<RequestHead> parse_request_head(ByteView head_bytes) {
         SANQUAN_TRY(parse_field(line, head));
     }
     if (!rest.empty()) {
-        return refuse("bytes after the end of the head");
+        return refuse("unexpected bytes follow the request head");
     }
     SANQUAN_TRY(check_framing(head));
     return head;
@@ -199,7 +199,7 @@ Result<RequestHead> parse_request_head(ByteView head_bytes) {
 Result<std::size_t> check_http_request(ByteView raw) {
     const auto end = raw.find("\r\n\r\n");
     if (end == ByteView::npos) {
-        return refuse("the head does not end");
+        return refuse("the request head is incomplete");
     }
     SANQUAN_TRY(parse_request_head(raw.substr(0, end + 4)));
     http::request_parser<http::string_body> parser;
@@ -220,11 +220,11 @@ Result<std::size_t> check_http_request(ByteView raw) {
             return refuse(error.message());
         }
         if (step == 0 && offered == kUnparsedBytesMax) {
-            return refuse("a chunk's extensions or the trailers have more than 48 KiB");
+            return refuse("a chunk's extensions or the trailers exceed 48 KiB");
         }
     }
     if (!parser.is_done() || used != raw.size()) {
-        return fail(Code::kBadLength, "the body is cut short or followed by more");
+        return fail(Code::kBadLength, "the body is truncated or followed by extra bytes");
     }
     return parser.get().body().size();
 }

@@ -177,7 +177,7 @@ class Session {
                 co_return parse_request_head(bytes.substr(0, head_bytes_));
             }
             if (bytes.size() >= limits::kHttpHeaderBytesMax) {
-                co_return fail(Code::kTooLong, "the request head has more than 16 KiB");
+                co_return fail(Code::kTooLong, "the request head exceeds 16 KiB");
             }
             auto [error, size] =
                 co_await stream_.async_read_some(buffer_.prepare(kReadBytes), kWait);
@@ -194,7 +194,7 @@ class Session {
 
     awaitable<Result<std::string>> read_body(RequestHead head, std::size_t announced) {
         if (head.content_length.value_or(0) > limits::kHttpBodyBytesMax) {
-            co_return fail(Code::kTooLong, "the body has more than 2 MiB");
+            co_return fail(Code::kTooLong, "the body exceeds 2 MiB");
         }
         if (head.header("expect") == "100-continue") {
             static constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
@@ -214,11 +214,12 @@ class Session {
             auto [failure, size] = co_await http::async_read_some(stream_, buffer_, parser, kWait);
             error = failure;
             if (!error && !body_share_.grow_to(parser.get().body().size(), announced)) {
-                co_return fail(Code::kPoolFull, "the bodies of other requests");
+                co_return fail(Code::kPoolFull,
+                               "the node is busy receiving other requests; retry shortly");
             }
         }
         if (error == http::error::body_limit) {
-            co_return fail(Code::kTooLong, "the body has more than 2 MiB");
+            co_return fail(Code::kTooLong, "the body exceeds 2 MiB");
         }
         if (error == http::error::end_of_stream || error == http::error::partial_message ||
             error == beast::error::timeout) {
@@ -258,7 +259,7 @@ class Session {
                                head.content_length.value_or(0), limits::kHttpBodyBytesMax));
         // Before anything is read for it: who has no token left gets no work done.
         if (announced > 0 && !shared_->gate.can_spend(remote_, AdmissionGate::Clock::now())) {
-            const Error empty{Code::kRateLimited, "requests from " + remote_};
+            const Error empty{Code::kRateLimited, "too many requests from " + remote_};
             co_await refuse(empty);
             co_return false;
         }
@@ -294,7 +295,7 @@ class Session {
         }
         if (answer.events_after) {
             if (!seat_.begin_stream()) {
-                const Error many{Code::kRateLimited, "event streams of " + remote_};
+                const Error many{Code::kRateLimited, "too many event streams from " + remote_};
                 co_await refuse(many);
                 co_return false;
             }
@@ -336,7 +337,7 @@ class Session {
         }
         // BOUND: what clients have not read yet, together with the bodies that are being read.
         if (!body_share_.grow_to(answer.body.size(), 0)) {
-            answer = problem(Error{Code::kRateLimited, "answers that " + remote_ + " has not read"},
+            answer = problem(Error{Code::kRateLimited, "too many unread responses for " + remote_},
                              language_);
             keep_alive = false;
         }

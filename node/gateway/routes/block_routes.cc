@@ -69,7 +69,7 @@ Result<Answer> show_block(const RouteContext& context, const Call& call, const V
     SANQUAN_TRY_ASSIGN(const auto block,
                        decode_block(std::move(stored.block), context.ledger.chain()));
     if (block.transactions.size() != stored.receipts.size()) {
-        return fail(Code::kCorrupt, "a block has one receipt per transaction");
+        return fail(Code::kCorrupt, "the block's receipts and transactions differ in number");
     }
     const StateSnapshot state = context.ledger.state();
     json::array transactions;

@@ -71,7 +71,7 @@ Status add_console_routes(Router& router, const RouteContextPtr& context,
             continue;
         }
         if (++count > kFilesMax) {
-            return fail(Code::kBadConfig, "client.console_dir holds more than 200 files");
+            return fail(Code::kBadConfig, "client.console_dir contains more than 200 files");
         }
         SANQUAN_TRY_ASSIGN(auto content, read_file(entry->path()));
         const std::string path =

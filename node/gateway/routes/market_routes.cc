@@ -120,7 +120,8 @@ void add_market_routes(Router& router, const RouteContextPtr& context) {
                member_read(context, [context](const Call& call, const Viewer& viewer) {
                    return show_record<wire::OrderRecord>(
                        *context, keys::order(call.value("id")), viewer, "order",
-                       {Code::kForbidden, "orders are for their parties, authority and auditors"});
+                       {Code::kForbidden,
+                        "only its parties, their authority and auditors may read an order"});
                }));
 }
 

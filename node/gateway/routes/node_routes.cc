@@ -147,7 +147,9 @@ void add_node_routes(Router& router, const RouteContextPtr& context) {
         const std::string budget = "metrics " + call.remote;
         const auto now = AdmissionGate::Clock::now();
         if (!context->gate.spend(budget, now)) {
-            return problem(Error{Code::kRateLimited, "metrics to " + call.remote}, call.language);
+            return problem(
+                Error{Code::kRateLimited, "too many metrics requests from " + call.remote},
+                call.language);
         }
         context->gate.charge(budget, kMetricsTokens - 1, now);
         return show_metrics(*context);

@@ -82,7 +82,8 @@ Result<Answer> show_balances(const RouteContext& context, const Call& call, cons
     const auto [state, records] = read_range(context.ledger, prefix, "", kCurrenciesMax);
     if (!viewer.sees_everything && viewer.organisation != id &&
         !has_role(state, viewer.organisation, wire::SETTLEMENT_BANK)) {
-        return fail(Code::kForbidden, "balances are for their owner, the banks and auditors");
+        return fail(Code::kForbidden,
+                    "only the account holder, banks and auditors may read a balance");
     }
     json::object balances;
     for (const auto& [key, value] : records) {
@@ -232,7 +233,9 @@ Result<Answer> show_rights(const RouteContext& context, const Call& call, const 
     SANQUAN_TRY_ASSIGN(const auto asset, load_asset(now, question.asset));
     question.sees_all = sees_asset(now, question.asset, asset, viewer);
     if (!question.holder.empty() && !question.sees_all && viewer.organisation != question.holder) {
-        return fail(Code::kForbidden, "grants are for holder, owner, authority and auditors");
+        return fail(Code::kForbidden,
+                    "only the holder, the asset's owners, its authority and auditors may read "
+                    "these grants");
     }
     SANQUAN_TRY_ASSIGN(const PastState past, read_state(context, call, now));
     const StateSnapshot& state = past.state;

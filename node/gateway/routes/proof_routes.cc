@@ -38,7 +38,8 @@ Result<Answer> prove_receipt(const RouteContext& context, const Call& call, cons
     SANQUAN_TRY_ASSIGN(const auto id, parse_transaction_id(call.value("id")));
     SANQUAN_TRY_ASSIGN(const auto outcome, context.ledger.find_transaction(id));
     if (outcome.receipt == nullptr) {
-        return fail(Code::kNotSealed, "the transaction is only admitted");
+        return fail(Code::kNotSealed,
+                    "the transaction is admitted but not yet in a block; retry shortly");
     }
     SANQUAN_TRY_ASSIGN(const auto entry,
                        HistoryReader(context.ledger).load({outcome.height, outcome.index}));
@@ -55,7 +56,8 @@ Result<Answer> prove_state(const RouteContext& context, const Call& call,
                            const MaybeViewer& viewer) {
     const auto key = call.parameter("key").value_or("");
     if (key.empty() || key.size() > limits::kStateKeyBytesMax) {
-        return fail(Code::kBadRequest, "key: 1 to 255 bytes, such as asset/530000S0100000001S");
+        return fail(Code::kBadRequest,
+                    "key must be 1 to 255 bytes, such as asset/530000S0100000001S");
     }
     SANQUAN_TRY(may_read(context.ledger.state(), key, viewer));
     std::optional<Height> at;
@@ -71,7 +73,7 @@ Result<Answer> prove_consistency(const RouteContext& context, const Call& call) 
     SANQUAN_TRY_ASSIGN(const Height from, parse_height(call.parameter("from").value_or("")));
     SANQUAN_TRY_ASSIGN(const Height to, parse_height(call.parameter("to").value_or("")));
     if (to < from) {
-        return fail(Code::kBadRequest, "from must not be above to");
+        return fail(Code::kBadRequest, "'from' must not be greater than 'to'");
     }
     SANQUAN_TRY_ASSIGN(Bytes proof, context.ledger.prove_consistency(from, to));
     return attachment(std::move(proof), "application/vnd.sanquan.consistency");

@@ -64,9 +64,10 @@ Result<Answer> read_records(const RouteContext& context, const Call& call,
                             const MaybeViewer& viewer) {
     const Bytes key = call.parameter("key").value_or("");
     if (key.empty() || key.size() > limits::kStateKeyBytesMax) {
-        return fail(Code::kBadRequest,
-                    "key: 1 to 255 bytes, such as parameter/admission.validity_window_ms, or "
-                    "tender/ for all tenders");
+        return fail(
+            Code::kBadRequest,
+            "key must be 1 to 255 bytes, such as parameter/admission.validity_window_ms, or "
+            "tender/ for all tenders");
     }
     return key.back() == '/' ? list_records(context, call, key, viewer)
                              : show_record(context, key, viewer);

@@ -28,14 +28,16 @@ std::function<Answer(const Call&)> public_read(
             return problem(viewer.error(), call.language);
         }
         if (!*viewer && !context->gate.spend(call.remote, AdmissionGate::Clock::now())) {
-            return problem(Error{Code::kRateLimited, "anonymous reads from " + call.remote},
-                           call.language);
+            return problem(
+                Error{Code::kRateLimited, "too many anonymous reads from " + call.remote},
+                call.language);
         }
         // What an answer costs is known when it is made; it is charged then, and the next one waits for it.
         if (*viewer &&
             !context->gate.member_can_spend((*viewer)->organisation, AdmissionGate::Clock::now())) {
-            return problem(Error{Code::kRateLimited, "reads of " + (*viewer)->organisation},
-                           call.language);
+            return problem(
+                Error{Code::kRateLimited, "too many reads by " + (*viewer)->organisation},
+                call.language);
         }
         // BOUND: one thread of the gateway, so that the other stays with those who submit.
         std::unique_lock far_look(*context->far_look, std::defer_lock);
@@ -44,7 +46,7 @@ std::function<Answer(const Call&)> public_read(
         const ReadAllowance allowance(may_look_far ? kMemberStepsMax : kAnonymousStepsMax);
         auto answer = handler(call, *viewer);
         if (asks_past && !may_look_far && !answer && answer.error().code == Code::kTooLong) {
-            answer = fail(Code::kRateLimited, "another question about the past is being answered");
+            answer = fail(Code::kRateLimited, "another history query is running; retry shortly");
         }
         // A refusal may have read as much as an answer.
         const double sent =
@@ -81,7 +83,7 @@ Result<Height> parse_height(const std::string& text) {
     const char* end = text.data() + text.size();
     const auto [stop, error] = std::from_chars(text.data(), end, height.value);
     if (error != std::errc() || stop != end || text.empty()) {
-        return fail(Code::kBadRequest, "'" + text + "' is no height");
+        return fail(Code::kBadRequest, "'" + text + "' is not a block height");
     }
     return height;
 }
@@ -90,7 +92,7 @@ Result<TransactionId> parse_transaction_id(const std::string& text) {
     const auto bytes = from_hex(text);
     const auto id = bytes ? TransactionId::from_bytes(*bytes) : fail(Code::kBadHex);
     if (!id) {
-        return fail(Code::kBadRequest, "a transaction id is 64 lower-case hexadecimal digits");
+        return fail(Code::kBadRequest, "a transaction id must be 64 lower-case hexadecimal digits");
     }
     return *id;
 }

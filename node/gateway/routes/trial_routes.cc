@@ -112,7 +112,7 @@ Result<std::string> check_signature(const wire::Signature& signature, const Byte
         return fail(Code::kKeyRevoked, "key " + key_id + " of " + record->organisation());
     }
     if (!verify(contracts::to_public_key(record->key()), message, signature.signature())) {
-        return fail(Code::kSigInvalid, "by key " + key_id);
+        return fail(Code::kSigInvalid, "invalid signature by key " + key_id);
     }
     return record->organisation();
 }
@@ -146,11 +146,11 @@ Result<Answer> dry_run(const RouteContext& context, const Call& call, const View
     const Chain& chain = context.ledger.chain();
     SANQUAN_TRY_ASSIGN(const Trial trial, read_trial(call, chain));
     if (!viewer.sees_everything && trial.body.sender() != viewer.organisation) {
-        return fail(Code::kForbidden, "dry runs are for one's own transactions");
+        return fail(Code::kForbidden, "you may dry-run only your own transactions");
     }
     std::unique_lock far_look(*context.far_look, std::defer_lock);
     if (trial.weight() > kLightWeight && !far_look.try_lock()) {
-        return fail(Code::kRateLimited, "another question that takes long is being answered");
+        return fail(Code::kRateLimited, "another expensive query is running; retry shortly");
     }
     const StateSnapshot state = context.ledger.state();
     const contracts::BlockContext block{

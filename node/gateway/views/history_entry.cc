@@ -43,7 +43,7 @@ Status HistoryReader::load_block(Height height) {
 Status HistoryReader::load_transaction(std::uint32_t index) {
     transaction_.reset();
     if (index >= block_->transactions.size() || index >= receipts_.size()) {
-        return fail(Code::kCorrupt, "the history index names a transaction that is not there");
+        return fail(Code::kCorrupt, "the history index names a missing transaction");
     }
     SANQUAN_TRY_ASSIGN(
         const auto envelope,
@@ -67,7 +67,7 @@ Result<HistoryEntry> HistoryReader::load(const HistoryPlace& place) {
         SANQUAN_TRY(load_transaction(place.transaction));
     }
     if (place.operation >= static_cast<std::uint32_t>(transaction_->body.operations_size())) {
-        return fail(Code::kCorrupt, "the history index names an operation that is not there");
+        return fail(Code::kCorrupt, "the history index names a missing operation");
     }
     return HistoryEntry{place, block_->header.time, transaction_};
 }

@@ -88,7 +88,7 @@ Status HistoryIndex::index_block(Height height, KvBatch& batch) {
                                                 envelope.body(), limits::kTransactionBytesMax));
         const auto at = static_cast<std::size_t>(i);
         if (at >= stored.receipts.size()) {
-            return fail(Code::kCorrupt, "a block has one receipt per transaction");
+            return fail(Code::kCorrupt, "the block's receipts and transactions differ in number");
         }
         SANQUAN_TRY_ASSIGN(const auto receipt,
                            decode<wire::Receipt>(stored.receipts[at], kReceiptBytesMax));

@@ -49,7 +49,7 @@ CursorShape given_id(char letter) {
 }
 
 Error bad_cursor() {
-    return {Code::kBadRequest, "cursor: pass next_cursor back as it came, or leave it away"};
+    return {Code::kBadRequest, "cursor: pass next_cursor back unchanged, or omit it"};
 }
 
 Result<Page> read_page(const LedgerService& ledger, const Call& call, const std::string& prefix,

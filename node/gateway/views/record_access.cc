@@ -90,7 +90,7 @@ Status may_read(const StateSnapshot& state, const Bytes& key, const MaybeViewer&
         oversees(state, shape, *viewer) || concerns(state, key, shape.id, *viewer)) {
         return {};
     }
-    return fail(Code::kForbidden, "this record concerns others");
+    return fail(Code::kForbidden, "you are not a party to this record");
 }
 
 }  // namespace sanquan::node

@@ -59,10 +59,11 @@ Status TransactionView::check_provable() const {
         return {};
     }
     return fail(Code::kForbidden,
-                sees_any() ? "the receipt shows operations of others, too; prove your own by its "
-                             "record, such as /v1/proofs/state?key=asset/CODE&at=HEIGHT"
-                           : "vouchers of a receipt are for its parties, their authority and "
-                             "auditors");
+                sees_any()
+                    ? "the receipt also shows other parties' operations; prove yours by its "
+                      "record, such as /v1/proofs/state?key=asset/CODE&at=HEIGHT"
+                    : "a receipt's voucher is available only to its parties, their authority and "
+                      "auditors");
 }
 
 double TransactionView::work() const {

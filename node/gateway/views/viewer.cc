@@ -78,7 +78,7 @@ Result<wire::KeyRecord> active_key(const StateSnapshot& state, const KeyId& id) 
     const bool revoked = record.revoked_ms() != 0 && record.revoked_ms() <= now;
     const bool ended = record.valid_until_ms() != 0 && record.valid_until_ms() <= now;
     if (revoked || ended || record.valid_from_ms() > now) {
-        return refuse("key " + id.hex() + " is revoked or outside its validity");
+        return refuse("key " + id.hex() + " is revoked or outside its validity period");
     }
     return record;
 }
