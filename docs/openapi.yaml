@@ -627,10 +627,14 @@ paths:
     get:
       summary: The voucher of a state key's value or absence, now or at an earlier height
       description: |
-        Code lists, rules, organisations, roles, nodes, epochs, franchises, tenders, the supply of money and assets whose access
-        level is PUBLIC are everybody's, other assets any registered organisation's. The rest is for those whom key or record
-        names, for owners and authority of an asset that it concerns, for those whose work it is (the leading group reads
-        proposals, banks read balances, the organiser of a tender its bids), for the informatisation authority and for auditors.
+        Anyone may prove code lists, rules, organisations, roles, nodes, epochs, franchises, tenders, the money supply and assets
+        whose access level is PUBLIC. Registered organisations may prove all assets. Any other record is available to the parties
+        that it or its key names, the owners and authority of its asset, the informatisation authority and auditors. The leading
+        group also reads proposals, banks read balances, and a tender's organiser reads its bids.
+
+        A proof also shows parts of neighbouring records. The node answers 403 (401 to an anonymous caller) when a proof of
+        absence would expose another party's secret, or when the proof of a bid would name a rival. Auditors can obtain every
+        proof. docs/THREAT_MODEL.md has the rules and lists what remains visible.
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
         - {name: key, in: query, required: true, schema: {type: string, maxLength: 255, examples: ["right/530000S0100000001S/X-STRANGER"]}}
