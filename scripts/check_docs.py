@@ -216,7 +216,7 @@ def check_api(root, tree, words, problems):
             documented[match.group(1)] = number
     served = set()
     for name in sorted(tree.files):
-        if re.match(r"node/gateway/\w+_routes\.cc$", name):
+        if re.match(r"node/gateway/routes/\w+_routes\.cc$", name):
             served.update(_ROUTE.findall(read(root, name)))
     for path, number in documented.items():
         if path not in served:
