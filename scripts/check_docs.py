@@ -21,7 +21,7 @@ SOURCES = (".h", ".cc", ".def", ".proto", ".py", ".sh", ".cmake", "CMakeLists.tx
 TOP = ("ledger/", "consensus/", "contracts/", "node/", "client/", "tests/", "network-config/", "docs/", "scripts/",
        "cmake/", ".ci/")
 CODE = (".cc", ".h", ".proto", ".py", ".sh")
-EXEMPT = ("tests/data/", "docs/openapi.yaml", "tests/vectors/", "tests/fuzz/corpus/", "docs/CODES.md", "scripts/docs_words.json",
+EXEMPT = ("docs/openapi.yaml", "tests/fuzz/corpus/", "docs/CODES.md", "scripts/docs_words.json",
           "tests/gates/")
 OUR_COMMANDS = ("./check", "./demo", "scripts/", "sanquan", "sanquan-node", "network-config/", "build/", ".ci/run",
                 "tests/")
