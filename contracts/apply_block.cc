@@ -120,8 +120,8 @@ class TransactionRun {
     }
 
     bool run_operation(int index, Changes& changes, wire::OperationResult& result) {
-        if (unsigned_now_) {
-            set_refusal(result, kSignersRule, *unsigned_now_);
+        if (unsigned_now_.refused()) {
+            set_refusal(result, kSignersRule, unsigned_now_.refusal());
             return false;
         }
         context_.operation_index = static_cast<std::uint32_t>(index);
@@ -146,7 +146,8 @@ class TransactionRun {
         if (!breach) {
             return true;
         }
-        set_refusal(result, kInvariantRule, *refuse(Code::kInvariantBreach, {{"breach", *breach}}));
+        set_refusal(result, kInvariantRule,
+                    refuse(Code::kInvariantBreach, {{"breach", *breach}}).refusal());
         alarms_.push_back(context_.transaction.hex() + ": " + *breach);
         return false;
     }

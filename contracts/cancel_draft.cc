@@ -3,17 +3,19 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/drafts.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 
-Verdict CancelDraft::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict CancelDraftContract::preflight(const Operation& operation, const Context& /*context*/) {
     return check_reason(operation.reason());
 }
 
-Verdict CancelDraft::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict CancelDraftContract::check(const Preflighted<Operation>& preflighted,
+                                   const ReadView& view) {
     const auto& [operation, context] = preflighted;
     Verdict verdict;
     const auto draft = open_draft(view, operation.draft(), verdict);
@@ -28,7 +30,7 @@ Verdict CancelDraft::check(const Preflighted<Operation>& preflighted, const Read
     return is_party ? kPass : refuse(Code::kNotDraftSigner, {fact("sender", context.sender)});
 }
 
-Outcome CancelDraft::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome CancelDraftContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     const Bytes key = keys::draft(operation.draft());
     auto draft = load_existing<wire::DraftRecord>(overlay, key);

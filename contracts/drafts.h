@@ -20,28 +20,4 @@ std::optional<wire::DraftRecord> open_draft(const ReadView& view, ByteView id, V
 // What the submitter wrote.
 wire::SubmitDraft terms_of(const wire::DraftRecord& draft);
 
-struct SubmitDraft {
-    using Operation = wire::SubmitDraft;
-    static constexpr Rule kRule{"draft.submit", 1};
-    static Verdict preflight(const Operation& operation, const Context& context);
-    static Verdict check(const Preflighted<Operation>& preflighted, const ReadView& view);
-    static Outcome apply(const Checked<Operation>& checked, Overlay& overlay);
-};
-
-struct SignDraft {
-    using Operation = wire::SignDraft;
-    static constexpr Rule kRule{"draft.sign", 1};
-    static Verdict preflight(const Operation& operation, const Context& context);
-    static Verdict check(const Preflighted<Operation>& preflighted, const ReadView& view);
-    static Outcome apply(const Checked<Operation>& checked, Overlay& overlay);
-};
-
-struct CancelDraft {
-    using Operation = wire::CancelDraft;
-    static constexpr Rule kRule{"draft.cancel", 1};
-    static Verdict preflight(const Operation& operation, const Context& context);
-    static Verdict check(const Preflighted<Operation>& preflighted, const ReadView& view);
-    static Outcome apply(const Checked<Operation>& checked, Overlay& overlay);
-};
-
 }  // namespace sanquan::contracts

@@ -1,32 +1,42 @@
 #include "contracts/registry.h"
 
 #include <algorithm>
+#include <array>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 
 namespace sanquan::contracts {
 namespace {
 
 constexpr Rule kSenderRule{"party.sender", 1};
 
+constexpr auto kContracts = std::to_array<Registration>({
+#define SANQUAN_OPERATION(Message, field, rule, since)                                \
+    {wire::Operation::k##Message, Rule{rule}, since,                                  \
+     [](const wire::Operation& operation, const Context& context) {                   \
+         return Message##Contract::preflight(operation.field(), context);             \
+     },                                                                               \
+     [](const wire::Operation& operation, const Context& context, Overlay& overlay) { \
+         return Gate::run<Message##Contract>(operation.field(), context, overlay);    \
+     }},
+#include "contracts/operations.def"
+#undef SANQUAN_OPERATION
+});
+
 Refusal unsupported(const wire::Operation& operation) {
     const auto number = static_cast<std::uint64_t>(operation.kind_case());
-    return *refuse(Code::kUnsupported, {fact("operation", number)});
+    return {Code::kUnsupported, {fact("operation", number)}, {}};
 }
 
 }  // namespace
 
+std::span<const Registration> all_contracts() { return kContracts; }
+
 const Registration* find_contract(wire::Operation::KindCase kind) {
-    for (const auto table : {party_contracts(), asset_contracts(), market_contracts()}) {
-        const auto found = std::find_if(table.begin(), table.end(), [&](const Registration& entry) {
-            return entry.kind == kind;
-        });
-        if (found != table.end()) {
-            return &*found;
-        }
-    }
-    return nullptr;
+    const auto* found = std::ranges::find(kContracts, kind, &Registration::kind);
+    return found == kContracts.end() ? nullptr : found;
 }
 
 Verdict preflight(const wire::Operation& operation, const Context& context) {
@@ -41,9 +51,9 @@ Execution execute(const wire::Operation& operation, const Context& context, Over
     }
     Verdict verdict = require_active(overlay, context, context.sender);
     // A frozen buyer may still complain: it moves no money, and silence past the deadline would pay the seller.
-    const bool may_complain = verdict && verdict->code == Code::kPartyFrozen;
-    if (verdict && !(may_complain && operation.has_complain())) {
-        return {kSenderRule, std::move(*verdict)};
+    const bool may_complain = verdict.refused() && verdict.refusal().code == Code::kPartyFrozen;
+    if (verdict.refused() && !(may_complain && operation.has_complain())) {
+        return {kSenderRule, std::move(verdict.refusal())};
     }
     return {contract->rule, contract->run(operation, context, overlay)};
 }

@@ -1,7 +1,6 @@
 // Finds the contract of an operation and runs it through its gates.
 //
-// One table per proto file of operations (registry_party.cc, registry_asset.cc,
-// registry_market.cc): adding an operation is one line there. Called by apply_block; pure.
+// The table comes from operations.def. Called by apply_block; pure.
 #pragma once
 
 #include <span>
@@ -20,25 +19,12 @@ struct Execution {
 struct Registration {
     wire::Operation::KindCase kind;
     Rule rule;
+    std::uint32_t since;  // the first rules version that knows the operation
     Verdict (*preflight)(const wire::Operation&, const Context&);
     std::variant<Outcome, Refusal> (*run)(const wire::Operation&, const Context&, Overlay&);
 };
 
-// The table entry of `Contract`, whose operation stands in the envelope's field `getter`.
-template <typename Contract, const typename Contract::Operation& (wire::Operation::*getter)() const>
-constexpr Registration registration(wire::Operation::KindCase kind) {
-    return {kind, Contract::kRule,
-            [](const wire::Operation& operation, const Context& context) {
-                return Contract::preflight((operation.*getter)(), context);
-            },
-            [](const wire::Operation& operation, const Context& context, Overlay& overlay) {
-                return Gate::run<Contract>((operation.*getter)(), context, overlay);
-            }};
-}
-
-std::span<const Registration> party_contracts();
-std::span<const Registration> asset_contracts();
-std::span<const Registration> market_contracts();
+std::span<const Registration> all_contracts();
 
 // The contract of `kind`, or nullptr.
 const Registration* find_contract(wire::Operation::KindCase kind);

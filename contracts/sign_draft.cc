@@ -6,6 +6,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/drafts.h"
 #include "contracts/governance/governance.h"
@@ -68,11 +69,11 @@ std::variant<std::vector<Fact>, Refusal> run(const wire::SubmitDraft& terms,
 
 }  // namespace
 
-Verdict SignDraft::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict SignDraftContract::preflight(const Operation& operation, const Context& /*context*/) {
     return check_digest("content", operation.content());
 }
 
-Verdict SignDraft::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict SignDraftContract::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
     const auto& [operation, context] = preflighted;
     Verdict verdict;
     const auto draft = open_draft(view, operation.draft(), verdict);
@@ -103,7 +104,7 @@ Verdict SignDraft::check(const Preflighted<Operation>& preflighted, const ReadVi
     return kPass;
 }
 
-Outcome SignDraft::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome SignDraftContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     const Bytes key = keys::draft(operation.draft());
     auto draft = load_existing<wire::DraftRecord>(overlay, key);

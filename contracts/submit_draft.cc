@@ -3,6 +3,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/drafts.h"
 #include "contracts/registry.h"
@@ -54,9 +55,10 @@ Verdict check_operations(const wire::SubmitDraft& draft) {
 // What no signature could ever do is not kept for others to read; and so every list in a draft has the bound of its contract.
 Verdict check_shapes(const wire::SubmitDraft& draft, const Context& context) {
     for (int i = 0; i < draft.operations_size(); ++i) {
-        if (Verdict verdict = contracts::preflight(draft.operations(i), context)) {
-            verdict->facts.insert(verdict->facts.begin(),
-                                  fact("operation", static_cast<std::uint64_t>(i)));
+        if (Verdict verdict = contracts::preflight(draft.operations(i), context);
+            verdict.refused()) {
+            verdict.refusal().facts.insert(verdict.refusal().facts.begin(),
+                                           fact("operation", static_cast<std::uint64_t>(i)));
             return verdict;
         }
     }
@@ -65,7 +67,7 @@ Verdict check_shapes(const wire::SubmitDraft& draft, const Context& context) {
 
 }  // namespace
 
-Verdict SubmitDraft::preflight(const Operation& operation, const Context& context) {
+Verdict SubmitDraftContract::preflight(const Operation& operation, const Context& context) {
     SANQUAN_TRY_PASS(check_reference(operation.reference()));
     SANQUAN_TRY_PASS(check_signers(operation, context.sender));
     SANQUAN_TRY_PASS(check_operations(operation));
@@ -80,7 +82,8 @@ Verdict SubmitDraft::preflight(const Operation& operation, const Context& contex
     return check_shapes(operation, context);
 }
 
-Verdict SubmitDraft::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict SubmitDraftContract::check(const Preflighted<Operation>& preflighted,
+                                   const ReadView& view) {
     const auto& [operation, context] = preflighted;
     SANQUAN_TRY_PASS(
         require_unused_reference(view, context, kDraftReference, operation.reference()));
@@ -90,7 +93,7 @@ Verdict SubmitDraft::check(const Preflighted<Operation>& preflighted, const Read
     return require_new(view, keys::draft(make_id("D", context)));
 }
 
-Outcome SubmitDraft::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome SubmitDraftContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     const std::string id = make_id("D", context);
     wire::DraftRecord record;

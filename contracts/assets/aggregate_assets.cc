@@ -8,8 +8,8 @@
 #include <set>
 
 #include "contracts/assets/asset_registration.h"
-#include "contracts/assets/stages.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"

@@ -1,8 +1,8 @@
 // AppealObjection 申诉: brings the decision on an objection before another authority, once and
 // within the appeal period; until that has decided, certificate and trade are blocked again.
-#include "contracts/assets/assets.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"

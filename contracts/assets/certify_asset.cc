@@ -4,9 +4,9 @@
 // A renewed asset keeps its code, its owners and all rights on it, which rest while there is no
 // certificate. It asks for no objection and no negative review; a positive one that has ended is asked
 // for by what needs it, the next trade.
-#include "contracts/assets/assets.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/rules.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"

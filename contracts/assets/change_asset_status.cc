@@ -1,9 +1,9 @@
 // ChangeAssetStatus: suspend, resume, cancel, refuse; by the sector's or the informatisation
 // authority, and cancellation also by all owners together, once no licence that was sold runs any more. An
 // authority that owns a part of the asset is an owner here: what it sold is not its to take back.
-#include "contracts/assets/assets.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -37,13 +37,14 @@ wire::AssetStatus target(wire::AssetStatusChange change, const wire::AssetRecord
 Verdict may_change(const Context& context, const ReadView& view, std::string_view code,
                    const wire::AssetRecord& asset, wire::AssetStatusChange change) {
     Verdict verdict = impartial_authority(view, context, code, asset);
-    if (!verdict || change != wire::CANCEL || share_of(asset, context.sender) == 0) {
+    if (verdict.passed() || change != wire::CANCEL || share_of(asset, context.sender) == 0) {
         return verdict;
     }
     // Cancelling ends all usage rights, and what was sold is not taken back by those who sold it.
     if (is_sold(view, context, code)) {
         const auto needed = when_unsold(view, code);
-        verdict->would_pass.insert(verdict->would_pass.end(), needed.begin(), needed.end());
+        verdict.refusal().would_pass.insert(verdict.refusal().would_pass.end(), needed.begin(),
+                                            needed.end());
         return verdict;
     }
     // Who registers the data anew would be rid of the suspension, or of the freeze.

@@ -1,8 +1,8 @@
 // DeclareStageNotNeeded: whoever may do the stage signs the reason why it is left out; owners without a grant for it, all of
 // them, since no stage comes back.
-#include "contracts/assets/stages.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/sources.h"

@@ -6,6 +6,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/periods.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
@@ -75,7 +76,7 @@ Verdict require_freezer(const ReadView& view, const Context& context, ByteView s
         {wire::SECRECY_AUTHORITY, wire::CYBER_SECURITY_AUTHORITY, wire::INFORMATISATION_AUTHORITY});
 }
 
-Verdict Freeze::preflight(const Operation& operation, const Context& context) {
+Verdict FreezeContract::preflight(const Operation& operation, const Context& context) {
     const ByteView subject = operation.subject();
     const bool has_type = !id_in(subject, "asset").empty() ||
                           !id_in(subject, "organisation").empty() ||
@@ -92,7 +93,7 @@ Verdict Freeze::preflight(const Operation& operation, const Context& context) {
     return kPass;
 }
 
-Verdict Freeze::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict FreezeContract::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
     const auto& [operation, context] = preflighted;
     SANQUAN_TRY_PASS(require_freezer(view, context, operation.subject()));
     if (!exists(view, operation.subject())) {
@@ -115,7 +116,7 @@ Verdict Freeze::check(const Preflighted<Operation>& preflighted, const ReadView&
     return last ? check_renewal(operation, *last, context, view) : kPass;
 }
 
-Outcome Freeze::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome FreezeContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     const Bytes key = keys::freeze(operation.subject());
     const auto last = load<wire::FreezeRecord>(overlay, key);

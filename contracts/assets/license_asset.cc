@@ -1,7 +1,7 @@
 // LicenseAsset 授权许可: the second stage, on the evidence of a live operation right from every
 // owner.
-#include "contracts/assets/stages.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"

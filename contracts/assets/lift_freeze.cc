@@ -3,16 +3,17 @@
 #include "contracts/assets/freeze.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 
-Verdict LiftFreeze::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict LiftFreezeContract::preflight(const Operation& operation, const Context& /*context*/) {
     return check_reason(operation.reason());
 }
 
-Verdict LiftFreeze::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict LiftFreezeContract::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
     const auto& [operation, context] = preflighted;
     const auto freeze = active_freeze(view, context, operation.subject());
     if (!freeze) {
@@ -22,10 +23,10 @@ Verdict LiftFreeze::check(const Preflighted<Operation>& preflighted, const ReadV
     const Context setter{context.chain,       context.height,          context.time,
                          context.transaction, context.operation_index, freeze->by(),
                          context.signers};
-    const bool is_orphan = require_freezer(view, setter, operation.subject()).has_value();
+    const bool is_orphan = require_freezer(view, setter, operation.subject()).refused();
     const bool may_lift =
         ((freeze->by() == context.sender || is_orphan) &&
-         !require_freezer(view, context, operation.subject())) ||
+         require_freezer(view, context, operation.subject()).passed()) ||
         (!freeze->ratified() && holds_role(view, context, context.sender, wire::LEADING_GROUP));
     if (!may_lift) {
         return refuse(
@@ -35,7 +36,7 @@ Verdict LiftFreeze::check(const Preflighted<Operation>& preflighted, const ReadV
     return kPass;
 }
 
-Outcome LiftFreeze::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome LiftFreezeContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     // The record stays: a lifted freeze counts when its authority freezes the subject again.
     const Bytes key = keys::freeze(operation.subject());

@@ -2,9 +2,9 @@
 //
 // During the notice anybody on the ledger may object; afterwards an owner or an authority only, so
 // that nobody can stop the trade of everything. An owner waits until what was sold of the asset has run out.
-#include "contracts/assets/assets.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -32,7 +32,7 @@ bool may_object_late(const ReadView& view, const Context& context, std::string_v
     return holds_role(view, context, sender, wire::INFORMATISATION_AUTHORITY) ||
            holds_role(view, context, sender, wire::SECRECY_AUTHORITY) ||
            holds_role(view, context, sender, wire::CYBER_SECURITY_AUTHORITY) ||
-           !authority_of_sector(view, context, sender, sector_of(code));
+           authority_of_sector(view, context, sender, sector_of(code)).passed();
 }
 
 }  // namespace

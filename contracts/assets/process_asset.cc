@@ -5,9 +5,9 @@
 // change: what was reviewed before is reviewed again.
 #include <algorithm>
 
-#include "contracts/assets/stages.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"

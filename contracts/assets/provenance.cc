@@ -45,7 +45,7 @@ ProvenanceNode describe(const ReadView& view, const std::string& asset, std::siz
 }  // namespace
 
 std::optional<Provenance> provenance_of(const ReadView& view, std::string_view asset) {
-    if (require_asset(view, asset)) {
+    if (require_asset(view, asset).refused()) {
         return std::nullopt;
     }
     Provenance graph;

@@ -5,6 +5,7 @@
 #include "contracts/assets/freeze.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/governance/governance.h"
@@ -54,7 +55,7 @@ Agreement agreement_of(const wire::FreezeRecord& freeze, const wire::GovernanceR
 
 }  // namespace
 
-Verdict RatifyFreeze::preflight(const Operation& operation, const Context& context) {
+Verdict RatifyFreezeContract::preflight(const Operation& operation, const Context& context) {
     if (operation.expires_ms() <= context.time.value) {
         return refuse(Code::kBadPeriod,
                       {fact("expires", TimeMs{operation.expires_ms()}), fact("now", context.time)});
@@ -62,7 +63,8 @@ Verdict RatifyFreeze::preflight(const Operation& operation, const Context& conte
     return kPass;
 }
 
-Verdict RatifyFreeze::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict RatifyFreezeContract::check(const Preflighted<Operation>& preflighted,
+                                    const ReadView& view) {
     const auto& [operation, context] = preflighted;
     SANQUAN_TRY_PASS(require_role(view, context, wire::LEADING_GROUP));
     const auto freeze = active_freeze(view, context, operation.subject());
@@ -89,7 +91,7 @@ Verdict RatifyFreeze::check(const Preflighted<Operation>& preflighted, const Rea
     return kPass;
 }
 
-Outcome RatifyFreeze::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome RatifyFreezeContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     const Bytes key = keys::freeze(operation.subject());
     auto freeze = load_existing<wire::FreezeRecord>(overlay, key);

@@ -1,9 +1,9 @@
 // RecordReview 审查: secrecy, security, ethics, and the review by a foreign sector whose data went
 // into the asset. A sector that stays silent for the review period leaves its review to the asset's own
 // sector, which leads (rows 63 and 73 of the mission); its word counts again as soon as it is given.
-#include "contracts/assets/assets.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/periods.h"
 #include "contracts/core/rules.h"
 #include "contracts/rights/asset_records.h"
@@ -35,7 +35,7 @@ bool is_reviewer(const wire::RecordReview& operation, const Context& context,
         return holds_role(view, context, context.sender, role);
     };
     const auto speaks_for = [&](std::string_view sector) {
-        return !authority_of_sector(view, context, context.sender, sector);
+        return authority_of_sector(view, context, context.sender, sector).passed();
     };
     switch (operation.kind()) {
         case wire::SECRECY:

@@ -1,8 +1,8 @@
 // RegisterAsset 登记: gives the asset its code and starts the public notice.
 #include "contracts/assets/asset_registration.h"
-#include "contracts/assets/assets.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 
@@ -25,7 +25,7 @@ Verdict may_register(const wire::RegisterAsset& operation, const Context& contex
         return owners_agree(operation, context, view);
     }
     if (holds_role(view, context, context.sender, wire::INFORMATISATION_AUTHORITY) ||
-        !authority_of_sector(view, context, context.sender, operation.sector())) {
+        authority_of_sector(view, context, context.sender, operation.sector()).passed()) {
         return kPass;
     }
     const std::vector<Fact> facts = {fact("sender", context.sender),

@@ -1,8 +1,8 @@
 // ResolveObjection 异议处理: upheld ends the registration; dismissed lets it go on once no other
 // objection is open. The first decision can be appealed; the decision on an appeal is final.
-#include "contracts/assets/assets.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/periods.h"
 #include "contracts/core/rules.h"
 #include "contracts/rights/asset_life_cycle.h"

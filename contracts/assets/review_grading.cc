@@ -1,8 +1,8 @@
 // ReviewGrading 分级审定 (GB/T 43697-2024): an authority sets the level; raising it reopens the
 // other reviews. Below what a secrecy or cyber-security authority has set goes only such a one.
-#include "contracts/assets/assets.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "ledger/model/asset_code.h"
@@ -35,7 +35,7 @@ Verdict ReviewGradingContract::check(const Preflighted<Operation>& stage, const 
     const wire::AssetRecord asset = load_asset(view, operation.asset());
     const bool security =
         is_security_authority(view, context) && share_of(asset, context.sender) == 0;
-    if (!security && assessor(view, context, operation.asset(), asset)) {
+    if (!security && assessor(view, context, operation.asset(), asset).refused()) {
         return refuse(Code::kNotGradingAuthority, {fact("sender", context.sender),
                                                    fact("sector", sector_of(operation.asset()))});
     }

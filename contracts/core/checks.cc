@@ -222,4 +222,11 @@ Verdict require_new(const ReadView& view, ByteView key) {
     return exists(view, key) ? refuse(Code::kIdTaken, {fact("key", key)}) : kPass;
 }
 
+void insert_ascending(google::protobuf::RepeatedPtrField<std::string>& list, ByteView entry) {
+    if (!std::binary_search(list.begin(), list.end(), entry, std::less<>())) {
+        *list.Add() = std::string(entry);
+        std::sort(list.begin(), list.end());
+    }
+}
+
 }  // namespace sanquan::contracts

@@ -79,4 +79,7 @@ std::string make_id(std::string_view prefix, const Context& context, std::uint32
 // Nothing stands at `key` yet: kIdTaken.
 Verdict require_new(const ReadView& view, ByteView key);
 
+// Inserts into a strictly ascending list.
+void insert_ascending(google::protobuf::RepeatedPtrField<std::string>& list, ByteView entry);
+
 }  // namespace sanquan::contracts

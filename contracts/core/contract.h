@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "contracts/core/block_context.h"
+#include "contracts/core/verdict.h"
 #include "ledger/base/error.h"
 #include "ledger/base/ids.h"
 #include "ledger/model/chain.h"
@@ -23,25 +24,6 @@
 #include "ledger/state/read_view.h"
 
 namespace sanquan::contracts {
-
-struct Fact {
-    std::string name;
-    std::string value;
-};
-
-// Why an operation is refused: the code, what the rule read, and what would have passed.
-struct Refusal {
-    Code code = Code::kInternal;
-    std::vector<Fact> facts;
-    std::vector<Fact> would_pass;
-};
-
-using Verdict = std::optional<Refusal>;  // nullopt: passed
-inline constexpr std::nullopt_t kPass = std::nullopt;
-
-inline Verdict refuse(Code code, std::vector<Fact> facts = {}, std::vector<Fact> would_pass = {}) {
-    return Refusal{code, std::move(facts), std::move(would_pass)};
-}
 
 // What an accepted operation did.
 struct Outcome {

@@ -34,9 +34,10 @@ std::string iso_time(TimeMs time);
 }  // namespace sanquan::contracts
 
 // Returns the refusal of `expression` to the caller, if there is one.
-#define SANQUAN_TRY_PASS(expression)                                        \
-    do {                                                                    \
-        if (::sanquan::contracts::Verdict sanquan_verdict = (expression)) { \
-            return sanquan_verdict;                                         \
-        }                                                                   \
+#define SANQUAN_TRY_PASS(expression)                                      \
+    do {                                                                  \
+        if (::sanquan::contracts::Verdict sanquan_verdict = (expression); \
+            sanquan_verdict.refused()) {                                  \
+            return sanquan_verdict;                                       \
+        }                                                                 \
     } while (false)

@@ -8,17 +8,16 @@
 namespace sanquan::contracts {
 
 struct Gate {
-    // Contract has: `using Operation`, `static constexpr Rule kRule`, and static preflight, check,
-    // apply.
+    // Contract is one of those that operations.h declares.
     template <typename Contract>
     static std::variant<Outcome, Refusal> run(const typename Contract::Operation& operation,
                                               const Context& context, Overlay& overlay) {
-        if (Verdict verdict = Contract::preflight(operation, context)) {
-            return std::move(*verdict);
+        if (Verdict verdict = Contract::preflight(operation, context); verdict.refused()) {
+            return std::move(verdict.refusal());
         }
         const Preflighted<typename Contract::Operation> preflighted(operation, context);
-        if (Verdict verdict = Contract::check(preflighted, overlay)) {
-            return std::move(*verdict);
+        if (Verdict verdict = Contract::check(preflighted, overlay); verdict.refused()) {
+            return std::move(verdict.refusal());
         }
         return Contract::apply(Checked<typename Contract::Operation>(preflighted), overlay);
     }

@@ -1,6 +1,7 @@
 // AddNodeKey: the next TLS key of one's own node. It is registered before it is used and the old one revoked after, so that
 // a node changes its key without losing a connection.
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/governance/nodes.h"
 #include "ledger/model/state_keys.h"
@@ -12,11 +13,11 @@ constexpr int kTlsKeysMax = 2;
 
 }  // namespace
 
-Verdict AddNodeKey::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict AddNodeKeyContract::preflight(const Operation& operation, const Context& /*context*/) {
     return check_tls_key(operation.tls_key());
 }
 
-Verdict AddNodeKey::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict AddNodeKeyContract::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
     const auto& [operation, context] = preflighted;
     SANQUAN_TRY_PASS(require_own_node(view, context, operation.node()));
     const auto node = load_existing<wire::NodeRecord>(view, keys::node(operation.node()));
@@ -28,7 +29,7 @@ Verdict AddNodeKey::check(const Preflighted<Operation>& preflighted, const ReadV
     return check_new_tls_key(operation.tls_key(), context.sender, view, context);
 }
 
-Outcome AddNodeKey::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome AddNodeKeyContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     const Bytes key = keys::node(operation.node());
     auto node = load_existing<wire::NodeRecord>(overlay, key);

@@ -4,6 +4,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/governance/governance.h"
@@ -95,12 +96,12 @@ std::vector<Fact> enact_action(const wire::SubmitProposal& proposal, const std::
 
 }  // namespace
 
-Verdict CastVote::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict CastVoteContract::preflight(const Operation& operation, const Context& /*context*/) {
     return operation.proposal().empty() ? refuse(Code::kMissingField, {fact("field", "proposal")})
                                         : kPass;
 }
 
-Verdict CastVote::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict CastVoteContract::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
     const auto& [operation, context] = preflighted;
     SANQUAN_TRY_PASS(require_role(view, context, wire::LEADING_GROUP));
     auto proposal = load<wire::ProposalRecord>(view, keys::proposal(operation.proposal()));
@@ -131,7 +132,7 @@ Verdict CastVote::check(const Preflighted<Operation>& preflighted, const ReadVie
     return kPass;
 }
 
-Outcome CastVote::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome CastVoteContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     const Bytes key = keys::proposal(operation.proposal());
     auto proposal = load_existing<wire::ProposalRecord>(overlay, key);

@@ -104,13 +104,6 @@ std::uint64_t count_members(const wire::GovernanceRecord& governance,
         }));
 }
 
-void insert_ascending(google::protobuf::RepeatedPtrField<std::string>& list, ByteView entry) {
-    if (!std::binary_search(list.begin(), list.end(), entry, std::less<>())) {
-        *list.Add() = std::string(entry);
-        std::sort(list.begin(), list.end());
-    }
-}
-
 Verdict check_action(const wire::SubmitProposal& proposal, const ReadView& view,
                      const Context& context) {
     if (proposal.has_grant_role()) {

@@ -23,29 +23,10 @@ std::uint64_t count_members(const wire::GovernanceRecord& governance,
 // Whether the member was given keys on evidence at `since` or later: whoever stole the old ones may have spoken for it.
 bool has_new_keys(const ReadView& view, const std::string& member, std::uint64_t since_ms);
 
-// Inserts into a strictly ascending list.
-void insert_ascending(google::protobuf::RepeatedPtrField<std::string>& list, ByteView entry);
-
 // Whether the proposal's action could be enacted in this block: codes of check_grant and
 // check_revocation, of nodes.h, and kParameterUnknown, kParameterOutOfBounds, kActivationTooEarly,
 // kTooManyPending, kQuorumUnreachable.
 Verdict check_action(const wire::SubmitProposal& proposal, const ReadView& view,
                      const Context& context);
-
-struct SubmitProposal {
-    using Operation = wire::SubmitProposal;
-    static constexpr Rule kRule{"governance.submit_proposal", 1};
-    static Verdict preflight(const Operation& operation, const Context& context);
-    static Verdict check(const Preflighted<Operation>& preflighted, const ReadView& view);
-    static Outcome apply(const Checked<Operation>& checked, Overlay& overlay);
-};
-
-struct CastVote {
-    using Operation = wire::CastVote;
-    static constexpr Rule kRule{"governance.cast_vote", 1};
-    static Verdict preflight(const Operation& operation, const Context& context);
-    static Verdict check(const Preflighted<Operation>& preflighted, const ReadView& view);
-    static Outcome apply(const Checked<Operation>& checked, Overlay& overlay);
-};
 
 }  // namespace sanquan::contracts

@@ -157,13 +157,6 @@ Verdict require_own_node(const ReadView& view, const Context& context, ByteView 
     return kPass;
 }
 
-Verdict require_new_node_key(const ReadView& view, ByteView key) {
-    const auto owner = load<wire::ReferenceRecord>(view, keys::node_key(key));
-    return owner
-               ? refuse(Code::kNodeKeyTaken, {hex_fact("key", key), fact("node", owner->subject())})
-               : kPass;
-}
-
 void use_node_key(Overlay& overlay, ByteView key, ByteView node) {
     wire::ReferenceRecord owner;
     owner.set_subject(std::string(node));

@@ -62,8 +62,6 @@ Verdict check_new_tls_key(const wire::KeyRegistration& registration, ByteView or
 std::optional<wire::NodeRecord> find_node(const ReadView& view, ByteView name);
 // The node of that name may connect and is the sender's: kNodeUnknown, kNotNodeOwner.
 Verdict require_own_node(const ReadView& view, const Context& context, ByteView name);
-// No node has or had the key (a TLS key's digest or a vote key's id): kNodeKeyTaken.
-Verdict require_new_node_key(const ReadView& view, ByteView key);
 // From now on the key is that node's for ever.
 void use_node_key(Overlay& overlay, ByteView key, ByteView node);
 
@@ -72,54 +70,5 @@ KeyId set_vote_key(ByteView name, const wire::PublicKey& vote_key, Overlay& over
 
 // A height counts as reported lately when it lies below this block by at most Parameter::kReadinessBlocks.
 bool is_recent(const ReadView& view, const Context& context, std::uint64_t height);
-
-struct AddNodeKey {
-    using Operation = wire::AddNodeKey;
-    static constexpr Rule kRule{"node.add_key", 1};
-    static Verdict preflight(const Operation& operation, const Context& context);
-    static Verdict check(const Preflighted<Operation>& preflighted, const ReadView& view);
-    static Outcome apply(const Checked<Operation>& checked, Overlay& overlay);
-};
-
-struct RevokeNodeKey {
-    using Operation = wire::RevokeNodeKey;
-    static constexpr Rule kRule{"node.revoke_key", 1};
-    static Verdict preflight(const Operation& operation, const Context& context);
-    static Verdict check(const Preflighted<Operation>& preflighted, const ReadView& view);
-    static Outcome apply(const Checked<Operation>& checked, Overlay& overlay);
-};
-
-struct ReplaceVoteKey {
-    using Operation = wire::ReplaceVoteKey;
-    static constexpr Rule kRule{"node.replace_vote_key", 1};
-    static Verdict preflight(const Operation& operation, const Context& context);
-    static Verdict check(const Preflighted<Operation>& preflighted, const ReadView& view);
-    static Outcome apply(const Checked<Operation>& checked, Overlay& overlay);
-};
-
-// The leading group's order to start a halted ledger again (restart.h says how it becomes final).
-struct RestartLedger {
-    using Operation = wire::RestartLedger;
-    static constexpr Rule kRule{"node.restart_ledger", 1};
-    static Verdict preflight(const Operation& operation, const Context& context);
-    static Verdict check(const Preflighted<Operation>& preflighted, const ReadView& view);
-    static Outcome apply(const Checked<Operation>& checked, Overlay& overlay);
-};
-
-struct ReportReadiness {
-    using Operation = wire::ReportReadiness;
-    static constexpr Rule kRule{"node.report_readiness", 1};
-    static Verdict preflight(const Operation& operation, const Context& context);
-    static Verdict check(const Preflighted<Operation>& preflighted, const ReadView& view);
-    static Outcome apply(const Checked<Operation>& checked, Overlay& overlay);
-};
-
-struct ChangeNodeAddress {
-    using Operation = wire::ChangeNodeAddress;
-    static constexpr Rule kRule{"node.change_address", 1};
-    static Verdict preflight(const Operation& operation, const Context& context);
-    static Verdict check(const Preflighted<Operation>& preflighted, const ReadView& view);
-    static Outcome apply(const Checked<Operation>& checked, Overlay& overlay);
-};
 
 }  // namespace sanquan::contracts

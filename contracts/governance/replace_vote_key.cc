@@ -1,6 +1,7 @@
 // ReplaceVoteKey: after a theft, or when the log of the votes signed with the old key is lost (D7). The present epoch still
 // counts the old key; the next SetValidators takes up the new one, once the node has reported that it is up with it.
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/governance/nodes.h"
 #include "contracts/parties/key_records.h"
@@ -8,11 +9,12 @@
 
 namespace sanquan::contracts {
 
-Verdict ReplaceVoteKey::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict ReplaceVoteKeyContract::preflight(const Operation& operation, const Context& /*context*/) {
     return check_vote_key(operation.vote_key());
 }
 
-Verdict ReplaceVoteKey::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict ReplaceVoteKeyContract::check(const Preflighted<Operation>& preflighted,
+                                      const ReadView& view) {
     const auto& [operation, context] = preflighted;
     SANQUAN_TRY_PASS(require_own_node(view, context, operation.node()));
     if (!load_existing<wire::NodeRecord>(view, keys::node(operation.node())).has_vote_key()) {
@@ -35,7 +37,7 @@ KeyId set_vote_key(ByteView name, const wire::PublicKey& vote_key, Overlay& over
     return id;
 }
 
-Outcome ReplaceVoteKey::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome ReplaceVoteKeyContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& operation = checked.operation;
     const KeyId id = set_vote_key(operation.node(), operation.vote_key().key(), overlay);
     return {operation.node(), {fact("vote_key", id.hex()), fact("counts_from", "the next epoch")}};

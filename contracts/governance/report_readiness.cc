@@ -2,6 +2,7 @@
 // whether that is so; the root that stands beside the height shows later whether it was.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/governance/nodes.h"
@@ -9,11 +10,12 @@
 
 namespace sanquan::contracts {
 
-Verdict ReportReadiness::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict ReportReadinessContract::preflight(const Operation& operation, const Context& /*context*/) {
     return check_digest("state_root", operation.state_root());
 }
 
-Verdict ReportReadiness::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict ReportReadinessContract::check(const Preflighted<Operation>& preflighted,
+                                       const ReadView& view) {
     const auto& [operation, context] = preflighted;
     SANQUAN_TRY_PASS(require_own_node(view, context, operation.node()));
     if (is_recent(view, context, operation.height())) {
@@ -26,7 +28,7 @@ Verdict ReportReadiness::check(const Preflighted<Operation>& preflighted, const 
          parameter_fact(view, context, Parameter::kReadinessBlocks)});
 }
 
-Outcome ReportReadiness::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome ReportReadinessContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     const Bytes key = keys::node(operation.node());
     auto node = load_existing<wire::NodeRecord>(overlay, key);

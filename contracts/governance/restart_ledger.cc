@@ -4,6 +4,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/governance/epochs.h"
 #include "contracts/governance/governance.h"
@@ -97,7 +98,7 @@ ValidatorSet restarted_validators(const wire::RestartLedger& restart, const Read
     return set;
 }
 
-Verdict RestartLedger::preflight(const Operation& operation, const Context& context) {
+Verdict RestartLedgerContract::preflight(const Operation& operation, const Context& context) {
     if (!context.is_restart) {
         return refuse(Code::kLedgerRuns, {fact("height", context.height.value)});
     }
@@ -108,7 +109,8 @@ Verdict RestartLedger::preflight(const Operation& operation, const Context& cont
     return check_fresh_keys(operation);
 }
 
-Verdict RestartLedger::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict RestartLedgerContract::check(const Preflighted<Operation>& preflighted,
+                                     const ReadView& view) {
     const auto& [operation, context] = preflighted;
     SANQUAN_TRY_PASS(check_members(context.signers, view, context.block()));
     SANQUAN_TRY_PASS(check_validators(names_in(operation).nodes(), view, context));
@@ -126,7 +128,7 @@ Verdict RestartLedger::check(const Preflighted<Operation>& preflighted, const Re
     return check_next_set(operation, view, context);
 }
 
-Outcome RestartLedger::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome RestartLedgerContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     ValidatorSet set = restarted_validators(operation, overlay, context.block());
     std::uint64_t fresh_keys = 0;

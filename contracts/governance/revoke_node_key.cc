@@ -4,23 +4,25 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/governance/nodes.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 
-Verdict RevokeNodeKey::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict RevokeNodeKeyContract::preflight(const Operation& operation, const Context& /*context*/) {
     SANQUAN_TRY_PASS(check_digest("tls_key", operation.tls_key()));
     return check_reason(operation.reason());
 }
 
-Verdict RevokeNodeKey::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict RevokeNodeKeyContract::check(const Preflighted<Operation>& preflighted,
+                                     const ReadView& view) {
     const auto& [operation, context] = preflighted;
     Verdict not_own = require_own_node(view, context, operation.node());
     const bool is_authority =
         holds_role(view, context, context.sender, wire::INFORMATISATION_AUTHORITY);
-    if (not_own && !(not_own->code == Code::kNotNodeOwner && is_authority)) {
+    if (not_own.refused() && !(not_own.refusal().code == Code::kNotNodeOwner && is_authority)) {
         return not_own;
     }
     const auto node = load_existing<wire::NodeRecord>(view, keys::node(operation.node()));
@@ -34,7 +36,7 @@ Verdict RevokeNodeKey::check(const Preflighted<Operation>& preflighted, const Re
                                         {fact("first", "add the next key")});
 }
 
-Outcome RevokeNodeKey::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome RevokeNodeKeyContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     const Bytes key = keys::node(operation.node());
     auto node = load_existing<wire::NodeRecord>(overlay, key);

@@ -1,6 +1,7 @@
 // SubmitProposal: a member of the leading group, or its office, puts one action to the vote.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/governance/governance.h"
@@ -33,7 +34,7 @@ Verdict check_actions(const wire::SubmitProposal& proposal) {
 
 }  // namespace
 
-Verdict SubmitProposal::preflight(const Operation& operation, const Context& context) {
+Verdict SubmitProposalContract::preflight(const Operation& operation, const Context& context) {
     SANQUAN_TRY_PASS(check_reference(operation.reference()));
     SANQUAN_TRY_PASS(check_reason(operation.reason()));
     SANQUAN_TRY_PASS(check_actions(operation));
@@ -44,7 +45,8 @@ Verdict SubmitProposal::preflight(const Operation& operation, const Context& con
     return kPass;
 }
 
-Verdict SubmitProposal::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict SubmitProposalContract::check(const Preflighted<Operation>& preflighted,
+                                      const ReadView& view) {
     const auto& [operation, context] = preflighted;
     SANQUAN_TRY_PASS(require_any_role(view, context, {wire::LEADING_GROUP, wire::OFFICE}));
     SANQUAN_TRY_PASS(
@@ -58,7 +60,7 @@ Verdict SubmitProposal::check(const Preflighted<Operation>& preflighted, const R
     return check_action(operation, view, context);
 }
 
-Outcome SubmitProposal::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome SubmitProposalContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     const std::string id = make_id("GP", context);
     wire::ProposalRecord record;

@@ -1,8 +1,8 @@
 // AcceptDelivery 验收: the buyer confirms that what it received is what the seller stated.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
-#include "contracts/market/market.h"
 #include "contracts/market/market_rules.h"
 #include "ledger/model/state_keys.h"
 
@@ -13,9 +13,9 @@ Verdict AcceptDeliveryContract::preflight(const Operation& operation, const Cont
 }
 
 Verdict AcceptDeliveryContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
-    const auto [order, refusal] = find_order(view, stage.operation.order());
-    if (refusal) {
-        return refusal;
+    const auto [order, verdict] = find_order(view, stage.operation.order());
+    if (verdict.refused()) {
+        return verdict;
     }
     SANQUAN_TRY_PASS(require_buyer(order, stage.context));
     SANQUAN_TRY_PASS(require_order_status(order, wire::DELIVERED));

@@ -3,8 +3,8 @@
 // settled, or refunded on a complaint.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
-#include "contracts/market/market.h"
 #include "contracts/market/market_rules.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/state_keys.h"
@@ -17,15 +17,16 @@ Verdict CancelOrderContract::preflight(const Operation& operation, const Context
 
 Verdict CancelOrderContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
     const auto& context = stage.context;
-    const auto [order, refusal] = find_order(view, stage.operation.order());
-    if (refusal) {
-        return refusal;
+    const auto [order, verdict] = find_order(view, stage.operation.order());
+    if (verdict.refused()) {
+        return verdict;
     }
     SANQUAN_TRY_PASS(require_order_status(order, wire::FUNDED));
     if (context.sender == order.seller()) {
         return kPass;
     }
-    if (!require_arbiter(view, context, order) && may_deliver(view, context, order)) {
+    if (require_arbiter(view, context, order).passed() &&
+        may_deliver(view, context, order).refused()) {
         return kPass;
     }
     SANQUAN_TRY_PASS(require_buyer(order, context));

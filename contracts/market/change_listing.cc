@@ -1,8 +1,8 @@
 // ChangeListing: approval by the exchange, pause and resumption and delisting by the seller, revocation by an authority.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
-#include "contracts/market/market.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/rights/asset_rules.h"
 #include "ledger/base/limits.h"
@@ -72,9 +72,9 @@ Verdict ChangeListingContract::preflight(const Operation& operation, const Conte
 
 Verdict ChangeListingContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
     const auto& operation = stage.operation;
-    const auto [listing, refusal] = find_listing(view, operation.listing());
-    if (refusal) {
-        return refusal;
+    const auto [listing, verdict] = find_listing(view, operation.listing());
+    if (verdict.refused()) {
+        return verdict;
     }
     SANQUAN_TRY_PASS(check_actor(view, listing, operation.change(), stage.context));
     if (operation.change() != wire::REVOKE_LISTING) {

@@ -1,8 +1,8 @@
 // Complain 投诉: the buyer disputes a delivery before the acceptance deadline; the escrow stays until it is resolved.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
-#include "contracts/market/market.h"
 #include "contracts/market/market_rules.h"
 #include "ledger/model/state_keys.h"
 
@@ -14,9 +14,9 @@ Verdict ComplainContract::preflight(const Operation& operation, const Context& /
 }
 
 Verdict ComplainContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
-    const auto [order, refusal] = find_order(view, stage.operation.order());
-    if (refusal) {
-        return refusal;
+    const auto [order, verdict] = find_order(view, stage.operation.order());
+    if (verdict.refused()) {
+        return verdict;
     }
     SANQUAN_TRY_PASS(require_buyer(order, stage.context));
     SANQUAN_TRY_PASS(require_order_status(order, wire::DELIVERED));

@@ -2,8 +2,8 @@
 // still be traded, under a right that it still has.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
-#include "contracts/market/market.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/rights/reservation.h"
 #include "ledger/model/state_keys.h"
@@ -15,9 +15,9 @@ Verdict DeliverContract::preflight(const Operation& operation, const Context& /*
 }
 
 Verdict DeliverContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
-    const auto [order, refusal] = find_order(view, stage.operation.order());
-    if (refusal) {
-        return refusal;
+    const auto [order, verdict] = find_order(view, stage.operation.order());
+    if (verdict.refused()) {
+        return verdict;
     }
     SANQUAN_TRY_PASS(require_seller(order, stage.context));
     SANQUAN_TRY_PASS(require_order_status(order, wire::FUNDED));

@@ -2,8 +2,8 @@
 // is what the offline voucher file proves.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
-#include "contracts/market/market.h"
 #include "contracts/market/market_rules.h"
 #include "ledger/model/state_keys.h"
 
@@ -15,9 +15,9 @@ Verdict IssueVoucherContract::preflight(const Operation& /*operation*/,
 }
 
 Verdict IssueVoucherContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
-    const auto [order, refusal] = find_order(view, stage.operation.order());
-    if (refusal) {
-        return refusal;
+    const auto [order, verdict] = find_order(view, stage.operation.order());
+    if (verdict.refused()) {
+        return verdict;
     }
     SANQUAN_TRY_PASS(require_exchange(view, stage.context, order));
     if (order.status() != wire::SETTLED) {

@@ -15,7 +15,7 @@ namespace sanquan::contracts {
 template <typename Record>
 struct Found {
     Record record;
-    Verdict refusal;
+    Verdict verdict;
 };
 
 Found<wire::ListingRecord> find_listing(const ReadView& view,
@@ -47,15 +47,6 @@ Verdict require_open(const ReadView& view, const Context& context,
 // owns no part of the asset or of its sources: kSelfDeal.
 Verdict require_impartial_exchange(const ReadView& view, const wire::CreateListing& terms,
                                    const std::string& party);
-
-// kFranchiseNeeded when somebody else holds an exclusive franchise of the sector in force.
-Verdict require_franchise(const ReadView& view, const Context& context, std::string_view sector,
-                          const std::string& seller);
-
-// Who certifies, grades and reviews the data of others neither sells it nor is paid for its use, whatever the
-// way: kRolesIncompatible. What an authority owns, others have judged.
-Verdict require_no_judge(const ReadView& view, const Context& context, const std::string& code,
-                         const std::string& seller);
 
 // The seller holds the listing's grant, live, with LIST and PRICE, and exclusive when the offer is, and is no
 // authority that judges the asset: kRolesIncompatible and codes of may_act_under.

@@ -1,8 +1,8 @@
 // Negotiate: the contract negotiation of the Dataspace Protocol (2025-1, section 7), each message a signed operation.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
-#include "contracts/market/market.h"
 #include "contracts/market/market_rules.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/state_keys.h"
@@ -54,9 +54,9 @@ bool carries_price(wire::NegotiationMessage message) {
 
 Verdict check_opening(const Preflighted<wire::Negotiate>& stage, const ReadView& view) {
     const auto& operation = stage.operation;
-    const auto [listing, refusal] = find_listing(view, operation.listing());
-    if (refusal) {
-        return refusal;
+    const auto [listing, verdict] = find_listing(view, operation.listing());
+    if (verdict.refused()) {
+        return verdict;
     }
     SANQUAN_TRY_PASS(require_open(view, stage.context, listing));
     if (listing.seller() == stage.context.sender) {

@@ -3,9 +3,9 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
-#include "contracts/market/market.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/money/balances.h"
 #include "contracts/rights/asset_rules.h"
@@ -91,9 +91,9 @@ Verdict PlaceOrderContract::check(const Preflighted<Operation>& stage, const Rea
     SANQUAN_TRY_PASS(
         require_unused_reference(view, context, "order", operation.client_reference()));
     SANQUAN_TRY_PASS(check_deadline(operation, context, view));
-    const auto [listing, refusal] = find_listing(view, operation.listing());
-    if (refusal) {
-        return refusal;
+    const auto [listing, verdict] = find_listing(view, operation.listing());
+    if (verdict.refused()) {
+        return verdict;
     }
     SANQUAN_TRY_PASS(require_open(view, context, listing));
     if (listing.seller() == context.sender) {

@@ -1,8 +1,8 @@
 // RecordApplication 应用与发布: the buyer records what it built or published from the data, under the order that it cites.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
-#include "contracts/market/market.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/rights/asset_rules.h"
 #include "ledger/base/limits.h"
@@ -28,9 +28,9 @@ Verdict RecordApplicationContract::check(const Preflighted<Operation>& stage,
                                          const ReadView& view) {
     const auto& operation = stage.operation;
     const auto& context = stage.context;
-    const auto [order, refusal] = find_order(view, operation.order());
-    if (refusal) {
-        return refusal;
+    const auto [order, verdict] = find_order(view, operation.order());
+    if (verdict.refused()) {
+        return verdict;
     }
     SANQUAN_TRY_PASS(require_buyer(order, context));
     if (order.status() != wire::SETTLED) {

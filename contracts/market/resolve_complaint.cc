@@ -2,8 +2,8 @@
 // counts as accepted).
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
-#include "contracts/market/market.h"
 #include "contracts/market/market_rules.h"
 #include "ledger/model/state_keys.h"
 
@@ -15,9 +15,9 @@ Verdict ResolveComplaintContract::preflight(const Operation& operation,
 }
 
 Verdict ResolveComplaintContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
-    const auto [order, refusal] = find_order(view, stage.operation.order());
-    if (refusal) {
-        return refusal;
+    const auto [order, verdict] = find_order(view, stage.operation.order());
+    if (verdict.refused()) {
+        return verdict;
     }
     SANQUAN_TRY_PASS(require_arbiter(view, stage.context, order));
     return require_order_status(order, wire::COMPLAINED);

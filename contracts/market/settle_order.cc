@@ -5,8 +5,8 @@
 // ends, holds it up. The parts sum to the price exactly: largest remainder, ties to the earlier share (ledger/base/amount.h).
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
-#include "contracts/market/market.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/money/balances.h"
 #include "contracts/rights/asset_rules.h"
@@ -65,13 +65,13 @@ Verdict SettleOrderContract::preflight(const Operation& /*operation*/, const Con
 
 Verdict SettleOrderContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
     const auto& context = stage.context;
-    const auto [order, refusal] = find_order(view, stage.operation.order());
-    if (refusal) {
-        return refusal;
+    const auto [order, verdict] = find_order(view, stage.operation.order());
+    if (verdict.refused()) {
+        return verdict;
     }
     const bool is_settler = context.sender == order.seller() || context.sender == order.buyer() ||
-                            !require_exchange(view, context, order);
-    if (!is_settler && require_arbiter(view, context, order)) {
+                            require_exchange(view, context, order).passed();
+    if (!is_settler && require_arbiter(view, context, order).refused()) {
         return require_exchange(view, context, order);
     }
     SANQUAN_TRY_PASS(check_ripe(order, context.time));

@@ -10,8 +10,8 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
-#include "contracts/market/ownership.h"
 #include "contracts/money/balances.h"
 #include "contracts/money/mandate.h"
 #include "contracts/rights/asset_records.h"
@@ -106,12 +106,13 @@ Verdict check_not_broker_and_party(const wire::TradeOwnership& operation,
 
 }  // namespace
 
-Verdict TradeOwnership::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict TradeOwnershipContract::preflight(const Operation& operation, const Context& /*context*/) {
     SANQUAN_TRY_PASS(check_money(operation.price()));
     return check_reference(operation.client_reference());
 }
 
-Verdict TradeOwnership::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict TradeOwnershipContract::check(const Preflighted<Operation>& preflighted,
+                                      const ReadView& view) {
     const auto& [operation, context] = preflighted;
     SANQUAN_TRY_PASS(
         require_unused_reference(view, context, kTradeReference, operation.client_reference()));
@@ -153,7 +154,7 @@ Verdict TradeOwnership::check(const Preflighted<Operation>& preflighted, const R
     return require_funds(view, operation.buyer(), operation.price());
 }
 
-Outcome TradeOwnership::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome TradeOwnershipContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     auto asset = load_existing<wire::AssetRecord>(overlay, keys::asset(operation.asset()));
     debit(overlay, operation.buyer(), operation.price());

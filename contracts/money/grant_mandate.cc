@@ -3,6 +3,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/money/mandate.h"
@@ -82,7 +83,7 @@ Verdict check_price_min(const wire::GrantMandate& operation) {
 
 }  // namespace
 
-Verdict GrantMandate::preflight(const Operation& operation, const Context& context) {
+Verdict GrantMandateContract::preflight(const Operation& operation, const Context& context) {
     SANQUAN_TRY_PASS(check_reference(operation.reference()));
     SANQUAN_TRY_PASS(check_money(operation.price_max()));
     SANQUAN_TRY_PASS(check_price_min(operation));
@@ -104,7 +105,8 @@ Verdict GrantMandate::preflight(const Operation& operation, const Context& conte
     return kPass;
 }
 
-Verdict GrantMandate::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict GrantMandateContract::check(const Preflighted<Operation>& preflighted,
+                                    const ReadView& view) {
     const auto& [operation, context] = preflighted;
     SANQUAN_TRY_PASS(
         require_unused_reference(view, context, kMandateReference, operation.reference()));
@@ -123,7 +125,7 @@ Verdict GrantMandate::check(const Preflighted<Operation>& preflighted, const Rea
     return require_new(view, keys::mandate(make_id("M", context)));
 }
 
-Outcome GrantMandate::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome GrantMandateContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     const std::string id = make_id("M", context);
     wire::MandateRecord mandate;

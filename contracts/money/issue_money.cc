@@ -1,8 +1,8 @@
 // IssueMoney: a settlement bank puts money of its own books onto the ledger.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/money/balances.h"
-#include "contracts/money/money.h"
 #include "contracts/money/supply.h"
 
 namespace sanquan::contracts {
@@ -16,7 +16,7 @@ Amount issue_max() { return *Amount(1ULL << 44U).times(1ULL << 44U); }
 
 }  // namespace
 
-Verdict IssueMoney::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict IssueMoneyContract::preflight(const Operation& operation, const Context& /*context*/) {
     SANQUAN_TRY_PASS(check_money(operation.money()));
     if (amount_of(operation.money()).is_zero()) {
         return refuse(Code::kAmountZero);
@@ -28,7 +28,7 @@ Verdict IssueMoney::preflight(const Operation& operation, const Context& /*conte
     return check_reference(operation.reference());
 }
 
-Verdict IssueMoney::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict IssueMoneyContract::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
     const auto& [operation, context] = preflighted;
     SANQUAN_TRY_PASS(require_role(view, context, wire::SETTLEMENT_BANK));
     SANQUAN_TRY_PASS(
@@ -43,7 +43,7 @@ Verdict IssueMoney::check(const Preflighted<Operation>& preflighted, const ReadV
     return kPass;
 }
 
-Outcome IssueMoney::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome IssueMoneyContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     Supply supply = supply_of(overlay, operation.money().currency());
     supply.issued = *supply.issued.plus(amount_of(operation.money()));

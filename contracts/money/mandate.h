@@ -25,20 +25,4 @@ Verdict require_mandate(const ReadView& view, const Context& context, ByteView p
 Verdict require_consent(const ReadView& view, const Context& context, ByteView party, Side side,
                         ByteView asset, const wire::Money& price);
 
-struct GrantMandate {
-    using Operation = wire::GrantMandate;
-    static constexpr Rule kRule{"mandate.grant", 1};
-    static Verdict preflight(const Operation& operation, const Context& context);
-    static Verdict check(const Preflighted<Operation>& preflighted, const ReadView& view);
-    static Outcome apply(const Checked<Operation>& checked, Overlay& overlay);
-};
-
-struct RevokeMandate {
-    using Operation = wire::RevokeMandate;
-    static constexpr Rule kRule{"mandate.revoke", 1};
-    static Verdict preflight(const Operation& operation, const Context& context);
-    static Verdict check(const Preflighted<Operation>& preflighted, const ReadView& view);
-    static Outcome apply(const Checked<Operation>& checked, Overlay& overlay);
-};
-
 }  // namespace sanquan::contracts

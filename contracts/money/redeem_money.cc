@@ -1,8 +1,8 @@
 // RedeemMoney: a settlement bank takes money off the ledger and pays it out of its own books.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/money/balances.h"
-#include "contracts/money/money.h"
 #include "contracts/money/supply.h"
 
 namespace sanquan::contracts {
@@ -12,7 +12,7 @@ constexpr ByteView kRedeemReference = "redeem";
 
 }  // namespace
 
-Verdict RedeemMoney::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict RedeemMoneyContract::preflight(const Operation& operation, const Context& /*context*/) {
     SANQUAN_TRY_PASS(check_money(operation.money()));
     if (amount_of(operation.money()).is_zero()) {
         return refuse(Code::kAmountZero);
@@ -20,7 +20,8 @@ Verdict RedeemMoney::preflight(const Operation& operation, const Context& /*cont
     return check_reference(operation.reference());
 }
 
-Verdict RedeemMoney::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict RedeemMoneyContract::check(const Preflighted<Operation>& preflighted,
+                                   const ReadView& view) {
     const auto& [operation, context] = preflighted;
     SANQUAN_TRY_PASS(require_role(view, context, wire::SETTLEMENT_BANK));
     SANQUAN_TRY_PASS(
@@ -31,7 +32,7 @@ Verdict RedeemMoney::check(const Preflighted<Operation>& preflighted, const Read
     return require_funds(view, operation.from(), operation.money());
 }
 
-Outcome RedeemMoney::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome RedeemMoneyContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     Supply supply = supply_of(overlay, operation.money().currency());
     const auto redeemed = supply.redeemed.plus(amount_of(operation.money()));

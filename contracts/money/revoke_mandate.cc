@@ -1,6 +1,7 @@
 // RevokeMandate: the grantor ends a mandate; the next operation already finds it revoked.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/money/mandate.h"
 #include "ledger/codec/state_party.pb.h"
@@ -8,12 +9,13 @@
 
 namespace sanquan::contracts {
 
-Verdict RevokeMandate::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict RevokeMandateContract::preflight(const Operation& operation, const Context& /*context*/) {
     return operation.mandate().empty() ? refuse(Code::kMissingField, {fact("field", "mandate")})
                                        : kPass;
 }
 
-Verdict RevokeMandate::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict RevokeMandateContract::check(const Preflighted<Operation>& preflighted,
+                                     const ReadView& view) {
     const auto& [operation, context] = preflighted;
     const auto mandate = load<wire::MandateRecord>(view, keys::mandate(operation.mandate()));
     if (!mandate) {
@@ -30,7 +32,7 @@ Verdict RevokeMandate::check(const Preflighted<Operation>& preflighted, const Re
     return kPass;
 }
 
-Outcome RevokeMandate::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome RevokeMandateContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     const Bytes key = keys::mandate(operation.mandate());
     auto mandate = load_existing<wire::MandateRecord>(overlay, key);

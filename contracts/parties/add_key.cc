@@ -1,26 +1,26 @@
 // AddKey: an organisation registers a further key of its own.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/parties/key_records.h"
-#include "contracts/parties/party.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/model/wire_keys.h"
 
 namespace sanquan::contracts {
 
-Verdict AddKey::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict AddKeyContract::preflight(const Operation& operation, const Context& /*context*/) {
     return check_registrations(only(operation.key()));
 }
 
-Verdict AddKey::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict AddKeyContract::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
     const auto& [operation, context] = preflighted;
     const auto organisation =
         load_existing<wire::OrganisationRecord>(view, keys::organisation(context.sender));
     return check_new_keys(only(operation.key()), context.sender, organisation, view, context);
 }
 
-Outcome AddKey::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome AddKeyContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     const Bytes key = keys::organisation(context.sender);
     auto organisation = load_existing<wire::OrganisationRecord>(overlay, key);

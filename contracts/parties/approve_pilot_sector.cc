@@ -2,6 +2,7 @@
 // names its lead.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/parties/roles.h"
 #include "ledger/model/state_keys.h"
@@ -16,7 +17,8 @@ bool is_pilot_code(ByteView code) {
 
 }  // namespace
 
-Verdict ApprovePilotSector::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict ApprovePilotSectorContract::preflight(const Operation& operation,
+                                              const Context& /*context*/) {
     if (!is_pilot_code(operation.code())) {
         return refuse(Code::kBadSectorCode, {fact("code", operation.code())});
     }
@@ -28,7 +30,8 @@ Verdict ApprovePilotSector::preflight(const Operation& operation, const Context&
     return check_reason(operation.reason());
 }
 
-Verdict ApprovePilotSector::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict ApprovePilotSectorContract::check(const Preflighted<Operation>& preflighted,
+                                          const ReadView& view) {
     const auto& [operation, context] = preflighted;
     SANQUAN_TRY_PASS(require_role(view, context, wire::INFORMATISATION_AUTHORITY));
     if (exists(view, keys::sector(operation.code()))) {
@@ -37,7 +40,7 @@ Verdict ApprovePilotSector::check(const Preflighted<Operation>& preflighted, con
     return require_active(view, context, operation.lead());
 }
 
-Outcome ApprovePilotSector::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome ApprovePilotSectorContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     wire::SectorRecord sector;
     *sector.mutable_name() = operation.name();

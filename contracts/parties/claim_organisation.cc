@@ -6,9 +6,9 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/parties/key_records.h"
-#include "contracts/parties/party.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -31,7 +31,8 @@ Verdict check_second_signature(const wire::ClaimOrganisation& operation, const C
 
 }  // namespace
 
-Verdict ClaimOrganisation::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict ClaimOrganisationContract::preflight(const Operation& operation,
+                                             const Context& /*context*/) {
     SANQUAN_TRY_PASS(check_digest("evidence", operation.evidence()));
     if (operation.threshold() == 0 ||
         operation.threshold() > static_cast<std::uint32_t>(operation.keys_size())) {
@@ -42,7 +43,8 @@ Verdict ClaimOrganisation::preflight(const Operation& operation, const Context& 
     return check_registrations(operation.keys());
 }
 
-Verdict ClaimOrganisation::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict ClaimOrganisationContract::check(const Preflighted<Operation>& preflighted,
+                                         const ReadView& view) {
     const auto& [operation, context] = preflighted;
     SANQUAN_TRY_PASS(require_role(view, context, wire::INFORMATISATION_AUTHORITY));
     SANQUAN_TRY_PASS(require_registered(view, operation.id()));
@@ -58,7 +60,7 @@ Verdict ClaimOrganisation::check(const Preflighted<Operation>& preflighted, cons
     return check_new_keys(operation.keys(), operation.id(), {}, view, context);
 }
 
-Outcome ClaimOrganisation::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome ClaimOrganisationContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     const Bytes key = keys::organisation(operation.id());
     auto organisation = load_existing<wire::OrganisationRecord>(overlay, key);

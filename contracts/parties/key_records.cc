@@ -5,7 +5,6 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
-#include "contracts/governance/nodes.h"
 #include "ledger/model/key_possession.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/model/wire_keys.h"
@@ -145,6 +144,13 @@ void mark_revoked(ByteView key_id, ByteView reason, const Context& context, Over
     record.set_revoked_by(context.sender);
     record.set_reason(std::string(reason));
     store(overlay, key, record);
+}
+
+Verdict require_new_node_key(const ReadView& view, ByteView key) {
+    const auto owner = load<wire::ReferenceRecord>(view, keys::node_key(key));
+    return owner
+               ? refuse(Code::kNodeKeyTaken, {hex_fact("key", key), fact("node", owner->subject())})
+               : kPass;
 }
 
 }  // namespace sanquan::contracts

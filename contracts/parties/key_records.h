@@ -49,4 +49,7 @@ void add_keys(const google::protobuf::RepeatedPtrField<wire::KeyRegistration>& r
 // Marks the key as revoked by the sender; the caller takes it off its organisation's list.
 void mark_revoked(ByteView key_id, ByteView reason, const Context& context, Overlay& overlay);
 
+// No node has or had the key (a TLS key's digest or a vote key's id): kNodeKeyTaken.
+Verdict require_new_node_key(const ReadView& view, ByteView key);
+
 }  // namespace sanquan::contracts

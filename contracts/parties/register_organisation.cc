@@ -2,9 +2,9 @@
 // members.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/parties/key_records.h"
-#include "contracts/parties/party.h"
 #include "contracts/parties/roles.h"
 #include "ledger/model/organisation_id.h"
 #include "ledger/model/state_keys.h"
@@ -12,7 +12,7 @@
 namespace sanquan::contracts {
 namespace {
 
-using Operation = RegisterOrganisation::Operation;
+using Operation = wire::RegisterOrganisation;
 
 Verdict check_names(const Operation& operation) {
     const auto& name = operation.name();
@@ -40,7 +40,8 @@ bool is_informatisation_authority(const ReadView& view, const Context& context) 
 
 }  // namespace
 
-Verdict RegisterOrganisation::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict RegisterOrganisationContract::preflight(const Operation& operation,
+                                                const Context& /*context*/) {
     SANQUAN_TRY_PASS(pass_or_refuse(check_organisation_id(operation.id()), "id"));
     if (operation.kind() == wire::ORGANISATION_KIND_UNSPECIFIED ||
         !wire::OrganisationKind_IsValid(operation.kind())) {
@@ -64,8 +65,8 @@ Verdict RegisterOrganisation::preflight(const Operation& operation, const Contex
     return check_registrations(operation.keys());
 }
 
-Verdict RegisterOrganisation::check(const Preflighted<Operation>& preflighted,
-                                    const ReadView& view) {
+Verdict RegisterOrganisationContract::check(const Preflighted<Operation>& preflighted,
+                                            const ReadView& view) {
     const auto& [operation, context] = preflighted;
     SANQUAN_TRY_PASS(
         require_any_role(view, context, {wire::INFORMATISATION_AUTHORITY, wire::EXCHANGE}));
@@ -82,7 +83,7 @@ Verdict RegisterOrganisation::check(const Preflighted<Operation>& preflighted,
     return check_new_keys(operation.keys(), operation.id(), {}, view, context);
 }
 
-Outcome RegisterOrganisation::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome RegisterOrganisationContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     wire::OrganisationRecord record;
     *record.mutable_name() = operation.name();

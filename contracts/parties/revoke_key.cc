@@ -5,28 +5,28 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/parties/key_records.h"
-#include "contracts/parties/party.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 namespace {
 
-const std::string& owner_of(const RevokeKey::Operation& operation, const Context& context) {
+const std::string& owner_of(const wire::RevokeKey& operation, const Context& context) {
     return operation.organisation().empty() ? context.sender : operation.organisation();
 }
 
 }  // namespace
 
-Verdict RevokeKey::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict RevokeKeyContract::preflight(const Operation& operation, const Context& /*context*/) {
     if (operation.key_id().size() != kKeyIdBytes) {
         return refuse(Code::kBadLength, {fact("field", "key_id")}, {fact("bytes", kKeyIdBytes)});
     }
     return check_reason(operation.reason());
 }
 
-Verdict RevokeKey::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict RevokeKeyContract::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
     const auto& [operation, context] = preflighted;
     const std::string& owner = owner_of(operation, context);
     if (owner != context.sender) {
@@ -60,7 +60,7 @@ Verdict RevokeKey::check(const Preflighted<Operation>& preflighted, const ReadVi
     return kPass;
 }
 
-Outcome RevokeKey::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome RevokeKeyContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     const std::string& owner = owner_of(operation, context);
     mark_revoked(operation.key_id(), operation.reason(), context, overlay);

@@ -7,7 +7,6 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
-#include "contracts/governance/governance.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {

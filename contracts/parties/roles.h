@@ -32,28 +32,4 @@ void write_grant(const wire::GrantRole& grant, ByteView granted_by, const Contex
                  Overlay& overlay);
 void write_revocation(const wire::RevokeRole& revocation, Overlay& overlay);
 
-struct GrantRole {
-    using Operation = wire::GrantRole;
-    static constexpr Rule kRule{"party.grant_role", 1};
-    static Verdict preflight(const Operation& operation, const Context& context);
-    static Verdict check(const Preflighted<Operation>& preflighted, const ReadView& view);
-    static Outcome apply(const Checked<Operation>& checked, Overlay& overlay);
-};
-
-struct RevokeRole {
-    using Operation = wire::RevokeRole;
-    static constexpr Rule kRule{"party.revoke_role", 1};
-    static Verdict preflight(const Operation& operation, const Context& context);
-    static Verdict check(const Preflighted<Operation>& preflighted, const ReadView& view);
-    static Outcome apply(const Checked<Operation>& checked, Overlay& overlay);
-};
-
-struct ApprovePilotSector {
-    using Operation = wire::ApprovePilotSector;
-    static constexpr Rule kRule{"governance.approve_pilot_sector", 1};
-    static Verdict preflight(const Operation& operation, const Context& context);
-    static Verdict check(const Preflighted<Operation>& preflighted, const ReadView& view);
-    static Outcome apply(const Checked<Operation>& checked, Overlay& overlay);
-};
-
 }  // namespace sanquan::contracts

@@ -2,21 +2,22 @@
 // as it needed until now, so that one stolen key cannot lower the bar.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/parties/key_records.h"
-#include "contracts/parties/party.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 
-Verdict SetThreshold::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict SetThresholdContract::preflight(const Operation& operation, const Context& /*context*/) {
     return operation.threshold() == 0
                ? refuse(Code::kBadThreshold, {fact("threshold", std::uint64_t{0})},
                         {fact("at_least", std::uint64_t{1})})
                : kPass;
 }
 
-Verdict SetThreshold::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict SetThresholdContract::check(const Preflighted<Operation>& preflighted,
+                                    const ReadView& view) {
     const auto& [operation, context] = preflighted;
     const auto organisation =
         load_existing<wire::OrganisationRecord>(view, keys::organisation(context.sender));
@@ -29,7 +30,7 @@ Verdict SetThreshold::check(const Preflighted<Operation>& preflighted, const Rea
                   {fact("at_most", live)});
 }
 
-Outcome SetThreshold::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome SetThresholdContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     const Bytes key = keys::organisation(context.sender);
     auto organisation = load_existing<wire::OrganisationRecord>(overlay, key);

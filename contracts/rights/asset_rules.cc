@@ -272,4 +272,36 @@ void transfer_ownership(Overlay& overlay, std::string_view code, wire::AssetReco
     store(overlay, keys::asset(code), asset);
 }
 
+Verdict require_franchise(const ReadView& view, const Context& context, std::string_view sector,
+                          const std::string& seller) {
+    const auto record = load<wire::SectorRecord>(view, keys::sector(sector));
+    if (!record) {
+        return kPass;
+    }
+    for (const auto& id : record->franchises()) {
+        const auto franchise = load<wire::FranchiseRecord>(view, keys::franchise(id));
+        if (franchise && franchise->exclusive() && franchise->platform() != seller &&
+            context.time.value >= franchise->valid_from_ms() &&
+            context.time.value < franchise->valid_until_ms()) {
+            return refuse(Code::kFranchiseNeeded,
+                          {fact("sector", sector), fact("seller", seller), fact("franchise", id)},
+                          {fact("seller", franchise->platform())});
+        }
+    }
+    return kPass;
+}
+
+Verdict require_no_judge(const ReadView& view, const Context& context, const std::string& code,
+                         const std::string& seller) {
+    const auto asset = load_existing<wire::AssetRecord>(view, keys::asset(code));
+    const bool is_judge = authority_of_sector(view, context, seller, sector_of(code)).passed() ||
+                          holds_role(view, context, seller, wire::SECRECY_AUTHORITY) ||
+                          holds_role(view, context, seller, wire::CYBER_SECURITY_AUTHORITY) ||
+                          holds_role(view, context, seller, wire::INFORMATISATION_AUTHORITY);
+    return is_judge && share_of(asset, seller) == 0
+               ? refuse(Code::kRolesIncompatible,
+                        {fact("seller", seller), fact("sector", sector_of(code))})
+               : kPass;
+}
+
 }  // namespace sanquan::contracts

@@ -115,4 +115,13 @@ void advance_stage(Overlay& overlay, std::string_view code, wire::Stage stage);
 void transfer_ownership(Overlay& overlay, std::string_view code, wire::AssetRecord asset,
                         const std::string& buyer);
 
+// kFranchiseNeeded when somebody else holds an exclusive franchise of the sector in force.
+Verdict require_franchise(const ReadView& view, const Context& context, std::string_view sector,
+                          const std::string& seller);
+
+// Who certifies, grades and reviews the data of others neither sells it nor is paid for its use, whatever the
+// way: kRolesIncompatible. What an authority owns, others have judged.
+Verdict require_no_judge(const ReadView& view, const Context& context, const std::string& code,
+                         const std::string& seller);
+
 }  // namespace sanquan::contracts

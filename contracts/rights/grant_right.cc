@@ -2,9 +2,9 @@
 // with a scope.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/grants.h"
-#include "contracts/rights/rights.h"
 
 namespace sanquan::contracts {
 

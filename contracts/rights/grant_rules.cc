@@ -63,7 +63,7 @@ rights::AssetState state_of(const ReadView& view, const Context& context, std::s
     if (!is_certified(asset.status())) {
         return rights::AssetState::kNotCertified;
     }
-    if (certified(view, context, code)) {
+    if (certified(view, context, code).refused()) {
         return rights::AssetState::kHalted;
     }
     const bool franchised = exclusive_franchise(view, context, sector_of(code)).has_value();
@@ -153,10 +153,10 @@ Verdict chain_in_force(const ReadView& view, const Context& context,
             parameter(view, context, Parameter::kUsageEndsWithOperation) == 0) {
             return kPass;
         }
-        if (const Verdict dead = in_force(context, chain[i], running)) {
+        if (const Verdict dead = in_force(context, chain[i], running); dead.refused()) {
             return refuse(Code::kParentGrantEnded,
                           {fact("grant", chain.front().id), fact("parent_grant", chain[i].id),
-                           fact("because", text(dead->code))});
+                           fact("because", text(dead.refusal().code))});
         }
     }
     return kPass;
@@ -262,10 +262,10 @@ Code decide_by_grants(const ReadView& view, const Context& context, std::string_
     for (int i = held ? held->grants_size() - 1 : -1; i >= 0; --i) {
         const Verdict verdict =
             may_act_under(view, context, held->grants(i), organisation, asset, action, exclusivity);
-        if (!verdict) {
+        if (verdict.passed()) {
             return Code::kOk;
         }
-        nearest = verdict->code;
+        nearest = verdict.refusal().code;
     }
     return nearest;
 }
@@ -274,7 +274,7 @@ Verdict holds_right(const ReadView& view, const Context& context, std::string_vi
                     std::string_view asset, wire::Action action, Exclusivity exclusivity) {
     SANQUAN_TRY_PASS(require_asset(view, asset));
     const Verdict as_owner = owner_may(view, context, organisation, asset, action);
-    if (!as_owner) {
+    if (as_owner.passed()) {
         return kPass;
     }
     const Code by_grants =
@@ -282,7 +282,7 @@ Verdict holds_right(const ReadView& view, const Context& context, std::string_vi
     if (by_grants == Code::kOk) {
         return kPass;
     }
-    const Code nearest = by_grants == Code::kNoSuchGrant ? as_owner->code : by_grants;
+    const Code nearest = by_grants == Code::kNoSuchGrant ? as_owner.refusal().code : by_grants;
     // The precise reason why nobody may act on the asset now is worth more than "no right".
     if (nearest != Code::kActionForbidden) {
         SANQUAN_TRY_PASS(certified(view, context, asset));

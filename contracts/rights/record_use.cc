@@ -9,12 +9,12 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/odrl/odrl_constraint.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"
-#include "contracts/rights/rights.h"
 #include "contracts/rights/use_payment.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/state_market.pb.h"
@@ -80,9 +80,10 @@ Verdict check_link(const wire::RecordUse& operation, const Context& context, con
     facts.spatial = operation.spatial();
     facts.paid = operation.has_paid() ? &operation.paid() : nullptr;
     Verdict verdict = permits(link.record.constraints(), facts);
-    if (verdict) {
-        verdict->facts.push_back(fact(link.id == link.record.asset() ? "asset" : "grant", link.id));
-        verdict->facts.push_back(fact("used_before", before));
+    if (verdict.refused()) {
+        verdict.refusal().facts.push_back(
+            fact(link.id == link.record.asset() ? "asset" : "grant", link.id));
+        verdict.refusal().facts.push_back(fact("used_before", before));
     }
     return verdict;
 }

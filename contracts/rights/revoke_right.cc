@@ -6,10 +6,10 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"
-#include "contracts/rights/rights.h"
 #include "ledger/model/asset_code.h"
 
 namespace sanquan::contracts {
@@ -18,7 +18,7 @@ namespace {
 
 bool may_revoke(const ReadView& view, const Context& context, const wire::GrantRecord& grant) {
     const std::string& sender = context.sender;
-    const bool is_owner = !owner_may(view, context, sender, grant.asset(), wire::VETO);
+    const bool is_owner = owner_may(view, context, sender, grant.asset(), wire::VETO).passed();
     const bool passed_it_on = !grant.parent().empty() && sender == grant.grantor();
     if (is_owner || passed_it_on) {
         // What was sold and paid for is not taken back by those who sold it.
@@ -26,7 +26,7 @@ bool may_revoke(const ReadView& view, const Context& context, const wire::GrantR
             return context.signers.contains(grant.holder());
         }
         // Nor is anything by who has lost the right since, but for cause.
-        if (is_owner || !chain_in_force(view, context, term_chain(view, grant.parent()))) {
+        if (is_owner || chain_in_force(view, context, term_chain(view, grant.parent())).passed()) {
             return true;
         }
     }
@@ -37,7 +37,7 @@ bool may_revoke(const ReadView& view, const Context& context, const wire::GrantR
             return true;
         }
     }
-    return !authority_of_sector(view, context, sender, sector_of(grant.asset()));
+    return authority_of_sector(view, context, sender, sector_of(grant.asset())).passed();
 }
 
 }  // namespace

@@ -13,7 +13,9 @@ namespace {
 const std::string kNobody;
 const std::set<std::string> kNoSigners;
 
-Code code_of(const Verdict& verdict) { return verdict ? verdict->code : Code::kOk; }
+Code code_of(const Verdict& verdict) {
+    return verdict.refused() ? verdict.refusal().code : Code::kOk;
+}
 
 HeldGrant describe(const ReadView& view, const Context& context, const std::string& id) {
     HeldGrant held;
@@ -47,7 +49,7 @@ Context question_context(const BlockContext& block) {
 std::optional<AssetRights> rights_on_asset(const ReadView& view, const BlockContext& block,
                                            std::string_view asset,
                                            std::optional<std::uint32_t> page) {
-    if (require_asset(view, asset)) {
+    if (require_asset(view, asset).refused()) {
         return std::nullopt;
     }
     const Context context = question_context(block);

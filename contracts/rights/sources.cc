@@ -74,13 +74,13 @@ Verdict sources_granted(const ReadView& view, const Context& context,
                           {fact("grants_of_sources_at_most", grants_max)});
         }
         Verdict dead = chain_in_force(view, context, chain);
-        if (!dead) {
+        if (dead.passed()) {
             dead = certified(view, context, source.asset());
         }
-        if (dead) {
+        if (dead.refused()) {
             return refuse(Code::kParentGrantEnded,
                           {fact("input", source.asset()), fact("grant", source.grant()),
-                           fact("because", text(dead->code))});
+                           fact("because", text(dead.refusal().code))});
         }
     }
     return kPass;

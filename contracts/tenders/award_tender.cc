@@ -4,6 +4,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/tenders/franchises.h"
 #include "contracts/tenders/tender.h"
@@ -40,11 +41,12 @@ void extend_role(const wire::FranchiseRecord& franchise, const std::string& id,
 
 }  // namespace
 
-Verdict AwardTender::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict AwardTenderContract::preflight(const Operation& operation, const Context& /*context*/) {
     return check_reason(operation.reason());
 }
 
-Verdict AwardTender::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict AwardTenderContract::check(const Preflighted<Operation>& preflighted,
+                                   const ReadView& view) {
     const auto& [operation, context] = preflighted;
     Verdict verdict;
     const auto tender = open_tender(view, operation.tender(), verdict);
@@ -81,7 +83,7 @@ Verdict AwardTender::check(const Preflighted<Operation>& preflighted, const Read
     return require_new(view, keys::franchise(make_id("F", context)));
 }
 
-Outcome AwardTender::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome AwardTenderContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     const Bytes tender_key = keys::tender(operation.tender());
     auto tender = load_existing<wire::TenderRecord>(overlay, tender_key);

@@ -1,6 +1,7 @@
 // OpenTender: the authority of a sector announces a franchise; bids open after the notice period.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/periods.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
@@ -57,7 +58,7 @@ std::optional<wire::TenderRecord> open_tender(const ReadView& view, ByteView id,
                          {fact("tender", id), fact("status", is_awarded ? "awarded" : "cancelled"),
                           fact("winner", tender->winner())});
     }
-    return verdict ? std::nullopt : std::move(tender);
+    return verdict.refused() ? std::nullopt : std::move(tender);
 }
 
 Verdict require_organiser(const ReadView& view, const Context& context,
@@ -71,7 +72,7 @@ Verdict require_organiser(const ReadView& view, const Context& context,
                   {fact("organiser", tender.organiser()), fact("sector", tender.terms().sector())});
 }
 
-Verdict OpenTender::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict OpenTenderContract::preflight(const Operation& operation, const Context& /*context*/) {
     SANQUAN_TRY_PASS(check_reference(operation.reference()));
     if (operation.title().zh().empty() && operation.title().en().empty()) {
         return refuse(Code::kMissingField, {fact("field", "title")});
@@ -90,7 +91,7 @@ Verdict OpenTender::preflight(const Operation& operation, const Context& /*conte
     return kPass;
 }
 
-Verdict OpenTender::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict OpenTenderContract::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
     const auto& [operation, context] = preflighted;
     SANQUAN_TRY_PASS(require_sector(view, operation.sector()));
     SANQUAN_TRY_PASS(require_role(view, context, wire::SECTOR_AUTHORITY, operation.sector()));
@@ -115,7 +116,7 @@ Verdict OpenTender::check(const Preflighted<Operation>& preflighted, const ReadV
     return require_new(view, keys::tender(make_id("T", context)));
 }
 
-Outcome OpenTender::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome OpenTenderContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     const std::string id = make_id("T", context);
     wire::TenderRecord tender;

@@ -1,6 +1,7 @@
 // RevealBid: a bidder opens its sealed bid; a bid that stays closed cannot win.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/tenders/tender.h"
 #include "ledger/model/bid_commitment.h"
@@ -13,7 +14,7 @@ constexpr std::size_t kSaltBytes = 32;
 
 }  // namespace
 
-Verdict RevealBid::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict RevealBidContract::preflight(const Operation& operation, const Context& /*context*/) {
     SANQUAN_TRY_PASS(check_money(operation.price()));
     SANQUAN_TRY_PASS(check_digest("proposal", operation.proposal()));
     if (operation.salt().size() != kSaltBytes) {
@@ -22,7 +23,7 @@ Verdict RevealBid::preflight(const Operation& operation, const Context& /*contex
     return kPass;
 }
 
-Verdict RevealBid::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict RevealBidContract::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
     const auto& [operation, context] = preflighted;
     Verdict verdict;
     const auto tender = open_tender(view, operation.tender(), verdict);
@@ -50,7 +51,7 @@ Verdict RevealBid::check(const Preflighted<Operation>& preflighted, const ReadVi
     return require_currency(view, operation.price().currency());
 }
 
-Outcome RevealBid::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome RevealBidContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     const Bytes key = keys::bid(operation.tender(), context.sender);
     auto bid = load_existing<wire::BidRecord>(overlay, key);

@@ -4,6 +4,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/tenders/tender.h"
 #include "ledger/model/state_keys.h"
@@ -34,11 +35,11 @@ Verdict check_entered(const Context& context, const wire::TenderRecord& tender,
 
 }  // namespace
 
-Verdict SubmitBid::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict SubmitBidContract::preflight(const Operation& operation, const Context& /*context*/) {
     return check_digest("commitment", operation.commitment());
 }
 
-Verdict SubmitBid::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
+Verdict SubmitBidContract::check(const Preflighted<Operation>& preflighted, const ReadView& view) {
     const auto& [operation, context] = preflighted;
     Verdict verdict;
     const auto tender = open_tender(view, operation.tender(), verdict);
@@ -64,7 +65,7 @@ Verdict SubmitBid::check(const Preflighted<Operation>& preflighted, const ReadVi
     return kPass;
 }
 
-Outcome SubmitBid::apply(const Checked<Operation>& checked, Overlay& overlay) {
+Outcome SubmitBidContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     wire::BidRecord bid;
     bid.set_commitment(operation.commitment());

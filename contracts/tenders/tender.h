@@ -17,44 +17,4 @@ std::optional<wire::TenderRecord> open_tender(const ReadView& view, ByteView id,
 Verdict require_organiser(const ReadView& view, const Context& context,
                           const wire::TenderRecord& tender);
 
-struct OpenTender {
-    using Operation = wire::OpenTender;
-    static constexpr Rule kRule{"tender.open", 1};
-    static Verdict preflight(const Operation& operation, const Context& context);
-    static Verdict check(const Preflighted<Operation>& preflighted, const ReadView& view);
-    static Outcome apply(const Checked<Operation>& checked, Overlay& overlay);
-};
-
-struct SubmitBid {
-    using Operation = wire::SubmitBid;
-    static constexpr Rule kRule{"tender.submit_bid", 1};
-    static Verdict preflight(const Operation& operation, const Context& context);
-    static Verdict check(const Preflighted<Operation>& preflighted, const ReadView& view);
-    static Outcome apply(const Checked<Operation>& checked, Overlay& overlay);
-};
-
-struct RevealBid {
-    using Operation = wire::RevealBid;
-    static constexpr Rule kRule{"tender.reveal_bid", 1};
-    static Verdict preflight(const Operation& operation, const Context& context);
-    static Verdict check(const Preflighted<Operation>& preflighted, const ReadView& view);
-    static Outcome apply(const Checked<Operation>& checked, Overlay& overlay);
-};
-
-struct AwardTender {
-    using Operation = wire::AwardTender;
-    static constexpr Rule kRule{"tender.award", 1};
-    static Verdict preflight(const Operation& operation, const Context& context);
-    static Verdict check(const Preflighted<Operation>& preflighted, const ReadView& view);
-    static Outcome apply(const Checked<Operation>& checked, Overlay& overlay);
-};
-
-struct CancelTender {
-    using Operation = wire::CancelTender;
-    static constexpr Rule kRule{"tender.cancel", 1};
-    static Verdict preflight(const Operation& operation, const Context& context);
-    static Verdict check(const Preflighted<Operation>& preflighted, const ReadView& view);
-    static Outcome apply(const Checked<Operation>& checked, Overlay& overlay);
-};
-
 }  // namespace sanquan::contracts

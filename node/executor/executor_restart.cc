@@ -26,8 +26,9 @@ Status check_signers(const Transaction& order, const Chain& chain, const Execute
                                           TimeMs{head.time().value + 1}, /*is_restart=*/true};
     SANQUAN_TRY(contracts::check_admission(order, context, *head.state, signature_check));
     const auto refusal = contracts::check_members(signers_of(order.body), *head.state, context);
-    return refusal ? fail(refusal->code, "members_signed " + refusal->facts.front().value)
-                   : Status();
+    return refusal.refused() ? fail(refusal.refusal().code,
+                                    "members_signed " + refusal.refusal().facts.front().value)
+                             : Status();
 }
 
 }  // namespace

@@ -76,7 +76,7 @@ void parse_facts(std::string_view text, Facts& use) {
     }
 }
 
-bool passes(const Verdict& verdict) { return !verdict.has_value(); }
+bool passes(const Verdict& verdict) { return !verdict.refused(); }
 
 }  // namespace
 

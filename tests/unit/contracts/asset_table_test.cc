@@ -16,7 +16,7 @@ namespace {
 using Arguments = std::vector<std::string>;
 
 std::string code_of(const Verdict& verdict) {
-    return std::string(text(verdict ? verdict->code : Code::kOk));
+    return std::string(text(verdict.refused() ? verdict.refusal().code : Code::kOk));
 }
 
 wire::Action action_of(const std::string& name) {

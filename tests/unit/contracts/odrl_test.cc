@@ -43,7 +43,7 @@ wire::Money money(const char* currency, std::uint64_t amount) {
 }
 
 std::string code_of(const Verdict& verdict) {
-    return verdict ? std::string(text(verdict->code)) : "PASS";
+    return verdict.refused() ? std::string(text(verdict.refusal().code)) : "PASS";
 }
 
 struct Row {
@@ -88,7 +88,7 @@ TEST_CASE("Names are placed in their trees", "[contracts][odrl]") {
         facts.recipient = row.recipient;
         facts.spatial = row.spatial;
         const Constraints constraints = parse_list(row.constraint);
-        CHECK_FALSE(check_constraints(constraints).has_value());
+        CHECK_FALSE(check_constraints(constraints).refused());
         CHECK(code_of(permits(constraints, facts)) == row.expected);
     }
 }
@@ -160,7 +160,7 @@ TEST_CASE("Constraints that could never be decided are refused", "[contracts][od
     wide.mutable_right_operand()->RemoveLast();
     Constraints together;
     for (int i = 0; i < 5; ++i) {
-        CHECK_FALSE(check_constraints(together).has_value());
+        CHECK_FALSE(check_constraints(together).refused());
         *together.Add() = wide;
     }
     CHECK(code_of(check_constraints(together)) == "CONSTRAINT_LIMIT");
@@ -256,7 +256,8 @@ TEST_CASE("Within agrees with trying every use", "[contracts][odrl]") {
                     if (count > 0) {
                         facts.count = count - 1;
                     }
-                    subset = subset && (permits(narrow, facts) || !permits(wide, facts));
+                    subset = subset &&
+                             (permits(narrow, facts).refused() || permits(wide, facts).passed());
                 }
             }
             INFO("(" << narrow_text << ") within (" << wide_text << ")");

@@ -8,12 +8,11 @@
 #include <map>
 #include <memory>
 
-#include "contracts/assets/stages.h"
+#include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/drafts.h"
 #include "contracts/governance/nodes.h"
-#include "contracts/market/market.h"
 #include "contracts/money/mandate.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/sources.h"
@@ -267,7 +266,7 @@ template <typename Operation>
 Code preflight_code(const World& world, const Operation& operation,
                     Verdict (*preflight)(const Operation&, const Context&)) {
     const Verdict verdict = preflight(operation, world.context());
-    return verdict ? verdict->code : Code::kOk;
+    return verdict.refused() ? verdict.refusal().code : Code::kOk;
 }
 
 wire::Constraint purposes(int count) {
@@ -314,9 +313,9 @@ TEST_CASE("the bounds of long lists are those of the contracts", "[contracts][li
     for (std::size_t i = 0; i < 256; ++i) {
         mandate.add_assets(std::to_string(1'000 + i) + std::string(kId - 4, 'a'));
     }
-    CHECK(preflight_code(world, mandate, &GrantMandate::preflight) == Code::kOk);
+    CHECK(preflight_code(world, mandate, &GrantMandateContract::preflight) == Code::kOk);
     mandate.add_assets("2000");
-    CHECK(preflight_code(world, mandate, &GrantMandate::preflight) == Code::kMandateShape);
+    CHECK(preflight_code(world, mandate, &GrantMandateContract::preflight) == Code::kMandateShape);
 
     wire::CreateListing listing;
     listing.set_reference("l");
@@ -350,17 +349,17 @@ TEST_CASE("the bounds of long lists are those of the contracts", "[contracts][li
     for (int i = 0; i < 4; ++i) {
         *constraints.Add() = purposes(32);
     }
-    CHECK_FALSE(check_constraints(constraints));
+    CHECK(check_constraints(constraints).passed());
     *constraints.Add() = purposes(1);
-    CHECK(check_constraints(constraints)->code == Code::kConstraintLimit);
+    CHECK(check_constraints(constraints).refusal().code == Code::kConstraintLimit);
 
     wire::SetValidators validators;
     for (std::size_t i = 0; i < limits::kValidatorsMax; ++i) {
         validators.add_nodes(std::to_string(i));
     }
-    CHECK_FALSE(check_shape(validators));
+    CHECK(check_shape(validators).passed());
     validators.add_nodes("n");
-    CHECK(check_shape(validators)->code == Code::kBadValidatorSet);
+    CHECK(check_shape(validators).refusal().code == Code::kBadValidatorSet);
 
     CHECK(info(Parameter::kKeysPerOrganisation).most == kCounts.at("OrganisationRecord.keys"));
     CHECK(info(Parameter::kMandatesPerBroker).most == kCounts.at("MandateIndexRecord.mandates"));

@@ -21,9 +21,7 @@ TEST_CASE("every operation has exactly one contract with a name of its own",
         CHECK(rules.insert(contract->rule.name).second);
         CHECK(contract->rule.version >= 1);
     }
-    const auto registered =
-        party_contracts().size() + asset_contracts().size() + market_contracts().size();
-    CHECK(registered == rules.size());
+    CHECK(all_contracts().size() == rules.size());
 }
 
 TEST_CASE("parameters have names of their own and defaults within bounds",

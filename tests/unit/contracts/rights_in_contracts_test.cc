@@ -88,7 +88,7 @@ class Trial {
                 break;
         }
         // No operation asks for these of an owner; whoever wants to know asks this.
-        return !holds_right(world_.state(), world_.context(), who, code_, cell_.action);
+        return holds_right(world_.state(), world_.context(), who, code_, cell_.action).passed();
     }
 
   private:

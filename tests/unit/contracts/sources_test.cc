@@ -89,7 +89,7 @@ class Sources {
 
     std::string ownership_tradable_code(std::uint64_t number) const {
         const auto verdict = ownership_tradable(world_.state(), world_.context(), code(number));
-        return std::string(text(verdict ? verdict->code : Code::kOk));
+        return std::string(text(verdict.refused() ? verdict.refusal().code : Code::kOk));
     }
 
     World& world() { return world_; }
