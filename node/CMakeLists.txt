@@ -20,7 +20,7 @@ configure_file(build_id.cc.in ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc @ONLY)
 set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/build_id.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 sanquan_library(node
                 FOLDERS . base catchup executor mempool runtime service
-                EXCEPT main.cc vectors.cc base/config.cc base/log.cc
+                EXCEPT vectors.cc base/config.cc base/log.cc
                 SOURCES ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc
                 DEPENDS sanquan_verifier sanquan_node_net sanquan_contracts sanquan_store sanquan_proof sanquan_voucher
                 PRIVATE_DEPENDS prometheus-cpp::core)
@@ -30,7 +30,9 @@ sanquan_library(vectors
           vectors/op.cc vectors/op_table.cc vectors/signature_ops.cc vectors/text_ops.cc vectors/x509_ops.cc
   DEPENDS sanquan_json
   PRIVATE_DEPENDS sanquan_http_head sanquan_model sanquan_proof sanquan_state_proof sanquan_verifier sanquan_voucher)
-sanquan_program(sanquan-node SOURCES main.cc DEPENDS sanquan_node sanquan_gateway sanquan_json sanquan_vectors CLI11::CLI11)
+file(GLOB commands CONFIGURE_DEPENDS commands/*.cc)
+sanquan_program(sanquan-node SOURCES ${commands} DEPENDS sanquan_node sanquan_gateway sanquan_json sanquan_vectors CLI11::CLI11)
+sanquan_unite(sanquan-node)
 # The sanitizers bring an allocator of their own.
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   target_link_libraries(sanquan-node PRIVATE ${JEMALLOC_LIBRARY})

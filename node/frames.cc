@@ -77,7 +77,7 @@ bool Node::on_frame(const PeerInfo& peer, Bytes body) {
             return true;
         }
         if (peer.pinned) {
-            runner_->on_fetch_block(peer, fetch->digest);
+            runner_->input().on_fetch_block(peer, fetch->digest);
         } else {
             serve(peer, [this, request = *fetch] {
                 return encode_peer_message(range_server_->answer(request));
@@ -94,11 +94,11 @@ bool Node::on_frame(const PeerInfo& peer, Bytes body) {
         if (!peer.pinned && !range_server_->take_token(peer)) {
             return true;  // dropped; whoever is stuck repeats
         }
-        return runner_->on_message(peer, std::move(*consensus), bytes);
+        return runner_->input().on_message(peer, std::move(*consensus), bytes);
     }
     if (auto* range = std::get_if<RangeMessage>(&*message);
         range != nullptr && peer.is_unlisted_server) {
-        runner_->on_range(peer, std::move(*range), bytes);
+        runner_->input().on_range(peer, std::move(*range), bytes);
         return true;
     }
     if (!peer.pinned) {
@@ -110,9 +110,9 @@ bool Node::on_frame(const PeerInfo& peer, Bytes body) {
     if (auto* transactions = std::get_if<TransactionsMessage>(&*message)) {
         intake_->receive(peer, std::move(transactions->transactions));
     } else if (auto* block = std::get_if<BlockMessage>(&*message)) {
-        runner_->on_block(peer, std::move(*block));
+        runner_->input().on_block(peer, std::move(*block));
     } else if (auto* range = std::get_if<RangeMessage>(&*message)) {
-        runner_->on_range(peer, std::move(*range), bytes);
+        runner_->input().on_range(peer, std::move(*range), bytes);
     } else if (auto* writes = std::get_if<WritesMessage>(&*message)) {
         service_->on_writes(peer.name, *writes);
     }

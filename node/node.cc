@@ -436,13 +436,13 @@ void Node::fail_for_good(const Error& error) {
 }
 
 void Node::on_connected(const PeerInfo& peer) {
-    runner_->on_connected(peer);
+    runner_->input().on_connected(peer);
     if (snapshot_join_ != nullptr) {
         snapshot_join_->on_connected();
     }
 }
 
-void Node::on_disconnected(const PeerInfo& peer) { runner_->on_disconnected(peer); }
+void Node::on_disconnected(const PeerInfo& peer) { runner_->input().on_disconnected(peer); }
 
 Status initialise(const NodeConfig& config, Beginning beginning) {
     SANQUAN_TRY_ASSIGN(const Genesis genesis, load_genesis(config));

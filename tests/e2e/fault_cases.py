@@ -9,7 +9,7 @@ import time
 from network import Network, expect, heights_of, on_ledger, wait_for
 from proxy import Mesh
 
-STORAGE_FAILED = 7  # exit code of node/main.cc
+STORAGE_FAILED = 7  # exit code of node/commands/command.h
 
 
 @contextlib.contextmanager

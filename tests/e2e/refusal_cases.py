@@ -12,7 +12,7 @@ import subprocess
 
 from network import Failure, Network, expect, heights_of, wait_for
 
-# Exit codes of node/main.cc.
+# Exit codes of node/commands/command.h.
 USAGE, CONFIG, DIRECTORY, DAMAGED, ADDRESS = 2, 3, 4, 5, 6
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 
@@ -37,7 +37,7 @@ def usage(bin_dir):
         example = " ".join(["sanquan-node", *command])
         expect(f"{example} --help: {text}", code == 0 and "Example" in text and text.count(example) >= 1)
     code, text = said("--help")
-    main = (ROOT / "node/main.cc").read_text(encoding="utf-8")
+    main = (ROOT / "node/commands/command.h").read_text(encoding="utf-8")
     for number in re.findall(r"    kExit\w+ = (\d+),", main):
         expect(f"exit code {number} is explained: {text}", re.search(rf"(?m)^  {number}  \w", text))
     for words in ([], ["init"], ["--colour", "red"], ["verify-data"], ["stop"], ["verify-data", "a", "b"]):

@@ -88,7 +88,7 @@ class RunnerBench : public ExecutorBench {
         peer_.name = "node-2";
         peer_.pinned = true;
         peer_.validator = true;
-        runner_->on_connected(peer_);
+        runner_->input().on_connected(peer_);
     }
     ~RunnerBench() { runner_->stop(); }
 
@@ -103,7 +103,7 @@ class RunnerBench : public ExecutorBench {
             std::this_thread::yield();
         }
         peer_ = network_->connected().front();
-        runner_->on_connected(peer_);
+        runner_->input().on_connected(peer_);
         return mute;
     }
     [[nodiscard]] const node::PeerNetwork& network() const { return *network_; }
@@ -144,12 +144,12 @@ class RunnerBench : public ExecutorBench {
     void ask_for_proposal(View view) { say({consensus::FetchProposal{Epoch{}, view}, {}}); }
     // Answers the question for a block that is certified.
     void deliver(const Block& block) {
-        runner_->on_block(peer_, {block.digest, block.raw});
+        runner_->input().on_block(peer_, {block.digest, block.raw});
         settle();
     }
 
     [[nodiscard]] bool is_kept(const BlockDigest& digest) {
-        runner_->on_fetch_block(peer_, digest);
+        runner_->input().on_fetch_block(peer_, digest);
         settle();
         const std::lock_guard lock(mutex_);
         return !not_kept_.contains(digest);
@@ -159,14 +159,14 @@ class RunnerBench : public ExecutorBench {
   private:
     void say(node::ConsensusMessage message) {
         const std::size_t bytes = message.block.size();
-        SANQUAN_ASSERT(runner_->on_message(peer_, std::move(message), bytes));
+        SANQUAN_ASSERT(runner_->input().on_message(peer_, std::move(message), bytes));
         settle();
     }
     // Until all that was said is done: the runner's events follow the tasks that brought them.
     void settle() {
         for (int i = 0; i < 3; ++i) {
             const auto unknown = BlockDigest::from_bytes(random_bytes(32)).value();
-            runner_->on_fetch_block(peer_, unknown);
+            runner_->input().on_fetch_block(peer_, unknown);
             std::unique_lock lock(mutex_);
             SANQUAN_ASSERT(
                 changed_.wait_for(lock, kDeadline, [&] { return not_kept_.contains(unknown); }));

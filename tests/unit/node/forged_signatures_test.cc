@@ -1,6 +1,6 @@
 // Goal: the published bugs that begin with a signature nobody checked (S7, S10, S20) cannot happen here. The others are
 // scripts of tests/scenarios, as is S10 where former validators sign for their own epoch.
-// Method: a replica behind the node's own verifier, joined as in node/runtime/effects_runner_input.cc; the test signs what a
+// Method: a replica behind the node's own verifier, joined as in node/runtime/peer_input.cc; the test signs what a
 // villain would send. Without the verifier's check each case goes wrong.
 #include <algorithm>
 

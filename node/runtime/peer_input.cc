@@ -1,10 +1,12 @@
-// EffectsRunner, second half: what peers send, bounded on the network thread and looked at on the consensus strand.
-#include <algorithm>
+#include "node/runtime/peer_input.h"
 
-#include "ledger/base/limits.h"
+#include <algorithm>
+#include <memory>
+#include <optional>
+#include <variant>
+
 #include "node/base/log.h"
 #include "node/executor/block_rules.h"
-#include "node/runtime/effects_runner.h"
 
 namespace sanquan::node {
 namespace {
@@ -48,7 +50,7 @@ bool fits(const Block& block, const consensus::Proposal& proposal) {
 
 }  // namespace
 
-bool EffectsRunner::on_message(const PeerInfo& peer, ConsensusMessage message, std::size_t bytes) {
+bool PeerInput::on_message(const PeerInfo& peer, ConsensusMessage message, std::size_t bytes) {
     if (peer.is_unlisted_server) {
         return true;  // it takes us for listed, as we are, and tells us all; we cannot know whom we hear
     }
@@ -62,18 +64,18 @@ bool EffectsRunner::on_message(const PeerInfo& peer, ConsensusMessage message, s
     if (room == nullptr) {
         return true;  // its own flood; whoever is stuck repeats
     }
-    strand_.post([this, peer, room, message = std::move(message)]() mutable {
+    to_.events.post([this, peer, room, message = std::move(message)]() mutable {
         receive(peer, std::move(message));
     });
     return true;
 }
 
-void EffectsRunner::receive(const PeerInfo& peer, ConsensusMessage message) {
+void PeerInput::receive(const PeerInfo& peer, ConsensusMessage message) {
     // BOUND: of what a connection left waiting when it was cut, nothing is checked.
-    if (failed_ || !inboxes_.is_open(peer.number)) {
+    if (!inboxes_.is_open(peer.number)) {
         return;
     }
-    if (!replica_->wants(message.message)) {
+    if (!to_.replica_wants(message.message)) {
         // On a slow link a view may be over before its block is here, which is then asked for by its digest.
         if (const auto* late = std::get_if<consensus::SignedProposal>(&message.message)) {
             take_wanted(peer, {late->proposal.digest, std::move(message.block)});
@@ -102,11 +104,10 @@ void EffectsRunner::receive(const PeerInfo& peer, ConsensusMessage message) {
     if (slot) {
         ++verified_[*slot];
     }
-    push(consensus::MessageReceived{peer.number, std::move(*verified)});
+    to_.events.push(consensus::MessageReceived{peer.number, std::move(*verified)});
 }
 
-bool EffectsRunner::take_block(const PeerInfo& peer, const consensus::Proposal& proposal,
-                               Bytes bytes) {
+bool PeerInput::take_block(const PeerInfo& peer, const consensus::Proposal& proposal, Bytes bytes) {
     auto decoded = decode_whole_block(std::move(bytes), parts_.chain);
     if (!decoded || !fits(*decoded, proposal)) {
         cut(peer, "proposal_without_its_block",
@@ -119,18 +120,15 @@ bool EffectsRunner::take_block(const PeerInfo& peer, const consensus::Proposal& 
         look_at_clock(peer, *block);
     }
     // Without its block the proposal still counts as this view's: else it could come again and again.
-    if (!is_far(*block)) {
-        blocks_.propose(proposal.view, block);
-        arrived(block->digest);
-    }
+    to_.blocks.add_proposed(proposal.view, block);
     return true;
 }
 
-void EffectsRunner::look_at_clock(const PeerInfo& peer, const Block& block) {
-    if (block.header.epoch != epoch_.epoch) {
+void PeerInput::look_at_clock(const PeerInfo& peer, const Block& block) {
+    if (block.header.epoch != seat_.epoch) {
         return;
     }
-    const Validator& leader = validators()[block.header.proposer.value];
+    const Validator& leader = seat_.validators[block.header.proposer.value];
     const TimeMs now = parts_.wall_clock();
     if (peer.pinned && leader.name == peer.name &&
         skew_.note(leader.name, block.header.time, now)) {
@@ -142,25 +140,21 @@ void EffectsRunner::look_at_clock(const PeerInfo& peer, const Block& block) {
     }
 }
 
-void EffectsRunner::cut(const PeerInfo& peer, std::string_view event, std::string_view why) {
+void PeerInput::cut(const PeerInfo& peer, std::string_view event, std::string_view why) {
     log(LogLevel::kWarn, event, {{"peer", peer.name}, {"why", why}});
     inboxes_.close(peer.number);
     parts_.network.cut(peer);
 }
 
-bool EffectsRunner::is_far(const Block& block) const {
-    return MissingBlocks::is_far(block.header.height, parts_.executor.head()->height());
-}
-
-void EffectsRunner::on_fetch_block(const PeerInfo& peer, const BlockDigest& digest) {
+void PeerInput::on_fetch_block(const PeerInfo& peer, const BlockDigest& digest) {
     const auto room = inboxes_.take(inbox_of(peer), 0);
     if (room == nullptr) {
         return;
     }
     // On this strand, because a block that is certified and not final yet is nowhere but here: without it a node that
     // its leader left out could neither finalize nor build. Nothing is read from the disk here.
-    strand_.post([this, peer, room, digest] {
-        const SharedBlock block = blocks_.find(digest);
+    to_.events.post([this, peer, room, digest] {
+        const SharedBlock block = to_.blocks.memory().find(digest);
         if (block == nullptr) {
             parts_.serve_stored(peer, digest);
         } else if (parts_.network.has_room(peer.number, Lane::kCatchUp)) {
@@ -170,19 +164,19 @@ void EffectsRunner::on_fetch_block(const PeerInfo& peer, const BlockDigest& dige
     });
 }
 
-void EffectsRunner::on_block(const PeerInfo& peer, BlockMessage message) {
+void PeerInput::on_block(const PeerInfo& peer, BlockMessage message) {
     const auto room = inboxes_.take(inbox_of(peer), message.block.size());
     if (room == nullptr) {
         return;
     }
-    strand_.post([this, peer, room, message = std::move(message)]() mutable {
+    to_.events.post([this, peer, room, message = std::move(message)]() mutable {
         take_wanted(peer, std::move(message));
     });
 }
 
-void EffectsRunner::take_wanted(const PeerInfo& peer, BlockMessage message) {
+void PeerInput::take_wanted(const PeerInfo& peer, BlockMessage message) {
     if (message.block.empty() || !inboxes_.is_open(peer.number) ||
-        !wanted_blocks_.contains(message.digest)) {
+        !to_.blocks.is_wanted(message.digest)) {
         return;
     }
     auto decoded = decode_whole_block(std::move(message.block), parts_.chain);
@@ -190,73 +184,60 @@ void EffectsRunner::take_wanted(const PeerInfo& peer, BlockMessage message) {
         cut(peer, "fetched_block_refused", decoded ? "another block" : to_string(decoded.error()));
         return;
     }
-    wanted_blocks_.erase(message.digest);
-    const auto block = std::make_shared<const Block>(std::move(*decoded));
-    if (is_far(*block)) {
-        execute_when_here_.put_off(block->digest, block->header.height, Strand::Clock::now());
-    } else {
-        blocks_.keep(block);
-        arrived(block->digest);
-    }
-    push(consensus::BlockAvailable{block->digest, facts_of(block->header)});
+    to_.blocks.add_wanted(std::make_shared<const Block>(std::move(*decoded)));
 }
 
-void EffectsRunner::on_range(const PeerInfo& peer, RangeMessage message, std::size_t bytes) {
+void PeerInput::on_range(const PeerInfo& peer, RangeMessage message, std::size_t bytes) {
     const auto room = inboxes_.take(inbox_of(peer), bytes);
     if (room == nullptr) {
         return;
     }
-    strand_.post([this, number = peer.number, room, message = std::move(message)]() mutable {
+    to_.events.post([this, number = peer.number, room, message = std::move(message)]() mutable {
         if (inboxes_.is_open(number)) {
-            catch_up_.on_range(number, std::move(message));
+            to_.catch_up.on_range(number, std::move(message));
         }
     });
 }
 
-void EffectsRunner::on_connected(const PeerInfo& peer) {
+void PeerInput::on_connected(const PeerInfo& peer) {
     inboxes_.open(peer.number);
     if (peer.pinned || peer.is_unlisted_server) {
-        strand_.post([this, peer] {
+        to_.events.post([this, peer] {
             if (peer.pinned) {
                 tell_reach(peer.name, true);
             }
-            catch_up_.begin();
+            to_.catch_up.begin();
         });
     }
 }
 
-void EffectsRunner::on_disconnected(const PeerInfo& peer) {
+void PeerInput::on_disconnected(const PeerInfo& peer) {
     inboxes_.close(peer.number);
     if (peer.pinned) {
         // Another connection to the same node may have taken this one's place.
-        strand_.post([this, name = peer.name] { tell_reach(name, is_connected(name)); });
+        to_.events.post([this, name = peer.name] { tell_reach(name, is_connected(name)); });
     }
 }
 
-void EffectsRunner::hold_catch_up(bool is_held) {
-    strand_.post([this, is_held] { catch_up_.hold(is_held); });
-}
-
-bool EffectsRunner::is_connected(const std::string& node) const {
+bool PeerInput::is_connected(const std::string& node) const {
     const auto peers = parts_.network.connected();
     return std::any_of(peers.begin(), peers.end(),
                        [&](const PeerInfo& peer) { return peer.pinned && peer.name == node; });
 }
 
-void EffectsRunner::tell_reach(const std::string& node, bool reachable) {
-    const auto count = static_cast<std::uint16_t>(validators().size());
-    for (std::uint16_t i = 0; i < count; ++i) {
-        if (validators()[i].name == node) {
-            push(consensus::ReachChanged{ReplicaIndex{i}, reachable});
+void PeerInput::tell_reach(const std::string& node, bool reachable) {
+    for (std::uint16_t i = 0; i < seat_.count(); ++i) {
+        if (seat_.validators[i].name == node) {
+            to_.events.push(consensus::ReachChanged{ReplicaIndex{i}, reachable});
         }
     }
 }
 
-void EffectsRunner::tell_all_reach() {
-    const auto count = static_cast<std::uint16_t>(validators().size());
-    for (std::uint16_t i = 0; i < count; ++i) {
-        if (ReplicaIndex{i} != own_) {
-            push(consensus::ReachChanged{ReplicaIndex{i}, is_connected(validators()[i].name)});
+void PeerInput::tell_all_reach() {
+    for (std::uint16_t i = 0; i < seat_.count(); ++i) {
+        if (ReplicaIndex{i} != seat_.own) {
+            to_.events.push(
+                consensus::ReachChanged{ReplicaIndex{i}, is_connected(seat_.validators[i].name)});
         }
     }
 }

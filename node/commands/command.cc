@@ -1,0 +1,55 @@
+#include "node/commands/command.h"
+
+#include <cerrno>
+#include <cstring>
+#include <fstream>
+#include <iostream>
+#include <map>
+#include <string>
+
+namespace sanquan::node {
+
+int exit_code_of(const Error& error, bool running) {
+    static const std::map<Code, int> kCodes = {
+        {Code::kDirectoryMissing, kExitDirectory},
+        {Code::kDirectoryExists, kExitDirectory},
+        {Code::kDirectoryLocked, kExitDirectory},
+        {Code::kWrongChainDirectory, kExitDirectory},
+        {Code::kWrongNodeDirectory, kExitDirectory},
+        {Code::kVoteLogMissing, kExitDirectory},
+        {Code::kVoteLogExists, kExitDirectory},
+        {Code::kCorrupt, kExitDamaged},
+        {Code::kStateMismatch, kExitDamaged},
+        {Code::kCertificateInvalid, kExitDamaged},
+        {Code::kBlockInvalid, kExitDamaged},
+        {Code::kInvariantBreach, kExitDamaged},
+        {Code::kAddressInUse, kExitAddress},
+        {Code::kDiverged, kExitDiverged},
+        {Code::kInternal, kExitInternal},
+    };
+    const auto found = kCodes.find(error.code);
+    // A start without room needs what a node needs that ran out of it: room, and another start.
+    const bool is_storage =
+        running || error.context.find(std::strerror(ENOSPC)) != std::string::npos;
+    return found != kCodes.end() ? found->second : is_storage ? kExitStorage : kExitConfig;
+}
+
+int refuse(const Error& error, bool running) {
+    std::cerr << "sanquan-node: " << to_string(error) << '\n'
+              << "  " << info(error.code).english << '\n';
+    return exit_code_of(error, running);
+}
+
+Result<Bytes> read_text(const std::filesystem::path& path) {
+    constexpr std::size_t kTextBytesMax = 4U << 20U;
+    std::ifstream stream(path, std::ios::binary);
+    Bytes text(kTextBytesMax + 1, '\0');
+    stream.read(text.data(), static_cast<std::streamsize>(text.size()));
+    text.resize(static_cast<std::size_t>(stream.gcount()));
+    if (!stream.is_open() || stream.bad() || text.size() > kTextBytesMax) {
+        return fail(Code::kIo, path.string() + ": cannot be read, or has more than 4 MiB");
+    }
+    return text;
+}
+
+}  // namespace sanquan::node

@@ -1,0 +1,60 @@
+// `sanquan-node init`: makes the data directory of a validator.
+#include <CLI/CLI.hpp>
+#include <iostream>
+#include <memory>
+#include <string>
+
+#include "node/commands/command.h"
+#include "node/node.h"
+
+namespace sanquan::node {
+namespace {
+
+constexpr const char* kHelpOfInit = R"(Examples:
+  sanquan-node init --config net/nodes/NAME/node.toml
+  sanquan-node init --config net/nodes/NAME/node.toml --after-loss
+
+A second init of the same validator could make it vote twice, which breaks the ledger's safety: it is refused while the
+directory stands, and with the directory gone --after-loss is the only right way. Audit nodes need no init.
+)";
+
+struct InitFlags {
+    std::string config;
+    bool after_loss = false;
+    bool joining = false;
+};
+
+int init(const InitFlags& flags) {
+    const auto config = load_config(flags.config);
+    if (!config) {
+        return refuse(config.error());
+    }
+    const Beginning beginning = flags.after_loss ? Beginning::kAfterLoss
+                                : flags.joining  ? Beginning::kJoining
+                                                 : Beginning::kNew;
+    if (const Status status = initialise(*config, beginning); !status) {
+        return refuse(status.error());
+    }
+    std::cout << "initialised " << config->data_dir.string() << " for " << config->name << '\n';
+    return kExitOk;
+}
+
+}  // namespace
+
+Command add_init_command(CLI::App& app) {
+    const auto flags = std::make_shared<InitFlags>();
+    CLI::App* command =
+        app.add_subcommand("init", "Make the data directory, once in a node's life");
+    command->footer(kHelpOfInit);
+    command->add_option("--config", flags->config, "TOML file of this node")->required();
+    command->add_flag("--after-loss", flags->after_loss,
+                      "The directory of a validator was lost: abstain until voting is safe");
+    command
+        ->add_flag("--joining", flags->joining,
+                   "A validator that joins a running ledger, or begins with a fresh vote key: it "
+                   "has never voted")
+        ->excludes("--after-loss");
+    return {command, [flags] { return init(*flags); }};
+}
+
+}  // namespace sanquan::node

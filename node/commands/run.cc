@@ -1,0 +1,242 @@
+// `sanquan-node --config FILE`: runs the node and its gateway until a signal or a failure stops them.
+#include <pthread.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <atomic>
+#include <csignal>
+#include <iostream>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <thread>
+
+#include "ledger/crypto/key_store.h"
+#include "node/base/log.h"
+#include "node/commands/command.h"
+#include "node/gateway/gateway.h"
+#include "node/node.h"
+
+namespace sanquan::node {
+namespace {
+
+constexpr const char* kHelpOfNode = R"(Examples:
+  sanquan network create --dir net                      a network on this machine, with all the files below
+  sanquan-node init --config net/nodes/NAME/node.toml   a validator's data directory, once in its life
+  sanquan-node --config net/nodes/NAME/node.toml        run it; SIGTERM or Ctrl-C stops it in order
+  sanquan-node verify-data net/nodes/NAME/data          re-check a stopped node's data, changing nothing
+
+Exit codes:
+  0  done, or stopped as asked
+  1  internal error: start again; report it if it comes back
+  2  wrong command line
+  3  configuration, genesis or keys: the message names the file
+  4  data directory: missing, locked by a running node, another node's, or without its vote log
+  5  damaged data: keep a copy, then fetch the blocks anew from the other nodes
+  6  the address is in use
+  7  storage failed while running: make room, start again
+  8  started with a restart order that its state contradicts: keep the directory, ask the other operators
+     (a node whose state differs while it runs goes on and says so: `sanquan status`, /metrics, the log)
+
+Every key of node.toml: network-config/README.md. The log goes to standard error or to log.file.
+)";
+
+// What the stores (LevelDB keeps up to 1,000 tables open, three times), the logs and the validators' connections need.
+constexpr std::size_t kOwnDescriptors = 3'600;
+
+// Makes room for limits.client_connections: clients must not be able to take the descriptors that the stores need, since
+// a store that cannot open a file stops the node. How many connections there is room for.
+std::size_t reserve_descriptors(const LimitConfig& limits) {
+    const std::size_t own = kOwnDescriptors + limits.sync_sessions;
+    ::rlimit limit{};
+    if (::getrlimit(RLIMIT_NOFILE, &limit) != 0) {
+        return limits.client_connections;
+    }
+    const ::rlim_t wanted = own + limits.client_connections;
+    if (limit.rlim_cur < wanted) {
+        limit.rlim_cur = std::min(limit.rlim_max, wanted);
+        ::setrlimit(RLIMIT_NOFILE, &limit);
+        ::getrlimit(RLIMIT_NOFILE, &limit);
+    }
+    if (limit.rlim_cur >= wanted) {
+        return limits.client_connections;
+    }
+    const std::size_t room =
+        std::max<std::size_t>(limit.rlim_cur > own ? limit.rlim_cur - own : 0, limit.rlim_cur / 4);
+    log(LogLevel::kWarn, "few_descriptors",
+        {{"limit", std::uint64_t{limit.rlim_cur}},
+         {"wanted", std::uint64_t{wanted}},
+         {"client_connections", std::uint64_t{room}},
+         {"action", "raise the hard limit (ulimit -Hn) or lower limits.client_connections"}});
+    return std::min<std::size_t>(room, limits.client_connections);
+}
+
+Result<std::unique_ptr<Gateway>> start_gateway(const NodeConfig& config, std::size_t connections,
+                                               LedgerService& service) {
+    GatewayConfig gateway;
+    gateway.host = config.client.listen.host;
+    gateway.port = config.client.listen.port;
+    SANQUAN_TRY_ASSIGN(gateway.certificate_pem, read_text(config.client.tls_certificate));
+    SANQUAN_TRY_ASSIGN(const auto passphrase,
+                       load_passphrase(config.keys.passphrase_file.string()));
+    SANQUAN_TRY_ASSIGN(const auto key, load_key(config.client.tls_key.string(), passphrase));
+    gateway.key_pem = key.plain_pem();
+    if (!config.client.client_ca.empty()) {
+        SANQUAN_TRY_ASSIGN(gateway.client_ca_pem, read_text(config.client.client_ca));
+    }
+    gateway.console_dir = config.client.console_dir;
+    gateway.index_dir = config.data_dir / "index";
+    gateway.limits.connections_max = connections;
+    auto started = Gateway::start(std::move(gateway), service);
+    if (!started) {
+        return tl::unexpected(name_tls_files(started.error(), "client", config.client.tls_key,
+                                             config.client.tls_certificate));
+    }
+    return started;
+}
+
+// SIGTERM and SIGINT end the process: in order while a node runs, at once while one starts, which can be cut off anywhere as a
+// crash can. Everything else of the process runs with them blocked.
+class SignalWatch {
+  public:
+    SignalWatch() {
+        const sigset_t set =
+            watched();  // blocked before any thread is made, so that all inherit it
+        pthread_sigmask(SIG_BLOCK, &set, nullptr);
+        std::signal(SIGPIPE, SIG_IGN);
+        thread_ = std::thread([this] { run(); });
+    }
+    ~SignalWatch() {
+        over_ = true;
+        pthread_kill(thread_.native_handle(), SIGUSR1);
+        thread_.join();
+    }
+    SignalWatch(const SignalWatch&) = delete;
+    SignalWatch& operator=(const SignalWatch&) = delete;
+
+    // The node that a signal stops from now on, or none.
+    void watch_over(Node* node) {
+        const std::lock_guard lock(mutex_);
+        node_ = node;
+    }
+
+  private:
+    static sigset_t watched() {
+        sigset_t set;
+        sigemptyset(&set);
+        sigaddset(&set, SIGTERM);
+        sigaddset(&set, SIGINT);
+        sigaddset(&set, SIGUSR1);  // the destructor's; from anybody else it means nothing
+        return set;
+    }
+
+    void run() {
+        const sigset_t set = watched();
+        int signal = 0;
+        while (sigwait(&set, &signal) == 0 && !over_) {
+            if (signal == SIGUSR1) {
+                continue;
+            }
+            log(LogLevel::kInfo, "signal", {{"number", std::uint64_t(signal)}});
+            const std::lock_guard lock(mutex_);
+            if (node_ == nullptr) {
+                log(LogLevel::kInfo, "node_stopped", {{"why", "it had not started yet"}});
+                ::_exit(kExitOk);
+            }
+            node_->request_stop();
+        }
+    }
+
+    std::mutex mutex_;
+    Node* node_ = nullptr;
+    std::atomic<bool> over_ = false;
+    std::thread thread_;
+};
+
+struct RunningNode {
+    std::unique_ptr<Node> node;
+    std::unique_ptr<Gateway> gateway;  // none: no API
+};
+
+Result<RunningNode> start_node(const NodeConfig& config, std::size_t connections, bool key_is_new) {
+    RunningNode running;
+    SANQUAN_TRY_ASSIGN(running.node, Node::open(config, key_is_new));
+    SANQUAN_TRY(running.node->start());
+    if (config.client.enabled) {
+        SANQUAN_TRY_ASSIGN(running.gateway,
+                           start_gateway(config, connections, running.node->service()));
+    }
+    return running;
+}
+
+// Until a signal, a failure, or a snapshot that it is to be opened anew on.
+std::optional<Error> wait_for_end(SignalWatch& signals, RunningNode& running) {
+    signals.watch_over(running.node.get());
+    auto failure = running.node->wait();
+    // ORDER: whoever waits hears of the stop while the gateway still passes it on; and the node, which holds replies of the
+    // gateway's sessions, drops them while what they belong to still lives.
+    running.node->end_waits();
+    if (running.gateway != nullptr) {
+        running.gateway->stop();
+    }
+    running.node->stop();
+    signals.watch_over(nullptr);
+    running.gateway.reset();
+    return failure;
+}
+
+struct RunFlags {
+    std::string config;
+    bool key_is_new = false;
+    std::string restart_order;
+};
+
+int run(const RunFlags& flags) {
+    if (flags.config.empty()) {
+        std::cerr << "sanquan-node: name the node's file: sanquan-node --config FILE\n";
+        return kExitUsage;
+    }
+    SignalWatch signals;
+    auto config = load_config(flags.config);
+    if (!config) {
+        return refuse(config.error());
+    }
+    config->restart_order = flags.restart_order;
+    if (const Status status = start_log(config->log.level, config->log.file); !status) {
+        return refuse(status.error());
+    }
+    const std::size_t connections = reserve_descriptors(config->limits);
+    bool must_reopen = false;
+    do {
+        auto running = start_node(*config, connections, flags.key_is_new);
+        if (!running) {
+            return refuse(running.error());
+        }
+        if (const auto failure = wait_for_end(signals, *running)) {
+            return refuse(*failure, /*running=*/true);
+        }
+        must_reopen = running->node->must_reopen();
+    } while (must_reopen);
+    log(LogLevel::kInfo, "node_stopped");
+    return kExitOk;
+}
+
+}  // namespace
+
+Command add_run_command(CLI::App& app) {
+    const auto flags = std::make_shared<RunFlags>();
+    app.footer(kHelpOfNode);
+    app.add_option("--config", flags->config, "TOML file of this node (network-config/README.md)");
+    app.add_flag("--key-is-new", flags->key_is_new,
+                 "Start though the ledger, as far as it is known here, lists other keys: they were "
+                 "replaced since");
+    app.add_option("--restart-order", flags->restart_order,
+                   "File of the order with which the leading group restarts a halted ledger "
+                   "(sanquan-node restart --help)");
+    return {&app, [flags] { return run(*flags); }};
+}
+
+}  // namespace sanquan::node

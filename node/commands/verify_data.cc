@@ -1,0 +1,108 @@
+// `sanquan-node verify-data`: checks the data directory of a stopped node and prints the result.
+#include "node/verify_data.h"
+
+#include <CLI/CLI.hpp>
+#include <boost/json/object.hpp>
+#include <boost/json/serialize.hpp>
+#include <cstdlib>
+#include <iostream>
+#include <memory>
+#include <string>
+#include <string_view>
+
+#include "node/commands/command.h"
+
+namespace sanquan::node {
+namespace {
+
+constexpr const char* kHelpOfVerify = R"(Examples:
+  sanquan-node verify-data net/nodes/NAME/data
+  sanquan-node verify-data --json net/nodes/NAME/data   one object: the figures, or {"error": {"code", "detail", ...}}
+
+Checks every byte, certificate and receipt, executes all blocks again, and holds every ledger invariant against all that
+then stands in the state: money, escrows, settlements, shares, exclusive rights and franchises, grants and their
+parents, who can still sign. The directory is opened for reading only; the work, as large as the state, goes to a
+directory under TMPDIR. Exit 0 in order, 4 no such directory or a node runs on it, 5 damaged, or INVARIANT_BREACH: a rule
+of this release let something through; the message names the file, the block, or the invariant and the key.
+
+The folder index is derived from the blocks and read last: when it alone is damaged, the message says so, and it may be
+removed. The folder join is left out: a snapshot that the node is still fetching, no data of it until a start has put it
+in place; then it is checked like all else.
+)";
+
+struct VerifyFlags {
+    std::string directory;
+    bool json = false;
+};
+
+// What to do about a directory that does not pass. A breach in it is no news of a transaction that was undone.
+std::string_view advice(const Error& error) {
+    return error.code == Code::kInvariantBreach ? "The blocks are in order, but what they lead to "
+                                                  "breaks an invariant: a rule has a bug. "
+                                                  "Keep the directory and report it."
+                                                : info(error.code).english;
+}
+
+int refuse_data(const Error& error, bool json) {
+    if (!json) {
+        std::cerr << "sanquan-node: " << to_string(error) << "\n  " << advice(error) << '\n';
+        return exit_code_of(error, /*running=*/false);
+    }
+    std::cout << boost::json::serialize(boost::json::object{
+                     {"error",
+                      boost::json::object{{"code", std::string(text(error.code))},
+                                          {"number", static_cast<std::uint32_t>(error.code)},
+                                          {"en", std::string(advice(error))},
+                                          {"detail", error.context}}}})
+              << '\n';
+    return exit_code_of(error, /*running=*/false);
+}
+
+void print(const DataReport& report, bool json) {
+    if (json) {
+        std::cout << boost::json::serialize(
+                         boost::json::object{{"chain", report.chain.hex()},
+                                             {"began_at", report.began_at.value},
+                                             {"height", report.height.value},
+                                             {"state_root", report.state_root.hex()},
+                                             {"transactions", report.transactions},
+                                             {"keys", report.keys},
+                                             {"signatures", report.signatures},
+                                             {"ok", true}})
+                  << '\n';
+        return;
+    }
+    std::cout << "chain " << report.chain.hex() << "\nbegan_at " << report.began_at.value
+              << "\nheight " << report.height.value << "\nstate_root " << report.state_root.hex()
+              << "\ntransactions " << report.transactions << "\nkeys " << report.keys
+              << "\nsignatures " << report.signatures << "\nok\n";
+}
+
+int verify(const std::filesystem::path& directory, bool json) {
+    // A name that nobody can have taken before us: what is written there is trusted.
+    std::string scratch =
+        (std::filesystem::temp_directory_path() / "sanquan-verify-XXXXXX").string();
+    if (::mkdtemp(scratch.data()) == nullptr) {
+        return refuse_data({Code::kIo, scratch + ": cannot be made; TMPDIR names the place"}, json);
+    }
+    const auto report = verify_data(directory, scratch);
+    if (!report) {
+        return refuse_data(report.error(), json);
+    }
+    print(*report, json);
+    return kExitOk;
+}
+
+}  // namespace
+
+Command add_verify_data_command(CLI::App& app) {
+    const auto flags = std::make_shared<VerifyFlags>();
+    CLI::App* command =
+        app.add_subcommand("verify-data", "Re-check every byte of a data directory, offline");
+    command->footer(kHelpOfVerify);
+    command->add_option("DIR", flags->directory, "data_dir of a stopped node")->required();
+    command->add_flag("--json", flags->json, "One JSON object on standard output, failures too");
+    return {command, [flags] { return verify(flags->directory, flags->json); }};
+}
+
+}  // namespace sanquan::node

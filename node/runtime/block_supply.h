@@ -1,0 +1,64 @@
+// The blocks behind the digests that the replica speaks of: finds or fetches them, and has the executor build, check and
+// execute them. Each answer comes back as an event.
+//
+// Owned by the effects runner; runs on the consensus strand.
+#pragma once
+
+#include <set>
+
+#include "node/runtime/block_memory.h"
+#include "node/runtime/event_queue.h"
+#include "node/runtime/missing_blocks.h"
+#include "node/runtime/runner_parts.h"
+#include "node/runtime/seat.h"
+
+namespace sanquan::node {
+
+// What the replica knows of a block.
+consensus::BlockFacts facts_of(const BlockHeader& header);
+
+// Logs a step of docs/TRANSACTION_WALK.md for each transaction; at debug level only, since it computes their ids.
+void log_block_step(int step, const Chain& chain, const Block& block);
+
+class BlockSupply {
+  public:
+    BlockSupply(const RunnerParts& parts, const Seat& seat, EventQueue& events)
+        : parts_(parts), seat_(seat), events_(events) {}
+
+    // What the replica asks for.
+    void build(const consensus::BuildPayload& request);
+    void check(const consensus::Proposal& proposal);
+    void execute(const BlockDigest& digest);
+    void fetch(const consensus::FetchBlock& request);
+    // Asks the next validator for blocks that must be executed and are still missing.
+    void fetch_missing();
+
+    // What peers bring.
+    void add_proposed(View view, const SharedBlock& block);
+    [[nodiscard]] bool is_wanted(const BlockDigest& digest) const {
+        return wanted_.contains(digest);
+    }
+    void add_wanted(const SharedBlock& block);
+
+    // From memory or from the block store; nullptr when neither has it.
+    [[nodiscard]] SharedBlock find(const BlockDigest& digest) const;
+    [[nodiscard]] const BlockMemory& memory() const { return memory_; }
+    void add_restored(const SharedBlock& block) { memory_.keep(block); }
+    void begin_epoch() { memory_.begin_epoch(seat_.epoch); }
+    void forget_final(Epoch epoch, Height height, View view);
+
+  private:
+    void ask(ReplicaIndex validator, const BlockDigest& digest);
+    // Executes the block if the replica asked for that before it came.
+    void arrived(const BlockDigest& digest);
+    [[nodiscard]] bool is_far(const Block& block) const;
+
+    const RunnerParts& parts_;
+    const Seat& seat_;
+    EventQueue& events_;
+    BlockMemory memory_;
+    MissingBlocks execute_when_here_;
+    std::set<BlockDigest> wanted_;
+};
+
+}  // namespace sanquan::node

@@ -1,0 +1,55 @@
+#include "node/runtime/stored_epoch.h"
+
+#include <algorithm>
+
+#include "node/net/peer_message.h"
+
+namespace sanquan::node {
+
+Result<consensus::EpochInfo> load_epoch(const RunnerParts& parts, const ExecutedBlock& head) {
+    const EpochPlan::Span& span = head.epochs->at(head.height().next());
+    consensus::EpochInfo info;
+    info.epoch = span.validators.epoch;
+    info.validators = static_cast<std::uint16_t>(span.validators.validators.size());
+    info.base = genesis_block_digest(parts.chain);
+    if (parts.vote_key != nullptr) {
+        const auto& all = span.validators.validators;
+        const auto own = std::find_if(all.begin(), all.end(), [&](const Validator& validator) {
+            return validator.vote_key == parts.vote_key->public_key();
+        });
+        if (own != all.end()) {
+            info.own = ReplicaIndex{static_cast<std::uint16_t>(own - all.begin())};
+        }
+    }
+    if (span.first.value > 0) {
+        info.base_height = Height{span.first.value - 1};
+        SANQUAN_TRY_ASSIGN(info.base, parts.blocks.digest(info.base_height));
+        SANQUAN_TRY_ASSIGN(const Bytes bytes, parts.blocks.certificate(info.base_height));
+        SANQUAN_TRY_ASSIGN(info.base_certificate, decode_certificate(bytes));
+        if (is_of_restart(*info.base_certificate)) {
+            info.base_certificate.reset();  // it would convince nobody: others catch up
+        }
+    }
+    return info;
+}
+
+Result<consensus::RestoredState> load_replica_state(const RunnerParts& parts,
+                                                    const ExecutedBlock& head) {
+    consensus::RestoredState state;
+    SANQUAN_TRY_ASSIGN(state.epoch, load_epoch(parts, head));
+    state.finalized.digest = state.epoch.base;
+    state.finalized.height = state.epoch.base_height;
+    // The last block of the epoch that has a finalization of its own: a batch of commits shares the last one's.
+    for (Height height = head.height(); height > state.epoch.base_height; --height.value) {
+        SANQUAN_TRY_ASSIGN(const Bytes bytes, parts.blocks.certificate(height));
+        SANQUAN_TRY_ASSIGN(const auto certificate, decode_certificate(bytes));
+        SANQUAN_TRY_ASSIGN(const BlockDigest digest, parts.blocks.digest(height));
+        if (certificate.subject.digest == digest) {
+            state.finalized = {certificate.subject.view, digest, height, false, certificate};
+            break;
+        }
+    }
+    return state;
+}
+
+}  // namespace sanquan::node
