@@ -876,7 +876,7 @@ components:
               signature: {$ref: "#/components/schemas/Hex"}
     TransactionBody:
       type: object
-      description: "What is left out: chain_id is this chain's, nonce is drawn, valid_until_ms is five minutes from now"
+      description: "What is left out: chain_id is this chain's, nonce is drawn, valid_until_ms is five minutes from now, or from the last block's time if that is later"
       required: [sender, operations]
       properties:
         chain_id: {$ref: "#/components/schemas/Hex32"}

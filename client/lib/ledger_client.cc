@@ -15,6 +15,7 @@ namespace {
 namespace json = boost::json;
 
 constexpr auto kReadTimeout = std::chrono::milliseconds(30'000);
+constexpr auto kBlockTimeTimeout = std::chrono::milliseconds(1'000);
 constexpr auto kEventIdle =
     std::chrono::milliseconds(45'000);  // the server sends a comment every 15 s
 
@@ -39,6 +40,20 @@ Result<json::object> parse_object(const std::string& text) {
 
 // Whether an answer is about who asks or about the node, and says nothing of the record that was asked for.
 bool says_nothing(unsigned status) { return status == 401 || status == 429 || status == 503; }
+
+std::optional<TimeMs> load_block_time(HttpClient& node, std::chrono::milliseconds timeout) {
+    HttpRequest request;
+    request.target = "/v1/status";
+    const auto response = node.request(request, timeout, timeout);
+    if (!response || response->status != 200) {
+        return std::nullopt;
+    }
+    const std::string digits =
+        text_of(parse_object(response->body).value_or(json::object()), "time_ms");
+    TimeMs time;
+    const auto parsed = std::from_chars(digits.data(), digits.data() + digits.size(), time.value);
+    return parsed.ec == std::errc() ? std::optional(time) : std::nullopt;
+}
 
 }  // namespace
 
@@ -213,6 +228,28 @@ Result<json::object> LedgerClient::post(const std::string& target, const json::o
         return tl::unexpected(problem_error(response));
     }
     return parse_object(response.body);
+}
+
+TimeMs LedgerClient::ledger_time() {
+    // SECURITY: a time ahead of the clock needs the word of f + 1 nodes. One liar could otherwise obtain a transaction that
+    // is refused today, and send it when it has become valid, after its signer has paid again.
+    std::size_t needed = (nodes_.size() + 2) / 3;
+    TimeMs earliest{std::numeric_limits<std::uint64_t>::max()};
+    for (std::size_t tried = 0; tried < nodes_.size(); ++tried) {
+        const auto time =
+            load_block_time(nodes_[(current_ + tried) % nodes_.size()], kBlockTimeTimeout);
+        if (!time) {
+            continue;
+        }
+        earliest = std::min(earliest, *time);
+        if (earliest <= now_ms()) {
+            break;
+        }
+        if (--needed == 0) {
+            return earliest;
+        }
+    }
+    return now_ms();
 }
 
 Status LedgerClient::follow(std::optional<std::uint64_t> after,

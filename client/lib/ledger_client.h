@@ -60,6 +60,10 @@ class LedgerClient {
     Result<Bytes> get_file(const std::string& target);
     Result<boost::json::object> post(const std::string& target, const boost::json::object& body);
 
+    // The time from which a transaction's validity counts: this machine's clock, or the last final block's time if that
+    // is later. It is the clock when too few nodes answer within a second each, so signing also works offline.
+    TimeMs ledger_time();
+
     // Hands every event after height `after` (nothing: from now on) to `on_event` until it answers
     // false; reconnects to the next node and resumes. kUnreachable when no node can be reached.
     Status follow(std::optional<std::uint64_t> after,

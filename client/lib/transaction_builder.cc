@@ -37,6 +37,11 @@ TransactionBuilder& TransactionBuilder::valid_until(TimeMs time) {
     return *this;
 }
 
+TransactionBuilder& TransactionBuilder::ledger_time(TimeMs time) {
+    ledger_time_ = time;
+    return *this;
+}
+
 TransactionBuilder& TransactionBuilder::cosigner(const std::string& organisation) {
     if (organisation != body_.sender() && cosigners_.insert(organisation).second) {
         // The wire wants strictly ascending ids.
@@ -60,7 +65,7 @@ Result<UnsignedTransaction> TransactionBuilder::build() {
     }
     const bool default_validity = body_.valid_until_ms() == 0;
     if (default_validity) {
-        body_.set_valid_until_ms(now_ms().value + kDefaultValidityMs);
+        body_.set_valid_until_ms(std::max(now_ms(), ledger_time_).value + kDefaultValidityMs);
     }
     body_.set_nonce(random_bytes(kNonceBytes));
     auto unsigned_one = unsigned_transaction(chain_, encode(body_));

@@ -40,6 +40,8 @@ class TransactionBuilder {
     TransactionBuilder& mode(wire::Mode mode);
     // The end of validity in block time; without it, five minutes from the clock of this machine.
     TransactionBuilder& valid_until(TimeMs time);
+    // Counts those five minutes from `time` when the clock is behind it. Pass LedgerClient::ledger_time().
+    TransactionBuilder& ledger_time(TimeMs time);
     // An organisation that signs as well; the sender and one named before are taken once.
     TransactionBuilder& cosigner(const std::string& organisation);
     TransactionBuilder& add(wire::Operation operation);
@@ -54,6 +56,7 @@ class TransactionBuilder {
     Chain chain_;
     wire::TransactionBody body_;
     std::set<std::string> cosigners_;
+    TimeMs ledger_time_;
 };
 
 // Signs with every key, orders the signatures and encodes; kMissingField (no key),

@@ -1,5 +1,6 @@
 #include "node/executor/block_rules.h"
 
+#include <algorithm>
 #include <atomic>
 #include <mutex>
 #include <set>
@@ -79,6 +80,10 @@ Status check_header(const Chain& chain, const BlockHeader& header, const Execute
                                          expected.state_root.hex());
     }
     return {};
+}
+
+TimeMs latest_time(TimeMs parent, TimeMs clock, std::chrono::milliseconds drift) {
+    return {std::max(clock.value + static_cast<std::uint64_t>(drift.count()), parent.value + 1)};
 }
 
 Result<Block> decode_whole_block(Bytes raw, const Chain& chain) {

@@ -131,8 +131,7 @@ bool Executor::check_now(const consensus::Proposal& proposal, const Block& block
         return refuse("BLOCK_INVALID: view or proposer is not the proposal's");
     }
     // The bound governs notarize votes alone; a certified block is executed whatever its time.
-    const auto drift = static_cast<std::uint64_t>(parts_.drift.count());
-    if (block.header.time.value > parts_.wall_clock().value + drift) {
+    if (block.header.time > latest_time(parent.time(), parts_.wall_clock(), parts_.drift)) {
         return refuse("BLOCK_INVALID: time lies ahead of this node's clock");
     }
     if (block.header.epoch != proposal.epoch) {

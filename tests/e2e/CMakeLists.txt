@@ -1,7 +1,7 @@
 # Real processes; each case makes its own networks on free loopback ports. Two processors: one case at a time.
 foreach(case agree kill_loop restart_all late_audit quorum_lost abstaining idle snapshot walk
              usage bad_config bad_keys bad_directory wrong_network torn_and_flipped altered_state
-             disk_full read_only clock_skew split_in_half split_off_one
+             disk_full read_only clock_skew clocks_corrected split_in_half split_off_one
              hostile_peers hostile_clients api_contract printed_examples start_script four_organisations fifth_validator quick_start validators_change lost_logs)
   add_test(NAME e2e_${case}
            COMMAND ${CMAKE_COMMAND} -E env PYTHONDONTWRITEBYTECODE=1 python3
@@ -18,7 +18,7 @@ if(DEFINED ENV{SANQUAN_LONG})
   set_tests_properties(e2e_kill_loop e2e_idle PROPERTIES TIMEOUT 1800)
 endif()
 
-# Preloaded by the case clock_skew.
+# Preloaded by the cases clock_skew and clocks_corrected.
 add_library(skewed_clock MODULE skewed_clock.cc)
 target_compile_options(skewed_clock PRIVATE ${SANQUAN_WARNINGS})
 set_target_properties(skewed_clock PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

@@ -1,12 +1,14 @@
 """Faults of disks, clocks and networks under running nodes."""
 
 import contextlib
+import http.client
+import json
 import pathlib
 import shutil
 import subprocess
 import time
 
-from network import Network, expect, heights_of, on_ledger, wait_for
+from network import TLS, Network, expect, heights_of, on_ledger, wait_for
 from proxy import Mesh
 
 STORAGE_FAILED = 7  # exit code of node/commands/command.h
@@ -122,6 +124,52 @@ def clock_skew(bin_dir):
             expect(f"{skewed.name} stops", skewed.stop() == 0)
 
 
+def prepared_until(node, document):
+    """The end of validity that the node gives a transaction that names none."""
+    with contextlib.closing(http.client.HTTPSConnection(*node.address("client"), timeout=30, context=TLS)) as connection:
+        connection.request("POST", "/v1/transactions:prepare", json.dumps(document), {"Content-Type": "application/json"})
+        return int(json.load(connection.getresponse())["valid_until_ms"])
+
+
+def clocks_corrected(bin_dir):
+    """All clocks were an hour ahead and are corrected: the ledger goes on at once and serves clients with true clocks."""
+    ahead = {"LD_PRELOAD": str(pathlib.Path(bin_dir).resolve() / "libskewed_clock.so"), "SKEW_SECONDS": "3600"}
+
+    def issue(reference):
+        return {"issue_money": {"to": "X-DATA-EXCHANGE", "money": {"currency": "CNY", "amount": "1"}, "reference": reference}}
+
+    with Network(bin_dir) as network:
+        for node in network.nodes:
+            node.start(env=ahead)
+        for node in network.nodes:
+            network.answers(node)
+        future = int(1000 * time.time()) + 3_600_000
+        network.cli("submit", "--as", "settlement-bank", "-",
+                    stdin=json.dumps({"valid_until_ms": future + 300_000, "operations": [issue("ahead")]}))
+        network.agreed(network.height())
+        for node in network.nodes:
+            expect(f"{node.name} stops", node.stop() == 0)
+
+        network.start()
+        node = network.validators[0]
+        first = max(heights_of(network.submit(3)))
+        command = ["org", "issue-money", "--as", "settlement-bank", "--to", "X-DATA-EXCHANGE", "--money", "1:CNY"]
+        network.cli(*command, "--reference", "at-once")
+        files = [str(network.directory / name) for name in ("written.tx", "signed.tx")]
+        network.cli(*command, "--reference", "written", "--out", files[0])
+        network.cli("sign", "-", "--as", "settlement-bank", "--out", files[1], stdin=json.dumps(issue("signed")))
+        for file in files:
+            network.cli("submit", file)
+        last, _ = network.agreed(first + 3)
+        times = block_times(node, first, last)
+        expect(f"block time stays ahead and rises by 1 ms a block: {times}",
+               times[0] >= future and times == list(range(times[0], times[0] + len(times))))
+        until = prepared_until(node, {"sender": "X-SETTLEMENT-BANK", "operations": [issue("prepared")]})
+        expect(f"a prepared transaction has five minutes of block time: {until}", 300_000 <= until - times[-1] < 301_000)
+        for node in network.nodes:
+            expect(f"{node.name} refused no proposal for its time", "time lies ahead" not in node.log())
+
+
 def split_in_half(bin_dir):
     """A silent 2|2 split stops finality without a fork; healed, the ledger goes on with what waited."""
     with Network(bin_dir) as network:
@@ -173,4 +221,4 @@ def split_off_one(bin_dir):
 
 
 MOUNTING = (disk_full, read_only)
-CASES = [disk_full, read_only, clock_skew, split_in_half, split_off_one]
+CASES = [disk_full, read_only, clock_skew, clocks_corrected, split_in_half, split_off_one]

@@ -83,6 +83,7 @@ std::string BenchWorld::party(std::size_t index) const {
 
 Status BenchWorld::prepare(Context& context, Progress& progress) {
     SANQUAN_TRY_ASSIGN(nodes_, context.nodes());
+    ledger_time_ = context.ledger_time();
     const auto keys_of = signing_keys(context);
     SANQUAN_TRY_ASSIGN(exchange_keys_, keys_of(profile_.organisation_id(kExchangeAlias)));
     SANQUAN_TRY_ASSIGN(region_, region_of(context, profile_.organisation_id(kExchangeAlias)));
@@ -109,7 +110,7 @@ Status BenchWorld::prepare(Context& context, Progress& progress) {
 
 Result<client::SignedTransaction> BenchWorld::sign(
     client::TransactionBuilder& builder, const std::vector<const SigningKey*>& keys) const {
-    SANQUAN_TRY_ASSIGN(const auto unsigned_one, builder.build());
+    SANQUAN_TRY_ASSIGN(const auto unsigned_one, builder.ledger_time(ledger_time_).build());
     return client::sign_transaction(unsigned_one, keys);
 }
 
@@ -196,7 +197,7 @@ Status BenchWorld::grant_mandates() {
         mandate.set_may_sell(true);
         mandate.mutable_price_max()->set_currency("XTS");
         mandate.mutable_price_max()->set_amount(Amount(1'000).encode());
-        mandate.set_valid_until_ms(client::now_ms().value + kMandateTermMs);
+        mandate.set_valid_until_ms(ledger_time_.value + kMandateTermMs);
         builder.add(std::move(operation));
         SANQUAN_TRY_ASSIGN(auto one, sign(builder, {&parties_[i]}));
         all.push_back(std::move(one));

@@ -64,6 +64,7 @@ class BenchWorld {
 
     const client::Profile& profile_;
     BenchSizes sizes_;
+    TimeMs ledger_time_;
     std::string run_;
     std::string region_;  // of the exchange, which registers
     std::vector<client::NodeAddress> nodes_;

@@ -182,6 +182,7 @@ class Sender {
         Progress progress(context_, what);
         for (std::size_t start = 0; start < operations.size(); start += batch) {
             client::TransactionBuilder builder(profile_.chain, sender_);
+            builder.ledger_time(context_.ledger_time());
             for (std::size_t i = start; i < std::min(start + batch, operations.size()); ++i) {
                 builder.add(operations[i]);
             }

@@ -82,7 +82,7 @@ Status check_part(Context& context, const Part& part) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(const auto entry, register_entry_of(context, part.organisation));
     SANQUAN_TRY_ASSIGN(const auto key, from_wire(part.key));
-    if (!live_key_ids(entry, client::now_ms()).contains(key.id().hex())) {
+    if (!live_key_ids(entry, context.ledger_time()).contains(key.id().hex())) {
         return fail(Code::kSigInvalid,
                     "the part is signed by a key that the ledger does not list "
                     "for " +

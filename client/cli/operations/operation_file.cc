@@ -1,5 +1,6 @@
 #include "client/cli/operations/operation_file.h"
 
+#include <algorithm>
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
 
@@ -88,8 +89,11 @@ Result<json::array> read_operations(const std::string& text) {
 }
 
 OperationFile::OperationFile(const client::Profile& profile, SigningKeysOf keys_of,
-                             SubmitDefaults defaults)
-    : profile_(profile), keys_of_(std::move(keys_of)), defaults_(std::move(defaults)) {}
+                             SubmitDefaults defaults, TimeMs ledger_time)
+    : profile_(profile),
+      keys_of_(std::move(keys_of)),
+      defaults_(std::move(defaults)),
+      ledger_time_(ledger_time) {}
 
 Result<BuiltTransaction> OperationFile::build_line(const std::string& text) {
     SANQUAN_TRY_ASSIGN(const auto document, read_document(text, defaults_));
@@ -110,9 +114,10 @@ Result<BuiltTransaction> OperationFile::build_line(const std::string& text) {
         return fail(Code::kBadRequest, "mode must be ATOMIC or INDEPENDENT");
     }
     builder.mode(document.settings.mode == "ATOMIC" ? wire::ATOMIC : wire::INDEPENDENT);
+    const TimeMs now = std::max(client::now_ms(), ledger_time_);
     builder.valid_until(document.valid_until_ms != 0
                             ? TimeMs{document.valid_until_ms}
-                            : TimeMs{client::now_ms().value + document.settings.valid_ms});
+                            : TimeMs{now.value + document.settings.valid_ms});
     std::size_t number = 0;
     for (const auto& entry : document.operations) {
         wire::Operation operation;

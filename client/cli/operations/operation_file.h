@@ -35,7 +35,9 @@ struct BuiltTransaction {
 
 class OperationFile {
   public:
-    OperationFile(const client::Profile& profile, SigningKeysOf keys_of, SubmitDefaults defaults);
+    // `valid_ms` counts from the clock, or from `ledger_time` while that is later.
+    OperationFile(const client::Profile& profile, SigningKeysOf keys_of, SubmitDefaults defaults,
+                  TimeMs ledger_time = {});
 
     // kBadRequest and the codes of strict JSON and of json_format, with the place in the document.
     Result<BuiltTransaction> build_line(const std::string& document);
@@ -46,6 +48,7 @@ class OperationFile {
     const client::Profile& profile_;
     SigningKeysOf keys_of_;
     SubmitDefaults defaults_;
+    TimeMs ledger_time_;
 };
 
 }  // namespace sanquan::cli

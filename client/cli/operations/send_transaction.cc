@@ -125,9 +125,9 @@ Status send_operation(Context& context, wire::Operation operation, const SendOpt
         builder.cosigner(organisation);
     }
     if (!options.out.empty()) {
-        builder.valid_until({client::now_ms().value + kCosignedValidityMs});
+        builder.valid_until({context.ledger_time().value + kCosignedValidityMs});
     }
-    builder.add(std::move(operation));
+    builder.ledger_time(context.ledger_time()).add(std::move(operation));
     SANQUAN_TRY_ASSIGN(const auto transaction, builder.build());
     if (!options.out.empty()) {
         SANQUAN_TRY_ASSIGN(const auto partly, sign_here(context, transaction, signers));

@@ -42,7 +42,7 @@ Status sign(Context& context, const SignFlags& flags) {
         SANQUAN_TRY_ASSIGN(profile.chain.id, ChainId::from_bytes(id));
     }
     SANQUAN_TRY_ASSIGN(const std::string document, read_input(flags.file));
-    OperationFile source(profile, signing_keys(context), flags.defaults);
+    OperationFile source(profile, signing_keys(context), flags.defaults, context.ledger_time());
     SANQUAN_TRY_ASSIGN(const auto built, source.build_line(document));
     SANQUAN_TRY_ASSIGN(const auto partly, sign_here(context, built.transaction, built.signers));
     if (!flags.out.empty()) {

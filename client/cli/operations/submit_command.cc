@@ -88,7 +88,7 @@ Status submit_lines(Context& context, const SubmitFlags& flags, std::istream& in
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(const auto nodes, context.nodes());
     SANQUAN_TRY_ASSIGN(const auto stage, client::parse_stage(flags.wait));
-    OperationFile source(*profile, signing_keys(context), flags.defaults);
+    OperationFile source(*profile, signing_keys(context), flags.defaults, context.ledger_time());
     client::BulkOptions options;
     options.wait = stage;
     options.timeout = std::chrono::milliseconds(flags.timeout_ms);
@@ -172,7 +172,7 @@ Status submit_one(Context& context, const SubmitFlags& flags) {
     if (is_transaction_text(document)) {
         return submit_signed(context, flags, document);
     }
-    OperationFile source(*profile, signing_keys(context), flags.defaults);
+    OperationFile source(*profile, signing_keys(context), flags.defaults, context.ledger_time());
     SANQUAN_TRY_ASSIGN(const auto built, source.build_line(document));
     SANQUAN_TRY_ASSIGN(const auto transaction,
                        sign_whole(context, built.transaction, built.signers));
@@ -231,7 +231,7 @@ Status dry_run(Context& context, const SubmitFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto nodes, context.nodes());
     SANQUAN_TRY_ASSIGN(const std::string document, read_input(flags.file));
     const auto keys_of = signing_keys(context);
-    OperationFile source(*profile, keys_of, flags.defaults);
+    OperationFile source(*profile, keys_of, flags.defaults, context.ledger_time());
     SANQUAN_TRY_ASSIGN(const auto built, source.build_line(document));
     SANQUAN_TRY_ASSIGN(const auto signers, keys_of(built.sender));
     SANQUAN_TRY_ASSIGN(auto signatures, cosign(built, keys_of));

@@ -46,9 +46,9 @@ void add_key(const wire::PublicKey& listed, std::vector<PublicKey>& keys) {
     }
 }
 
-std::vector<PublicKey> live_keys(const json::object& register_entry) {
+std::vector<PublicKey> live_keys(const json::object& register_entry, TimeMs now) {
     std::vector<PublicKey> keys;
-    const auto live = live_key_ids(register_entry, client::now_ms());
+    const auto live = live_key_ids(register_entry, now);
     const auto* list = register_entry.if_contains("keys");
     if (list == nullptr || !list->is_array()) {
         return keys;
@@ -139,7 +139,7 @@ Result<std::vector<SignerState>> signer_states(Context& context, const Transacti
         const auto entry = asking ? register_entry_of(context, organisation)
                                   : fail(Code::kUnreachable, "asked before");
         if (entry) {
-            keys = live_keys(*entry);
+            keys = live_keys(*entry, context.ledger_time());
             state.needed = threshold_of(*entry);
         } else {
             asking = asking && entry.error().code == Code::kNotFound;

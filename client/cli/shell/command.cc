@@ -10,6 +10,7 @@
 #include <iterator>
 
 #include "client/cli/shell/record_json.h"
+#include "client/lib/ledger_client.h"
 
 namespace sanquan::cli {
 namespace {
@@ -123,6 +124,16 @@ Result<std::vector<client::NodeAddress>> Context::all_nodes() {
         }
     }
     return fail(Code::kBadProfile, "the profile has no node '" + node + "'");
+}
+
+TimeMs Context::ledger_time() {
+    if (!ledger_time_) {
+        auto asked = all_nodes();
+        ledger_time_ = asked
+                           ? client::LedgerClient(profile_->chain, std::move(*asked)).ledger_time()
+                           : TimeMs{};
+    }
+    return std::max(*ledger_time_, client::now_ms());
 }
 
 void report(Context& context, const Error& error) {

@@ -51,10 +51,13 @@ struct Context {
     Result<std::vector<client::NodeAddress>> nodes();
     // Audit nodes too.
     Result<std::vector<client::NodeAddress>> all_nodes();
+    // The clock, or block time if that is later (LedgerClient::ledger_time). Only the first call asks the nodes.
+    TimeMs ledger_time();
 
   private:
     std::optional<client::Profile> profile_;
     std::optional<client::KeyRing> keys_;
+    std::optional<TimeMs> ledger_time_;
 };
 
 // Shows a failure with its code, what it is about and what to do next, and sets the exit code.

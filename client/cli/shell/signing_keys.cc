@@ -44,7 +44,7 @@ Result<SigningKeys> ask(Context& context, const std::string& organisation) {
     }
     const auto entry = register_entry_of(context, organisation);
     if (entry) {
-        const SigningKeys live = live_keys(all, *entry, client::now_ms());
+        const SigningKeys live = live_keys(all, *entry, context.ledger_time());
         return live.empty() ? held : live;
     }
     if (entry.error().code != Code::kNotFound) {
@@ -127,7 +127,7 @@ SigningKeysOf keys_here(Context& context) {
         // A wallet has a key for everybody; the register says whose keys follow from it. Where it lists none, nobody
         // else has them either, and the ledger says what is missing.
         const auto entry = register_entry_of(context, organisation);
-        const auto now = client::now_ms();
+        const auto now = context.ledger_time();
         return entry && !live_key_ids(*entry, now).empty() ? live_keys(*derived, *entry, now)
                                                            : *derived;
     };

@@ -43,7 +43,9 @@ struct Trial {
 };
 
 // {"sender", "operations", optionally "mode", "valid_until_ms" and "nonce"} as a body's bytes.
-Result<Bytes> complete_body(const Call& call, const json::value& document, const Chain& chain) {
+Result<Bytes> complete_body(const Call& call, const json::value& document,
+                            const LedgerService& ledger) {
+    const Chain& chain = ledger.chain();
     wire::TransactionBody body;
     SANQUAN_TRY(from_json(document, body));
     if (!body.chain_id().empty() && body.chain_id() != chain.id.view()) {
@@ -54,7 +56,8 @@ Result<Bytes> complete_body(const Call& call, const json::value& document, const
         body.set_nonce(random_bytes(kNonceBytes));
     }
     if (body.valid_until_ms() == 0) {
-        body.set_valid_until_ms(call.received.value + kValidityMs);
+        // Block time may be ahead of every clock (consensus/SPEC.md, "Block time").
+        body.set_valid_until_ms(std::max(call.received, ledger.state().time).value + kValidityMs);
     }
     if (body.mode() == wire::MODE_UNSPECIFIED) {
         body.set_mode(wire::INDEPENDENT);
@@ -63,7 +66,7 @@ Result<Bytes> complete_body(const Call& call, const json::value& document, const
 }
 
 // The members of a body, or {"body": hex} with the signatures that there are.
-Result<Trial> read_trial(const Call& call, const Chain& chain) {
+Result<Trial> read_trial(const Call& call, const LedgerService& ledger) {
     if (!is_media_type(call.content_type, "application/json")) {
         return fail(Code::kUnsupportedMediaType, "Content-Type: " + call.content_type);
     }
@@ -72,11 +75,11 @@ Result<Trial> read_trial(const Call& call, const Chain& chain) {
     if (const auto* object = document.if_object(); object != nullptr && object->contains("body")) {
         SANQUAN_TRY(from_json(document, trial.envelope));
     } else {
-        SANQUAN_TRY_ASSIGN(*trial.envelope.mutable_body(), complete_body(call, document, chain));
+        SANQUAN_TRY_ASSIGN(*trial.envelope.mutable_body(), complete_body(call, document, ledger));
     }
     SANQUAN_TRY_ASSIGN(trial.body, decode<wire::TransactionBody>(trial.envelope.body(),
                                                                  limits::kTransactionBytesMax));
-    SANQUAN_TRY(check_transaction_body(trial.body, chain));
+    SANQUAN_TRY(check_transaction_body(trial.body, ledger.chain()));
     if (static_cast<std::size_t>(trial.envelope.signatures_size()) >
         limits::kSignaturesPerTransactionMax) {
         return fail(Code::kTransactionTooLarge, "more than 64 signatures");
@@ -90,7 +93,7 @@ Result<Trial> read_trial(const Call& call, const Chain& chain) {
 
 Result<Answer> prepare(const RouteContext& context, const Call& call) {
     const Chain& chain = context.ledger.chain();
-    SANQUAN_TRY_ASSIGN(const Trial trial, read_trial(call, chain));
+    SANQUAN_TRY_ASSIGN(const Trial trial, read_trial(call, context.ledger));
     const Bytes& body = trial.envelope.body();
     json::object answer;
     answer["id"] = transaction_id(chain, body).hex();
@@ -144,7 +147,7 @@ Result<std::set<std::string>> signers_of(const Trial& trial, const contracts::Bl
 
 Result<Answer> dry_run(const RouteContext& context, const Call& call, const Viewer& viewer) {
     const Chain& chain = context.ledger.chain();
-    SANQUAN_TRY_ASSIGN(const Trial trial, read_trial(call, chain));
+    SANQUAN_TRY_ASSIGN(const Trial trial, read_trial(call, context.ledger));
     if (!viewer.sees_everything && trial.body.sender() != viewer.organisation) {
         return fail(Code::kForbidden, "you may dry-run only your own transactions");
     }

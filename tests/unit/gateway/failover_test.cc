@@ -12,6 +12,27 @@ namespace {
 
 namespace asio = boost::asio;
 
+TEST_CASE("a block time ahead of the clock needs two nodes of four",
+          "[gateway][client][block_time]") {
+    Server liar;
+    Server honest;
+    const TimeMs before = client::now_ms();
+    const TimeMs ahead{before.value + 3'600'000};
+    liar.ledger.set_status_time({ahead.value + 3'600'000});
+    client::NodeAddress unusable = honest.address;
+    unusable.port = liar.address.port;  // its key is not the pinned one
+    const auto time_with = [&](const client::NodeAddress& last) {
+        return client::LedgerClient(liar.ledger.chain(), {liar.address, unusable, unusable, last})
+            .ledger_time();
+    };
+    for (const TimeMs time : {time_with(unusable), time_with(honest.address)}) {
+        CHECK(time >= before);
+        CHECK(time <= client::now_ms());
+    }
+    honest.ledger.set_status_time(ahead);
+    CHECK(time_with(honest.address) == ahead);
+}
+
 TEST_CASE("a node whose process is stopped is left for the next one", "[gateway][client]") {
     Server server;
     asio::io_context context;

@@ -178,7 +178,7 @@ class FakeLedger final : public LedgerService {
         status.diverged = !divergence_.empty();
         status.divergence = divergence_;
         status.halted = halted_;
-        status.time = TimeMs{1'000};
+        status.time = status_time_;
         status.role = "validator";
         status.name = "fake";
         status.build = "test";
@@ -232,6 +232,7 @@ class FakeLedger final : public LedgerService {
         return snapshot;
     }
     // Called with every question about the past.
+    void set_status_time(TimeMs time) { status_time_ = time; }
     void before_past(std::function<Status()> call) { before_past_ = std::move(call); }
     [[nodiscard]] Result<PastState> state_at(Height at) const override {
         if (before_past_) {
@@ -329,6 +330,7 @@ class FakeLedger final : public LedgerService {
     }
     std::function<void(Height)> before_reading_;
     std::function<Status()> before_past_;
+    std::atomic<TimeMs> status_time_{TimeMs{1'000}};
     void ring() {
         std::vector<std::function<void(Height)>> listeners;
         {
