@@ -9,7 +9,7 @@
 #include "ledger/base/bytes.h"
 #include "ledger/base/result.h"
 
-namespace CLI {  // NOLINT(readability-identifier-naming): the library's name
+namespace CLI {
 class App;
 }
 

@@ -14,8 +14,8 @@ constexpr const char* kHelpOfInit = R"(Examples:
   sanquan-node init --config net/nodes/NAME/node.toml
   sanquan-node init --config net/nodes/NAME/node.toml --after-loss
 
-A second init of the same validator could make it vote twice, which breaks the ledger's safety: it is refused while the
-directory stands, and with the directory gone --after-loss is the only right way. Audit nodes need no init.
+Initialising a validator twice could make it vote twice, which breaks the ledger's safety. So init refuses an existing
+directory, and you must use --after-loss if the directory is gone. Audit nodes need no init.
 )";
 
 struct InitFlags {

@@ -22,12 +22,11 @@ constexpr const char* kHelpOfRestart = R"(Examples:
   sanquan sign restart.json --as leading-group-1 --also leading-group-2 --out restart.tx
   sanquan-node --config net/nodes/NAME/node.toml --restart-order restart.tx       each validator, with the same file
 
-For a ledger that cannot go on: more validators have lost their vote logs than it tolerates, so that the others are no
-quorum. The first command says where this stopped node's ledger ends and writes the order that starts it again; among several
-nodes the latest epoch counts, and within it the highest view (if two name the same one, the higher block). A node that was
-still fetching blocks says so; any that has a higher block goes before it. The leading group signs that order, and every
-validator starts with it.
-The whole course: network-config/README.md, "More logs are lost than the ledger tolerates".
+Use this when so many validators have lost their vote logs that the rest cannot form a quorum. The first command shows where
+this stopped node's ledger ends and writes the restart order. If nodes differ, choose the latest epoch, then the highest view,
+then the highest block. A node that was still fetching blocks says so; prefer any node with a higher block. The leading group
+signs the chosen order, and every validator starts with it.
+The full procedure: docs/operating/restart-a-halted-ledger.md.
 )";
 
 struct RestartFlags {

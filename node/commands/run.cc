@@ -41,7 +41,7 @@ Exit codes:
   8  started with a restart order that its state contradicts: keep the directory, ask the other operators
      (a node whose state differs while it runs goes on and says so: `sanquan status`, /metrics, the log)
 
-Every key of node.toml: network-config/README.md. The log goes to standard error or to log.file.
+Every key of node.toml: docs/operating/configuration.md. The log goes to standard error or to log.file.
 )";
 
 // What the stores (LevelDB keeps up to 1,000 tables open, three times), the logs and the validators' connections need.
@@ -229,7 +229,8 @@ int run(const RunFlags& flags) {
 Command add_run_command(CLI::App& app) {
     const auto flags = std::make_shared<RunFlags>();
     app.footer(kHelpOfNode);
-    app.add_option("--config", flags->config, "TOML file of this node (network-config/README.md)");
+    app.add_option("--config", flags->config,
+                   "TOML file of this node (docs/operating/configuration.md)");
     app.add_flag("--key-is-new", flags->key_is_new,
                  "Start though the ledger, as far as it is known here, lists other keys: they were "
                  "replaced since");

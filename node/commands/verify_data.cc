@@ -19,15 +19,15 @@ constexpr const char* kHelpOfVerify = R"(Examples:
   sanquan-node verify-data net/nodes/NAME/data
   sanquan-node verify-data --json net/nodes/NAME/data   one object: the figures, or {"error": {"code", "detail", ...}}
 
-Checks every byte, certificate and receipt, executes all blocks again, and holds every ledger invariant against all that
-then stands in the state: money, escrows, settlements, shares, exclusive rights and franchises, grants and their
-parents, who can still sign. The directory is opened for reading only; the work, as large as the state, goes to a
-directory under TMPDIR. Exit 0 in order, 4 no such directory or a node runs on it, 5 damaged, or INVARIANT_BREACH: a rule
-of this release let something through; the message names the file, the block, or the invariant and the key.
+Checks every byte, certificate and receipt, executes all blocks again, and tests the resulting state against every ledger
+invariant: money, escrows, settlements, shares, exclusive rights and franchises, grants and their parents, and who can still
+sign. It only reads the directory. Its working files, as large as the state, go under TMPDIR.
 
-The folder index is derived from the blocks and read last: when it alone is damaged, the message says so, and it may be
-removed. The folder join is left out: a snapshot that the node is still fetching, no data of it until a start has put it
-in place; then it is checked like all else.
+The exit code is 0 if all is well, 4 if the directory is missing or in use, and 5 if it is damaged or breaks an invariant
+(INVARIANT_BREACH, a bug in this release's rules). The message names the file, the block, or the invariant and the key.
+
+The folder index is derived from the blocks and checked last. If only that folder is damaged, the message says so and you may
+remove it. The folder join holds a snapshot that the node is still fetching; it is skipped until a start has installed it.
 )";
 
 struct VerifyFlags {
