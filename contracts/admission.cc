@@ -2,10 +2,14 @@
 
 #include <algorithm>
 
+#include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/core/wire_versions.h"
+#include "contracts/governance/upgrade_rules.h"
 #include "contracts/parties/key_records.h"
+#include "contracts/rights/rights_query.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/state_keys.h"
 
@@ -110,9 +114,26 @@ Result<std::vector<PublicKey>> signing_keys(const Transaction& transaction, Time
     return keys;
 }
 
+Status check_vocabulary(const wire::TransactionBody& body, ByteView body_bytes,
+                        const BlockContext& block, const ReadView& parent) {
+    // SECURITY: the first release cannot read a block that holds even a refused upgrade proposal. An ordinary member must
+    // not be able to shut that release out.
+    if (!block.has(Change::kUpgradeAdmittedFromAnySender) && proposed_rules(body.operations())) {
+        const Context context = question_context(block);
+        if (!holds_role(parent, context, body.sender(), wire::LEADING_GROUP) &&
+            !holds_role(parent, context, body.sender(), wire::OFFICE)) {
+            return fail(Code::kRoleRequired,
+                        "only the leading group and its office may propose an upgrade");
+        }
+    }
+    return wire_versions().check_fields(block.rules, body_bytes,
+                                        *wire::TransactionBody::descriptor());
+}
+
 Status check_admission(const Transaction& transaction, const BlockContext& block,
                        const ReadView& parent, const SignatureCheck& signature_check) {
     // Cheap questions first: a flood of bad transactions must not buy signature checks.
+    SANQUAN_TRY(check_vocabulary(transaction.body, transaction.body_bytes, block, parent));
     SANQUAN_TRY(check_place(transaction, block, parent));
     SANQUAN_TRY_ASSIGN(const auto keys_used, signing_keys(transaction, block.time, parent));
     const Bytes message = transaction_message(block.chain, transaction.body_bytes);

@@ -25,6 +25,11 @@ using SignatureCheck =
 Status check_admission(const Transaction& transaction, const BlockContext& block,
                        const ReadView& parent, const SignatureCheck& signature_check);
 
+// The part of admission that dry runs share: the body uses only what the block's rules version knows. kUnknownField, and
+// kRoleRequired for an outsider's upgrade proposal under version 1.
+Status check_vocabulary(const wire::TransactionBody& body, ByteView body_bytes,
+                        const BlockContext& block, const ReadView& parent);
+
 // The keys that signed, in the order of the signatures: each is live, and they meet the thresholds of the sender and of every
 // cosigner, and nobody else's are among them; the signatures themselves are not verified. Asked again before a transaction is
 // executed. kUnknownKey, kKeyRevoked, kSignerNotNamed, kThresholdNotMet.

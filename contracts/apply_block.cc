@@ -66,8 +66,8 @@ class TransactionRun {
                    Verdict unsigned_now, Overlay& overlay, std::vector<std::string>& alarms)
         : signers_(std::move(signers)),
           unsigned_now_(std::move(unsigned_now)),
-          context_{block.chain, block.height,  block.time, id,
-                   0,           body.sender(), signers_,   block.is_restart},
+          context_{block.chain, block.height, block.time,      id, 0, body.sender(),
+                   signers_,    block.rules,  block.is_restart},
           body_(body),
           overlay_(overlay),
           alarms_(alarms) {}
@@ -142,7 +142,7 @@ class TransactionRun {
     // Whether the invariants hold after `changes`; else `result` becomes the breach and an alarm is
     // raised.
     bool holds(const Changes& changes, wire::OperationResult& result) {
-        const auto breach = find_breach(changes, overlay_);
+        const auto breach = find_breach(changes, overlay_, context_.rules);
         if (!breach) {
             return true;
         }
@@ -177,10 +177,10 @@ Verdict check_still_signed(const Transaction& transaction, TimeMs time, const Ov
 
 // The sum of what single transactions may do must be what the block may do; a difference is
 // nobody's fault but ours.
-bool block_holds(const Overlay& overlay, std::vector<std::string>& alarms) {
+bool block_holds(const Overlay& overlay, RulesVersion rules, std::vector<std::string>& alarms) {
     Changes changes;
     add_changes(overlay, changes);
-    const auto breach = find_breach(changes, overlay);
+    const auto breach = find_breach(changes, overlay, rules);
     if (breach) {
         alarms.push_back("block: " + *breach);
     }
@@ -203,7 +203,7 @@ BlockResult apply_block(const BlockContext& context,
         block.receipts.push_back(encode(run.run(index)));
         ++index;
     }
-    block.valid = block_holds(overlay, block.alarms);
+    block.valid = block_holds(overlay, context.rules, block.alarms);
     block.writes = overlay.writes();
     return block;
 }

@@ -134,13 +134,39 @@ void put_nodes(const Genesis& genesis, Writer& writer) {
     writer.put(keys::epoch(Epoch{0}), epoch);
 }
 
+// Version 1 is never named, so that every program that knows it makes the same state of the file.
+Result<RulesVersion> genesis_rules(const wire::Genesis& genesis) {
+    for (const auto& entry : genesis.parameters()) {
+        if (entry.name() != kRulesParameter) {
+            continue;
+        }
+        if (entry.value() <= kFirstRules) {
+            return fail(Code::kParameterOutOfBounds, entry.name() + ": leave it out for version 1");
+        }
+        if (entry.value() > kNewestRules) {
+            return fail(Code::kRulesUnknown,
+                        "the genesis file needs a release that knows rules version " +
+                            std::to_string(entry.value()));
+        }
+        return static_cast<RulesVersion>(entry.value());
+    }
+    return kFirstRules;
+}
+
 Status put_parameters(const Genesis& genesis, Writer& writer) {
+    SANQUAN_TRY_ASSIGN(const RulesVersion rules, genesis_rules(genesis.message));
     std::map<std::string, std::uint64_t> values;
     for (const ParameterInfo& entry : all_parameters()) {
-        values[std::string(entry.name)] = default_value(entry, genesis.chain.profile);
+        if (entry.since <= rules) {
+            values[std::string(entry.name)] = default_value(entry, genesis.chain.profile);
+        }
     }
     for (const auto& entry : genesis.message.parameters()) {
-        const auto which = find_parameter(entry.name());
+        values[entry.name()] = entry.value();
+        if (entry.name() == kRulesParameter) {
+            continue;
+        }
+        const auto which = find_parameter(entry.name(), rules);
         // The quorum has a field of its own, which is checked against the members.
         if (!which || *which == Parameter::kGovernanceQuorum) {
             return fail(Code::kParameterUnknown, entry.name());
@@ -148,7 +174,6 @@ Status put_parameters(const Genesis& genesis, Writer& writer) {
         if (entry.value() < info(*which).least || entry.value() > info(*which).most) {
             return fail(Code::kParameterOutOfBounds, entry.name());
         }
-        values[entry.name()] = entry.value();
     }
     values[std::string(info(Parameter::kGovernanceQuorum).name)] =
         genesis.message.leading_group_quorum();

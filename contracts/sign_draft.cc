@@ -48,7 +48,7 @@ std::variant<std::vector<Fact>, Refusal> run(const wire::SubmitDraft& terms,
     std::set<std::string> signers(terms.signers().begin(), terms.signers().end());
     signers.insert(submitter);
     Context inner{context.chain, context.height, context.time, context.transaction, 0,
-                  submitter,     signers};
+                  submitter,     signers,        context.rules};
     std::vector<Fact> made;
     for (int i = 0; i < terms.operations_size(); ++i) {
         // Ids are made of it: no other operation of the transaction, in a draft or not, has the same.

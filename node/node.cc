@@ -210,7 +210,8 @@ Status Node::make_parts(const NodeConfig& config) {
                         BatchLimits{config.limits.block_transactions, config.limits.block_bytes,
                                     limits::kWeightPerBlockMax},
                         std::chrono::milliseconds(config.consensus.clock_drift_ms),
-                        wall_clock};
+                        wall_clock,
+                        upgrade_gate()};
     executor_ = std::make_unique<Executor>(std::move(parts), executor_events());
     GenesisBlock genesis;
     genesis.raw = genesis_.bytes;
@@ -229,6 +230,18 @@ Status Node::make_parts(const NodeConfig& config) {
             network_->send(peer, Lane::kCatchUp, frame);
         }});
     return {};
+}
+
+UpgradeGate Node::upgrade_gate() const {
+    return {[this] {
+        KnownRules known{{config_.name, kNewestRules}};
+        for (const PeerInfo& peer : network_->connected()) {
+            if (peer.pinned) {
+                known.emplace(peer.name, peer.rules);
+            }
+        }
+        return known;
+    }};
 }
 
 void Node::learn_epochs(const EpochPlan& plan) {
@@ -299,7 +312,8 @@ Status Node::make_network(const NodeConfig& config) {
         [this] { timers_->post([] {}); }, [this](const PeerInfo& peer) { network_->cut(peer); },
         gossip_share(genesis_),
         std::chrono::milliseconds(
-            std::min(kGossipAgainHeartbeats * heartbeat_ms(config, genesis_), kGossipAgainMsMax))});
+            std::min(kGossipAgainHeartbeats * heartbeat_ms(config, genesis_), kGossipAgainMsMax)),
+        upgrade_gate()});
     runner_ = std::make_unique<EffectsRunner>(RunnerParts{
         genesis_.chain, vote_key_ ? &*vote_key_ : nullptr, recorder_.get(), *verifier_, *executor_,
         *blocks_, *pool_, *network_, std::chrono::milliseconds(config.consensus.tick_ms),

@@ -78,6 +78,7 @@ class Node final : private PeerEvents {
     void make_service(const NodeConfig& config);
     Status make_snapshot_join(const NodeConfig& config);
     ExecutorEvents executor_events();
+    [[nodiscard]] UpgradeGate upgrade_gate() const;
     void fail_for_good(const Error& error);
 
     void on_connected(const PeerInfo& peer) override;

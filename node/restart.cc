@@ -156,7 +156,8 @@ Result<RestartPoint> Node::restart_point(const NodeConfig& config, const FreshKe
     }
     const ValidatorSet next = contracts::restarted_validators(
         point.order, *last->state,
-        {node.genesis_.chain, height, TimeMs{last->time().value + 1}, /*is_restart=*/true});
+        contracts::block_on(*last->state, node.genesis_.chain, height,
+                            TimeMs{last->time().value + 1}, /*is_restart=*/true));
     point.order.set_next_validator_set(
         validator_set_digest(node.genesis_.chain, encode_validator_set(next)).bytes());
     return point;

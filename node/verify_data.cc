@@ -200,6 +200,7 @@ class Checker {
     // Whether it is a restart, which the leading group has signed.
     Result<bool> execute(const Block& block, DataReport& report) {
         const auto state = again_.head();
+        SANQUAN_TRY(contracts::check_rules_known(*state, block.header.height));
         std::vector<Transaction> transactions;
         for (const Bytes& raw : block.transactions) {
             SANQUAN_TRY_ASSIGN(auto transaction, decode_transaction(raw, genesis_.chain));
@@ -210,7 +211,7 @@ class Checker {
         for (const Transaction& transaction : transactions) {
             pointers.push_back(&transaction);
         }
-        const auto context = contracts::context_of(genesis_.chain, block.header, pointers);
+        const auto context = contracts::context_of(*state, genesis_.chain, block.header, pointers);
         for (std::uint32_t i = 0; i < transactions.size(); ++i) {
             const Transaction& transaction = transactions[i];
             report.signatures += transaction.signatures.size();

@@ -10,20 +10,21 @@ from gate_lib import finish, parse_root, read
 
 SOURCE = "contracts/core/parameters.def"
 _ENTRY = re.compile(
-    r'SANQUAN_PARAMETER\(\s*(\w+)\s*,\s*"([a-z0-9_.]+)"\s*,\s*([\d\']+)\s*,\s*([\d\']+)\s*,\s*([\d\']+)\s*,\s*([\d\']+)\s*,'
+    r'SANQUAN_PARAMETER\(\s*(\w+)\s*,\s*"([a-z0-9_.]+)"\s*,\s*(\d+)\s*,'
+    r'\s*([\d\']+)\s*,\s*([\d\']+)\s*,\s*([\d\']+)\s*,\s*([\d\']+)\s*,'
     r'\s*"((?:\\.|[^"\\])*)"\s*\)')
 
 
 def collect(root, problems):
-    """(name, demo, production, minimum, maximum, sentence) of every parameter, in the source's order."""
+    """(name, first rules version, demo, production, minimum, maximum, sentence) of every parameter, in the source's order."""
     text = "\n".join(line for line in read(root, SOURCE).split("\n") if not line.lstrip().startswith("//"))
     entries = list(_ENTRY.finditer(text))
     if len(entries) != text.count("SANQUAN_PARAMETER("):
         problems.append(f"{SOURCE}:1: a SANQUAN_PARAMETER entry does not have the expected shape")
     parameters = []
     for entry in entries:
-        numbers = [int(number.replace("'", "")) for number in entry.groups()[2:6]]
-        parameters.append((entry.group(2), *numbers, entry.group(7).replace('\\"', '"').replace("|", "\\|")))
+        numbers = [int(number.replace("'", "")) for number in entry.groups()[2:7]]
+        parameters.append((entry.group(2), *numbers, entry.group(8).replace('\\"', '"').replace("|", "\\|")))
     names = [parameter[0] for parameter in parameters]
     for name in sorted({name for name in names if names.count(name) > 1}):
         problems.append(f"{SOURCE}:1: the name {name} is used twice")
@@ -38,7 +39,7 @@ def render(parameters):
         "Monday to Friday in China; public holidays count as working days, since the ledger has no calendar of them). The",
         "defaults of the chain's profile hold unless genesis names another value; the leading group changes them by proposal,",
         "within the bounds.", "",
-        "| name | demo | production | minimum | maximum | meaning |", "|---|---|---|---|---|---|",
+        "| name | from rules | demo | production | minimum | maximum | meaning |", "|---|---|---|---|---|---|---|",
     ]
     for name, *numbers, sentence in parameters:
         lines.append(f"| `{name}` | " + " | ".join(f"{number:,}" for number in numbers) + f" | {sentence} |")

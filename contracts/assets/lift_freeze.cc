@@ -20,9 +20,9 @@ Verdict LiftFreezeContract::check(const Preflighted<Operation>& preflighted, con
         return refuse(Code::kNotFrozen, {fact("subject", operation.subject())});
     }
     // Whoever may freeze the subject now lifts what a former authority has left behind.
-    const Context setter{context.chain,       context.height,          context.time,
-                         context.transaction, context.operation_index, freeze->by(),
-                         context.signers};
+    const Context setter{
+        context.chain,           context.height, context.time,    context.transaction,
+        context.operation_index, freeze->by(),   context.signers, context.rules};
     const bool is_orphan = require_freezer(view, setter, operation.subject()).refused();
     const bool may_lift =
         ((freeze->by() == context.sender || is_orphan) &&

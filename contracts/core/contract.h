@@ -40,10 +40,12 @@ struct Context {
     std::uint32_t operation_index = 0;
     const std::string& sender;  // organisation id
     const std::set<std::string>&
-        signers;              // organisations whose threshold the signatures meet; holds sender
+        signers;  // organisations whose threshold the signatures meet; holds sender
+    RulesVersion rules;
     bool is_restart = false;  // of the block: block_context.h
 
-    [[nodiscard]] BlockContext block() const { return {chain, height, time, is_restart}; }
+    [[nodiscard]] BlockContext block() const { return {chain, height, time, rules, is_restart}; }
+    [[nodiscard]] bool has(Change change) const { return contracts::has(rules, change); }
 };
 
 // Name and version of a rule, as receipts show them ("money.issue", 1).

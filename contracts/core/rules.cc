@@ -11,8 +11,8 @@ namespace sanquan::contracts {
 namespace {
 
 constexpr auto kParameters = std::to_array<ParameterInfo>({
-#define SANQUAN_PARAMETER(name, text, demo, production, least, most, sentence) \
-    {Parameter::name, text, demo, production, least, most, sentence},
+#define SANQUAN_PARAMETER(name, text, since, demo, production, least, most, sentence) \
+    {Parameter::name, text, since, demo, production, least, most, sentence},
 #include "contracts/core/parameters.def"
 #undef SANQUAN_PARAMETER
 });
@@ -33,10 +33,10 @@ const ParameterInfo& info(Parameter parameter) {
     return kParameters[index];
 }
 
-std::optional<Parameter> find_parameter(std::string_view name) {
-    const auto* found =
-        std::find_if(kParameters.begin(), kParameters.end(),
-                     [&](const ParameterInfo& entry) { return entry.name == name; });
+std::optional<Parameter> find_parameter(std::string_view name, RulesVersion rules) {
+    const auto* found = std::find_if(
+        kParameters.begin(), kParameters.end(),
+        [&](const ParameterInfo& entry) { return entry.name == name && entry.since <= rules; });
     return found == kParameters.end() ? std::nullopt : std::optional(found->parameter);
 }
 

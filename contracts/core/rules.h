@@ -16,7 +16,7 @@
 namespace sanquan::contracts {
 
 enum class Parameter : std::uint8_t {
-#define SANQUAN_PARAMETER(name, text, demo, production, least, most, sentence) name,
+#define SANQUAN_PARAMETER(name, text, since, demo, production, least, most, sentence) name,
 #include "contracts/core/parameters.def"
 #undef SANQUAN_PARAMETER
 };
@@ -24,6 +24,7 @@ enum class Parameter : std::uint8_t {
 struct ParameterInfo {
     Parameter parameter;
     std::string_view name;
+    RulesVersion since;  // earlier versions neither write nor know it
     std::uint64_t demo;  // default by profile
     std::uint64_t production;
     std::uint64_t least;
@@ -37,7 +38,7 @@ struct ParameterValue {
 };
 
 const ParameterInfo& info(Parameter parameter);
-std::optional<Parameter> find_parameter(std::string_view name);
+std::optional<Parameter> find_parameter(std::string_view name, RulesVersion rules);
 std::span<const ParameterInfo> all_parameters();
 // The value that `info` names for `profile`.
 std::uint64_t default_value(const ParameterInfo& info, ChainProfile profile);

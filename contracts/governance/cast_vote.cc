@@ -9,6 +9,7 @@
 #include "contracts/core/rules.h"
 #include "contracts/governance/governance.h"
 #include "contracts/governance/nodes.h"
+#include "contracts/governance/upgrade_rules.h"
 #include "contracts/parties/roles.h"
 #include "ledger/model/state_keys.h"
 
@@ -83,6 +84,9 @@ std::vector<Fact> enact_action(const wire::SubmitProposal& proposal, const std::
     }
     if (proposal.has_set_validators()) {
         return enact(proposal.set_validators(), id, context, overlay);
+    }
+    if (proposal.has_upgrade_rules()) {
+        return enact_upgrade(proposal.upgrade_rules(), context, overlay);
     }
     if (proposal.has_grant_role()) {
         write_grant(proposal.grant_role(), id, context, overlay);

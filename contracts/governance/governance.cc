@@ -7,6 +7,7 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/governance/nodes.h"
+#include "contracts/governance/upgrade_rules.h"
 #include "contracts/parties/key_records.h"
 #include "contracts/parties/roles.h"
 #include "ledger/model/state_keys.h"
@@ -33,7 +34,7 @@ Verdict check_quorum(std::uint64_t quorum, const ReadView& view) {
 
 Verdict check_parameter(const wire::SetRuleParameter& change, const ReadView& view,
                         const Context& context) {
-    const auto which = find_parameter(change.name());
+    const auto which = find_parameter(change.name(), context.rules);
     if (!which) {
         return refuse(Code::kParameterUnknown, {fact("parameter", change.name())});
     }
@@ -120,6 +121,9 @@ Verdict check_action(const wire::SubmitProposal& proposal, const ReadView& view,
     }
     if (proposal.has_set_validators()) {
         return check_action(proposal.set_validators(), view, context);
+    }
+    if (proposal.has_upgrade_rules()) {
+        return check_upgrade(proposal.upgrade_rules(), context);
     }
     return check_parameter(proposal.set_rule_parameter(), view, context);
 }

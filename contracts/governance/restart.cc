@@ -27,9 +27,10 @@ Status check_accepted(ByteView receipt) {
     return fail(static_cast<Code>(result.code()), facts);
 }
 
-BlockContext context_of(const Chain& chain, const BlockHeader& header,
+BlockContext context_of(const ReadView& parent, const Chain& chain, const BlockHeader& header,
                         std::span<const Transaction* const> transactions) {
-    return {chain, header.height, header.time, restart_order(transactions) != nullptr};
+    return block_on(parent, chain, header.height, header.time,
+                    restart_order(transactions) != nullptr);
 }
 
 }  // namespace sanquan::contracts

@@ -26,7 +26,7 @@ ValidatorSet restarted_validators(const wire::RestartLedger& restart, const Read
                                   const BlockContext& block);
 
 // Where the transactions of a block stand.
-BlockContext context_of(const Chain& chain, const BlockHeader& header,
+BlockContext context_of(const ReadView& parent, const Chain& chain, const BlockHeader& header,
                         std::span<const Transaction* const> transactions);
 
 }  // namespace sanquan::contracts

@@ -17,6 +17,7 @@ constexpr ByteView kProposalReference = "proposal";
 // Exactly one action, of the right shape.
 Verdict check_actions(const wire::SubmitProposal& proposal) {
     std::uint64_t actions = proposal.has_set_rule_parameter() ? 1 : 0;
+    actions += proposal.has_upgrade_rules() ? 1U : 0U;
     Verdict verdict;
     const auto add = [&](bool stands, const auto& action) {
         if (stands) {

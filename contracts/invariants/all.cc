@@ -19,10 +19,12 @@ constexpr auto kMakers = std::to_array({
 
 }  // namespace
 
-std::optional<std::string> find_breach(const Changes& changes, const ReadView& view) {
+std::optional<std::string> find_breach(const Changes& changes, const ReadView& view,
+                                       RulesVersion rules) {
     std::array<std::unique_ptr<Invariant>, kMakers.size()> invariants;
     for (std::size_t i = 0; i < kMakers.size(); ++i) {
         invariants[i] = kMakers[i]();
+        invariants[i]->set_rules(rules);
     }
     for (const auto& [key, before] : changes) {
         const std::optional<Bytes> after = view.get(key);

@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "contracts/core/versions.h"
 #include "ledger/state/read_view.h"
 
 namespace sanquan::contracts {
@@ -29,13 +30,21 @@ class Invariant {
                        const std::optional<Bytes>& after) = 0;
     // What is broken, or nothing. `view` is the state with the changes.
     [[nodiscard]] virtual std::optional<std::string> finalize(const ReadView& view) = 0;
+
+    void set_rules(RulesVersion rules) { rules_ = rules; }
+    // A breach reaches a receipt, so a new check asks for its change as a rule does.
+    [[nodiscard]] bool has(Change change) const { return contracts::has(rules_, change); }
+
+  private:
+    RulesVersion rules_ = kFirstRules;
 };
 
 // What stood at each changed key before the work.
 using Changes = std::map<Bytes, std::optional<Bytes>, std::less<>>;
 
 // Runs every invariant over `changes`; the first breach as "name: what", or nothing.
-std::optional<std::string> find_breach(const Changes& changes, const ReadView& view);
+std::optional<std::string> find_breach(const Changes& changes, const ReadView& view,
+                                       RulesVersion rules);
 
 // True when `key` is of that record type: begins with `type` and a slash.
 inline bool is_record(ByteView key, ByteView type) {

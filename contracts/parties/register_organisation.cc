@@ -4,6 +4,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
+#include "contracts/core/wire_versions.h"
 #include "contracts/parties/key_records.h"
 #include "contracts/parties/roles.h"
 #include "ledger/model/organisation_id.h"
@@ -41,10 +42,10 @@ bool is_informatisation_authority(const ReadView& view, const Context& context) 
 }  // namespace
 
 Verdict RegisterOrganisationContract::preflight(const Operation& operation,
-                                                const Context& /*context*/) {
+                                                const Context& context) {
     SANQUAN_TRY_PASS(pass_or_refuse(check_organisation_id(operation.id()), "id"));
     if (operation.kind() == wire::ORGANISATION_KIND_UNSPECIFIED ||
-        !wire::OrganisationKind_IsValid(operation.kind())) {
+        !is_known(context.rules, operation.kind())) {
         return refuse(Code::kMissingField, {fact("field", "kind")});
     }
     SANQUAN_TRY_PASS(check_names(operation));

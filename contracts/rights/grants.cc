@@ -5,6 +5,7 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/rules.h"
+#include "contracts/core/wire_versions.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -27,7 +28,7 @@ bool includes(const google::protobuf::RepeatedField<int>& actions, int action) {
     return std::find(actions.begin(), actions.end(), action) != actions.end();
 }
 
-Verdict check_actions(const wire::GrantRight& terms) {
+Verdict check_actions(const wire::GrantRight& terms, const Context& context) {
     if (terms.actions().empty()) {
         return refuse(Code::kMissingField, {fact("field", "actions")});
     }
@@ -38,7 +39,7 @@ Verdict check_actions(const wire::GrantRight& terms) {
                           {fact("actions", "strictly ascending")});
         }
         previous = number;
-        if (!wire::Action_IsValid(number) ||
+        if (!is_known(context.rules, static_cast<wire::Action>(number)) ||
             !rights::is_action_of(terms.right(), static_cast<wire::Action>(number))) {
             return refuse(Code::kActionNotOfRight,
                           {fact("right", name_of(terms.right())),
@@ -366,7 +367,7 @@ Verdict preflight_grant(const wire::GrantRight& terms, const Context& context) {
     if (terms.right() != wire::OPERATION_MANAGEMENT && terms.right() != wire::USAGE) {
         return refuse(Code::kBadChoice, {fact("field", "right")});
     }
-    SANQUAN_TRY_PASS(check_actions(terms));
+    SANQUAN_TRY_PASS(check_actions(terms, context));
     SANQUAN_TRY_PASS(check_term(terms, context.time));
     return check_constraints(terms.constraints());
 }

@@ -10,6 +10,7 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
+#include "contracts/core/wire_versions.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/odrl/odrl_constraint.h"
 #include "contracts/rights/asset_records.h"
@@ -118,8 +119,8 @@ std::uint64_t add_use(const wire::RecordUse& operation, const Context& context,
 
 }  // namespace
 
-Verdict RecordUseContract::preflight(const Operation& operation, const Context& /*context*/) {
-    if (!wire::Action_IsValid(operation.action()) ||
+Verdict RecordUseContract::preflight(const Operation& operation, const Context& context) {
+    if (!is_known(context.rules, operation.action()) ||
         operation.action() == wire::ACTION_UNSPECIFIED) {
         return refuse(Code::kBadChoice, {fact("field", "action")});
     }

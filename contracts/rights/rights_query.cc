@@ -43,7 +43,8 @@ std::vector<HeldGrant> describe_all(const ReadView& view, const Context& context
 }  // namespace
 
 Context question_context(const BlockContext& block) {
-    return {block.chain, block.height, block.time, TransactionId{}, 0, kNobody, kNoSigners};
+    return {block.chain, block.height, block.time, TransactionId{},
+            0,           kNobody,      kNoSigners, block.rules};
 }
 
 std::optional<AssetRights> rights_on_asset(const ReadView& view, const BlockContext& block,

@@ -2,6 +2,7 @@
 
 #include <google/protobuf/descriptor.h>
 
+#include <algorithm>
 #include <limits>
 
 #include "ledger/base/assert.h"
@@ -79,6 +80,22 @@ Code take_octets(ByteView& rest, ByteView& octets) {
     octets = rest.substr(0, length);
     rest.remove_prefix(length);
     return Code::kOk;
+}
+
+struct WireField {
+    int number = 0;
+    ByteView octets;  // empty for a number
+};
+
+// Takes the first field of a message whose form has been checked.
+WireField take_field(ByteView& rest) {
+    std::uint64_t tag = 0;
+    std::uint64_t value = 0;
+    ByteView octets;
+    SANQUAN_ASSERT(take_varint(rest, tag) == Code::kOk);
+    SANQUAN_ASSERT(((tag & 7U) == kVarint ? take_varint(rest, value) : take_octets(rest, octets)) ==
+                   Code::kOk);
+    return {static_cast<int>(tag >> 3U), octets};
 }
 
 // Whether an encoder of this kind can have written the number.
@@ -200,18 +217,30 @@ Code wire_form(ByteView bytes, const Descriptor& type, int nesting_max) {
     return FormCheck().message(bytes, type, nesting_max);
 }
 
+const FieldDescriptor* find_field(ByteView bytes, const Descriptor& type,
+                                  std::span<const FieldDescriptor* const> wanted) {
+    while (!bytes.empty()) {
+        const WireField taken = take_field(bytes);
+        const FieldDescriptor* field = type.FindFieldByNumber(taken.number);
+        SANQUAN_ASSERT(field != nullptr);
+        if (std::find(wanted.begin(), wanted.end(), field) != wanted.end()) {
+            return field;
+        }
+        if (const Descriptor* inner = field->message_type()) {
+            if (const auto* found = find_field(taken.octets, *inner, wanted)) {
+                return found;
+            }
+        }
+    }
+    return nullptr;
+}
+
 Bytes without_field(ByteView bytes, int number) {
     Bytes kept;
     ByteView rest = bytes;
     while (!rest.empty()) {
         const ByteView from_here = rest;
-        std::uint64_t tag = 0;
-        std::uint64_t value = 0;
-        ByteView octets;
-        SANQUAN_ASSERT(take_varint(rest, tag) == Code::kOk);
-        SANQUAN_ASSERT(((tag & 7U) == kVarint ? take_varint(rest, value)
-                                              : take_octets(rest, octets)) == Code::kOk);
-        if (tag >> 3U != static_cast<std::uint64_t>(number)) {
+        if (take_field(rest).number != number) {
             kept.append(from_here.substr(0, from_here.size() - rest.size()));
         }
     }

@@ -6,12 +6,15 @@
 // of this folder compares the two. Called by canonical.h. Thread-safe.
 #pragma once
 
+#include <span>
+
 #include "ledger/base/bytes.h"
 #include "ledger/base/error.h"
 
 namespace google::protobuf {
 class Descriptor;
-}
+class FieldDescriptor;
+}  // namespace google::protobuf
 
 namespace sanquan {
 
@@ -23,6 +26,11 @@ constexpr std::size_t kWireFieldsMax = 1U << 18U;
 // kBadEncoding (no message at all), kUnknownField, kNotCanonical, kTooDeep (more than `nesting_max` below the outermost),
 // kTooLong (more than kWireFieldsMax). Text is not looked at: whether it is UTF-8 the parser says.
 Code wire_form(ByteView bytes, const google::protobuf::Descriptor& type, int nesting_max);
+
+// The first field of the message, at any depth, that is one of `wanted`; nullptr when none is. The message has that form.
+const google::protobuf::FieldDescriptor* find_field(
+    ByteView bytes, const google::protobuf::Descriptor& type,
+    std::span<const google::protobuf::FieldDescriptor* const> wanted);
 
 // The message, which has that form, without one of its fields: for records of which a reader wants little.
 Bytes without_field(ByteView bytes, int number);

@@ -230,6 +230,7 @@ constexpr Name kNames[] = {
     {"role", "角色"},
     {"role_of_owner", "所有权人角色"},
     {"rule", "规则"},
+    {"rules", "规则版本"},
     {"sector", "行业"},
     {"sector_authority", "行业主管部门"},
     {"seller", "卖方"},

@@ -22,62 +22,73 @@ std::unique_ptr<Message> make() {
 struct RecordType {
     std::string_view word;
     std::unique_ptr<Message> (*make)();
+    RulesVersion since;
 };
 
 constexpr RecordType kTypes[] = {
-    {"application", &make<wire::ApplicationRecord>},
-    {"asset", &make<wire::AssetRecord>},
-    {"asset-serial", &make<wire::AssetSerialRecord>},
-    {"balance", &make<wire::BalanceRecord>},
-    {"bid", &make<wire::BidRecord>},
-    {"currency", &make<wire::CurrencyRecord>},
-    {"dataset", &make<wire::DatasetRecord>},
-    {"dataset-id", &make<wire::DatasetIdRecord>},
-    {"derivation", &make<wire::DerivationRecord>},
-    {"draft", &make<wire::DraftRecord>},
-    {"epoch", &make<wire::EpochRecord>},
-    {"epochs", &make<wire::EpochsRecord>},
-    {"escrow", &make<wire::EscrowRecord>},
-    {"franchise", &make<wire::FranchiseRecord>},
-    {"freeze", &make<wire::FreezeRecord>},
-    {"governance", &make<wire::GovernanceRecord>},
-    {"grant", &make<wire::GrantRecord>},
-    {"grants", &make<wire::GrantIndexRecord>},
-    {"key", &make<wire::KeyRecord>},
-    {"listing", &make<wire::ListingRecord>},
-    {"mandate", &make<wire::MandateRecord>},
-    {"mandates", &make<wire::MandateIndexRecord>},
-    {"negotiation", &make<wire::NegotiationRecord>},
-    {"network", &make<wire::NetworkRecord>},
-    {"node", &make<wire::NodeRecord>},
-    {"node-key", &make<wire::ReferenceRecord>},
-    {"nodes", &make<wire::NodesRecord>},
-    {"not-needed", &make<wire::NotNeededRecord>},
-    {"objection", &make<wire::ObjectionRecord>},
-    {"order", &make<wire::OrderRecord>},
-    {"organisation", &make<wire::OrganisationRecord>},
-    {"parameter", &make<wire::ParameterRecord>},
-    {"processing", &make<wire::ProcessingRecord>},
-    {"proposal", &make<wire::ProposalRecord>},
-    {"reference", &make<wire::ReferenceRecord>},
-    {"region", &make<wire::RegionRecord>},
-    {"review", &make<wire::ReviewRecord>},
-    {"right", &make<wire::HolderRecord>},
-    {"role", &make<wire::RoleRecord>},
-    {"sector", &make<wire::SectorRecord>},
-    {"supply", &make<wire::SupplyRecord>},
-    {"tender", &make<wire::TenderRecord>},
-    {"use", &make<wire::UsageRecord>},
-    {"voucher", &make<wire::VoucherRecord>},
+    {"application", &make<wire::ApplicationRecord>, 1},
+    {"asset", &make<wire::AssetRecord>, 1},
+    {"asset-serial", &make<wire::AssetSerialRecord>, 1},
+    {"balance", &make<wire::BalanceRecord>, 1},
+    {"bid", &make<wire::BidRecord>, 1},
+    {"currency", &make<wire::CurrencyRecord>, 1},
+    {"dataset", &make<wire::DatasetRecord>, 1},
+    {"dataset-id", &make<wire::DatasetIdRecord>, 1},
+    {"derivation", &make<wire::DerivationRecord>, 1},
+    {"draft", &make<wire::DraftRecord>, 1},
+    {"epoch", &make<wire::EpochRecord>, 1},
+    {"epochs", &make<wire::EpochsRecord>, 1},
+    {"escrow", &make<wire::EscrowRecord>, 1},
+    {"franchise", &make<wire::FranchiseRecord>, 1},
+    {"freeze", &make<wire::FreezeRecord>, 1},
+    {"governance", &make<wire::GovernanceRecord>, 1},
+    {"grant", &make<wire::GrantRecord>, 1},
+    {"grants", &make<wire::GrantIndexRecord>, 1},
+    {"key", &make<wire::KeyRecord>, 1},
+    {"listing", &make<wire::ListingRecord>, 1},
+    {"mandate", &make<wire::MandateRecord>, 1},
+    {"mandates", &make<wire::MandateIndexRecord>, 1},
+    {"negotiation", &make<wire::NegotiationRecord>, 1},
+    {"network", &make<wire::NetworkRecord>, 1},
+    {"node", &make<wire::NodeRecord>, 1},
+    {"node-key", &make<wire::ReferenceRecord>, 1},
+    {"nodes", &make<wire::NodesRecord>, 1},
+    {"not-needed", &make<wire::NotNeededRecord>, 1},
+    {"objection", &make<wire::ObjectionRecord>, 1},
+    {"order", &make<wire::OrderRecord>, 1},
+    {"organisation", &make<wire::OrganisationRecord>, 1},
+    {"parameter", &make<wire::ParameterRecord>, 1},
+    {"processing", &make<wire::ProcessingRecord>, 1},
+    {"proposal", &make<wire::ProposalRecord>, 1},
+    {"reference", &make<wire::ReferenceRecord>, 1},
+    {"region", &make<wire::RegionRecord>, 1},
+    {"review", &make<wire::ReviewRecord>, 1},
+    {"right", &make<wire::HolderRecord>, 1},
+    {"role", &make<wire::RoleRecord>, 1},
+    {"sector", &make<wire::SectorRecord>, 1},
+    {"supply", &make<wire::SupplyRecord>, 1},
+    {"tender", &make<wire::TenderRecord>, 1},
+    {"use", &make<wire::UsageRecord>, 1},
+    {"voucher", &make<wire::VoucherRecord>, 1},
 };
 
-}  // namespace
-
-std::unique_ptr<Message> decode_record(ByteView key, ByteView value) {
+const RecordType* record_type(ByteView key) {
     const auto word = key.substr(0, key.find('/'));
     const auto* type = std::find_if(std::begin(kTypes), std::end(kTypes),
                                     [&](const RecordType& one) { return one.word == word; });
-    if (type == std::end(kTypes)) {
+    return type == std::end(kTypes) ? nullptr : type;
+}
+
+}  // namespace
+
+bool has_table(RulesVersion rules, ByteView key) {
+    const auto* type = record_type(key);
+    return type != nullptr && type->since <= rules;
+}
+
+std::unique_ptr<Message> decode_record(ByteView key, ByteView value) {
+    const auto* type = record_type(key);
+    if (type == nullptr) {
         return nullptr;
     }
     auto record = type->make();

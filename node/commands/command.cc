@@ -11,21 +11,14 @@ namespace sanquan::node {
 
 int exit_code_of(const Error& error, bool running) {
     static const std::map<Code, int> kCodes = {
-        {Code::kDirectoryMissing, kExitDirectory},
-        {Code::kDirectoryExists, kExitDirectory},
-        {Code::kDirectoryLocked, kExitDirectory},
-        {Code::kWrongChainDirectory, kExitDirectory},
-        {Code::kWrongNodeDirectory, kExitDirectory},
-        {Code::kVoteLogMissing, kExitDirectory},
-        {Code::kVoteLogExists, kExitDirectory},
-        {Code::kCorrupt, kExitDamaged},
-        {Code::kStateMismatch, kExitDamaged},
-        {Code::kCertificateInvalid, kExitDamaged},
-        {Code::kBlockInvalid, kExitDamaged},
-        {Code::kInvariantBreach, kExitDamaged},
-        {Code::kAddressInUse, kExitAddress},
-        {Code::kDiverged, kExitDiverged},
-        {Code::kInternal, kExitInternal},
+        {Code::kDirectoryMissing, kExitDirectory},   {Code::kDirectoryExists, kExitDirectory},
+        {Code::kDirectoryLocked, kExitDirectory},    {Code::kWrongChainDirectory, kExitDirectory},
+        {Code::kWrongNodeDirectory, kExitDirectory}, {Code::kVoteLogMissing, kExitDirectory},
+        {Code::kVoteLogExists, kExitDirectory},      {Code::kCorrupt, kExitDamaged},
+        {Code::kStateMismatch, kExitDamaged},        {Code::kCertificateInvalid, kExitDamaged},
+        {Code::kBlockInvalid, kExitDamaged},         {Code::kInvariantBreach, kExitDamaged},
+        {Code::kAddressInUse, kExitAddress},         {Code::kDiverged, kExitDiverged},
+        {Code::kRulesUnknown, kExitConfig},          {Code::kInternal, kExitInternal},
     };
     const auto found = kCodes.find(error.code);
     // A start without room needs what a node needs that ran out of it: room, and another start.

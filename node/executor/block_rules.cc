@@ -104,7 +104,8 @@ Result<std::vector<SharedTransaction>> check_transactions(
     if (block.header.transactions_root != transactions_root(rules.chain.hash, block.transactions)) {
         return fail(Code::kBlockInvalid, "transactions_root");
     }
-    const contracts::BlockContext context{rules.chain, block.header.height, block.header.time};
+    const auto context =
+        contracts::block_on(*parent.state, rules.chain, block.header.height, block.header.time);
     const contracts::SignatureCheck verified_before = was_verified;
     std::vector<SharedTransaction> decoded(block.transactions.size());
     std::mutex mutex;

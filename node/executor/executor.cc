@@ -142,6 +142,10 @@ bool Executor::check_now(const consensus::Proposal& proposal, const Block& block
     if (block.header.height.value + (block.transactions.empty() ? 0 : 1) > top) {
         return refuse("BLOCK_INVALID: too far above the last final block");
     }
+    if (const Status known = contracts::check_rules_known(*parent.state, block.header.height);
+        !known) {
+        return refuse(to_string(known.error()));
+    }
     const Stopwatch watch(counters_.check_us);
     auto transactions = validate(block, parent);
     if (!transactions) {
@@ -150,6 +154,15 @@ bool Executor::check_now(const consensus::Proposal& proposal, const Block& block
             return false;
         }
         return refuse(to_string(transactions.error()));
+    }
+    // Under version 1 a faulty leader could otherwise shut out the nodes that cannot read an upgrade proposal.
+    if (!proposal.is_reproposal() &&
+        contracts::rules_at(*parent.state, block.header.height) == kFirstRules) {
+        for (const SharedTransaction& transaction : *transactions) {
+            if (const Status ready = parts_.upgrade_gate.check(*transaction, parent); !ready) {
+                return refuse(to_string(ready.error()));
+            }
+        }
     }
     checked_[block.digest] = {block.header.height, std::move(*transactions)};
     return true;
@@ -232,6 +245,8 @@ Result<bool> Executor::execute_now(const Block& block, const ExecutedBlock& pare
     if (failed_ || impossible_.contains(block.digest)) {
         return false;
     }
+    // This is no verdict on the block. The node stops once the parent is final.
+    SANQUAN_TRY(contracts::check_rules_known(*parent.state, block.header.height));
     std::vector<SharedTransaction> transactions;
     if (const auto checked = checked_.find(block.digest); checked != checked_.end()) {
         transactions = checked->second.transactions;
@@ -293,7 +308,8 @@ Result<SharedExecution> Executor::run(const Block& block,
     }
     std::sort(ids.begin(), ids.end());
     contracts::BlockResult result = contracts::apply_block(
-        contracts::context_of(parts_.chain, block.header, pointers), pointers, *parent.state);
+        contracts::context_of(*parent.state, parts_.chain, block.header, pointers), pointers,
+        *parent.state);
     for (const std::string& alarm : result.alarms) {
         ++counters_.alarms;
         log(LogLevel::kError, "invariant_breach",
@@ -342,7 +358,7 @@ std::vector<SharedTransaction> Executor::choose(const consensus::BuildPayload& r
     const BatchLimits limits = parts_.batch.for_block(batch_divisor_);
     auto candidates = parts_.pool.batch(
         limits, [&](const TransactionId& id) { return in_ancestors(id, parent); });
-    const contracts::BlockContext context{parts_.chain, request.height, time};
+    const auto context = contracts::block_on(*parent.state, parts_.chain, request.height, time);
     enum class Verdict : std::uint8_t { kFits, kNotHere, kFinalAlready, kRefused, kUnknown };
     std::vector<Verdict> verdicts(candidates.size(), Verdict::kNotHere);
     std::vector<Error> reasons(candidates.size(), Error{Code::kInternal, {}});
@@ -353,6 +369,9 @@ std::vector<SharedTransaction> Executor::choose(const consensus::BuildPayload& r
         } else if (place.error().code != Code::kNotFound) {
             verdicts[i] = Verdict::kUnknown;
             reasons[i] = place.error();
+        } else if (const Status ready = parts_.upgrade_gate.check(*candidates[i], parent); !ready) {
+            verdicts[i] = Verdict::kRefused;
+            reasons[i] = ready.error();
         } else if (contracts::check_admission(*candidates[i], context, *parent.state,
                                               was_verified)) {
             verdicts[i] = Verdict::kFits;
@@ -387,8 +406,9 @@ std::vector<SharedTransaction> Executor::choose(const consensus::BuildPayload& r
 
 std::optional<Error> Executor::lasting_refusal(const Transaction& transaction) const {
     const auto admitted = contracts::check_admission(
-        transaction, {parts_.chain, head_->height().next(), head_->time()}, *head_->state,
-        was_verified);
+        transaction,
+        contracts::block_on(*head_->state, parts_.chain, head_->height().next(), head_->time()),
+        *head_->state, was_verified);
     // Times are judged by finalized time alone, in set_head(): this node's clock may be wrong, the head's time is old.
     if (admitted || admitted.error().code == Code::kExpired ||
         admitted.error().code == Code::kWindowTooLong) {
@@ -401,6 +421,9 @@ SharedBlock Executor::build_on(const consensus::BuildPayload& request, ReplicaIn
                                const ExecutedBlock& parent) {
     if (parent.epochs->at(request.height).validators.epoch != request.epoch) {
         return nullptr;  // asked for in an epoch that has ended meanwhile
+    }
+    if (!contracts::check_rules_known(*parent.state, request.height)) {
+        return nullptr;
     }
     const TimeMs time{std::max(parent.time().value + 1, parts_.wall_clock().value)};
     std::vector<SharedTransaction> transactions = choose(request, time, parent);
@@ -429,7 +452,8 @@ SharedBlock Executor::build_on(const consensus::BuildPayload& request, ReplicaIn
 void Executor::fail_for_good(const Error& error) {
     if (!failed_) {
         failed_ = true;
-        log(LogLevel::kError, "storage_failed",
+        log(LogLevel::kError,
+            error.code == Code::kRulesUnknown ? "rules_unknown" : "storage_failed",
             {{"why", to_string(error)}, {"action", "the node stops; nothing more is signed"}});
         events_.on_failure(error);
     }

@@ -20,6 +20,7 @@
 #include "ledger/store/state_store.h"
 #include "node/base/strand.h"
 #include "node/executor/block_rules.h"
+#include "node/executor/upgrade_gate.h"
 
 namespace sanquan::node {
 
@@ -33,6 +34,7 @@ struct ExecutorParts {
     BatchLimits batch;
     std::chrono::milliseconds drift;
     std::function<TimeMs()> wall_clock;
+    UpgradeGate upgrade_gate = {};
 };
 
 // Height 0: not a block of transactions, but the state that the genesis file says.
@@ -132,7 +134,7 @@ class Executor {
                    const ExecutedBlock& parent);
     Result<SharedExecution> run(const Block& block, std::vector<SharedTransaction> transactions,
                                 const ExecutedBlock& parent);
-    // Whether the block is executed now; kStateTooDeep is passed on, to try again later.
+    // Whether the block is executed now; kStateTooDeep and kRulesUnknown are passed on, to try again later.
     Result<bool> execute_now(const Block& block, const ExecutedBlock& parent);
     void execute_on(const SharedBlock& block, const SharedExecution& parent,
                     std::function<void(bool)> done);
@@ -145,7 +147,7 @@ class Executor {
     [[nodiscard]] std::optional<Error> lasting_refusal(const Transaction& transaction) const;
     [[nodiscard]] bool in_ancestors(const TransactionId& id, const ExecutedBlock& tip) const;
 
-    // Makes blocks durable that follow the head and each other; false when the node must stop.
+    // Makes blocks durable that follow the head and each other; false when that failed.
     bool commit_together(const std::vector<SharedExecution>& blocks, const Bytes& certificate);
     Status append_all(const std::vector<SharedBlock>& blocks, const Bytes& certificate);
     Result<SharedExecution> make_restart(const SharedTransaction& order,
@@ -153,6 +155,8 @@ class Executor {
     Result<SharedExecution> execute_certified(const Block& block, const ExecutedBlock& parent);
     void set_head(const std::vector<SharedExecution>& blocks);
     void drop_conflicting();
+    // Warns when the head has enacted rules that this program does not know; kRulesUnknown when they begin next.
+    Status watch_rules();
     void fail_for_good(const Error& error);
     Status recover_genesis(const GenesisBlock& genesis);
     Status recover_genesis_state(const GenesisBlock& genesis);
@@ -173,6 +177,7 @@ class Executor {
     std::optional<std::pair<Epoch, ReplicaIndex>>
         built_as_;  // who this node was when it last made a block
     TimeMs pool_expired_at_;
+    TimeMs rules_warned_at_;
     Counters counters_;
 
     struct OnItsWay {

@@ -9,6 +9,7 @@
 namespace sanquan::node {
 namespace {
 
+constexpr std::uint64_t kRulesWarningEveryMs = 60'000;
 constexpr std::uint64_t kExpireEveryMs = 1'000;
 // Of a range that is caught up: executed one on the other, and stored with one synced batch. More would save little, and
 // every read looks through the blocks that are not durable yet.
@@ -93,7 +94,24 @@ bool Executor::commit_together(const std::vector<SharedExecution>& blocks,
     for (const SharedExecution& block : blocks) {
         events_.on_final(block);
     }
+    if (const Status known = watch_rules(); !known) {
+        fail_for_good(known.error());  // these blocks are durable, but no more follow
+    }
     return true;
+}
+
+Status Executor::watch_rules() {
+    const auto upgrade = contracts::upgrade_after(*head_->state, head_->height());
+    if (!upgrade) {
+        return {};
+    }
+    const Status known = contracts::check_rules_known(*head_->state, upgrade->first);
+    if (!known && head_->time().value >= rules_warned_at_.value + kRulesWarningEveryMs) {
+        rules_warned_at_ = head_->time();
+        log(LogLevel::kWarn, "upgrade_needed",
+            {{"stops_before_height", upgrade->first}, {"action", known.error().context}});
+    }
+    return upgrade->first == head_->height().next() ? known : Status();
 }
 
 // The last of `blocks` is the new head.
@@ -218,6 +236,7 @@ Status Executor::recover(const GenesisBlock& genesis) {
         SANQUAN_TRY(recover_heights(genesis));
     }
     const Height height = *parts_.blocks.height();
+    SANQUAN_TRY(contracts::check_rules_known(*parts_.state.head(), height.next()));
     SANQUAN_TRY_ASSIGN(auto head, load_stored(height, genesis));
     tree_[head->digest] = head;
     log(LogLevel::kInfo, "ledger_open",
@@ -269,6 +288,7 @@ Status Executor::recover_heights(const GenesisBlock& genesis) {
     }
     while (parts_.state.height() < stored) {
         const Height height = parts_.state.height().next();
+        SANQUAN_TRY(contracts::check_rules_known(*parts_.state.head(), height));
         log(LogLevel::kInfo, "block_executed_again", {{"height", height}});
         SANQUAN_TRY_ASSIGN(const auto block, stored_without_state(height, genesis));
         if (block->header.state_root != parts_.state.head()->root()) {
@@ -283,7 +303,8 @@ Status Executor::recover_heights(const GenesisBlock& genesis) {
         }
         const auto parent = parts_.state.head();
         const auto result = contracts::apply_block(
-            contracts::context_of(parts_.chain, block->header, pointers), pointers, *parent);
+            contracts::context_of(*parent, parts_.chain, block->header, pointers), pointers,
+            *parent);
         if (merkle_root_of_leaves(parts_.chain.hash, result.receipts) != block->receipts_root) {
             return fail(Code::kStateMismatch, "block " + std::to_string(height.value) +
                                                   " gives other receipts than the stored ones");

@@ -22,8 +22,8 @@ Bytes certificate_of(const ExecutedBlock& restart) {
 // Whether the leading group, as it stands after block `head`, has signed the order.
 Status check_signers(const Transaction& order, const Chain& chain, const ExecutedBlock& head,
                      const contracts::SignatureCheck& signature_check) {
-    const contracts::BlockContext context{chain, head.height().next(),
-                                          TimeMs{head.time().value + 1}, /*is_restart=*/true};
+    const auto context = contracts::block_on(*head.state, chain, head.height().next(),
+                                             TimeMs{head.time().value + 1}, /*is_restart=*/true);
     SANQUAN_TRY(contracts::check_admission(order, context, *head.state, signature_check));
     const auto refusal = contracts::check_members(signers_of(order.body), *head.state, context);
     return refusal.refused() ? fail(refusal.refusal().code,
@@ -36,6 +36,7 @@ Status check_signers(const Transaction& order, const Chain& chain, const Execute
 // All but the transaction follows from the parent, so that everybody makes the same block of it.
 Result<SharedExecution> Executor::make_restart(const SharedTransaction& order,
                                                const ExecutedBlock& parent) {
+    SANQUAN_TRY(contracts::check_rules_known(*parent.state, parent.height().next()));
     const std::array<const Transaction*, 1> only{order.get()};
     const contracts::SignatureCheck& signature_check = parts_.signature_check;
     Block block;
@@ -51,7 +52,8 @@ Result<SharedExecution> Executor::make_restart(const SharedTransaction& order,
     header.time = TimeMs{parent.time().value + 1};
     header.transactions_root = transactions_root(parts_.chain.hash, block.transactions);
     SANQUAN_TRY(contracts::check_admission(
-        *order, contracts::context_of(parts_.chain, header, only), *parent.state, signature_check));
+        *order, contracts::context_of(*parent.state, parts_.chain, header, only), *parent.state,
+        signature_check));
     // The header names the next validators, whom the order names: executed once to learn them.
     SANQUAN_TRY_ASSIGN(const auto trial, run(block, {order}, parent));
     SANQUAN_TRY(contracts::check_accepted(trial->receipts.front()));

@@ -17,6 +17,7 @@
 #include "ledger/base/ids.h"
 #include "ledger/crypto/secret.h"
 #include "ledger/crypto/tls_certificate.h"
+#include "ledger/model/rules_version.h"
 #include "node/base/config.h"
 
 namespace sanquan::node {
@@ -39,8 +40,9 @@ struct PeerInfo {
     // We dialled a listed node's address and found a key that we do not know: it may have changed while we were away. What
     // we ask of it is proven by certificates; nothing else that it says counts (D3).
     bool is_unlisted_server = false;
-    bool is_dialled = false;     // by this node
-    std::uint64_t received = 0;  // bytes so far, in what connected() answers
+    bool is_dialled = false;           // by this node
+    std::uint64_t received = 0;        // bytes so far, in what connected() answers
+    RulesVersion rules = kFirstRules;  // the newest version that both programs know
 };
 
 class PeerEvents {

@@ -9,6 +9,7 @@
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/peer.pb.h"
 #include "node/base/log.h"
+#include "node/net/announced_rules.h"
 #include "node/net/await.h"
 
 namespace sanquan::node {
@@ -38,7 +39,9 @@ PeerSession::PeerSession(TlsStream stream, PeerInfo info, PeerTraffic& traffic)
       reader_(kShortFrameBytesMax),
       read_buffer_(kReadBytes, '\0'),
       watchdog_(stream_.get_executor()),
-      writer_wakeup_(stream_.get_executor()) {}
+      writer_wakeup_(stream_.get_executor()) {
+    info_.rules = common_rules(stream_.native_handle());
+}
 
 bool PeerSession::send(Lane lane, const SharedFrame& frame) {
     const std::lock_guard lock(mutex_);

@@ -3,6 +3,8 @@
 #include <openssl/ssl.h>
 #include <openssl/x509.h>
 
+#include "node/net/announced_rules.h"
+
 namespace sanquan::node {
 namespace asio = boost::asio;
 
@@ -29,6 +31,7 @@ Result<std::shared_ptr<asio::ssl::context>> make_peer_tls_context(ByteView certi
     // SECURITY: a resumed session would skip the certificate, and with it the pin.
     SSL_CTX_set_session_cache_mode(native, SSL_SESS_CACHE_OFF);
     SSL_CTX_set_num_tickets(native, 0);
+    announce_rules(native);
     // Idle connections keep no record buffers.
     SSL_CTX_set_mode(native, SSL_MODE_RELEASE_BUFFERS);
     boost::system::error_code error;

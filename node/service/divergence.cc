@@ -45,8 +45,8 @@ Result<WritesMessage> writes_of(const Chain& chain, const BlockStore& blocks,
     }
     SANQUAN_TRY_ASSIGN(const auto before,
                        PastView::open(state.snapshot(), Height{height.value - 1}));
-    const auto result = contracts::apply_block(contracts::context_of(chain, block.header, pointers),
-                                               pointers, *before);
+    const auto result = contracts::apply_block(
+        contracts::context_of(*before, chain, block.header, pointers), pointers, *before);
     if (const Status status = before->failure(); !status) {
         return fail(status.error().code,
                     "block " + std::to_string(height.value) + ": " + status.error().context);

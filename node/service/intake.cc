@@ -31,7 +31,7 @@ constexpr auto kEarlyPause = std::chrono::milliseconds(100);
 // Whether blocks that are final elsewhere may decide otherwise.
 bool may_be_early(Code refusal) {
     return refusal == Code::kUnknownOrganisation || refusal == Code::kUnknownKey ||
-           refusal == Code::kThresholdNotMet;
+           refusal == Code::kThresholdNotMet || refusal == Code::kUnknownField;
 }
 
 }  // namespace
@@ -40,13 +40,15 @@ Status Intake::check(const Transaction& transaction) const {
     const SharedExecution head = parts_.head();
     // An idle chain's last block is old: the next one will carry the present time.
     const TimeMs time{std::max(head->time().value + 1, parts_.wall_clock().value)};
-    const contracts::BlockContext context{parts_.chain, head->height().next(), time};
+    const auto context =
+        contracts::block_on(*head->state, parts_.chain, head->height().next(), time);
     const auto admitted = contracts::check_admission(
         transaction, context, *head->state,
         [this](const PublicKey& key, ByteView message, ByteView signature) {
             return parts_.verifier.check(key, message, signature);
         });
-    return admitted ? Status{} : Status(tl::unexpected(admitted.error()));
+    return admitted ? parts_.upgrade_gate.check(transaction, *head)
+                    : Status(tl::unexpected(admitted.error()));
 }
 
 Result<IntakeAnswer> Intake::admit(const SharedTransaction& transaction, bool from_client,

@@ -121,7 +121,8 @@ class TradeBench {
                 pointers.push_back(&transaction);
             }
             const contracts::BlockContext context{genesis_.chain, Height{i + 1},
-                                                  TimeMs{genesis_.message.time_ms() + i + 1}};
+                                                  TimeMs{genesis_.message.time_ms() + i + 1},
+                                                  kNewestRules};
             const auto result = contracts::apply_block(context, pointers, state_);
             SANQUAN_ASSERT(result.valid);
             for (const Bytes& receipt : result.receipts) {

@@ -20,10 +20,11 @@ import hostile_cases
 import parts_cases
 import process_cases
 import refusal_cases
+import upgrade_cases
 from network import Failure
 
 CASES = [*process_cases.CASES, *refusal_cases.CASES, *fault_cases.CASES, *hostile_cases.CASES, *api_cases.CASES,
-         *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES]
+         *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES]
 
 
 SKIPPED = 77  # SKIP_RETURN_CODE in CMakeLists.txt

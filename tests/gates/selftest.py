@@ -211,9 +211,9 @@ GATES = {
         ("hand edit", planted("docs/CODES.md", "| 9 | x |\n", True), ["docs/CODES.md", "differs"]),
     ]),
     "parameters": (["python3", "scripts/make_parameters_doc.py", "--check"], [
-        ("new parameter", planted("contracts/core/parameters.def", '\nSANQUAN_PARAMETER(kPlanted, "planted.max", 1, 2, 1, 3, "Planted.")\n', True),
+        ("new parameter", planted("contracts/core/parameters.def", '\nSANQUAN_PARAMETER(kPlanted, "planted.max", 1, 1, 2, 1, 3, "Planted.")\n', True),
          ["docs/PARAMETERS.md", "differs"]),
-        ("name twice", planted("contracts/core/parameters.def", '\nSANQUAN_PARAMETER(kPlanted, "party.keys_max", 1, 2, 1, 3, "Planted.")\n', True),
+        ("name twice", planted("contracts/core/parameters.def", '\nSANQUAN_PARAMETER(kPlanted, "party.keys_max", 1, 1, 2, 1, 3, "Planted.")\n', True),
          ["party.keys_max is used twice"]),
         ("unknown shape", planted("contracts/core/parameters.def", "\nSANQUAN_PARAMETER(kPlanted)\n", True), ["does not have the expected shape"]),
         ("hand edit", planted("docs/PARAMETERS.md", "| x |\n", True), ["docs/PARAMETERS.md", "differs"]),

@@ -168,6 +168,10 @@ void add_create(CLI::App& network, Context& context) {
                         "including public holidays)",
                         "demo：期限以秒计；production：以工作日计（周一至周五，含法定节假日）"))
         ->check(CLI::IsMember({"demo", "production"}));
+    command
+        ->add_option("--rules", flags->options.rules,
+                     context.say("Rules version to start with", "初始规则版本"))
+        ->check(CLI::Range(kFirstRules, kNewestRules));
     command->add_option("--hash", flags->hash, context.say("Hash algorithm", "哈希算法"))
         ->check(CLI::IsMember({"sha256", "sm3"}));
     command

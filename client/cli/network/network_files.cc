@@ -239,6 +239,11 @@ Result<wire::Genesis> genesis_frame(const NetworkOptions& options, const Network
     genesis.add_key_algorithms(wire::SM2);
     genesis.add_key_algorithms(wire::ECDSA_P256);
     genesis.set_leading_group_quorum(plan.leading_group_quorum);
+    if (options.rules != kFirstRules) {
+        auto& rules = *genesis.add_parameters();
+        rules.set_name(std::string(kRulesParameter));
+        rules.set_value(options.rules);
+    }
     genesis.set_heartbeat_ms(kHeartbeatMs);
     genesis.set_view_timeout_ms(kViewTimeoutMs);
     genesis.set_state_reappends_per_entry(kReappendsPerEntry);

@@ -19,6 +19,7 @@
 #include "ledger/codec/genesis.pb.h"
 #include "ledger/crypto/tls_certificate.h"
 #include "ledger/model/genesis.h"
+#include "ledger/model/rules_version.h"
 
 namespace sanquan::cli {
 
@@ -35,6 +36,7 @@ struct NetworkOptions {
     std::string listen;           // IP address; empty: listen_address(host)
     std::uint16_t base_port = 0;  // 0: free ports
     fs::path codes;               // folder of code lists; empty: the embedded ones
+    RulesVersion rules = kNewestRules;
 };
 
 // The public part of one node's key material.

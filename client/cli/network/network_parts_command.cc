@@ -282,6 +282,10 @@ void add_assemble(CLI::App& network, Context& context) {
                           context.say("Number of validators", "验证节点数"));
     assembler->add_option("--kind", assembly->kind, context.say("Kind of network", "网络类型"))
         ->check(CLI::IsMember({"demo", "production"}));
+    assembler
+        ->add_option("--rules", assembly->options.rules,
+                     context.say("Rules version to start with", "初始规则版本"))
+        ->check(CLI::Range(kFirstRules, kNewestRules));
     assembler->add_option("--hash", assembly->hash, context.say("Hash algorithm", "哈希算法"))
         ->check(CLI::IsMember({"sha256", "sm3"}));
     assembler->add_option("--name", assembly->options.network_name,

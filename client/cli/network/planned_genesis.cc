@@ -34,6 +34,12 @@ Result<wire::Genesis> plan_genesis(const wire::Genesis& present, std::size_t val
     options.sm3 = present.hash() == wire::SM3;
     options.network_name = present.network();
     options.codes = codes;
+    options.rules = kFirstRules;
+    for (const auto& parameter : present.parameters()) {
+        if (parameter.name() == kRulesParameter) {
+            options.rules = static_cast<RulesVersion>(parameter.value());
+        }
+    }
     SANQUAN_TRY_ASSIGN(wire::Genesis genesis, genesis_frame(options, plan));
     genesis.set_time_ms(present.time_ms());
     std::map<std::string, wire::PublicKey> keys;

@@ -30,10 +30,41 @@ json::object state_json(const NodeState& state) {
             {"state_root", state.state_root},
             {"peers_connected", state.peers},
             {"pool_transactions", state.pool},
+            {"rules", state.rules},
+            {"rules_known", state.rules_known},
+            {"next_rules", state.next_rules},
+            {"next_rules_height", std::to_string(state.next_rules_height)},
             {"diverged", state.diverged},
             {"divergence", state.divergence},
             {"halted", state.halted},
             {"abstaining", state.abstaining}};
+}
+
+// The rules version at the highest node, a pending upgrade, and the nodes whose programs are behind.
+std::string rules_text(const Context& context, const std::vector<NodeState>& states) {
+    const auto top = std::ranges::max_element(
+        states, {}, [](const NodeState& state) { return std::pair(state.height, state.answered); });
+    if (top == states.end() || !top->answered) {
+        return {};
+    }
+    std::string text = context.say("Rules version: ", "规则版本：") + std::to_string(top->rules);
+    if (top->next_rules != 0) {
+        text += context.say("; version ", "；版本 ") + std::to_string(top->next_rules) +
+                context.say(" begins at height ", " 的生效高度为 ") +
+                std::to_string(top->next_rules_height);
+    }
+    text += '\n';
+    const auto newest = std::ranges::max_element(states, {}, &NodeState::rules_known)->rules_known;
+    const auto wanted = std::max(newest, top->next_rules);
+    for (const NodeState& state : states) {
+        if (state.answered && state.rules_known < wanted) {
+            text += state.address.name +
+                    context.say(" needs a newer program for rules version ",
+                                " 需安装新版程序才能支持规则版本 ") +
+                    std::to_string(wanted) + '\n';
+        }
+    }
+    return text;
 }
 
 // All nodes, or the audit nodes alone; the exit code says whether all are well.
@@ -59,9 +90,10 @@ Status status(Context& context, bool audit_only) {
                         state.state_root.substr(0, 16)});
     }
     show(context, {{"nodes", std::move(list)}, {"all_well", well}},
-         nodes.empty() ? context.say("the profile names no audit node: nothing was checked",
-                                     "配置中没有审计节点：未作任何检查")
-                       : table(context, rows) + reasons(context, states));
+         nodes.empty()
+             ? context.say("the profile names no audit node: nothing was checked",
+                           "配置中没有审计节点：未作任何检查")
+             : table(context, rows) + rules_text(context, states) + reasons(context, states));
     if (!well) {
         context.exit = ExitCode::kFailed;
     }

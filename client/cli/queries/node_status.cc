@@ -1,10 +1,12 @@
 #include "client/cli/queries/node_status.h"
 
+#include <algorithm>
 #include <boost/json/object.hpp>
 #include <thread>
 
 #include "client/cli/shell/record_json.h"
 #include "ledger/codec/strict_json.h"
+#include "ledger/model/rules_version.h"
 
 namespace sanquan::cli {
 namespace {
@@ -37,6 +39,11 @@ NodeState ask(const client::NodeAddress& node, std::chrono::milliseconds timeout
     state.state_root = member_text(*body, "state_root");
     state.peers = member_number(*body, "peers_connected");
     state.pool = member_number(*body, "pool_transactions");
+    // The first release reports no versions.
+    state.rules = std::max<std::uint64_t>(member_number(*body, "rules"), kFirstRules);
+    state.rules_known = std::max<std::uint64_t>(member_number(*body, "rules_known"), kFirstRules);
+    state.next_rules = member_number(*body, "next_rules");
+    state.next_rules_height = member_number(*body, "next_rules_height");
     const auto* diverged = body->if_contains("diverged");
     state.diverged = diverged != nullptr && diverged->is_bool() && diverged->get_bool();
     state.divergence = member_text(*body, "divergence");

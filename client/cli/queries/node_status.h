@@ -23,6 +23,10 @@ struct NodeState {
     std::string state_root;
     std::uint64_t peers = 0;
     std::uint64_t pool = 0;
+    std::uint64_t rules = 0;        // in force
+    std::uint64_t rules_known = 0;  // by its program
+    std::uint64_t next_rules = 0;   // 0: no upgrade is pending
+    std::uint64_t next_rules_height = 0;
     bool diverged = false;
     std::string divergence;
     std::string

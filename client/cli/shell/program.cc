@@ -257,6 +257,7 @@ void add_commands(CLI::App& app, Context& context) {
     add_operation_commands(app, context);
     add_query_commands(app, context);
     add_node_commands(app, context);
+    add_upgrade_command(app, context);
     add_prove_command(app, context);
     add_verify_command(app, context);
     add_import_commands(app, context);

@@ -4,6 +4,7 @@
 #include <boost/json/object.hpp>
 #include <boost/json/serialize.hpp>
 
+#include "contracts/core/versions.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/json_format.h"
@@ -42,6 +43,13 @@ Result<Answer> show_status(const RouteContext& context) {
     body["divergence"] = status.divergence;
     body["halted"] = status.halted;
     body["abstaining"] = status.abstaining;
+    const StateSnapshot state = context.ledger.state();
+    body["rules"] = contracts::rules_at(*state.view, status.height);
+    body["rules_known"] = kNewestRules;
+    if (const auto upgrade = contracts::upgrade_after(*state.view, status.height)) {
+        body["next_rules"] = upgrade->rules;
+        body["next_rules_height"] = std::to_string(upgrade->first.value);
+    }
     return json_answer(stamp_of(status), std::move(body));
 }
 

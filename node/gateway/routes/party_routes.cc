@@ -245,8 +245,9 @@ Result<Answer> show_rights(const RouteContext& context, const Call& call, const 
     json::object body;
     body["asset"] = question.asset;
     body["at"] = std::to_string(state.height.value);
-    const Status answered =
-        answer_rights(question, view, {context.ledger.chain(), state.height, state.time}, body);
+    const Status answered = answer_rights(
+        question, view,
+        contracts::block_on(*now.view, context.ledger.chain(), state.height, state.time), body);
     SANQUAN_TRY(past.complete());  // else what could not be read might pass for "no such asset"
     SANQUAN_TRY(answered);
     json::array facts;

@@ -1,6 +1,7 @@
 // Transactions that are not sent yet: made ready for external signers, and tried out.
 #include <boost/json/object.hpp>
 
+#include "contracts/admission.h"
 #include "contracts/apply_block.h"
 #include "contracts/core/records.h"
 #include "contracts/parties/key_records.h"
@@ -156,8 +157,10 @@ Result<Answer> dry_run(const RouteContext& context, const Call& call, const View
         return fail(Code::kRateLimited, "another expensive query is running; retry shortly");
     }
     const StateSnapshot state = context.ledger.state();
-    const contracts::BlockContext block{
-        chain, state.height.next(), TimeMs{std::max(state.time.value + 1, call.received.value)}};
+    const auto block =
+        contracts::block_on(*state.view, chain, state.height.next(),
+                            TimeMs{std::max(state.time.value + 1, call.received.value)});
+    SANQUAN_TRY(contracts::check_vocabulary(trial.body, trial.envelope.body(), block, *state.view));
     SANQUAN_TRY_ASSIGN(const auto signers, signers_of(trial, block, *state.view));
     const Bytes bytes = contracts::dry_run(block, transaction_id(chain, trial.envelope.body()),
                                            trial.body, signers, *state.view);

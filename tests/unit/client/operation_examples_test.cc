@@ -64,8 +64,9 @@ struct NewNetwork {
 
     Code run(const Transaction& transaction, TimeMs time) {
         const std::set<std::string> signers = signers_of(transaction.body);
-        const contracts::Context context{
-            profile.chain, Height{1}, time, transaction.id, 0, transaction.body.sender(), signers};
+        const contracts::Context context{profile.chain,  Height{1},   time,
+                                         transaction.id, 0,           transaction.body.sender(),
+                                         signers,        kNewestRules};
         const auto done = contracts::execute(transaction.body.operations(0), context, overlay);
         const auto* refusal = std::get_if<contracts::Refusal>(&done.result);
         return refusal == nullptr ? Code::kOk : refusal->code;

@@ -64,7 +64,8 @@ std::string admit(const Genesis& genesis, const Case& row) {
     if (!transaction) {
         return std::string(text(transaction.error().code));
     }
-    const BlockContext block{genesis.chain, Height{1}, TimeMs{genesis.message.time_ms() + 1}};
+    const BlockContext block{genesis.chain, Height{1}, TimeMs{genesis.message.time_ms() + 1},
+                             kNewestRules};
     const auto admitted = check_admission(*transaction, block, state, check_signature);
     return std::string(text(admitted ? Code::kOk : admitted.error().code));
 }
@@ -143,7 +144,8 @@ TEST_CASE("admission answers as its table says", "[contracts][admission]") {
 TEST_CASE("no signature is checked before the cheap questions", "[contracts][admission]") {
     const Genesis genesis = testing::decoded_sample();
     const MapView state(*genesis_state(genesis));
-    const BlockContext block{genesis.chain, Height{1}, TimeMs{genesis.message.time_ms() + 1}};
+    const BlockContext block{genesis.chain, Height{1}, TimeMs{genesis.message.time_ms() + 1},
+                             kNewestRules};
     int checks = 0;
     const SignatureCheck counting = [&](const PublicKey&, ByteView, ByteView) {
         ++checks;

@@ -67,7 +67,7 @@ struct AppealFixture {
             signers.push_back(cosigner);
         }
         const Transaction transaction = testing::signed_transaction(genesis, body, signers);
-        const BlockContext context{genesis.chain, Height{1}, TimeMs{++time}};
+        const BlockContext context{genesis.chain, Height{1}, TimeMs{++time}, kNewestRules};
         const BlockResult block = apply_block(context, {&transaction}, state);
         state.apply(block.writes);
         const auto receipt = decode<wire::Receipt>(block.receipts.at(0), 1U << 20U);

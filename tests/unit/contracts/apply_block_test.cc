@@ -33,7 +33,7 @@ struct BlockFixture {
             pointers.push_back(&transaction);
         }
         const BlockContext context{genesis.chain, Height{height},
-                                   TimeMs{genesis.message.time_ms() + height}};
+                                   TimeMs{genesis.message.time_ms() + height}, kNewestRules};
         return apply_block(context, pointers, state);
     }
     Transaction bank(const std::vector<wire::Operation>& operations, wire::Mode mode) const {
@@ -155,9 +155,9 @@ TEST_CASE("a key that a block takes away signs nothing more, in it or in the nex
     CHECK(receipts_of(next)[0].code() == 0);
     CHECK(code_text(receipts_of(next)[1].code()) == "KEY_REVOKED");
     fixture.state.apply(next.writes);
-    const auto admitted =
-        check_admission(later, {fixture.genesis.chain, Height{3}, TimeMs{1'700'000'000'003}},
-                        fixture.state, [](const PublicKey&, ByteView, ByteView) { return true; });
+    const auto admitted = check_admission(
+        later, {fixture.genesis.chain, Height{3}, TimeMs{1'700'000'000'003}, kNewestRules},
+        fixture.state, [](const PublicKey&, ByteView, ByteView) { return true; });
     REQUIRE_FALSE(admitted.has_value());
     CHECK(admitted.error().code == Code::kKeyRevoked);
 }
@@ -203,7 +203,7 @@ TEST_CASE("a dry run leaves nothing and answers as the block would", "[contracts
     BlockFixture fixture;
     const Transaction transaction = fixture.bank({issue("X-OW", 5, "a")}, wire::ATOMIC);
     const BlockContext context{fixture.genesis.chain, Height{1},
-                               TimeMs{fixture.genesis.message.time_ms() + 1}};
+                               TimeMs{fixture.genesis.message.time_ms() + 1}, kNewestRules};
     const Bytes dry = dry_run(context, transaction.id, transaction.body, {"X-BANK"}, fixture.state);
     CHECK(dry == fixture.apply({transaction}).receipts[0]);
     CHECK(balance_of(fixture.state, "X-OW", "CNY").is_zero());
@@ -217,7 +217,7 @@ TEST_CASE("money that appears from nowhere is a breach", "[contracts][invariants
     for (const Bytes& key : overlay.touched()) {
         changes.emplace(key, overlay.before(key));
     }
-    const auto breach = find_breach(changes, overlay);
+    const auto breach = find_breach(changes, overlay, kNewestRules);
     REQUIRE(breach.has_value());
     CHECK(breach->starts_with("money_conserved"));
 }
@@ -238,11 +238,11 @@ TEST_CASE("overlapping exclusive franchises and an empty leading group are breac
     }
     overlay.put(keys::sector("S01"), encode(sector));
     const Changes franchises{{keys::franchise("F-2"), std::nullopt}};
-    CHECK(find_breach(franchises, overlay)->starts_with("exclusive_franchises"));
+    CHECK(find_breach(franchises, overlay, kNewestRules)->starts_with("exclusive_franchises"));
 
     const Changes governance{{keys::governance(), overlay.get(keys::governance())}};
     overlay.put(keys::governance(), Bytes());
-    CHECK(find_breach(governance, overlay)->starts_with("governance_alive"));
+    CHECK(find_breach(governance, overlay, kNewestRules)->starts_with("governance_alive"));
 }
 
 TEST_CASE("an organisation loses no key that it needs", "[contracts][invariants]") {
@@ -255,7 +255,8 @@ TEST_CASE("an organisation loses no key that it needs", "[contracts][invariants]
     after.clear_keys();
     const Bytes name = keys::organisation("X-ONE");
     overlay.put(name, encode(after));
-    CHECK(find_breach({{name, encode(before)}}, overlay)->starts_with("governance_alive"));
+    CHECK(find_breach({{name, encode(before)}}, overlay, kNewestRules)
+              ->starts_with("governance_alive"));
 }
 
 }  // namespace sanquan::contracts

@@ -72,7 +72,7 @@ std::map<std::string, Question> questions() {
         return balance_of(world.state(), arguments.at(0), arguments.at(1)).to_string();
     };
     all["parameter"] = [](const World& world, const Arguments& arguments) {
-        const auto which = find_parameter(arguments.at(0));
+        const auto which = find_parameter(arguments.at(0), world.rules());
         REQUIRE(which.has_value());
         return std::to_string(contracts::parameter(world.state(), world.context(), *which));
     };

@@ -207,7 +207,8 @@ class Deep {
         signers.insert(sender);
         TransactionId id;
         id.octets[0] = ++transactions_;
-        const Context context{world_.chain(), Height{1}, world_.time(), id, 0, sender, signers};
+        const Context context{world_.chain(), Height{1}, world_.time(), id, 0,
+                              sender,         signers,   kNewestRules};
         const CountingView counting(state());
         Overlay overlay(counting);
         const Execution execution = execute(operation, context, overlay);

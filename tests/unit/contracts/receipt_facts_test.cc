@@ -54,7 +54,8 @@ TEST_CASE("a receipt names as many facts as fit and no more", "[contracts][apply
     terms.set_valid_until_ms(genesis.message.time_ms() + 60'000);
     const Transaction transaction = testing::signed_transaction(
         genesis, testing::body_of(genesis, "X-BANK", {operation}), {"X-BANK"});
-    const BlockContext context{genesis.chain, Height{1}, TimeMs{genesis.message.time_ms() + 1}};
+    const BlockContext context{genesis.chain, Height{1}, TimeMs{genesis.message.time_ms() + 1},
+                               kNewestRules};
     const BlockResult block = apply_block(context, {&transaction}, state);
 
     const auto receipt = decode<wire::Receipt>(block.receipts.at(0), 1U << 20U);

@@ -30,7 +30,8 @@ TEST_CASE("parameters have names of their own and defaults within bounds",
     for (const ParameterInfo& entry : all_parameters()) {
         INFO(entry.name);
         CHECK(names.insert(entry.name).second);
-        CHECK(find_parameter(entry.name) == entry.parameter);
+        CHECK(find_parameter(entry.name, entry.since) == entry.parameter);
+        CHECK_FALSE(find_parameter(entry.name, entry.since - 1));
         CHECK_FALSE(entry.sentence.empty());
     }
 }

@@ -86,14 +86,7 @@ void license(World& world, const std::string& asset, const std::string& under) {
     run(world, "PC", operation);
 }
 
-BlockContext block_of(const World& world) {
-    static const Chain kChain = [] {
-        Chain chain;
-        chain.profile = ChainProfile::kDemo;
-        return chain;
-    }();
-    return {kChain, Height{1}, world.time()};
-}
+BlockContext block_of(const World& world) { return world.context().block(); }
 
 }  // namespace
 

@@ -13,8 +13,8 @@ namespace {
 
 class Runner {
   public:
-    Runner(std::string path, const Vocabulary& vocabulary)
-        : path_(std::move(path)), vocabulary_(vocabulary) {}
+    Runner(std::string path, const Vocabulary& vocabulary, RulesVersion rules)
+        : path_(std::move(path)), vocabulary_(vocabulary), rules_(rules) {}
 
     std::set<std::string> run() {
         std::ifstream file(path_);
@@ -69,7 +69,26 @@ class Runner {
         }
     }
 
+    // Versions come first: a line that is skipped may use names that only another version defines.
     void execute(const std::string& raw) {
+        std::istringstream words(raw);
+        std::string command;
+        RulesVersion version = 0;
+        std::string line;
+        std::getline(words >> command >> version >> std::ws, line);
+        if (command != "rules" && command != "under") {
+            execute_command(raw);
+            return;
+        }
+        REQUIRE((version >= kFirstRules && version <= kNewestRules));
+        if (command == "rules") {
+            world_->set_rules(version);
+        } else if (world_->rules() == version) {
+            execute(line);
+        }
+    }
+
+    void execute_command(const std::string& raw) {
         const std::string text = call_functions(expand(raw));
         INFO(path_ << ":" << line_ << ": [" << title_ << "] " << text);
         std::istringstream words(text);
@@ -78,7 +97,7 @@ class Runner {
         if (command == "==") {
             end_story();
             title_ = text.substr(3);
-            world_ = std::make_unique<World>();
+            world_ = std::make_unique<World>(rules_);
             names_.clear();
         } else if (command == "call") {
             std::string name;
@@ -256,6 +275,7 @@ class Runner {
 
     std::string path_;
     const Vocabulary& vocabulary_;
+    RulesVersion rules_;  // that each new world starts with
     int line_ = 0;
     std::string pending_;
     std::string title_;
@@ -280,7 +300,12 @@ std::string escaped(ByteView bytes) {
 }
 
 std::set<std::string> run_script(const std::string& path, const Vocabulary& vocabulary) {
-    return Runner(path, vocabulary).run();
+    std::set<std::string> seen;
+    for (RulesVersion rules = kFirstRules; rules <= kNewestRules; ++rules) {
+        INFO("worlds start under rules version " << rules);
+        seen.merge(Runner(path, vocabulary, rules).run());
+    }
+    return seen;
 }
 
 }  // namespace sanquan::contracts::testing

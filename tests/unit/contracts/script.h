@@ -3,6 +3,8 @@
 //   == title                              a new world
 //   define NAME … end                     lines to be run by `call NAME`
 //   call NAME
+//   rules VERSION                         from here on: `rules 1` … `rules 2` upgrades midway
+//   under VERSION LINE                    LINE runs only while that version is in force
 //   tick MILLISECONDS
 //   franchise SECTOR PLATFORM UNTIL       UNTIL: milliseconds after the start of the world
 //   balance ORGANISATION CURRENCY AMOUNT
@@ -46,7 +48,7 @@ struct Vocabulary {
 // Bytes as they stand in protobuf's text format.
 std::string escaped(ByteView bytes);
 
-// Runs a table file, checking every line; returns the texts of all codes that some line expected.
+// Runs a table file once per rules version, checking every line; returns the texts of all codes that some line expected.
 std::set<std::string> run_script(const std::string& path, const Vocabulary& vocabulary);
 
 }  // namespace sanquan::contracts::testing

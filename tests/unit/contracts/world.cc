@@ -3,6 +3,7 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/core/wire_versions.h"
 #include "contracts/invariants/invariant.h"
 #include "contracts/registry.h"
 #include "ledger/base/amount.h"
@@ -11,13 +12,15 @@
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/fact_names.h"
 #include "ledger/model/state_keys.h"
+#include "ledger/model/state_record.h"
 #include "ledger/model/wire_keys.h"
 #include "tests/support/catch.h"
 #include "tests/support/sample_genesis.h"
 
 namespace sanquan::contracts::testing {
 
-World::World() {
+World::World(RulesVersion rules) {
+    set_rules(rules);
     chain_.profile = ChainProfile::kDemo;
     for (const char* id :
          {"SA1", "SA2", "IA", "KA", "CA", "PC", "EX", "OW1", "OW2", "US", "SP", "US2"}) {
@@ -56,6 +59,12 @@ World::World() {
     organisation("BANK", "530000", 1);
     role("BANK", wire::SETTLEMENT_BANK);
     governance();
+}
+
+void World::set_rules(RulesVersion rules) {
+    if (rules != this->rules()) {
+        parameter(std::string(kRulesParameter), rules);
+    }
 }
 
 void World::governance() {
@@ -185,10 +194,20 @@ std::string whole_breach_of(const Overlay& state) {
 Context World::context() const {
     static const std::string kNobody;
     static const std::set<std::string> kNone;
-    return {chain_, height_, time_, TransactionId{}, 0, kNobody, kNone};
+    return {chain_, height_, time_, TransactionId{}, 0, kNobody, kNone, rules()};
 }
 
 namespace {
+
+// A rule that writes a later table or field would change the roots of old ledgers.
+void check_written(RulesVersion rules, const Bytes& key, const ReadView& state) {
+    const Bytes value = state.get(key).value_or("");
+    const auto record = decode_record(key, value);
+    if (!has_table(rules, key) ||
+        (record && !wire_versions().check_fields(rules, value, *record->GetDescriptor()))) {
+        FAIL_CHECK("rules version " << rules << " does not know what was written at " << key);
+    }
+}
 
 // Every refusal that a table provokes can be read in 中文.
 void check_names(const std::vector<Fact>& facts) {
@@ -196,7 +215,7 @@ void check_names(const std::vector<Fact>& facts) {
         CHECK(check_utf8(fact.value).has_value());  // a receipt with others does not parse
         const std::string chinese = chinese_fact_name(fact.name);
         if (chinese == fact.name ||
-            (chinese.starts_with("规则参数 ") && !find_parameter(fact.name))) {
+            (chinese.starts_with("规则参数 ") && !find_parameter(fact.name, kNewestRules))) {
             FAIL_CHECK("ledger/model/fact_names.cc has no Chinese name for " << fact.name);
         }
     }
@@ -209,7 +228,12 @@ Ran World::run(const std::string& sender, const std::set<std::string>& signers,
     const TransactionId id = id_of(++transactions_);
     std::set<std::string> all = signers;
     all.insert(sender);
-    const Context context{chain_, height_, time_, id, 0, sender, all, is_restart_};
+    const Context context{chain_, height_, time_, id, 0, sender, all, rules(), is_restart_};
+    if (const Status known = wire_versions().check_fields(context.rules, encode(operation),
+                                                          *wire::Operation::descriptor());
+        !known) {
+        return {known.error().code, {}, {}, {}};
+    }
 
     overlay_.begin();
     const Execution execution = execute(operation, context, overlay_);
@@ -222,8 +246,9 @@ Ran World::run(const std::string& sender, const std::set<std::string>& signers,
     Changes changes;
     for (const Bytes& key : overlay_.touched()) {
         changes.emplace(key, overlay_.before(key));
+        check_written(context.rules, key, overlay_);
     }
-    if (const auto breach = find_breach(changes, overlay_)) {
+    if (const auto breach = find_breach(changes, overlay_, context.rules)) {
         overlay_.rollback();
         return {Code::kInvariantBreach, {}, {{"breach", *breach}}, {}};
     }
@@ -239,7 +264,7 @@ std::string breach_of(World& world, const std::function<void(Overlay&)>& write) 
     for (const Bytes& key : world.state().touched()) {
         changes.emplace(key, world.state().before(key));
     }
-    const auto breach = find_breach(changes, world.state());
+    const auto breach = find_breach(changes, world.state(), world.rules());
     world.state().rollback();
     return breach.value_or("");
 }

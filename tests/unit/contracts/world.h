@@ -37,7 +37,11 @@ struct Ran {
 // led by SA1. Currencies CNY, XTS; Ed25519 keys are admitted; height 1.
 class World {
   public:
-    World();
+    explicit World(RulesVersion rules = kNewestRules);
+
+    // Puts that version in force at once; the records stay as they are.
+    void set_rules(RulesVersion rules);
+    [[nodiscard]] RulesVersion rules() const { return rules_at(overlay_, height_); }
 
     // Runs one operation as `sender`, signed also by `signers`.
     Ran run(const std::string& sender, const std::set<std::string>& signers,

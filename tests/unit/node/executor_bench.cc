@@ -57,7 +57,11 @@ void ExecutorBench::open(bool keep_history) {
     events.on_diverged = [this](const Error& error, const node::ExecutedBlock&) {
         divergences.push_back(error);
     };
-    events.on_failure = [](const Error&) { SANQUAN_ASSERT(false); };
+    events.on_failure = [this](const Error& error) {
+        SANQUAN_ASSERT(error.code == Code::kRulesUnknown);
+        stops.push_back(error);
+    };
+    const node::UpgradeGate gate{[this] { return known_rules; }};
     const auto clock = [this] { return now; };
     executor = std::make_unique<node::Executor>(
         node::ExecutorParts{genesis.chain,
@@ -70,7 +74,8 @@ void ExecutorBench::open(bool keep_history) {
                             },
                             {},
                             std::chrono::milliseconds(kDriftMs),
-                            clock},
+                            clock,
+                            gate},
         std::move(events));
     SANQUAN_ASSERT(executor
                        ->recover({genesis.bytes, genesis_header(genesis),
@@ -90,7 +95,8 @@ void ExecutorBench::open(bool keep_history) {
         [this] { ++gossip_asked; },
         [](const node::PeerInfo&) {},
         {},
-        kBenchDeadline});
+        kBenchDeadline,
+        gate});
 }
 
 Bytes ExecutorBench::issue_money() const {

@@ -57,7 +57,7 @@ TEST_CASE("a question that looks too deep into the past is refused, wherever it 
           "[node][past]") {
     const AssetHistory history(/*keep_history=*/true);
     const Chain chain;
-    const contracts::BlockContext block{chain, Height{1}, TimeMs{1}};
+    const contracts::BlockContext block{chain, Height{1}, TimeMs{1}, kNewestRules};
     std::uint64_t steps = 1;
     for (bool answered = false; !answered; ++steps) {
         const ReadAllowance allowance(steps);

@@ -1,0 +1,98 @@
+// `sanquan govern upgrade`: proposes the next rules version, with defaults for everything else that a proposal needs.
+#include <CLI/CLI.hpp>
+#include <chrono>
+#include <memory>
+#include <string>
+#include <utility>
+
+#include "client/cli/operations/operation_fields.h"
+#include "client/cli/operations/send_transaction.h"
+#include "client/cli/queries/node_status.h"
+#include "client/cli/shell/command.h"
+#include "ledger/model/rules_version.h"
+
+namespace sanquan::cli {
+namespace {
+
+struct UpgradeFlags {
+    RulesVersion rules = 0;
+    std::uint64_t height = 0;
+    std::string reason;
+    std::string reference;
+    std::string voting_ends;
+    SendOptions sending;
+};
+
+// A node of the first release answers only that a field is unknown, so this names the nodes in its place.
+Error name_old_nodes(const client::Profile& profile, Error refusal) {
+    std::string names;
+    for (const NodeState& state : ask_nodes(profile.nodes, std::chrono::seconds(3))) {
+        if (state.answered && state.rules_known == kFirstRules) {
+            names += ", " + state.address.name + " (knows 1)";
+        }
+    }
+    if (names.empty()) {
+        return refusal;
+    }
+    return {Code::kNodesBehind, "not ready for newer rules:" + names.substr(1)};
+}
+
+Status propose_upgrade(Context& context, const UpgradeFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    const char* usual_end = profile->chain.profile == ChainProfile::kDemo ? "+30m" : "+7d";
+    SANQUAN_TRY_ASSIGN(const auto ends_ms,
+                       parse_time_ms(flags.voting_ends.empty() ? usual_end : flags.voting_ends));
+    const std::string version = std::to_string(flags.rules);
+    wire::Operation operation;
+    auto& proposal = *operation.mutable_submit_proposal();
+    proposal.set_reference(flags.reference.empty()
+                               ? "rules-" + version + "-" + std::to_string(ends_ms)
+                               : flags.reference);
+    proposal.set_reason(flags.reason.empty()
+                            ? context.say("Adopt rules version ", "采用规则版本 ") + version
+                            : flags.reason);
+    proposal.set_voting_ends_ms(ends_ms);
+    proposal.mutable_upgrade_rules()->set_version(flags.rules);
+    proposal.mutable_upgrade_rules()->set_activation_height(flags.height);
+    Status sent = send_operation(context, std::move(operation), flags.sending);
+    if (!sent && sent.error().code == Code::kUnknownField) {
+        return tl::unexpected(name_old_nodes(*profile, sent.error()));
+    }
+    return sent;
+}
+
+}  // namespace
+
+void add_upgrade_command(CLI::App& app, Context& context) {
+    auto* command = app.get_subcommand("govern")->add_subcommand(
+        "upgrade",
+        context.say("Propose the next rules version; the leading group then decides with `sanquan "
+                    "govern vote`",
+                    "提议升级到下一规则版本，再由领导小组用 `sanquan govern vote` 表决"));
+    const auto flags = std::make_shared<UpgradeFlags>();
+    command
+        ->add_option("--rules", flags->rules,
+                     context.say("The version to adopt", "拟采用的规则版本"))
+        ->required();
+    command
+        ->add_option(
+            "--at-height", flags->height,
+            context.say(
+                "Earliest activation height (default: as soon after the vote as the rules allow)",
+                "最早生效高度（默认：表决通过后尽早生效）"))
+        ->check(CLI::NonNegativeNumber.description(""));
+    command->add_option("--voting-ends", flags->voting_ends,
+                        context.say("End of voting (default: +7d, or +30m on a demo network)",
+                                    "表决截止时间（默认 +7d，演示网络为 +30m）"));
+    command->add_option("--reason", flags->reason,
+                        context.say("Reason for the upgrade", "升级理由"));
+    command->add_option("--reference", flags->reference,
+                        context.say("Your own unique reference (default: generated)",
+                                    "本机构内唯一的编号（默认自动生成）"));
+    add_send_flags(command, context, flags->sending);
+    command->footer(
+        example_footer(context, "sanquan govern upgrade --rules 2 --as leading-group-1"));
+    on_call(command, context, [&context, flags] { return propose_upgrade(context, *flags); });
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,106 @@
+"""A running network adopts the next rules version, through the command line. released_cases.py shares these steps."""
+
+import contextlib
+import json
+import threading
+from concurrent.futures import ThreadPoolExecutor
+
+from epoch_cases import decide, operate
+from network import Network, expect, heights_of, on_ledger, wait_for
+
+PROPOSE = ("govern", "upgrade", "--rules", "2", "--as", "leading-group-1")
+BATCHES_MAX = 2_000
+
+
+@contextlib.contextmanager
+def under_load(network):
+    """Keeps transactions flowing, all of which must be accepted; yields the growing list of answers."""
+    answers, done = [], threading.Event()
+
+    def flow():
+        for _ in range(BATCHES_MAX):
+            answers.extend(network.submit(10, connections=2))
+            if done.is_set():
+                return
+
+    with ThreadPoolExecutor(1) as pool:
+        flowing = pool.submit(flow)
+        try:
+            yield answers
+        finally:
+            done.set()
+            flowing.result()
+
+
+def wait_until_connected(nodes):
+    wait_for("the nodes are connected to each other",
+             lambda: all((node.status() or {}).get("peers_connected") == len(nodes) - 1 for node in nodes))
+
+
+def wait_for_rules(nodes, rules):
+    wait_for(f"rules version {rules} is in force",
+             lambda: all((node.status() or {}).get("rules") == rules for node in nodes), 120)
+
+
+def expect_behind(network, asked, behind):
+    """The node `asked` refuses the upgrade and names exactly the nodes `behind`."""
+    done = network.cli("--node", asked.name, *PROPOSE, check=False)
+    said = done.stdout + done.stderr
+    named = [node for node in network.nodes if f"{node.name} (" in said]
+    expect(f"the refusal names {[node.name for node in behind]}: {said}",
+           done.returncode != 0 and "NODES_BEHIND" in said and named == behind)
+
+
+def fetch_voucher(network):
+    """The path of a voucher for a fresh transaction."""
+    identifier = network.submit(1, wait="sealed")[0]["id"]
+    network.agreed()
+    path = str(network.directory / f"{identifier}.voucher")
+    network.cli("prove", "receipt", identifier, "--as", "settlement-bank", "-o", path)
+    return path
+
+
+def stop_and_verify(nodes):
+    for node in nodes:
+        expect(f"{node.name} has not diverged", not node.status()["diverged"])
+    for node in nodes:
+        node.stop()
+        code, output = node.verify_data()
+        expect(f"verify-data of {node.name}: {output}", code == 0)
+
+
+def rules_upgrade(bin_dir):
+    """A ledger of version 1 adopts version 2 under load; late nodes cross the upgrade by blocks and by snapshot."""
+    with Network(bin_dir, kind="demo", flags=("--rules", "1")) as network:
+        *early, late = network.validators
+        network.start(early[:2])
+        wait_until_connected(early[:2])
+        expect_behind(network, early[0], [early[2], late])
+        network.start(early[2:])
+        wait_until_connected(early)
+        voucher = fetch_voucher(network)
+
+        decide(network, operate(network, *PROPOSE, "--at-height", "80"))
+        network.agreed()
+        shown = network.cli("status", check=False).stdout
+        expect(f"status announces the upgrade: {shown}", "Rules version: 1; version 2 begins at height 80" in shown)
+        with under_load(network) as answers:
+            wait_for_rules(early, 2)
+
+        late.append("[catch_up]\nsnapshot_blocks = 20\n")
+        network.start([late, *network.audits])
+        wait_for_rules(network.nodes, 2)
+        expect("the late validator took a snapshot", "snapshot_installed" in late.log())
+        after = network.submit(3, node=late)
+        network.agreed(max(heights_of(answers + after)))
+        on_ledger(network, after)
+        network.cli("verify", voucher)
+        stop_and_verify([late, *network.audits])
+
+    with Network(bin_dir, validators=1) as network:
+        network.start()
+        [node] = json.loads(network.cli("--json", "status").stdout)["nodes"]
+        expect(f"a new ledger starts with the newest rules: {node}", node["rules"] == node["rules_known"] > 1)
+
+
+CASES = [rules_upgrade]
