@@ -120,8 +120,8 @@ Status Node::take_restart_order() {
 Result<RestartPoint> Node::restart_point(const NodeConfig& config, const FreshKeys& vote_keys,
                                          const FreshKeys& tls_keys) {
     for (const auto& [name, key] : tls_keys) {
-        if (const auto refusal = contracts::check_tls_key(key); refusal.refused()) {
-            return fail(refusal.refusal().code, "the fresh TLS key of " + name);
+        if (const auto verdict = contracts::check_tls_key(key); verdict.refused()) {
+            return fail(verdict.refusal().code, "the fresh TLS key of " + name);
         }
     }
     Node node;

@@ -25,9 +25,9 @@ Status check_signers(const Transaction& order, const Chain& chain, const Execute
     const auto context = contracts::block_on(*head.state, chain, head.height().next(),
                                              TimeMs{head.time().value + 1}, /*is_restart=*/true);
     SANQUAN_TRY(contracts::check_admission(order, context, *head.state, signature_check));
-    const auto refusal = contracts::check_members(signers_of(order.body), *head.state, context);
-    return refusal.refused() ? fail(refusal.refusal().code,
-                                    "members_signed " + refusal.refusal().facts.front().value)
+    const auto verdict = contracts::check_members(signers_of(order.body), *head.state, context);
+    return verdict.refused() ? fail(verdict.refusal().code,
+                                    "members_signed " + verdict.refusal().facts.front().value)
                              : Status();
 }
 

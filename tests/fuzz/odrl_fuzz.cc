@@ -76,7 +76,7 @@ void parse_facts(std::string_view text, Facts& use) {
     }
 }
 
-bool passes(const Verdict& verdict) { return !verdict.refused(); }
+bool passes(const Verdict& verdict) { return verdict.passed(); }
 
 }  // namespace
 
