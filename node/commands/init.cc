@@ -43,16 +43,15 @@ int init(const InitFlags& flags) {
 
 Command add_init_command(CLI::App& app) {
     const auto flags = std::make_shared<InitFlags>();
-    CLI::App* command =
-        app.add_subcommand("init", "Make the data directory, once in a node's life");
+    CLI::App* command = app.add_subcommand("init", "Create the data directory (once per node)");
     command->footer(kHelpOfInit);
     command->add_option("--config", flags->config, "TOML file of this node")->required();
     command->add_flag("--after-loss", flags->after_loss,
-                      "The directory of a validator was lost: abstain until voting is safe");
+                      "The validator lost its data directory: abstain until voting is safe");
     command
         ->add_flag("--joining", flags->joining,
-                   "A validator that joins a running ledger, or begins with a fresh vote key: it "
-                   "has never voted")
+                   "The validator has never voted with this key: it is joining a running ledger or "
+                   "has a new vote key")
         ->excludes("--after-loss");
     return {command, [flags] { return init(*flags); }};
 }

@@ -40,14 +40,14 @@ struct RestartFlags {
 Status read_fresh_key(const std::string& text, FreshKeys& keys) {
     const auto equals = text.find('=');
     if (equals == std::string::npos) {
-        return fail(Code::kBadRequest, "a fresh key is NODE=FILE, not '" + text + "'");
+        return fail(Code::kBadRequest, "expected NODE=FILE, not '" + text + "'");
     }
     const std::string file = text.substr(equals + 1);
     SANQUAN_TRY_ASSIGN(const auto document, read_text(file));
     SANQUAN_TRY_ASSIGN(const auto json, parse_strict_json(document, document.size()));
     const Status status = json.is_object()
                               ? from_json(json.get_object(), keys[text.substr(0, equals)])
-                              : fail(Code::kBadRequest, "no JSON object");
+                              : fail(Code::kBadRequest, "not a JSON object");
     return status ? status : fail(status.error().code, file + ": " + status.error().context);
 }
 
@@ -79,9 +79,9 @@ int prepare_restart(const RestartFlags& flags) {
     std::cerr << "this node's ledger ends in epoch " << point->epoch.value << " with view "
               << point->view.value << ", block " << point->height.value << ' ' << point->block.hex()
               << '\n'
-              << (point->was_fetching ? "it was still fetching blocks: any node that has a higher "
-                                        "block goes before it\n"
-                                      : "");
+              << (point->was_fetching
+                      ? "it was still fetching blocks: prefer any node that has a higher block\n"
+                      : "");
     std::cout << boost::json::serialize(
                      boost::json::object{{"restart_ledger", to_json(point->order)}})
               << '\n';
@@ -93,15 +93,15 @@ int prepare_restart(const RestartFlags& flags) {
 Command add_restart_command(CLI::App& app) {
     const auto flags = std::make_shared<RestartFlags>();
     CLI::App* command = app.add_subcommand(
-        "restart", "Prepare the order with which the leading group restarts a halted ledger");
+        "restart", "Prepare the leading group's order to restart a halted ledger");
     command->footer(kHelpOfRestart);
     command->add_option("--config", flags->config, "TOML file of this stopped node")->required();
     command->add_option("--vote-key", flags->vote_keys,
-                        "NODE=FILE: the fresh vote key of a validator whose log is lost, as "
-                        "`sanquan node new-key --kind vote --print` writes it");
+                        "NODE=FILE: new vote key for a validator that lost its log, from `sanquan "
+                        "node new-key --kind vote --print`");
     command->add_option("--tls-key", flags->tls_keys,
-                        "NODE=FILE: its fresh TLS key, where that is lost too (--kind tls)");
-    command->add_option("--reason", flags->reason, "Why, as it will stand on the ledger");
+                        "NODE=FILE: its new TLS key, if that was lost too (--kind tls)");
+    command->add_option("--reason", flags->reason, "Reason to record on the ledger");
     return {command, [flags] { return prepare_restart(*flags); }};
 }
 

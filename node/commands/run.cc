@@ -24,22 +24,22 @@ namespace sanquan::node {
 namespace {
 
 constexpr const char* kHelpOfNode = R"(Examples:
-  sanquan network create --dir net                      a network on this machine, with all the files below
-  sanquan-node init --config net/nodes/NAME/node.toml   a validator's data directory, once in its life
-  sanquan-node --config net/nodes/NAME/node.toml        run it; SIGTERM or Ctrl-C stops it in order
+  sanquan network create --dir net                      create a network on this machine, with all the files below
+  sanquan-node init --config net/nodes/NAME/node.toml   create a validator's data directory (only once)
+  sanquan-node --config net/nodes/NAME/node.toml        run it; SIGTERM or Ctrl-C stops it cleanly
   sanquan-node verify-data net/nodes/NAME/data          re-check a stopped node's data, changing nothing
 
 Exit codes:
   0  done, or stopped as asked
-  1  internal error: start again; report it if it comes back
-  2  wrong command line
+  1  internal error: restart, and report it if it recurs
+  2  invalid command line
   3  configuration, genesis or keys: the message names the file
   4  data directory: missing, locked by a running node, another node's, or without its vote log
-  5  damaged data: keep a copy, then fetch the blocks anew from the other nodes
+  5  damaged data: keep a copy, then fetch the blocks again from the other nodes
   6  the address is in use
-  7  storage failed while running: make room, start again
+  7  storage failed while running: free some disk space and restart
   8  started with a restart order that its state contradicts: keep the directory, ask the other operators
-     (a node whose state differs while it runs goes on and says so: `sanquan status`, /metrics, the log)
+     (a node whose state diverges keeps running and reports it: `sanquan status`, /metrics, the log)
 
 Every key of node.toml: docs/operating/configuration.md. The log goes to standard error or to log.file.
 )";
@@ -196,7 +196,7 @@ struct RunFlags {
 
 int run(const RunFlags& flags) {
     if (flags.config.empty()) {
-        std::cerr << "sanquan-node: name the node's file: sanquan-node --config FILE\n";
+        std::cerr << "sanquan-node: a configuration file is required: sanquan-node --config FILE\n";
         return kExitUsage;
     }
     SignalWatch signals;
@@ -232,11 +232,10 @@ Command add_run_command(CLI::App& app) {
     app.add_option("--config", flags->config,
                    "TOML file of this node (docs/operating/configuration.md)");
     app.add_flag("--key-is-new", flags->key_is_new,
-                 "Start though the ledger, as far as it is known here, lists other keys: they were "
-                 "replaced since");
+                 "Start even though the local copy of the ledger still lists this node's old keys");
     app.add_option("--restart-order", flags->restart_order,
-                   "File of the order with which the leading group restarts a halted ledger "
-                   "(sanquan-node restart --help)");
+                   "File with the leading group's order to restart a halted ledger (sanquan-node "
+                   "restart --help)");
     return {&app, [flags] { return run(*flags); }};
 }
 

@@ -37,10 +37,10 @@ struct VerifyFlags {
 
 // What to do about a directory that does not pass. A breach in it is no news of a transaction that was undone.
 std::string_view advice(const Error& error) {
-    return error.code == Code::kInvariantBreach ? "The blocks are in order, but what they lead to "
-                                                  "breaks an invariant: a rule has a bug. "
-                                                  "Keep the directory and report it."
-                                                : info(error.code).english;
+    return error.code == Code::kInvariantBreach
+               ? "The blocks are valid, but the resulting state breaks an invariant: a rule has a "
+                 "bug. Keep the directory and report it."
+               : info(error.code).english;
 }
 
 int refuse_data(const Error& error, bool json) {
@@ -83,7 +83,8 @@ int verify(const std::filesystem::path& directory, bool json) {
     std::string scratch =
         (std::filesystem::temp_directory_path() / "sanquan-verify-XXXXXX").string();
     if (::mkdtemp(scratch.data()) == nullptr) {
-        return refuse_data({Code::kIo, scratch + ": cannot be made; TMPDIR names the place"}, json);
+        return refuse_data(
+            {Code::kIo, scratch + ": cannot be created; set TMPDIR to a writable folder"}, json);
     }
     const auto report = verify_data(directory, scratch);
     if (!report) {
@@ -101,7 +102,7 @@ Command add_verify_data_command(CLI::App& app) {
         app.add_subcommand("verify-data", "Re-check every byte of a data directory, offline");
     command->footer(kHelpOfVerify);
     command->add_option("DIR", flags->directory, "data_dir of a stopped node")->required();
-    command->add_flag("--json", flags->json, "One JSON object on standard output, failures too");
+    command->add_flag("--json", flags->json, "Print the result or failure as one JSON object");
     return {command, [flags] { return verify(flags->directory, flags->json); }};
 }
 
