@@ -18,7 +18,8 @@ INCLUDE = re.compile(r'^\s*#\s*include "([^"]+)"', re.MULTILINE)
 # The static analyser follows included source files only if the main file has this name.
 UNIT = "UnifiedSource.cc"
 # The compiler's own warning finds reserved identifiers much faster than the check does.
-CHECKS = "-bugprone-suspicious-include,-bugprone-reserved-identifier,clang-diagnostic-reserved-*identifier"
+# The check for unused using-declarations is slow too, and it cannot see into included files.
+CHECKS = "-bugprone-suspicious-include,-misc-unused-using-decls,-bugprone-reserved-identifier,clang-diagnostic-reserved-*identifier"
 FLAGS = ["-std=c++20", "-Wreserved-identifier", "-Xclang", "-analyzer-config", "-Xclang", "mode=shallow,max-nodes=10000"]
 
 
