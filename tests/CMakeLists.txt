@@ -8,6 +8,7 @@ add_subdirectory(vectors)
 add_subdirectory(bench)
 add_subdirectory(scenarios)
 add_subdirectory(fuzz)
+add_subdirectory(released)
 add_subdirectory(e2e)
 add_subdirectory(demo)
 

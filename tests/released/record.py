@@ -1,0 +1,121 @@
+#!/usr/bin/env python3
+"""Makes the recording in 1e4ed69/ with the code of that release. See README.md before you run it."""
+
+import argparse
+import importlib
+import json
+import lzma
+import os
+import shutil
+import subprocess
+import sys
+import tarfile
+import tempfile
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+OUT = HERE / "1e4ed69"
+TABLES = "tests/unit/contracts"
+UNITS = {  # two, because the table tests share some names
+    "parties": ["../../support/sample_genesis", "world", "script", "node_words", "party_table_test"],
+    "assets": ["../../support/catch_main", "asset_table_test", "market_table_test"],
+}
+LIBRARIES = ["contracts", "state_view", "model", "codec", "wire", "crypto", "base"]
+LEDGERS = {"printed_examples": "cli_cases", "validators_change": "epoch_cases", "lost_logs": "epoch_cases"}
+
+
+def build_recorder(release, work):
+    """Links the patched table tests with the unchanged libraries of the release."""
+    build = release / "build/ci"
+    shutil.copytree(release / TABLES, work / TABLES)
+    subprocess.run(["git", "apply", HERE / "recorder.patch"], cwd=work, check=True)
+    for unit, names in UNITS.items():
+        (work / f"{unit}.cc").write_text("".join(f'#include "{TABLES}/{name}.cc"\n' for name in names))
+    subprocess.run([os.environ.get("CXX", "g++"), "-std=c++20", "-I.", f"-I{release}", f"-I{build}/generated",
+                    '-DSANQUAN_SOURCE_DIR="."', *(f"{unit}.cc" for unit in UNITS), "-o", "recorder",
+                    *(next(build.rglob(f"libsanquan_{name}.a")) for name in LIBRARIES),
+                    "-lprotobuf", "-lcrypto", "-lcrypto++"], cwd=work, check=True)
+
+
+def record_stories(work):
+    shutil.copy(HERE / "harms.table", work / TABLES)
+    done = subprocess.run(["./recorder", "--out", "report"], cwd=work, stdout=subprocess.PIPE, check=False)
+    if done.returncode:
+        sys.exit((work / "report").read_text())
+    (OUT / "stories.txt.xz").write_bytes(lzma.compress(done.stdout))
+
+
+def save_vouchers(network, folder):
+    """Writes a voucher of every kind. Returns what the release says about each."""
+    first, last = network.submit(1, wait="sealed") + network.submit(1, wait="sealed")
+    network.agreed(int(last["height"]))
+    held, absent, past = "balance/X-DATA-EXCHANGE/CNY", "organisation/X-NOBODY", ["--at", str(first["height"])]
+    for name, words in {"receipt": ["receipt", last["id"]], "held": ["state", held], "absent": ["state", absent],
+                        "held-at": ["state", held, *past], "absent-at": ["state", absent, *past],
+                        "checkpoint": ["checkpoint"]}.items():
+        network.cli("prove", *words, "--as", "settlement-bank" if name == "receipt" else "data-exchange",
+                    "-o", str(folder / f"{name}.voucher"))
+    for earlier in network.directory.rglob("*.voucher"):
+        shutil.copy(earlier, folder)
+    digest = network.audits[0].status()["chain_id"]
+    verdicts = {}
+    for file in sorted(folder.glob("*.voucher")):
+        verdict = json.loads(network.cli("--json", "verify", str(file), "--genesis-digest", digest, profile=False).stdout)
+        del verdict["file"], verdict["assumptions"]["sentence"]  # a temporary path, and wording that may improve
+        verdicts[file.name] = verdict
+    return {"genesis_digest": digest, "vouchers": verdicts}
+
+
+def save_ledger(network, folder):
+    """Keeps the audit node's data directory, which holds no private key, and what the release reports about it."""
+    folder.mkdir(parents=True)
+    if stopped := [node for node in network.nodes if not node.running()]:
+        network.start(stopped)
+    expected = save_vouchers(network, folder)
+    audit = network.audits[0]
+    audit.stop()
+    code, report = audit.verify_data("--json")
+    if code:
+        sys.exit(report)
+    shutil.copytree(audit.data, folder / "data", ignore=shutil.ignore_patterns("LOG", "LOG.old"))
+    (folder / "expected.json").write_text(json.dumps(expected | {"data": json.loads(report)}, indent=1))
+    with tarfile.open(OUT / f"{folder.name}.tar.xz", "w:xz") as archive:
+        archive.add(folder, ".")
+
+
+def record_ledger(release, work, module_name, case):
+    """Plays an end-to-end test of the release and saves its ledger before the test deletes it."""
+    module = importlib.import_module(module_name)
+
+    class RecordedNetwork(importlib.import_module("network").Network):
+        def __exit__(self, kind, error, trace):
+            try:
+                if kind is None:
+                    save_ledger(self, work / case)
+            finally:
+                super().__exit__(kind, error, trace)
+
+    module.Network = RecordedNetwork
+    getattr(module, case)(str(release / "build/ci/bin"))
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("release", type=Path, help="a checkout of 1e4ed69 whose programs are built in build/ci")
+    parser.add_argument("parts", nargs="+", choices=["stories", *LEDGERS], help="what to record")
+    options = parser.parse_args()
+    release = options.release.resolve()
+    sys.dont_write_bytecode = True
+    sys.path.insert(0, str(release / "tests/e2e"))
+    for part in options.parts:
+        print(f"Recording {part}; this takes up to a minute", flush=True)
+        with tempfile.TemporaryDirectory() as work:
+            if part == "stories":
+                build_recorder(release, Path(work))
+                record_stories(Path(work))
+            else:
+                record_ledger(release, Path(work), LEDGERS[part], part)
+
+
+if __name__ == "__main__":
+    main()
