@@ -70,10 +70,12 @@ class Tidy:
         return findings
 
     def run(self, names: list[str], flags: list[str]) -> list[str]:
+        # Catch2 expands every CHECK(a == b) into a chained comparison.
+        checks = CHECKS + (",-bugprone-chained-comparison" if names[0].startswith("tests/") else "")
         with tempfile.TemporaryDirectory() as scratch:
             unit = Path(scratch) / UNIT
             unit.write_text("".join(f'#include "{name}"\n' for name in names), encoding="utf-8")
-            return complaints([PROGRAM, "--quiet", "--config-file=.clang-tidy", f"--checks={CHECKS}",
+            return complaints([PROGRAM, "--quiet", "--config-file=.clang-tidy", f"--checks={checks}",
                                f"--header-filter=/({'|'.join(map(re.escape, names))})$", str(unit), "--", *FLAGS, *flags],
                               self.root)
 

@@ -79,6 +79,12 @@ class Lint(unittest.TestCase):
             self.lint("clang-tidy", finds=["node/a.cc:1", "NullDereference", "tests/b.cc:1", "reserved-identifier",
                                            "client/c.h:1", "init-variables"])
 
+    def test_tidy_allows_the_chained_comparisons_of_catch_only_in_tests(self):
+        for name in ("node/a.cc", "tests/a.cc"):
+            self.write(name, "bool f(int a, int b, bool c) { return a <= b == c; }\n")
+        self.lint("clang-tidy", "tests")
+        self.lint("clang-tidy", "node", finds=["chained-comparison"])
+
     def test_tidy_separates_files_that_clash(self):
         self.write("node/a.cc", "int main() { return ANSWER; }\n")
         self.write("node/b.cc", "int main() {}\n")
