@@ -16,6 +16,7 @@
 #include "contracts/rights/sources.h"
 #include "contracts/tenders/franchises.h"
 #include "ledger/base/limits.h"
+#include "ledger/codec/state_market.pb.h"
 #include "ledger/model/asset_code.h"
 
 namespace sanquan::contracts {
