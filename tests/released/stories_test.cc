@@ -49,9 +49,11 @@ class Story final : public ReadView {
 
     void apply(std::istream& words) {
         Chain chain;
-        BlockContext context{chain, Height{}, TimeMs{}};
+        Height height;
+        TimeMs time;
         bool is_demo = false;
-        words >> context.height.value >> context.time.value >> is_demo >> context.is_restart;
+        bool is_restart = false;
+        words >> height.value >> time.value >> is_demo >> is_restart;
         chain.profile = is_demo ? ChainProfile::kDemo : ChainProfile::kProduction;
         Transaction transaction;
         REQUIRE(transaction.body.ParseFromString(read_bytes(words)));
@@ -60,6 +62,7 @@ class Story final : public ReadView {
         std::string writes;
         words >> writes;
 
+        const BlockContext context = block_on(*this, chain, height, time, is_restart);
         const BlockResult block = apply_block(context, {&transaction}, *this);
         REQUIRE(block.valid);
         if (block.receipts.at(0) != receipt) {
