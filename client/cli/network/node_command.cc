@@ -343,9 +343,8 @@ void add_new_key(CLI::App& group, Context& context) {
                                   "（见 sanquan-node restart --help）"));
     add_send_flags(command, context, flags->sending);
     command->footer(
-        std::string(
-            context.say("What follows: network-config/README.md, \"A node's keys change\".\n",
-                        "后续步骤见 network-config/README.md。\n")) +
+        std::string(context.say("Next steps: docs/operating/keys.md.\n",
+                                "后续步骤见 docs/operating/keys.md。\n")) +
         example_footer(context, "sanquan node new-key --name data-exchange --as data-exchange"));
     on_call(command, context, [&context, flags] { return new_key(context, *flags); });
 }
