@@ -281,8 +281,8 @@ def printed_examples(bin_dir):
             commands |= {(group, line.split()[0]) for line in listed if line.startswith("  ") and line[2] != " "}
         reading(cli, {(group, name) for group, name in commands if name in ("show", "list", "balance", "history",
                                                                             "provenance")}, settlement)
-        # An order is cancelled when a deadline passed; parts_cases.py brings a node.
-        left = {("trade", "cancel"), ("node", "admit"), ("node", "validators")}
+        # An order is cancelled when a deadline passed; parts_cases.py brings a node; upgrade_cases.py upgrades.
+        left = {("trade", "cancel"), ("node", "admit"), ("node", "validators"), ("govern", "upgrade")}
         expect(f"all are run but {left}: {commands - cli.done}", commands - cli.done == left)
         network.agreed()
         for node in network.nodes:

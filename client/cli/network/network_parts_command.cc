@@ -97,7 +97,9 @@ std::string next_steps(const Context& context, const JoinOptions& options, const
         context.say(", validators: ", "，验证节点数 ") + std::to_string(joined.validators) +
         context.say("; approvals that the leading group needs: ",
                     "；领导小组通过提案所需同意数：") +
-        std::to_string(joined.leading_group_quorum) + '\n';
+        std::to_string(joined.leading_group_quorum) +
+        context.say("\nRules version at genesis: ", "\n初始规则版本：") +
+        std::to_string(joined.rules) + '\n';
     if (joined.signature) {
         text += joined.signature->string() +
                 context.say("  send it to the others\n", "  请交给其他各方\n");
@@ -187,6 +189,7 @@ Status join(Context& context, const JoinOptions& options) {
          {{"network", joined.network},
           {"kind", kind_text(joined.kind)},
           {"region", joined.region},
+          {"rules", joined.rules},
           {"validators", joined.validators},
           {"leading_group_quorum", joined.leading_group_quorum},
           {"signature", joined.signature ? joined.signature->string() : std::string()},

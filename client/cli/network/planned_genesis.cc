@@ -34,12 +34,7 @@ Result<wire::Genesis> plan_genesis(const wire::Genesis& present, std::size_t val
     options.sm3 = present.hash() == wire::SM3;
     options.network_name = present.network();
     options.codes = codes;
-    options.rules = kFirstRules;
-    for (const auto& parameter : present.parameters()) {
-        if (parameter.name() == kRulesParameter) {
-            options.rules = static_cast<RulesVersion>(parameter.value());
-        }
-    }
+    options.rules = rules_of(present);
     SANQUAN_TRY_ASSIGN(wire::Genesis genesis, genesis_frame(options, plan));
     genesis.set_time_ms(present.time_ms());
     std::map<std::string, wire::PublicKey> keys;
@@ -84,6 +79,15 @@ Status compare_lists(const std::string& name, const json::array& present,
 }
 
 }  // namespace
+
+RulesVersion rules_of(const wire::Genesis& genesis) {
+    for (const auto& parameter : genesis.parameters()) {
+        if (parameter.name() == kRulesParameter) {
+            return static_cast<RulesVersion>(parameter.value());
+        }
+    }
+    return kFirstRules;
+}
 
 Status check_planned(const Genesis& genesis, std::size_t validators,
                      const std::filesystem::path& codes) {

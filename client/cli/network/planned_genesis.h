@@ -9,8 +9,12 @@
 
 #include "ledger/base/result.h"
 #include "ledger/model/genesis.h"
+#include "ledger/model/rules_version.h"
 
 namespace sanquan::cli {
+
+// The rules version that the ledger starts with.
+RulesVersion rules_of(const wire::Genesis& genesis);
 
 // kGenesisInvalid names the first entry that differs, what stands there and what was expected. `codes`: the folder of
 // code lists that the members agreed on; empty: the embedded ones. kIo, kTooLong, kBadConfig of that folder.
