@@ -85,9 +85,10 @@ TEST_CASE("every field and enum value since the release names its first version"
 }
 
 TEST_CASE("what old programs decode strictly gains no field", "[versions]") {
-    for (const auto* type : {wire::Genesis::descriptor(), wire::BlockHeader::descriptor(),
-                             wire::Receipt::descriptor(), wire::Voucher::descriptor(),
-                             wire::SignedTransaction::descriptor(), wire::Hello::descriptor()}) {
+    for (const auto* type :
+         {wire::Genesis::descriptor(), wire::BlockHeader::descriptor(), wire::Receipt::descriptor(),
+          wire::Voucher::descriptor(), wire::SignedTransaction::descriptor(),
+          wire::PeerHello::descriptor()}) {
         check_frozen(*type);
     }
 }
