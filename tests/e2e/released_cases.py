@@ -86,6 +86,29 @@ def rolling_upgrade(old, new):
         print(f"  {len(answers)} transactions, all accepted", flush=True)
 
 
+def missed_upgrade(old, new):
+    """An idle ledger adopts new rules while an old validator is down; that node needs only the new program."""
+    with Network(old, kind="demo") as network:
+        late, *others = network.nodes
+        for node in others:
+            node.program = new / "sanquan-node"
+        network.start(others)
+        wait_until_connected(others)
+        network.submit(1)
+        height = str(network.height() + 8)
+        decide(network, operate(with_client(network, new), *PROPOSE, "--at-height", height))
+        wait_for_rules(others, 2)
+        network.start([late])
+        wait_for("the old program meets the proposal", lambda: "UNKNOWN_FIELD" in late.log(), 60)
+        network.submit(3, node=others[0])
+        late.stop()
+        late.program = new / "sanquan-node"
+        network.start([late])
+        wait_for_rules([late], 2)
+        network.agreed(max(heights_of(network.submit(3, node=late))))
+        stop_and_verify([late])
+
+
 def old_nodes_on_a_new_genesis(old, new):
     """`network create --rules 1` makes a ledger that both releases run together."""
     with Network(new, flags=("--rules", "1")) as network:
@@ -113,7 +136,7 @@ def main():
         sys.exit(__doc__)
     old, new = released_programs(), pathlib.Path(sys.argv[1]).resolve()
     failed = False
-    for case in (rolling_upgrade, old_nodes_on_a_new_genesis, old_client_on_new_rules):
+    for case in (rolling_upgrade, missed_upgrade, old_nodes_on_a_new_genesis, old_client_on_new_rules):
         print(f"{case.__name__}: {case.__doc__}", flush=True)
         try:
             case(old, new)
