@@ -126,7 +126,7 @@ def old_client_on_new_rules(old, new):
         released = with_client(network, old)
         released.cli("status")
         released.cli("verify", fetch_voucher(released))
-        released.cli("bench", "--transactions", "40", "--batches", "2", "--batch-size", "10", "--assets", "40",
+        released.cli("bench", "--transactions", "40", "--batches", "2", "--batch-size", "10", "--assets", "256",
                      "--light", "5", "--connections", "2", "--batch-connections", "1")
         stop_and_verify(network.audits)
 
