@@ -2,17 +2,19 @@ sanquan_test(unit_apply_block SOURCES admission_test.cc appeal_test.cc apply_blo
                      registry_test.cc signed_transaction.cc versions_test.cc weight_test.cc
              DEPENDS sanquan_contracts sanquan_sample_genesis LABELS unit)
 sanquan_test(unit_rights SOURCES odrl_test.cc rights_table_test.cc DEPENDS sanquan_contracts LABELS unit)
-add_library(sanquan_contract_script STATIC script.cc world.cc)
+add_library(sanquan_contract_script STATIC asset_words.cc market_words.cc node_words.cc party_words.cc script.cc world.cc)
 target_link_libraries(sanquan_contract_script PUBLIC sanquan_contracts sanquan_sample_genesis sanquan_test_main)
 sanquan_test(unit_asset_contracts SOURCES asset_invariants_test.cc asset_table_test.cc reads_test.cc
                      rights_in_contracts_test.cc rights_query_test.cc sources_test.cc
              DEPENDS sanquan_contract_script LABELS unit)
-sanquan_test(unit_party_contracts SOURCES node_words.cc party_table_test.cc record_size_test.cc refusal_facts_test.cc
+sanquan_test(unit_party_contracts SOURCES party_table_test.cc record_size_test.cc refusal_facts_test.cc
              DEPENDS sanquan_contract_script LABELS unit)
 sanquan_test(unit_market_contracts SOURCES market_invariants_test.cc market_table_test.cc strangers_test.cc
                      whole_state_test.cc
              DEPENDS sanquan_contract_script LABELS unit)
+sanquan_test(unit_guarantees SOURCES guarantees_test.cc DEPENDS sanquan_contract_script LABELS unit)
 # gcc 12 reports an impossible copy inside std::string's operator+ at -O2 (GCC bug 105651).
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(unit_asset_contracts_test PRIVATE -Wno-restrict)
+  target_compile_options(sanquan_contract_script PRIVATE -Wno-restrict)
 endif()

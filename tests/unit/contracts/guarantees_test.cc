@@ -1,0 +1,31 @@
+// The rules keep what docs/GUARANTEES.md says: each table in guarantees/ plays the harms under every rules version.
+// To run one table: unit_guarantees_test -c orders
+#include <filesystem>
+#include <set>
+
+#include "tests/support/catch.h"
+#include "tests/unit/contracts/words.h"
+
+namespace sanquan::contracts::testing {
+
+TEST_CASE("The guarantees hold as their tables say", "[contracts][guarantees]") {
+    Vocabulary all = party_words();
+    for (Vocabulary more : {asset_words(), market_words()}) {
+        all.questions.merge(more.questions);
+        all.commands.merge(more.commands);
+        all.functions.merge(more.functions);
+    }
+    std::set<std::filesystem::path> tables;
+    for (const auto& entry : std::filesystem::directory_iterator(
+             SANQUAN_SOURCE_DIR "/tests/unit/contracts/guarantees")) {
+        if (entry.path().extension() == ".table") {
+            tables.insert(entry.path());
+        }
+    }
+    REQUIRE_FALSE(tables.empty());
+    for (const auto& table : tables) {
+        DYNAMIC_SECTION(table.stem().string()) { CHECK_FALSE(run_script(table, all).empty()); }
+    }
+}
+
+}  // namespace sanquan::contracts::testing

@@ -1,0 +1,39 @@
+// The words of the market's table.
+#include "contracts/core/records.h"
+#include "contracts/money/balances.h"
+#include "ledger/base/limits.h"
+#include "ledger/codec/state_asset.pb.h"
+#include "ledger/codec/state_market.pb.h"
+#include "ledger/model/state_keys.h"
+#include "tests/support/catch.h"
+#include "tests/unit/contracts/words.h"
+
+namespace sanquan::contracts::testing {
+
+Vocabulary market_words() {
+    Vocabulary vocabulary;
+    vocabulary.questions["balance"] = [](const World& world,
+                                         const std::vector<std::string>& arguments) {
+        return balance_of(world.state(), arguments.at(0), arguments.at(1)).to_string();
+    };
+    vocabulary.functions["usage_grant"] = [](const World& world,
+                                             const std::vector<std::string>& arguments) {
+        const auto order = load<wire::OrderRecord>(world.state(), keys::order(arguments.at(0)));
+        REQUIRE(order.has_value());
+        return order->usage_grant();
+    };
+    vocabulary.commands["occupy"] = [](World& world, const std::vector<std::string>& arguments) {
+        world.state().put(keys::join({arguments.at(0), world.next_id(arguments.at(1))}), Bytes());
+    };
+    // ASSET HOLDER GRANT: the holder's list is full of that grant.
+    vocabulary.commands["crammed"] = [](World& world, const std::vector<std::string>& arguments) {
+        wire::HolderRecord held;
+        for (std::size_t i = 0; i < limits::kHolderGrantsMax; ++i) {
+            held.add_grants(arguments.at(2));
+        }
+        store(world.state(), keys::right(arguments.at(0), arguments.at(1)), held);
+    };
+    return vocabulary;
+}
+
+}  // namespace sanquan::contracts::testing

@@ -1,0 +1,12 @@
+// What the tables of each subject say beyond the grammar of script.h. The tables of guarantees use all of it.
+#pragma once
+
+#include "tests/unit/contracts/script.h"
+
+namespace sanquan::contracts::testing {
+
+Vocabulary party_words();
+Vocabulary asset_words();
+Vocabulary market_words();
+
+}  // namespace sanquan::contracts::testing
