@@ -376,6 +376,8 @@ TEST_CASE("nobody signs a genesis that gives anybody more than the plan",
              auto& parameter = *genesis.add_parameters();
              parameter.set_name("party.keys_max");
              parameter.set_value(1);
+             // Genesis lists parameters by name, and the rules version comes later.
+             genesis.mutable_parameters()->SwapElements(0, genesis.parameters_size() - 1);
          }},
         {"currencies: ",
          [](wire::Genesis& genesis) { genesis.mutable_currencies(0)->set_exponent(0); }},
