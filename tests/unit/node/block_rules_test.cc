@@ -251,7 +251,7 @@ TEST_CASE("a failing store is no verdict on a block", "[node][block_rules]") {
         const node::TransactionRules rules{
             chain, pool, workers, [](const PublicKey&, ByteView, ByteView) { return true; },
             [code](const TransactionId&) -> Result<bool> { return fail(code, "no descriptor"); }};
-        const auto checked = node::check_transactions(rules, block, node::ExecutedBlock{},
+        const auto checked = node::check_transactions(rules, block, *bench.executor->head(),
                                                       [](const TransactionId&) { return false; });
         REQUIRE_FALSE(checked);
         CHECK(checked.error().code == code);
@@ -260,7 +260,7 @@ TEST_CASE("a failing store is no verdict on a block", "[node][block_rules]") {
     const node::TransactionRules rules{chain, pool, workers,
                                        [](const PublicKey&, ByteView, ByteView) { return true; },
                                        [](const TransactionId&) -> Result<bool> { return true; }};
-    const auto checked = node::check_transactions(rules, block, node::ExecutedBlock{},
+    const auto checked = node::check_transactions(rules, block, *bench.executor->head(),
                                                   [](const TransactionId&) { return false; });
     REQUIRE_FALSE(checked);
     CHECK_FALSE(node::is_operating_failure(checked.error()));
