@@ -85,6 +85,13 @@ inline Bytes asset_serial(ByteView region, ByteView sector) {
 }
 inline Bytes dataset(ByteView asset) { return join({"dataset", asset}); }
 inline Bytes dataset_id(ByteView hex_digest) { return join({"dataset-id", hex_digest}); }
+// Names the first asset that was certified with this content.
+inline Bytes content(ByteView digest) { return join({"digest", to_hex(digest)}); }
+inline Bytes content_verdicts(ByteView digest) { return join({"digest-verdicts", to_hex(digest)}); }
+inline Bytes dismissals(ByteView asset) { return join({"dismissals", asset}); }
+inline Bytes downgrade(ByteView asset) { return join({"downgrade", asset}); }
+// A suspension's term is kept, ratified and lifted as a freeze of the subject "suspension/<asset>".
+inline Bytes suspension(ByteView asset) { return join({"freeze", "suspension", asset}); }
 inline Bytes derivation(ByteView asset) { return join({"derivation", asset}); }
 inline Bytes processing(ByteView asset, std::uint32_t number) {
     return join({"processing", asset, std::to_string(number)});
