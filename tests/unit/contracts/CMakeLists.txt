@@ -2,8 +2,10 @@ sanquan_test(unit_apply_block SOURCES admission_test.cc appeal_test.cc apply_blo
                      registry_test.cc signed_transaction.cc versions_test.cc weight_test.cc
              DEPENDS sanquan_contracts sanquan_sample_genesis LABELS unit)
 sanquan_test(unit_rights SOURCES odrl_test.cc rights_table_test.cc DEPENDS sanquan_contracts LABELS unit)
-add_library(sanquan_contract_script STATIC asset_words.cc market_words.cc node_words.cc party_words.cc script.cc world.cc)
-target_link_libraries(sanquan_contract_script PUBLIC sanquan_contracts sanquan_sample_genesis sanquan_test_main)
+add_library(sanquan_contract_world STATIC world.cc)
+target_link_libraries(sanquan_contract_world PUBLIC sanquan_contracts sanquan_sample_genesis)
+add_library(sanquan_contract_script STATIC asset_words.cc market_words.cc node_words.cc party_words.cc script.cc world_run.cc)
+target_link_libraries(sanquan_contract_script PUBLIC sanquan_contract_world sanquan_test_main)
 sanquan_test(unit_asset_contracts SOURCES asset_invariants_test.cc asset_table_test.cc reads_test.cc
                      rights_in_contracts_test.cc rights_query_test.cc sources_test.cc
              DEPENDS sanquan_contract_script LABELS unit)
@@ -17,4 +19,5 @@ sanquan_test(unit_guarantees SOURCES guarantees_test.cc DEPENDS sanquan_contract
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(unit_asset_contracts_test PRIVATE -Wno-restrict)
   target_compile_options(sanquan_contract_script PRIVATE -Wno-restrict)
+  target_compile_options(sanquan_contract_world PRIVATE -Wno-restrict)
 endif()

@@ -1,20 +1,16 @@
 #include "tests/unit/contracts/world.h"
 
+#include <cstring>
+
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
-#include "contracts/core/wire_versions.h"
 #include "contracts/invariants/invariant.h"
-#include "contracts/registry.h"
 #include "ledger/base/amount.h"
-#include "ledger/base/text.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_party.pb.h"
-#include "ledger/model/fact_names.h"
 #include "ledger/model/state_keys.h"
-#include "ledger/model/state_record.h"
 #include "ledger/model/wire_keys.h"
-#include "tests/support/catch.h"
 #include "tests/support/sample_genesis.h"
 
 namespace sanquan::contracts::testing {
@@ -85,19 +81,15 @@ void World::governance() {
     role("OFFICE", wire::OFFICE);
 }
 
-namespace {
-
-TransactionId id_of(std::uint64_t number) {
+TransactionId numbered_transaction(std::uint64_t number) {
     TransactionId id;
     std::memcpy(id.octets.data(), &number, sizeof number);
     return id;
 }
 
-}  // namespace
-
 std::string World::next_id(const std::string& prefix) const {
     Context next = context();
-    next.transaction = id_of(transactions_ + 1);
+    next.transaction = numbered_transaction(transactions_ + 1);
     return make_id(prefix, next);
 }
 
@@ -195,66 +187,6 @@ Context World::context() const {
     static const std::string kNobody;
     static const std::set<std::string> kNone;
     return {chain_, height_, time_, TransactionId{}, 0, kNobody, kNone, rules()};
-}
-
-namespace {
-
-// A rule that writes a later table or field would change the roots of old ledgers.
-void check_written(RulesVersion rules, const Bytes& key, const ReadView& state) {
-    const Bytes value = state.get(key).value_or("");
-    const auto record = decode_record(key, value);
-    if (!has_table(rules, key) ||
-        (record && !wire_versions().check_fields(rules, value, *record->GetDescriptor()))) {
-        FAIL_CHECK("rules version " << rules << " does not know what was written at " << key);
-    }
-}
-
-// Every refusal that a table provokes can be read in 中文.
-void check_names(const std::vector<Fact>& facts) {
-    for (const Fact& fact : facts) {
-        CHECK(check_utf8(fact.value).has_value());  // a receipt with others does not parse
-        const std::string chinese = chinese_fact_name(fact.name);
-        if (chinese == fact.name ||
-            (chinese.starts_with("规则参数 ") && !find_parameter(fact.name, kNewestRules))) {
-            FAIL_CHECK("ledger/model/fact_names.cc has no Chinese name for " << fact.name);
-        }
-    }
-}
-
-}  // namespace
-
-Ran World::run(const std::string& sender, const std::set<std::string>& signers,
-               const wire::Operation& operation) {
-    const TransactionId id = id_of(++transactions_);
-    std::set<std::string> all = signers;
-    all.insert(sender);
-    const Context context{chain_, height_, time_, id, 0, sender, all, rules(), is_restart_};
-    if (const Status known = wire_versions().check_fields(context.rules, encode(operation),
-                                                          *wire::Operation::descriptor());
-        !known) {
-        return {known.error().code, {}, {}, {}};
-    }
-
-    overlay_.begin();
-    const Execution execution = execute(operation, context, overlay_);
-    if (const auto* refusal = std::get_if<Refusal>(&execution.result)) {
-        overlay_.rollback();
-        check_names(refusal->facts);
-        check_names(refusal->would_pass);
-        return {refusal->code, {}, refusal->facts, refusal->would_pass};
-    }
-    Changes changes;
-    for (const Bytes& key : overlay_.touched()) {
-        changes.emplace(key, overlay_.before(key));
-        check_written(context.rules, key, overlay_);
-    }
-    if (const auto breach = find_breach(changes, overlay_, context.rules)) {
-        overlay_.rollback();
-        return {Code::kInvariantBreach, {}, {{"breach", *breach}}, {}};
-    }
-    overlay_.commit();
-    const auto& outcome = std::get<Outcome>(execution.result);
-    return {Code::kOk, outcome.subject, outcome.facts, {}};
 }
 
 std::string breach_of(World& world, const std::function<void(Overlay&)>& write) {

@@ -22,6 +22,9 @@ class EmptyView final : public ReadView {
     [[nodiscard]] std::optional<Bytes> get(ByteView /*key*/) const override { return std::nullopt; }
 };
 
+// The id of a world's transaction; the first has the number 1.
+TransactionId numbered_transaction(std::uint64_t number);
+
 struct Ran {
     Code code = Code::kOk;
     std::string subject;
