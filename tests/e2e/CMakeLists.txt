@@ -1,5 +1,5 @@
 # Real processes; each case makes its own networks on free loopback ports. Two processors: one case at a time.
-foreach(case agree kill_loop restart_all late_audit quorum_lost abstaining idle snapshot walk rules_upgrade
+foreach(case agree kill_loop restart_all late_audit quorum_lost abstaining idle snapshot walk rules_upgrade guarantees
              usage bad_config bad_keys bad_directory wrong_network torn_and_flipped altered_state
              disk_full read_only clock_skew clocks_corrected split_in_half split_off_one
              hostile_peers hostile_clients api_contract printed_examples start_script four_organisations fifth_validator quick_start validators_change lost_logs)
@@ -12,6 +12,7 @@ foreach(case agree kill_loop restart_all late_audit quorum_lost abstaining idle 
     set_tests_properties(e2e_${case} PROPERTIES ENVIRONMENT "ASAN_OPTIONS=quarantine_size_mb=1;SANQUAN_SANITIZED=1")
   endif()
 endforeach()
+set_tests_properties(e2e_guarantees PROPERTIES TIMEOUT 480)
 # Where this user may mount nothing, not even in a namespace of its own.
 set_tests_properties(e2e_disk_full e2e_read_only PROPERTIES SKIP_RETURN_CODE 77)
 if(DEFINED ENV{SANQUAN_LONG})

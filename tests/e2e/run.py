@@ -16,6 +16,7 @@ import api_cases
 import cli_cases
 import epoch_cases
 import fault_cases
+import guarantee
 import hostile_cases
 import parts_cases
 import process_cases
@@ -24,7 +25,7 @@ import upgrade_cases
 from network import Failure
 
 CASES = [*process_cases.CASES, *refusal_cases.CASES, *fault_cases.CASES, *hostile_cases.CASES, *api_cases.CASES,
-         *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES]
+         *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES, guarantee.guarantees]
 
 
 SKIPPED = 77  # SKIP_RETURN_CODE in CMakeLists.txt

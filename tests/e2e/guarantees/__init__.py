@@ -1,0 +1,1 @@
+"""The promises of docs/GUARANTEES.md, played on a running network. Each module lists its functions in GUARANTEES."""
