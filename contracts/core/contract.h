@@ -43,6 +43,9 @@ struct Context {
         signers;  // organisations whose threshold the signatures meet; holds sender
     RulesVersion rules;
     bool is_restart = false;  // of the block: block_context.h
+    // These two bound how long ago the signers may have signed.
+    TimeMs valid_until = {};  // of the transaction; 0 in a draft, or when there is no transaction
+    TimeMs drafted = {};      // when the draft was submitted; 0 outside a draft
 
     [[nodiscard]] BlockContext block() const { return {chain, height, time, rules, is_restart}; }
     [[nodiscard]] bool has(Change change) const { return contracts::has(rules, change); }

@@ -76,6 +76,9 @@ inline Bytes mandate(ByteView id) { return join({"mandate", id}); }
 inline Bytes mandates(ByteView grantor, ByteView broker) {
     return join({"mandates", grantor, broker});
 }
+inline Bytes mandate_totals(ByteView grantor, ByteView broker) {
+    return join({"mandate-totals", grantor, broker});
+}
 inline Bytes freeze(ByteView subject_key) { return join({"freeze", subject_key}); }
 
 // Assets, rights, stages (state_asset.proto)
@@ -105,6 +108,7 @@ inline Bytes objection(ByteView asset, ByteView objector) {
 inline Bytes review(ByteView asset, ByteView kind, ByteView sector = {}) {
     return sector.empty() ? join({"review", asset, kind}) : join({"review", asset, kind, sector});
 }
+inline Bytes revision(ByteView asset) { return join({"revision", asset}); }
 inline Bytes grant(ByteView id) { return join({"grant", id}); }
 // Exists only when `holder` was ever granted something on the asset.
 inline Bytes right(ByteView asset, ByteView holder) { return join({"right", asset, holder}); }
