@@ -38,6 +38,10 @@ class Amount {
     [[nodiscard]] Result<Amount> times(std::uint64_t factor) const;  // kAmountOverflow
     // `basis_points` (at most 10,000) of this, rounded up.
     [[nodiscard]] Amount share_rounded_up(std::uint32_t basis_points) const;
+    // One of `parts` (at least 1) equal parts of this, rounded down.
+    [[nodiscard]] constexpr Amount divided_by(std::uint64_t parts) const {
+        return Amount(raw_ / parts, 0);
+    }
 
   private:
     constexpr explicit Amount(Raw raw, int /*tag*/) : raw_(raw) {}

@@ -116,6 +116,8 @@ inline Bytes grants(ByteView asset) { return join({"grants", asset}); }
 inline Bytes grants(ByteView asset, std::uint32_t page) {
     return join({"grants", asset, std::to_string(page)});
 }
+inline Bytes revenue(ByteView grant) { return join({"revenue", grant}); }
+inline Bytes offers(ByteView asset) { return join({"offers", asset}); }
 inline Bytes use(ByteView grant) { return join({"use", grant}); }
 
 // Market (state_market.proto)
