@@ -11,6 +11,7 @@ using Name = std::pair<std::string_view, std::string_view>;
 
 constexpr Name kNames[] = {
     {"acceptance_deadline", "验收截止"},
+    {"acceptance_ms", "验收时长（毫秒）"},
     {"access", "开放程度"},
     {"accreditation", "资质证书"},
     {"accrual_periodicity", "更新频率"},
@@ -125,6 +126,7 @@ constexpr Name kNames[] = {
     {"level_before", "原级别"},
     {"level_of_security", "安全级别"},
     {"licence_term_ms", "许可期限（毫秒）"},
+    {"licence_until", "许可截止"},
     {"license", "许可协议"},
     {"limited_by", "受限于"},
     {"listing", "挂牌"},
@@ -206,6 +208,7 @@ constexpr Name kNames[] = {
     {"ratify_until", "追认截止"},
     {"ready", "就绪节点数"},
     {"ready_height", "就绪高度"},
+    {"real_time", "实时数据"},
     {"reason", "理由"},
     {"received", "收到的摘要"},
     {"recipient", "接收方"},

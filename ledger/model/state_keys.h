@@ -124,6 +124,10 @@ inline Bytes use(ByteView grant) { return join({"use", grant}); }
 inline Bytes listing(ByteView id) { return join({"listing", id}); }
 inline Bytes negotiation(ByteView id) { return join({"negotiation", id}); }
 inline Bytes order(ByteView id) { return join({"order", id}); }
+inline Bytes order_negotiation(ByteView order) { return join({"order-negotiation", order}); }
+inline Bytes acceptance(ByteView listing) { return join({"acceptance", listing}); }
+inline Bytes collection(ByteView asset) { return join({"collection", asset}); }
+inline Bytes stops(ByteView subject_key) { return join({"stops", subject_key}); }
 inline Bytes application(ByteView id) { return join({"application", id}); }
 inline Bytes voucher(ByteView number) { return join({"voucher", number}); }
 

@@ -26,11 +26,13 @@ struct RecordType {
 };
 
 constexpr RecordType kTypes[] = {
+    {"acceptance", &make<wire::AcceptanceRecord>, 2},
     {"application", &make<wire::ApplicationRecord>, 1},
     {"asset", &make<wire::AssetRecord>, 1},
     {"asset-serial", &make<wire::AssetSerialRecord>, 1},
     {"balance", &make<wire::BalanceRecord>, 1},
     {"bid", &make<wire::BidRecord>, 1},
+    {"collection", &make<wire::CollectionRecord>, 2},
     {"currency", &make<wire::CurrencyRecord>, 1},
     {"dataset", &make<wire::DatasetRecord>, 1},
     {"dataset-id", &make<wire::DatasetIdRecord>, 1},
@@ -62,6 +64,7 @@ constexpr RecordType kTypes[] = {
     {"objection", &make<wire::ObjectionRecord>, 1},
     {"offers", &make<wire::OffersRecord>, 2},
     {"order", &make<wire::OrderRecord>, 1},
+    {"order-negotiation", &make<wire::ReferenceRecord>, 2},
     {"organisation", &make<wire::OrganisationRecord>, 1},
     {"parameter", &make<wire::ParameterRecord>, 1},
     {"processing", &make<wire::ProcessingRecord>, 1},
@@ -74,6 +77,7 @@ constexpr RecordType kTypes[] = {
     {"right", &make<wire::HolderRecord>, 1},
     {"role", &make<wire::RoleRecord>, 1},
     {"sector", &make<wire::SectorRecord>, 1},
+    {"stops", &make<wire::StopsRecord>, 2},
     {"supply", &make<wire::SupplyRecord>, 1},
     {"tender", &make<wire::TenderRecord>, 1},
     {"use", &make<wire::UsageRecord>, 1},

@@ -18,7 +18,7 @@ namespace {
 constexpr std::string_view kPublic[] = {
     "network",      "governance", "sector", "region",    "currency", "parameter",
     "node",         "node-key",   "nodes",  "epoch",     "epochs",   "role",
-    "organisation", "key",        "supply", "franchise", "tender"};
+    "organisation", "key",        "supply", "franchise", "tender",   "acceptance"};
 
 // As for reading it: an open asset's record is everybody's, another one any registered organisation's. That a code is
 // not in use is no secret.
