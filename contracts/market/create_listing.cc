@@ -10,6 +10,7 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/order_terms.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/sources.h"
@@ -196,6 +197,7 @@ Outcome CreateListingContract::apply(const Checked<Operation>& stage, Overlay& o
     *listing.mutable_terms() = operation;
     listing.set_sector(std::string(sector_of(operation.asset())));
     listing.set_created_ms(stage.context.time.value);
+    store_acceptance_limit(overlay, listing);
     store(overlay, keys::listing(listing.id()), listing);
     use_reference(overlay, stage.context, "listing", operation.reference(), listing.id());
     return {listing.id(), {{"asset", operation.asset()}, {"status", "COMPLIANCE_CHECK"}}};

@@ -5,6 +5,7 @@
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/order_terms.h"
 #include "contracts/rights/reservation.h"
 #include "ledger/model/state_keys.h"
 
@@ -24,16 +25,25 @@ Verdict DeliverContract::check(const Preflighted<Operation>& stage, const ReadVi
     SANQUAN_TRY_PASS(require_before("delivery_deadline", TimeMs{order.delivery_deadline_ms()},
                                     stage.context.time));
     SANQUAN_TRY_PASS(require_not_frozen(view, stage.context, keys::listing(order.listing())));
-    return may_deliver(view, stage.context, order);
+    SANQUAN_TRY_PASS(may_deliver(view, stage.context, order));
+    return check_delivered(view, stage.context, order.asset(), stage.operation.delivered());
 }
 
 Outcome DeliverContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     auto order = find_order(overlay, stage.operation.order()).record;
     order.set_status(wire::DELIVERED);
     order.set_delivered(stage.operation.delivered());
+    order.set_acceptance_deadline_ms(acceptance_deadline(overlay, stage.context, order).value);
+    spend_negotiation(overlay, order.id());
     store(overlay, keys::order(order.id()), order);
     reserve(promised_licence(overlay, order), overlay);
-    return {order.id(), {fact("status", "DELIVERED"), hex_fact("delivered", order.delivered())}};
+    Outcome outcome{order.id(),
+                    {fact("status", "DELIVERED"), hex_fact("delivered", order.delivered())}};
+    if (stage.context.has(Change::kAcceptanceBounded)) {
+        outcome.facts.push_back(
+            fact("acceptance_deadline", TimeMs{order.acceptance_deadline_ms()}));
+    }
+    return outcome;
 }
 
 }  // namespace sanquan::contracts

@@ -1,4 +1,4 @@
-// IssueVoucher 凭证发放: the exchange numbers the proof of a settled and applied order. The record under "voucher/<number>"
+// IssueVoucher 凭证发放: the exchange numbers the proof of a settled order. The record under "voucher/<number>"
 // is what the offline voucher file proves.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
@@ -8,6 +8,23 @@
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
+namespace {
+
+// A voucher only repeats the settlement, so even a party may stand in for an exchange that is gone or silent.
+bool stands_in_for_voucher(const ReadView& view, const Context& context,
+                           const wire::OrderRecord& order) {
+    if (!context.has(Change::kVoucherFollowsSettlement)) {
+        return false;
+    }
+    const std::string& sender = context.sender;
+    const bool is_absent = context.time.value > order.acceptance_deadline_ms() ||
+                           !holds_role(view, context, order.exchange(), wire::EXCHANGE);
+    return is_absent && (sender == order.buyer() || sender == order.seller() ||
+                         holds_role(view, context, sender, wire::INFORMATISATION_AUTHORITY) ||
+                         holds_role(view, context, sender, wire::LEADING_GROUP));
+}
+
+}  // namespace
 
 Verdict IssueVoucherContract::preflight(const Operation& /*operation*/,
                                         const Context& /*context*/) {
@@ -19,7 +36,9 @@ Verdict IssueVoucherContract::check(const Preflighted<Operation>& stage, const R
     if (verdict.refused()) {
         return verdict;
     }
-    SANQUAN_TRY_PASS(require_exchange(view, stage.context, order));
+    if (!stands_in_for_voucher(view, stage.context, order)) {
+        SANQUAN_TRY_PASS(require_exchange(view, stage.context, order));
+    }
     if (order.status() != wire::SETTLED) {
         return refuse(Code::kNotSettled,
                       {fact("order.status", wire::OrderStatus_Name(order.status()))},
@@ -28,7 +47,7 @@ Verdict IssueVoucherContract::check(const Preflighted<Operation>& stage, const R
     if (!order.voucher().empty()) {
         return refuse(Code::kVoucherIssued, {fact("voucher", order.voucher())});
     }
-    if (order.applications() == 0) {
+    if (order.applications() == 0 && !stage.context.has(Change::kVoucherFollowsSettlement)) {
         return refuse(Code::kApplicationMissing, {fact("order.applications", std::uint64_t{0})},
                       {fact("order.applications", std::uint64_t{1})});
     }

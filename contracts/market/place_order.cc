@@ -7,6 +7,7 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/order_terms.h"
 #include "contracts/money/balances.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grants.h"
@@ -96,6 +97,7 @@ Verdict PlaceOrderContract::check(const Preflighted<Operation>& stage, const Rea
         return verdict;
     }
     SANQUAN_TRY_PASS(require_open(view, context, listing));
+    SANQUAN_TRY_PASS(check_acceptance_time(view, context, operation));
     if (listing.seller() == context.sender) {
         return refuse(Code::kSelfDeal, {{"seller", listing.seller()}});
     }
@@ -148,6 +150,7 @@ Outcome PlaceOrderContract::apply(const Checked<Operation>& stage, Overlay& over
         auto negotiation = *load<wire::NegotiationRecord>(overlay, key);
         negotiation.set_used(true);
         store(overlay, key, negotiation);
+        hold_negotiation(overlay, stage.context, order.id(), operation.negotiation());
     }
     store(overlay, keys::order(order.id()), order);
     use_reference(overlay, stage.context, "order", operation.client_reference(), order.id());
