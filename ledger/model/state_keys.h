@@ -60,6 +60,12 @@ inline Bytes parameter(ByteView name) { return join({"parameter", name}); }
 inline Bytes reference(ByteView organisation, ByteView kind, ByteView text) {
     return join({"reference", organisation, kind, text});
 }
+inline Bytes unconfirmed(ByteView organisation) { return join({"unconfirmed", organisation}); }
+inline Bytes quota(ByteView organisation) { return join({"quota", organisation}); }
+// `kind` is "asset", "draft" or "negotiation".
+inline Bytes open_items(ByteView organisation, ByteView kind) {
+    return join({"quota-open", organisation, kind});
+}
 
 // Governance, tenders, money, freezes (state_party.proto)
 inline Bytes draft(ByteView id) { return join({"draft", id}); }

@@ -69,6 +69,8 @@ constexpr RecordType kTypes[] = {
     {"parameter", &make<wire::ParameterRecord>, 1},
     {"processing", &make<wire::ProcessingRecord>, 1},
     {"proposal", &make<wire::ProposalRecord>, 1},
+    {"quota", &make<wire::QuotaRecord>, 2},
+    {"quota-open", &make<wire::OpenItemsRecord>, 2},
     {"reference", &make<wire::ReferenceRecord>, 1},
     {"region", &make<wire::RegionRecord>, 1},
     {"revenue", &make<wire::RevenueTermsRecord>, 2},
@@ -80,6 +82,7 @@ constexpr RecordType kTypes[] = {
     {"stops", &make<wire::StopsRecord>, 2},
     {"supply", &make<wire::SupplyRecord>, 1},
     {"tender", &make<wire::TenderRecord>, 1},
+    {"unconfirmed", &make<wire::UnconfirmedRecord>, 2},
     {"use", &make<wire::UsageRecord>, 1},
     {"voucher", &make<wire::VoucherRecord>, 1},
 };

@@ -53,6 +53,8 @@ constexpr auto kKeyPatterns = std::to_array<KeyPattern>({
     {"order/ID", SecretPart::kDigest},
     {"processing/ASSET/*", SecretPart::kNeither},
     {"proposal/ID", SecretPart::kDigest},
+    {"quota/PARTY", SecretPart::kDigest},
+    {"quota-open/PARTY/*", SecretPart::kDigest},
     {"reference/PARTY/*/...", SecretPart::kKey},
     {"revenue/ID", SecretPart::kDigest},
     {"review/ASSET/*", SecretPart::kNeither},
