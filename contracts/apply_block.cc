@@ -1,10 +1,12 @@
 #include "contracts/apply_block.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "contracts/admission.h"
 #include "contracts/core/explain.h"
 #include "contracts/invariants/invariant.h"
+#include "contracts/quotas/daily_quota.h"
 #include "contracts/registry.h"
 #include "ledger/base/assert.h"
 #include "ledger/codec/block.pb.h"
@@ -17,6 +19,7 @@ namespace {
 
 constexpr Rule kSignersRule{"ledger.signers", 1};
 constexpr Rule kInvariantRule{"ledger.invariants", 1};
+constexpr Rule kQuotaRule{"ledger.quota", 1};
 
 // BOUND: bytes of the facts of one result; receipts cost their sender nothing, so they stay small.
 constexpr std::size_t kFactsBytesMax = 1'024;
@@ -82,6 +85,7 @@ class TransactionRun {
         } else {
             run_independent(receipt);
         }
+        quota_.save();
         return receipt;
     }
 
@@ -92,7 +96,8 @@ class TransactionRun {
             overlay_.begin();
             wire::OperationResult& result = *receipt.add_results();
             const bool accepted = run_operation(i, changes, result);
-            if (accepted && holds(changes, result)) {
+            if (accepted && holds(changes, result) &&
+                (is_free_of_quota(body_.operations(i)) || spend_quota(changes, result))) {
                 overlay_.commit();
             } else {
                 overlay_.rollback();
@@ -111,7 +116,9 @@ class TransactionRun {
             overlay_.commit();
         }
         wire::OperationResult& last = *receipt.mutable_results(receipt.results_size() - 1);
-        if (accepted && holds(changes, last)) {
+        const bool is_free =
+            std::all_of(body_.operations().begin(), body_.operations().end(), is_free_of_quota);
+        if (accepted && holds(changes, last) && (is_free || spend_quota(changes, last))) {
             overlay_.commit();
         } else {
             receipt.set_code(last.code());
@@ -152,12 +159,22 @@ class TransactionRun {
         return false;
     }
 
+    // Whether the sender's quota covers `changes`; otherwise `result` becomes the refusal.
+    bool spend_quota(const Changes& changes, wire::OperationResult& result) {
+        const Verdict verdict = quota_.spend(changes);
+        if (verdict.refused()) {
+            set_refusal(result, kQuotaRule, verdict.refusal());
+        }
+        return verdict.passed();
+    }
+
     const std::set<std::string> signers_;
     const Verdict unsigned_now_;
     Context context_;  // refers to signers_
     const wire::TransactionBody& body_;
     Overlay& overlay_;
     std::vector<std::string>& alarms_;
+    DailyQuota quota_{context_, overlay_};
 };
 
 bool has_written(const Overlay& overlay, const Bytes& prefix) {

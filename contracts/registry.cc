@@ -6,6 +6,8 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
+#include "contracts/parties/standing.h"
+#include "contracts/quotas/open_items.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -28,6 +30,13 @@ constexpr auto kContracts = std::to_array<Registration>({
 Refusal unsupported(const wire::Operation& operation) {
     const auto number = static_cast<std::uint64_t>(operation.kind_case());
     return {Code::kUnsupported, {fact("operation", number)}, {}};
+}
+
+// The rules that span many contracts. They come last, so that a contract's own refusal keeps its code.
+Verdict apply_common_rules(const wire::Operation& operation, const Outcome& outcome,
+                           const Context& context, Overlay& overlay) {
+    SANQUAN_TRY_PASS(check_standing(operation, context, overlay));
+    return track_open_items(operation, outcome.subject, context, overlay);
 }
 
 }  // namespace
@@ -55,7 +64,14 @@ Execution execute(const wire::Operation& operation, const Context& context, Over
     if (verdict.refused() && !(may_complain && operation.has_complain())) {
         return {kSenderRule, std::move(verdict.refusal())};
     }
-    return {contract->rule, contract->run(operation, context, overlay)};
+    Execution execution{contract->rule, contract->run(operation, context, overlay)};
+    if (const auto* outcome = std::get_if<Outcome>(&execution.result)) {
+        if (Verdict common = apply_common_rules(operation, *outcome, context, overlay);
+            common.refused()) {
+            execution.result = std::move(common.refusal());
+        }
+    }
+    return execution;
 }
 
 }  // namespace sanquan::contracts

@@ -8,6 +8,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
+#include "contracts/core/rules.h"
 #include "contracts/parties/key_records.h"
 #include "ledger/model/state_keys.h"
 
@@ -23,7 +24,10 @@ Verdict check_second_signature(const wire::ClaimOrganisation& operation, const C
             return signer != context.sender && signer != operation.id() &&
                    holds_role(view, context, signer, wire::LEADING_GROUP);
         });
-    return organisation.threshold() == 0 || is_signed
+    const bool is_needed = organisation.threshold() != 0 ||
+                           (context.has(Change::kFirstClaimCosigned) &&
+                            parameter(view, context, Parameter::kFirstClaimCosigned) != 0);
+    return !is_needed || is_signed
                ? kPass
                : refuse(Code::kSignatureRequired, {fact("organisation", operation.id())},
                         {fact("signature_of", keys::word(wire::LEADING_GROUP))});
@@ -74,6 +78,10 @@ Outcome ClaimOrganisationContract::apply(const Checked<Operation>& checked, Over
     organisation.set_claimed_ms(context.time.value);
     add_keys(operation.keys(), operation.id(), organisation, overlay);
     store(overlay, key, organisation);
+    if (context.has(Change::kEntriesConfirmed) &&
+        exists(overlay, keys::unconfirmed(operation.id()))) {
+        overlay.erase(keys::unconfirmed(operation.id()));
+    }
     return {operation.id(),
             {hex_fact("evidence", operation.evidence()), fact("keys_replaced", replaced)}};
 }

@@ -4,6 +4,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
+#include "contracts/core/rules.h"
 #include "contracts/core/wire_versions.h"
 #include "contracts/parties/key_records.h"
 #include "contracts/parties/roles.h"
@@ -79,7 +80,13 @@ Verdict RegisterOrganisationContract::check(const Preflighted<Operation>& prefli
     }
     SANQUAN_TRY_PASS(require_region(view, operation.region()));
     if (exists(view, keys::organisation(operation.id()))) {
-        return refuse(Code::kOrganisationExists, {fact("organisation", operation.id())});
+        std::vector<Fact> would_pass;
+        if (context.has(Change::kEntriesConfirmed) &&
+            exists(view, keys::unconfirmed(operation.id()))) {
+            would_pass.push_back(fact("operation", "claim_organisation"));
+        }
+        return refuse(Code::kOrganisationExists, {fact("organisation", operation.id())},
+                      std::move(would_pass));
     }
     return check_new_keys(operation.keys(), operation.id(), {}, view, context);
 }
@@ -96,13 +103,22 @@ Outcome RegisterOrganisationContract::apply(const Checked<Operation>& checked, O
     record.set_registered_ms(context.time.value);
     add_keys(operation.keys(), operation.id(), record, overlay);
     store(overlay, keys::organisation(operation.id()), record);
+    std::vector<Fact> facts = {fact("keys", static_cast<std::uint64_t>(operation.keys_size()))};
     if (!is_informatisation_authority(overlay, context)) {
         wire::RoleRecord member;
         member.set_granted_by(context.sender);
         member.set_granted_ms(context.time.value);
         store(overlay, keys::role(operation.id(), wire::EXCHANGE_MEMBER), member);
+        // A pseudonym claims to be nobody, so it needs no confirmation.
+        if (context.has(Change::kEntriesConfirmed) && operation.kind() != wire::INDIVIDUAL &&
+            parameter(overlay, context, Parameter::kConfirmationRequired) != 0) {
+            wire::UnconfirmedRecord unconfirmed;
+            unconfirmed.set_entered_by(context.sender);
+            store(overlay, keys::unconfirmed(operation.id()), unconfirmed);
+            facts.push_back(fact("status", "unconfirmed"));
+        }
     }
-    return {operation.id(), {fact("keys", static_cast<std::uint64_t>(operation.keys_size()))}};
+    return {operation.id(), std::move(facts)};
 }
 
 }  // namespace sanquan::contracts

@@ -1,0 +1,112 @@
+#include "contracts/quotas/daily_quota.h"
+
+#include <algorithm>
+#include <array>
+#include <string>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
+#include "contracts/core/rules.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::contracts {
+namespace {
+
+constexpr std::uint64_t kQuotaDayMs = 86'400'000;
+
+constexpr auto kOfficeRoles = std::to_array<wire::Role>(
+    {wire::EXCHANGE, wire::INFORMATISATION_AUTHORITY, wire::SETTLEMENT_BANK,
+     wire::SECRECY_AUTHORITY, wire::CYBER_SECURITY_AUTHORITY, wire::LEADING_GROUP, wire::OFFICE});
+
+constexpr auto kFreeOfQuota = std::to_array<wire::Operation::KindCase>(
+    {wire::Operation::kComplain, wire::Operation::kCancelOrder, wire::Operation::kAppealObjection,
+     wire::Operation::kRevokeKey, wire::Operation::kRevokeMandate, wire::Operation::kRevokeRight,
+     wire::Operation::kCastVote, wire::Operation::kRestartLedger});
+
+// The state has no list of an organisation's sectors, so the asset that it works on says where to look for its role.
+std::string sector_worked_in(const Changes& changes) {
+    for (const Bytes& prefix : {keys::asset(""), keys::grants("")}) {
+        const auto found = changes.lower_bound(prefix);
+        if (found != changes.end() && found->first.starts_with(prefix)) {
+            const ByteView rest = ByteView(found->first).substr(prefix.size());
+            return std::string{sector_of(rest.substr(0, rest.find('/')))};
+        }
+    }
+    return {};
+}
+
+}  // namespace
+
+bool has_office_quota(const ReadView& view, const Context& context, ByteView sector) {
+    const auto holds = [&](wire::Role role, ByteView scope = {}) {
+        return holds_role(view, context, context.sender, role, scope);
+    };
+    return std::ranges::any_of(kOfficeRoles, holds) ||
+           (!sector.empty() &&
+            (holds(wire::SECTOR_AUTHORITY, sector) || holds(wire::PLATFORM_COMPANY, sector)));
+}
+
+bool is_free_of_quota(const wire::Operation& operation) {
+    return std::ranges::find(kFreeOfQuota, operation.kind_case()) != kFreeOfQuota.end();
+}
+
+void DailyQuota::load_today() {
+    today_ = load<wire::QuotaRecord>(overlay_, keys::quota(context_.sender))
+                 .value_or(wire::QuotaRecord());
+    if (const std::uint64_t day = context_.time.value / kQuotaDayMs; today_.day() != day) {
+        today_.set_day(day);
+        today_.set_records(0);
+    }
+    limit_ = parameter(overlay_, context_, Parameter::kMemberRecordsPerDay);
+}
+
+void DailyQuota::raise_for_office(const Changes& changes) {
+    for (const std::string& sector : {today_.sector(), sector_worked_in(changes)}) {
+        if (has_office_quota(overlay_, context_, sector)) {
+            today_.set_sector(sector);
+            limit_ =
+                std::max(limit_, parameter(overlay_, context_, Parameter::kOfficeRecordsPerDay));
+            return;
+        }
+    }
+}
+
+Verdict DailyQuota::spend(const Changes& changes) {
+    if (!context_.has(Change::kDailyQuota)) {
+        return kPass;
+    }
+    const auto added =
+        static_cast<std::uint64_t>(std::ranges::count_if(changes, [&](const auto& change) {
+            return !change.second && overlay_.writes().find(change.first)->second.has_value();
+        }));
+    if (added == 0) {
+        return kPass;
+    }
+    if (limit_ == 0) {
+        load_today();
+    }
+    const std::uint64_t records = today_.records() + added;
+    if (records > limit_) {
+        raise_for_office(changes);
+    }
+    if (records > limit_) {
+        // The count stays out of the receipt, which the sender's counterparties read too.
+        return refuse(Code::kDailyQuota, {fact("sender", context_.sender)},
+                      {fact("at_most", limit_),
+                       fact("not_before", TimeMs{(today_.day() + 1) * kQuotaDayMs})});
+    }
+    today_.set_records(records);
+    is_spent_ = true;
+    return kPass;
+}
+
+void DailyQuota::save() {
+    if (is_spent_) {
+        store(overlay_, keys::quota(context_.sender), today_);
+    }
+}
+
+}  // namespace sanquan::contracts
