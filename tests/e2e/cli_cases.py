@@ -197,6 +197,7 @@ def market(cli):
     cli.run("market", "change")
     cli.run("market", "negotiate")
     cli.ids["ORDER"] = order(cli, 1)
+    cli.run("trade", "collect")
     cli.run("trade", "deliver")
     cli.run("trade", "accept")
     facts = {fact["name"]: fact["value"] for fact in cli.run("trade", "settle")["facts"]}

@@ -6,6 +6,7 @@
 #include <CLI/CLI.hpp>
 #include <boost/json/array.hpp>
 
+#include "client/cli/operations/file_digest.h"
 #include "client/cli/operations/key_registration.h"
 #include "client/cli/operations/operation_examples.h"
 #include "client/cli/operations/operation_fields.h"
@@ -23,6 +24,7 @@ namespace json = boost::json;
 struct Typed {
     TypedFields fields;
     SendOptions sending;
+    std::string content_file;
 };
 
 // The registrations of every key that the ring holds for an organisation.
@@ -37,7 +39,21 @@ RegistrationsOf registrations_in(const client::Profile& profile, client::KeyRing
     };
 }
 
-Status run_operation(Context& context, const Typed& typed) {
+Status fill_content(const Context& context, Typed& typed) {
+    const auto& fields = typed.fields.command->fields;
+    for (std::size_t i = 0; i < fields.size(); ++i) {
+        if (fields[i].kind == FieldKind::kContent && !typed.content_file.empty()) {
+            SANQUAN_TRY_ASSIGN(auto digest, load_file_digest(typed.content_file,
+                                                             context.say("Hashing the file: ",
+                                                                         "正在计算文件摘要：")));
+            typed.fields.values[i] = {std::move(digest)};
+        }
+    }
+    return {};
+}
+
+Status run_operation(Context& context, Typed typed) {
+    SANQUAN_TRY(fill_content(context, typed));
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(auto* keys, context.keys());
     SANQUAN_TRY_ASSIGN(auto fields,
@@ -75,6 +91,14 @@ void add_field(CLI::App* app, const Context& context, const std::shared_ptr<Type
     option->expected(1, is_list(field.kind) ? 1'000 : 1)
         ->allow_extra_args(false)  // else CLI11 takes "[text]" for a list and drops its brackets
         ->required(field.required && !is_observed(command, field));
+    if (field.kind == FieldKind::kContent) {
+        app->add_option("--file", typed->content_file,
+                        context.say("The data itself; its SHA-256 replaces ",
+                                    "数据文件，以其 SHA-256 代替 ") +
+                            flag)
+            ->excludes(option)
+            ->each([option](const std::string& /*path*/) { option->required(false); });
+    }
     if (const auto choices = choices_of(command, field); !choices.empty()) {
         option->check(CLI::IsMember(choices));
     }

@@ -71,6 +71,7 @@ std::string typed_value(FieldKind kind, const json::value& value, const json::ob
     std::string text;
     switch (kind) {
         case FieldKind::kText:
+        case FieldKind::kContent:
         case FieldKind::kTime:
         case FieldKind::kFlag:
             return quoted(plain(value));

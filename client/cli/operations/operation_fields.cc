@@ -76,6 +76,7 @@ Result<json::value> parse_value(const client::Profile& profile, FieldKind kind,
                                 const std::string& text) {
     switch (kind) {
         case FieldKind::kText:
+        case FieldKind::kContent:
         case FieldKind::kTexts:
         case FieldKind::kFlag:
         case FieldKind::kKeys:

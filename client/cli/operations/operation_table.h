@@ -11,6 +11,7 @@ namespace sanquan::cli {
 
 enum class FieldKind {
     kText,
+    kContent,       // a digest of data, which --file can compute instead
     kTexts,         // one or more
     kFlag,          // present: true
     kOrganisation,  // alias or id

@@ -8,7 +8,8 @@ OperationEntry register_asset() {
     constexpr auto kExample = R"({
         "dataset": {"identifier": "air-2024", "catalogue": "city-open-data",
                     "title": {"en": "Air quality 2024"}, "publisher": "City environment bureau",
-                    "media_type": "text/csv", "access": "PUBLIC"},
+                    "real_time": true,
+            "media_type": "text/csv", "access": "PUBLIC"},
         "owners": [{"organisation": "X-SECTOR-AUTHORITY", "basis_points": 10000}],
         "sector": "S01", "region": "530000", "level": "GENERAL", "source_class": "PUBLIC_DATA",
         "content": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08",
@@ -40,7 +41,10 @@ OperationEntry register_asset() {
                  "保护级别（GB/T 43697-2024）"},
                 {"source-class", "source_class", K::kText, kMust, "Where the data comes from",
                  "数据来源类别"},
-                {"content", "content", K::kText, kMay,
+                {"real-time", "dataset.real_time", K::kFlag, kMay,
+                 "Live data, delivered in batches (see `trade collect`)",
+                 "实时数据，分批交付（见 `trade collect`）"},
+                {"content", "content", K::kContent, kMay,
                  "Fingerprint (salted hash) of the data, hexadecimal",
                  "数据文件的指纹（加盐哈希值），十六进制"},
                 {"officer", "responsible_officer", K::kOrganisation, kMay,
@@ -150,7 +154,7 @@ OperationEntry amend_asset() {
             .fields = {kAsset,
                        {"officer", "responsible_officer", K::kOrganisation, kMay,
                         "Party responsible for security; must cosign", "安全责任方，须共同签名"},
-                       {"content", "content", K::kText, kMay,
+                       {"content", "content", K::kContent, kMay,
                         "Fingerprint (salted hash) of the data, hexadecimal; can be set only once",
                         "数据文件的指纹（加盐哈希值），十六进制；仅可补充一次"}}};
 }

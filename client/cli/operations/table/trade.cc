@@ -29,30 +29,46 @@ OperationEntry place_order() {
             {"purpose", "purpose", K::kText, kMust, "Intended use of the data", "用途"}}};
 }
 
+OperationEntry record_collection() {
+    constexpr auto kExample = R"({
+        "asset": "530000S0100000001S",
+        "content": "60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752"})";
+    return {.sample = {"record_collection", kSector, "", kExample},
+            .command = "collect",
+            .about = "Owners: record a batch of live data for delivery",
+            .about_zh = "所有权人：记录一批可供交付的实时数据",
+            .fields = {kAsset,
+                       {"content", "content", K::kContent, kMust,
+                        "SHA-256 of the batch, hexadecimal; or use --file",
+                        "该批数据的 SHA-256，十六进制；也可改用 --file"}}};
+}
+
 OperationEntry deliver() {
     constexpr auto kExample = R"({
         "order": "ORDER",
-        "delivered": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"})";
+        "delivered": "60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752"})";
     return {.sample = {"deliver", kPlatform, "", kExample},
             .command = "deliver",
             .about = "Seller: record delivery of the data",
             .about_zh = "卖方：数据已交付",
             .fields = {{"order", "order", K::kText, kMust, "Order id", "订单编号"},
-                       {"delivered", "delivered", K::kText, kMust,
-                        "SHA-256 of the data, hexadecimal", "交付内容的 SHA-256，十六进制"}}};
+                       {"delivered", "delivered", K::kContent, kMust,
+                        "SHA-256 of the data, hexadecimal; or use --file",
+                        "交付内容的 SHA-256，十六进制；也可改用 --file"}}};
 }
 
 OperationEntry accept_delivery() {
     constexpr auto kExample = R"({
         "order": "ORDER",
-        "received": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"})";
+        "received": "60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752"})";
     return {.sample = {"accept_delivery", kInformatisation, "", kExample},
             .command = "accept",
             .about = "Buyer: confirm that the data arrived intact",
             .about_zh = "买方：验收，确认数据完整无误",
             .fields = {{"order", "order", K::kText, kMust, "Order id", "订单编号"},
-                       {"received", "received", K::kText, kMust, "SHA-256 of the data, hexadecimal",
-                        "收到内容的 SHA-256，十六进制"}}};
+                       {"received", "received", K::kContent, kMust,
+                        "SHA-256 of the data, hexadecimal; or use --file",
+                        "收到内容的 SHA-256，十六进制；也可改用 --file"}}};
 }
 
 OperationEntry complain() {
@@ -108,8 +124,8 @@ OperationEntry record_application() {
         "published": true})";
     return {.sample = {"record_application", kInformatisation, "", kExample},
             .command = "application",
-            .about = "Buyer: record what was built with the data; a voucher needs one",
-            .about_zh = "买方：记录数据的应用；签发凭证须有应用记录",
+            .about = "Buyer: record what was built with the data",
+            .about_zh = "买方：记录数据的应用",
             .fields = {{"order", "order", K::kText, kMust, "Order id", "订单编号"},
                        {"title-zh", "title.zh", K::kText, kMay,
                         "Title in Chinese (required without --title-en)",
@@ -126,8 +142,8 @@ OperationEntry issue_voucher() {
     constexpr auto kExample = R"({"order": "ORDER"})";
     return {.sample = {"issue_voucher", kExchange, "", kExample},
             .command = "voucher",
-            .about = "Exchange: issue the voucher of a settled order with an application",
-            .about_zh = "交易中心：为已结算且有应用记录的订单签发凭证",
+            .about = "Exchange: issue the voucher of a settled order",
+            .about_zh = "交易中心：为已结算的订单签发凭证",
             .fields = {{"order", "order", K::kText, kMust, "Order id", "订单编号"}}};
 }
 
@@ -154,12 +170,12 @@ OperationEntry trade_ownership() {
 }  // namespace
 
 OperationGroup trade() {
-    return {
-        "trade",
-        "Orders, delivery, settlement, ownership sales",
-        "订单、交付、结算、所有权买卖",
-        {place_order(), deliver(), accept_delivery(), complain(), resolve_complaint(),
-         settle_order(), cancel_order(), record_application(), issue_voucher(), trade_ownership()}};
+    return {"trade",
+            "Orders, delivery, settlement, ownership sales",
+            "订单、交付、结算、所有权买卖",
+            {place_order(), record_collection(), deliver(), accept_delivery(), complain(),
+             resolve_complaint(), settle_order(), cancel_order(), record_application(),
+             issue_voucher(), trade_ownership()}};
 }
 
 }  // namespace sanquan::cli::groups

@@ -1,0 +1,47 @@
+#include "client/cli/operations/file_digest.h"
+
+#include <openssl/evp.h>
+
+#include <chrono>
+#include <cstdint>
+#include <fstream>
+#include <iostream>
+#include <memory>
+#include <vector>
+
+#include "ledger/base/assert.h"
+#include "ledger/base/bytes.h"
+#include "ledger/base/ids.h"
+
+namespace sanquan::cli {
+
+Result<std::string> load_file_digest(const std::string& path, const std::string& progress_label) {
+    constexpr std::streamsize kMebibyte = 1'048'576;
+    constexpr std::chrono::seconds kProgressInterval{2};
+    const std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> hasher(EVP_MD_CTX_new(),
+                                                                         &EVP_MD_CTX_free);
+    SANQUAN_ASSERT(hasher != nullptr &&
+                   EVP_DigestInit_ex(hasher.get(), EVP_sha256(), nullptr) == 1);
+    std::ifstream file(path, std::ios::binary);
+    std::vector<char> chunk(kMebibyte);
+    auto reported = std::chrono::steady_clock::now();
+    for (std::uint64_t chunks = 0; file.good(); ++chunks) {
+        file.read(chunk.data(), kMebibyte);
+        SANQUAN_ASSERT(EVP_DigestUpdate(hasher.get(), chunk.data(),
+                                        static_cast<std::size_t>(file.gcount())) == 1);
+        if (const auto now = std::chrono::steady_clock::now();
+            now - reported >= kProgressInterval) {
+            std::cerr << progress_label << chunks << " MiB\n";
+            reported = now;
+        }
+    }
+    if (!file.eof() || file.bad()) {
+        return fail(Code::kIo,
+                    "cannot read '" + path + "'; give --file the path of one readable file");
+    }
+    Digest digest;
+    SANQUAN_ASSERT(EVP_DigestFinal_ex(hasher.get(), digest.octets.data(), nullptr) == 1);
+    return to_hex(digest.view());
+}
+
+}  // namespace sanquan::cli
