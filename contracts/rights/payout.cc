@@ -1,0 +1,96 @@
+#include "contracts/rights/payout.h"
+
+#include <algorithm>
+#include <map>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/money/balances.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/dues.h"
+
+namespace sanquan::contracts {
+namespace {
+
+std::map<std::string, Dues> dues_by_seller(const Payout& payout, const wire::AssetRecord& asset,
+                                           std::vector<Stake> stakes, const Context& context,
+                                           const ReadView& view) {
+    // Owners who charge a price of their own share in a reseller's only when their grant says so.
+    const bool owners_sell = payout.sellers.contains("");
+    std::erase_if(stakes, [&](const Stake& stake) {
+        return owners_sell && !stake.is_source && !(stake.terms && stake.terms->stated());
+    });
+    std::map<std::string, Dues> by_seller;
+    if (payout.sellers.size() > (owners_sell ? 1U : 0U)) {
+        const Dues dues = dues_of(view, context, asset, stakes, "");
+        for (const std::string& seller : payout.sellers) {
+            by_seller[seller] = dues;
+            by_seller[seller].erase(seller);
+        }
+    }
+    if (owners_sell) {
+        std::erase_if(stakes, [](const Stake& stake) { return !stake.is_source; });
+        const std::string sole_owner =
+            asset.owners_size() == 1 ? asset.owners(0).organisation() : "";
+        by_seller[""] = dues_of(view, context, asset, stakes, sole_owner);
+    }
+    return by_seller;
+}
+
+void add_parts(std::map<std::string, Amount>& paid, Amount price,
+               const std::vector<Portion>& portions) {
+    const auto parts = divide_price(price, portions);
+    for (std::size_t i = 0; i < parts.size(); ++i) {
+        Amount& sum = paid[portions[i].payee];
+        sum = *sum.plus(parts[i]);  // no more than the payer had
+    }
+}
+
+}  // namespace
+
+Verdict check_payout(const Payout& payout, const Context& context, const ReadView& view) {
+    const auto stakes = stakes_in(view, payout.asset, payout.grant);
+    if (payout.grant.empty()) {  // the price of a use was judged when its licence was granted
+        SANQUAN_TRY_PASS(require_least_price(stakes, payout.price));
+    }
+    // A licence from before the upgrade keeps its price, however small.
+    const bool has_terms =
+        std::ranges::any_of(stakes, [](const Stake& stake) { return stake.terms.has_value(); });
+    const wire::AssetRecord asset = load_asset(view, payout.asset);
+    for (const auto& [seller, dues] : dues_by_seller(payout, asset, stakes, context, view)) {
+        if (dues.size() > limits::kOwnersMax) {  // BOUND: balances that one payment writes
+            return refuse(Code::kNoOwnerShare, {fact("other_owners", dues.size())},
+                          {fact("at_most", limits::kOwnersMax)});
+        }
+        SANQUAN_TRY_PASS(require_payable(dues));
+        if (has_terms) {
+            SANQUAN_TRY_PASS(require_every_owner_paid(amount_of(payout.price),
+                                                      portions_of(view, context, dues, seller)));
+        }
+    }
+    return kPass;
+}
+
+std::vector<Fact> make_payout(const Payout& payout, const Context& context, Overlay& overlay) {
+    const wire::AssetRecord asset = load_asset(overlay, payout.asset);
+    std::map<std::string, Amount> paid;
+    for (const auto& [seller, dues] : dues_by_seller(
+             payout, asset, stakes_in(overlay, payout.asset, payout.grant), context, overlay)) {
+        add_parts(paid, amount_of(payout.price), portions_of(overlay, context, dues, seller));
+    }
+    if (const auto together = paid.extract("")) {
+        std::vector<Portion> owners;
+        for (const wire::OwnershipShare& owner : asset.owners()) {
+            owners.push_back({owner.organisation(), owner.basis_points(), Portion::Kind::kOwner});
+        }
+        add_parts(paid, together.mapped(), owners);
+    }
+    std::vector<Fact> facts;
+    for (const auto& [payee, amount] : paid) {
+        credit(overlay, payee, payout.price.currency(), amount);
+        facts.push_back(fact("payee " + payee, payout.price.currency() + " " + amount.to_string()));
+    }
+    return facts;
+}
+
+}  // namespace sanquan::contracts

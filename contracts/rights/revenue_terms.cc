@@ -1,0 +1,147 @@
+#include "contracts/rights/revenue_terms.h"
+
+#include <algorithm>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/odrl/odrl.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/majority.h"
+#include "contracts/rights/sources.h"
+
+namespace sanquan::contracts {
+namespace {
+
+bool can_earn(const wire::GrantRight& grant) {
+    return std::any_of(grant.actions().begin(), grant.actions().end(), [](int action) {
+        return action == wire::AGGREGATE || action == wire::LIST || action == wire::SUBLICENSE;
+    });
+}
+
+Verdict check_stated_terms(const wire::GrantRight& grant, const Context& context,
+                           const ReadView& view) {
+    const std::uint64_t share = grant.owners_basis_points();
+    if (!grant.parent().empty()) {
+        return refuse(Code::kRevenueTermsInvalid, {fact("parent_grant", grant.parent())},
+                      {fact("sender", "an owner of the asset")});
+    }
+    if (!can_earn(grant)) {
+        return refuse(Code::kRevenueTermsInvalid, {},
+                      {fact("actions", "AGGREGATE, LIST or SUBLICENSE")});
+    }
+    if (share > kBasisPointsWhole) {
+        return refuse(Code::kBadShares, {fact("basis_points", share)},
+                      {fact("at_most", std::uint64_t{kBasisPointsWhole})});
+    }
+    // A majority cannot waive what the network promises the minority.
+    if (share != 0 && share < parameter(view, context, Parameter::kOwnersShareMin) &&
+        signed_share(view, context, load_asset(view, grant.asset())) < kBasisPointsWhole) {
+        return refuse(Code::kOwnerShareTooLow, {fact("basis_points", share)},
+                      {fact("signature_of", "every owner"),
+                       parameter_fact(view, context, Parameter::kOwnersShareMin)});
+    }
+    if (!grant.has_price_min()) {
+        return kPass;
+    }
+    SANQUAN_TRY_PASS(check_money(grant.price_min()));
+    return require_currency(view, grant.price_min().currency());
+}
+
+// Otherwise an operator could give a friend what it may not sell cheaply. An exclusive licence that
+// is paid per use would shut everybody out for nothing, so it must be bought with an order.
+Verdict check_licence_price(const wire::GrantRight& licence, const Stake& stake) {
+    if (!stake.terms || !stake.terms->has_price_min()) {
+        return kPass;
+    }
+    if (licence.exclusive()) {
+        return refuse(Code::kBelowLeastPrice, {fact("asset", stake.asset)},
+                      {fact("operation", "create_listing")});
+    }
+    Constraints needed;
+    wire::Constraint& least = *needed.Add();
+    least.set_left_operand("payAmount");
+    least.set_operator_("gteq");
+    least.add_right_operand(amount_of(stake.terms->price_min()).to_string());
+    least.set_unit(stake.terms->price_min().currency());
+    return within(licence.constraints(), needed) == Truth::kTrue
+               ? kPass
+               : refuse(Code::kBelowLeastPrice, {fact("asset", stake.asset)},
+                        {fact("within", to_text(least))});
+}
+
+}  // namespace
+
+std::vector<Stake> stakes_in(const ReadView& view, const std::string& asset,
+                             const std::string& grant) {
+    std::vector<Stake> stakes;
+    if (!grant.empty()) {
+        stakes.push_back(
+            {asset, false, load<wire::RevenueTermsRecord>(view, keys::revenue(grant))});
+    }
+    if (const auto derivation = load<wire::DerivationRecord>(view, keys::derivation(asset))) {
+        const auto sources = sources_of(view, derivation->inputs());
+        SANQUAN_ASSERT(sources.has_value());  // the derivation was refused otherwise
+        for (const wire::AggregationInput& source : *sources) {
+            stakes.push_back({source.asset(), true,
+                              load<wire::RevenueTermsRecord>(view, keys::revenue(source.grant()))});
+        }
+    }
+    return stakes;
+}
+
+Verdict require_least_price(const std::vector<Stake>& stakes, const wire::Money& price) {
+    for (const Stake& stake : stakes) {
+        if (!stake.terms || !stake.terms->has_price_min()) {
+            continue;
+        }
+        const wire::Money& least = stake.terms->price_min();
+        if (price.currency() != least.currency() || amount_of(price) < amount_of(least)) {
+            return refuse(Code::kBelowLeastPrice,
+                          {fact("asset", stake.asset), fact("price", amount_of(price))},
+                          {fact("currency", least.currency()), fact("at_least", amount_of(least))});
+        }
+    }
+    return kPass;
+}
+
+Verdict check_revenue_terms(const wire::GrantRight& grant, const Context& context,
+                            const ReadView& view) {
+    if (!context.has(Change::kOwnShares)) {
+        return kPass;
+    }
+    if (grant.owners_basis_points() != 0 || grant.has_price_min()) {
+        SANQUAN_TRY_PASS(check_stated_terms(grant, context, view));
+    }
+    if (grant.right() == wire::USAGE) {
+        for (const Stake& stake : stakes_in(view, grant.asset(), grant.parent())) {
+            SANQUAN_TRY_PASS(check_licence_price(grant, stake));
+        }
+    }
+    return kPass;
+}
+
+void write_revenue_terms(const wire::GrantRight& grant, const std::string& id,
+                         const Context& context, Overlay& overlay) {
+    if (!context.has(Change::kOwnShares) || !can_earn(grant)) {
+        return;
+    }
+    std::optional<wire::RevenueTermsRecord> terms;
+    if (grant.parent().empty()) {
+        const auto least =
+            static_cast<std::uint32_t>(parameter(overlay, context, Parameter::kOwnersShareMin));
+        terms.emplace().set_asset(grant.asset());
+        terms->set_stated(grant.owners_basis_points() != 0);
+        terms->set_owners_basis_points(terms->stated() ? grant.owners_basis_points() : least);
+        if (!amount_of(grant.price_min()).is_zero()) {
+            *terms->mutable_price_min() = grant.price_min();
+        }
+    } else {
+        terms = load<wire::RevenueTermsRecord>(overlay, keys::revenue(grant.parent()));
+    }
+    if (terms) {
+        terms->set_holder(grant.holder());
+        store(overlay, keys::revenue(id), *terms);
+    }
+}
+
+}  // namespace sanquan::contracts
