@@ -1,15 +1,28 @@
 // CancelOrder: the way back for an order that was not delivered. The seller may give up at any time, the buyer once the
 // delivery deadline has passed, the exchange (or who stands in for it) while the seller may not deliver. What was delivered is
-// settled, or refunded on a complaint.
+// settled, or refunded on a complaint or when it is stranded (stranded_orders.h).
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/order_terms.h"
+#include "contracts/market/stranded_orders.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
+namespace {
+
+Verdict require_after(TimeMs moment, TimeMs time) {
+    return time > moment ? kPass
+                         : refuse(Code::kOrderTooEarly, {fact("block_time", time)},
+                                  {fact("block_time after", moment)});
+}
+
+}  // namespace
 
 Verdict CancelOrderContract::preflight(const Operation& operation, const Context& /*context*/) {
     return check_optional_name("reason", operation.reason(), limits::kNameBytesMax);
@@ -21,6 +34,14 @@ Verdict CancelOrderContract::check(const Preflighted<Operation>& stage, const Re
     if (verdict.refused()) {
         return verdict;
     }
+    if (const auto moment = refundable_after(view, context, order)) {
+        if (context.sender != order.seller() &&
+            share_of(load_asset(view, order.asset()), context.sender) == 0 &&
+            require_arbiter(view, context, order).refused()) {
+            SANQUAN_TRY_PASS(require_buyer(order, context));
+        }
+        return require_after(*moment, context.time);
+    }
     SANQUAN_TRY_PASS(require_order_status(order, wire::FUNDED));
     if (context.sender == order.seller()) {
         return kPass;
@@ -30,14 +51,11 @@ Verdict CancelOrderContract::check(const Preflighted<Operation>& stage, const Re
         return kPass;
     }
     SANQUAN_TRY_PASS(require_buyer(order, context));
-    if (context.time.value <= order.delivery_deadline_ms()) {
-        return refuse(Code::kOrderTooEarly, {fact("block_time", context.time)},
-                      {fact("block_time after", TimeMs{order.delivery_deadline_ms()})});
-    }
-    return kPass;
+    return require_after(TimeMs{order.delivery_deadline_ms()}, context.time);
 }
 
 Outcome CancelOrderContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
+    return_negotiation(overlay, stage.operation.order());
     return refund(overlay, find_order(overlay, stage.operation.order()).record, stage.context);
 }
 

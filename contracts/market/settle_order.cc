@@ -1,24 +1,31 @@
 // SettleOrder 清结算: pays the escrow out by the listing's split and gives the buyer its usage right.
 //
-// Open once the buyer has accepted, or when it stayed silent past the acceptance deadline. Sender: a party of the order, the
-// exchange, or who stands in for it, so that nobody's silence locks the money or binds the owners. Only a freeze, which
-// ends, holds it up. The parts sum to the price exactly: largest remainder, ties to the earlier share (ledger/base/amount.h).
+// Open once the buyer has accepted, or when it stayed silent past the acceptance deadline. Sender: a party, an owner, the
+// exchange, or who stands in for it, so that nobody's silence locks the money or binds the owners. Only a stop of the
+// use holds it up. The parts sum to the price exactly: largest remainder, ties to the earlier share (ledger/base/amount.h).
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/stranded_orders.h"
 #include "contracts/money/balances.h"
+#include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grants.h"
 #include "contracts/rights/reservation.h"
+#include "contracts/rights/stops.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 namespace {
 
-Verdict check_ripe(const wire::OrderRecord& order, TimeMs time) {
-    if (order.status() == wire::DELIVERY_ACCEPTED) {
+Verdict check_ripe(const wire::OrderRecord& order, const Context& context) {
+    const TimeMs time = context.time;
+    // A free delivery has no money to wait for, and binds the owners while it is open.
+    const bool is_gift = context.has(Change::kAcceptanceBounded) && !order.has_price() &&
+                         (order.status() == wire::DELIVERED || order.status() == wire::COMPLAINED);
+    if (order.status() == wire::DELIVERY_ACCEPTED || is_gift) {
         return kPass;
     }
     SANQUAN_TRY_PASS(require_order_status(order, wire::DELIVERED));
@@ -69,12 +76,16 @@ Verdict SettleOrderContract::check(const Preflighted<Operation>& stage, const Re
     if (verdict.refused()) {
         return verdict;
     }
-    const bool is_settler = context.sender == order.seller() || context.sender == order.buyer() ||
+    const bool is_owner = context.has(Change::kAcceptanceBounded) &&
+                          share_of(load_asset(view, order.asset()), context.sender) > 0;
+    const bool is_settler = is_owner || context.sender == order.seller() ||
+                            context.sender == order.buyer() ||
                             require_exchange(view, context, order).passed();
     if (!is_settler && require_arbiter(view, context, order).refused()) {
         return require_exchange(view, context, order);
     }
-    SANQUAN_TRY_PASS(check_ripe(order, context.time));
+    SANQUAN_TRY_PASS(check_ripe(order, context));
+    SANQUAN_TRY_PASS(require_usable(view, context, order));
     // The delivery was judged when it was made: nobody who could have its money back by what came later may decide it.
     SANQUAN_TRY_PASS(require_not_frozen(view, context, keys::asset(order.asset())));
     return require_new_grant(context, view);
@@ -91,6 +102,7 @@ Outcome SettleOrderContract::apply(const Checked<Operation>& stage, Overlay& ove
     order.set_status(wire::SETTLED);
     order.set_settled_ms(stage.context.time.value);
     store(overlay, keys::order(order.id()), order);
+    note_settlement(overlay, stage.context, order.usage_grant());
     reach_stage(overlay, order.asset(), wire::TRADED);
     facts.insert(facts.begin(),
                  {fact("status", "SETTLED"), fact("usage_grant", order.usage_grant()),

@@ -9,6 +9,7 @@
 #include "contracts/odrl/odrl_constraint.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/sources.h"
+#include "contracts/rights/stops.h"
 #include "ledger/base/amount.h"
 #include "ledger/model/asset_code.h"
 
@@ -211,13 +212,13 @@ Verdict authority_of_sector(const ReadView& view, const Context& context,
 bool is_sold(const ReadView& view, const Context& context, std::string_view code) {
     const auto grants = load<wire::GrantIndexRecord>(view, keys::grants(code));
     return grants &&
-           (grants->open_deliveries() > 0 || context.time.value < grants->sold_until_ms());
+           (grants->open_deliveries() > 0 || context.time.value < sold_until(view, code, *grants));
 }
 
 std::vector<Fact> when_unsold(const ReadView& view, std::string_view code) {
     const auto grants = load_existing<wire::GrantIndexRecord>(view, keys::grants(code));
     return {fact("open_deliveries", std::uint64_t{0}),
-            fact("not_before", TimeMs{grants.sold_until_ms()})};
+            fact("not_before", TimeMs{sold_until(view, code, grants)})};
 }
 
 Verdict impartial_authority(const ReadView& view, const Context& context, std::string_view code,

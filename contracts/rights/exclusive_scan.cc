@@ -5,6 +5,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/grant_chain.h"
+#include "contracts/rights/stops.h"
 #include "ledger/base/limits.h"
 
 namespace sanquan::contracts {
@@ -15,8 +16,8 @@ constexpr std::size_t kExclusiveGrantsMax = limits::kHolderGrantsMax;
 
 class Scan {
   public:
-    Scan(const wire::GrantRight& terms, TimeMs begins, const ReadView& view)
-        : terms_(terms), view_(view) {
+    Scan(const wire::GrantRight& terms, TimeMs begins, const Context& context, const ReadView& view)
+        : terms_(terms), context_(context), view_(view) {
         proposed_.set_right(terms.right());
         *proposed_.mutable_actions() = terms.actions();
         term_ = {begins.value, terms.valid_until_ms()};
@@ -51,16 +52,18 @@ class Scan {
             return kPass;
         }
         const auto other = load_term(view_, id);
-        if (!same_scope(proposed_, other) || !overlap(term_, effective_term(view_, id))) {
+        if (!same_scope(proposed_, other) || !overlap(term_, running_term(view_, context_, id))) {
             return kPass;
         }
+        const TimeMs ends{paid_until(view_, context_, other)};
         return refuse(Code::kExclusiveClash,
                       {fact("grant", id), fact("exclusive", other.exclusive() ? "yes" : "no"),
-                       fact("ends", TimeMs{other.valid_until_ms()})},
-                      {fact("from_not_before", TimeMs{other.valid_until_ms()})});
+                       fact("ends", ends)},
+                      {fact("from_not_before", ends)});
     }
 
     const wire::GrantRight& terms_;
+    const Context& context_;
     const ReadView& view_;
     wire::GrantRecord proposed_;  // right and actions
     EffectiveTerm term_;
@@ -76,7 +79,7 @@ Verdict check_exclusive_clash(const wire::GrantRight& terms, TimeMs begins, cons
     if (!index) {
         return kPass;
     }
-    Scan scan(terms, begins, view);
+    Scan scan(terms, begins, context, view);
     SANQUAN_TRY_PASS(scan.over(index->exclusive()));
     if (!terms.exclusive()) {
         return kPass;
@@ -84,14 +87,18 @@ Verdict check_exclusive_clash(const wire::GrantRight& terms, TimeMs begins, cons
     // Those that ended leave the list when the new one joins it.
     const auto running = static_cast<std::uint64_t>(std::count_if(
         index->exclusive().begin(), index->exclusive().end(), [&](const std::string& id) {
-            return effective_term(view, id).until > context.time.value;
+            return running_term(view, context, id).until > context.time.value;
         }));
     if (running >= kExclusiveGrantsMax) {
         return refuse(Code::kRightsScanLimit, {fact("exclusive_grants", running)},
                       {fact("below", std::uint64_t{kExclusiveGrantsMax})});
     }
     const bool operation = terms.right() == wire::OPERATION_MANAGEMENT;
-    if ((operation ? index->operation_until_ms() : index->usage_until_ms()) <= begins.value) {
+    // The index knows only the recorded ends, which a paid licence outlasts after a stop.
+    const bool may_outlast = !operation && context.has(Change::kPaidTimeStandsStill) &&
+                             sold_until(view, terms.asset(), *index) > begins.value;
+    const std::uint64_t over_by = may_outlast ? 0 : begins.value;
+    if ((operation ? index->operation_until_ms() : index->usage_until_ms()) <= over_by) {
         return kPass;
     }
     SANQUAN_TRY_PASS(scan.over(index->grants()));
@@ -101,8 +108,7 @@ Verdict check_exclusive_clash(const wire::GrantRight& terms, TimeMs begins, cons
         const auto page =
             load_existing<wire::GrantIndexRecord>(view, keys::grants(terms.asset(), number));
         SANQUAN_TRY_PASS(scan.count_one());
-        if ((operation ? page.page_operation_until_ms() : page.page_usage_until_ms()) >
-            begins.value) {
+        if ((operation ? page.page_operation_until_ms() : page.page_usage_until_ms()) > over_by) {
             SANQUAN_TRY_PASS(scan.over(page.grants()));
         }
         number = operation ? page.operation_page() : page.usage_page();

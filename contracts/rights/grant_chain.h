@@ -48,6 +48,8 @@ struct EffectiveTerm {
     std::uint64_t until = 0;
 };
 EffectiveTerm effective_term(const ReadView& view, std::string_view grant);
+// As above, with the time that a paid licence has gained (stops.h).
+EffectiveTerm running_term(const ReadView& view, const Context& context, std::string_view grant);
 
 inline bool overlap(const EffectiveTerm& a, const EffectiveTerm& b) {
     return a.from < a.until && b.from < b.until && a.from < b.until && b.from < a.until;

@@ -9,6 +9,7 @@
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/rights_table.h"
+#include "contracts/rights/stops.h"
 #include "contracts/tenders/franchises.h"
 #include "ledger/codec/wire_form.h"
 #include "ledger/model/asset_code.h"
@@ -18,7 +19,8 @@ namespace sanquan::contracts {
 namespace {
 
 // The grant by itself: revocation and term.
-Verdict own_term(const Context& context, std::string_view id, const wire::GrantRecord& grant) {
+Verdict own_term(const ReadView& view, const Context& context, std::string_view id,
+                 const wire::GrantRecord& grant) {
     if (grant.revoked_ms() != 0) {
         return refuse(Code::kGrantRevoked,
                       {fact("grant", id), fact("revoked_by", grant.revoked_by()),
@@ -28,17 +30,21 @@ Verdict own_term(const Context& context, std::string_view id, const wire::GrantR
         return refuse(Code::kGrantNotYetValid, {fact("grant", id), fact("now", context.time)},
                       {fact("from", TimeMs{grant.valid_from_ms()})});
     }
-    if (context.time.value >= grant.valid_until_ms()) {
+    if (context.time.value < grant.valid_until_ms()) {
+        return kPass;
+    }
+    if (const TimeMs end{paid_until(view, context, grant)}; context.time >= end) {
         return refuse(Code::kGrantExpired, {fact("grant", id), fact("now", context.time)},
-                      {fact("before", TimeMs{grant.valid_until_ms()})});
+                      {fact("before", end)});
     }
     return kPass;
 }
 
 // An operation right ends with the franchise that it rests on, and yields to a franchise that began
 // after it. `running`: the exclusive one of the asset's sector now, or empty.
-Verdict in_force(const Context& context, const GrantLink& link, const std::string& running) {
-    SANQUAN_TRY_PASS(own_term(context, link.id, link.record));
+Verdict in_force(const ReadView& view, const Context& context, const GrantLink& link,
+                 const std::string& running) {
+    SANQUAN_TRY_PASS(own_term(view, context, link.id, link.record));
     if (link.record.right() != wire::OPERATION_MANAGEMENT || link.record.franchise() == running) {
         return kPass;
     }
@@ -146,14 +152,14 @@ Verdict chain_in_force(const ReadView& view, const Context& context,
     const auto franchise =
         exclusive_franchise(view, context, sector_of(chain.front().record.asset()));
     const std::string running = franchise ? franchise->id : std::string();
-    SANQUAN_TRY_PASS(in_force(context, chain.front(), running));
+    SANQUAN_TRY_PASS(in_force(view, context, chain.front(), running));
     for (std::size_t i = 1; i < chain.size(); ++i) {
         if (chain[i - 1].record.right() == wire::USAGE &&
             chain[i].record.right() == wire::OPERATION_MANAGEMENT &&
             parameter(view, context, Parameter::kUsageEndsWithOperation) == 0) {
             return kPass;
         }
-        if (const Verdict dead = in_force(context, chain[i], running); dead.refused()) {
+        if (const Verdict dead = in_force(view, context, chain[i], running); dead.refused()) {
             return refuse(Code::kParentGrantEnded,
                           {fact("grant", chain.front().id), fact("parent_grant", chain[i].id),
                            fact("because", text(dead.refusal().code))});
@@ -162,8 +168,9 @@ Verdict chain_in_force(const ReadView& view, const Context& context,
     return kPass;
 }
 
-EffectiveTerm effective_term(const ReadView& view, std::string_view grant) {
-    auto record = load_term(view, grant);
+namespace {
+
+EffectiveTerm term_within_parents(const ReadView& view, wire::GrantRecord record) {
     const wire::Right right = record.right();
     EffectiveTerm term{std::max(record.valid_from_ms(), record.granted_ms()),
                        record.valid_until_ms()};
@@ -178,6 +185,18 @@ EffectiveTerm effective_term(const ReadView& view, std::string_view grant) {
         record = load_term(view, record.parent());
     }
     return term;
+}
+
+}  // namespace
+
+EffectiveTerm effective_term(const ReadView& view, std::string_view grant) {
+    return term_within_parents(view, load_term(view, grant));
+}
+
+EffectiveTerm running_term(const ReadView& view, const Context& context, std::string_view grant) {
+    auto record = load_term(view, grant);
+    record.set_valid_until_ms(paid_until(view, context, record));
+    return term_within_parents(view, std::move(record));
 }
 
 bool same_scope(const wire::GrantRecord& a, const wire::GrantRecord& b) {

@@ -254,7 +254,7 @@ Verdict check_deliveries(const wire::GrantRight& terms, const ReadView& view) {
 
 // Nothing that ended can come back, so it need not stand in the lists that are read.
 bool is_over(const ReadView& view, const Context& context, const std::string& id) {
-    return effective_term(view, id).until <= context.time.value;
+    return running_term(view, context, id).until <= context.time.value;
 }
 
 // Holders are not asked, so those who pass rights on leave room for what an owner grants, and an owner for what a buyer pays

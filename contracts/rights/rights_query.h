@@ -23,6 +23,7 @@ struct HeldGrant {
     std::string id;
     wire::GrantRecord record;
     Code state = Code::kOk;             // kOk: in force; else why not (grant_live)
+    std::uint64_t until_ms = 0;         // the end of its term, with the time gained (stops.h)
     std::vector<std::string> rests_on;  // parents up to the owner's grant
 };
 

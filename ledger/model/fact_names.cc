@@ -126,7 +126,6 @@ constexpr Name kNames[] = {
     {"level_before", "原级别"},
     {"level_of_security", "安全级别"},
     {"licence_term_ms", "许可期限（毫秒）"},
-    {"licence_until", "许可截止"},
     {"license", "许可协议"},
     {"limited_by", "受限于"},
     {"listing", "挂牌"},

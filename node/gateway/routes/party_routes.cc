@@ -5,6 +5,7 @@
 #include <set>
 
 #include "contracts/rights/rights_query.h"
+#include "contracts/rights/stops.h"
 #include "ledger/base/amount.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/canonical.h"
@@ -116,6 +117,10 @@ Result<Answer> show_supply(const RouteContext& context, const Call& /*call*/,
 json::object grant_json(const contracts::HeldGrant& grant) {
     json::object object{{"id", grant.id}, {"grant", to_json(grant.record)}};
     object["state"] = text(grant.state);
+    if (grant.until_ms != grant.record.valid_until_ms() &&
+        grant.until_ms != contracts::kUntilDecided) {
+        object["effective_until_ms"] = std::to_string(grant.until_ms);
+    }
     json::array parents;
     for (const auto& parent : grant.rests_on) {
         parents.push_back(json::string(parent));

@@ -8,8 +8,7 @@ OperationEntry register_asset() {
     constexpr auto kExample = R"({
         "dataset": {"identifier": "air-2024", "catalogue": "city-open-data",
                     "title": {"en": "Air quality 2024"}, "publisher": "City environment bureau",
-                    "real_time": true,
-            "media_type": "text/csv", "access": "PUBLIC"},
+                    "real_time": true, "media_type": "text/csv", "access": "PUBLIC"},
         "owners": [{"organisation": "X-SECTOR-AUTHORITY", "basis_points": 10000}],
         "sector": "S01", "region": "530000", "level": "GENERAL", "source_class": "PUBLIC_DATA",
         "content": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08",
@@ -45,8 +44,8 @@ OperationEntry register_asset() {
                  "Live data, delivered in batches (see `trade collect`)",
                  "实时数据，分批交付（见 `trade collect`）"},
                 {"content", "content", K::kContent, kMay,
-                 "Fingerprint (salted hash) of the data, hexadecimal",
-                 "数据文件的指纹（加盐哈希值），十六进制"},
+                 "Fingerprint that deliveries must match, hexadecimal",
+                 "数据指纹，交付内容须与之一致，十六进制"},
                 {"officer", "responsible_officer", K::kOrganisation, kMay,
                  "Party responsible for security; required before trading",
                  "安全责任方；交易前必须指定"}}};
@@ -155,8 +154,8 @@ OperationEntry amend_asset() {
                        {"officer", "responsible_officer", K::kOrganisation, kMay,
                         "Party responsible for security; must cosign", "安全责任方，须共同签名"},
                        {"content", "content", K::kContent, kMay,
-                        "Fingerprint (salted hash) of the data, hexadecimal; can be set only once",
-                        "数据文件的指纹（加盐哈希值），十六进制；仅可补充一次"}}};
+                        "Fingerprint that deliveries must match, hexadecimal; can be set only once",
+                        "数据指纹，交付内容须与之一致，十六进制；仅可补充一次"}}};
 }
 
 OperationEntry change_asset_status() {
