@@ -73,7 +73,9 @@ class TransactionRun {
                    signers_,    block.rules,  block.is_restart},
           body_(body),
           overlay_(overlay),
-          alarms_(alarms) {}
+          alarms_(alarms) {
+        context_.valid_until = TimeMs{body.valid_until_ms()};
+    }
 
     wire::Receipt run(std::uint32_t index) {
         wire::Receipt receipt;

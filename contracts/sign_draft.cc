@@ -43,12 +43,14 @@ Verdict check_not_claimed_since(const wire::SubmitDraft& terms, const wire::Draf
 
 // Does the draft's operations one after the other: what each made, or why one was refused.
 std::variant<std::vector<Fact>, Refusal> run(const wire::SubmitDraft& terms,
-                                             const std::string& submitter, const Context& context,
+                                             const wire::DraftRecord& draft, const Context& context,
                                              Overlay& overlay) {
+    const std::string& submitter = draft.submitter();
     std::set<std::string> signers(terms.signers().begin(), terms.signers().end());
     signers.insert(submitter);
     Context inner{context.chain, context.height, context.time, context.transaction, 0,
                   submitter,     signers,        context.rules};
+    inner.drafted = TimeMs{draft.submitted_ms()};
     std::vector<Fact> made;
     for (int i = 0; i < terms.operations_size(); ++i) {
         // Ids are made of it: no other operation of the transaction, in a draft or not, has the same.
@@ -96,7 +98,7 @@ Verdict SignDraftContract::check(const Preflighted<Operation>& preflighted, cons
     SANQUAN_TRY_PASS(check_not_claimed_since(terms, *draft, view));
     if (is_last(terms, *draft)) {
         Overlay scratch(view);
-        auto tried = run(terms, draft->submitter(), context, scratch);
+        auto tried = run(terms, *draft, context, scratch);
         if (auto* refusal = std::get_if<Refusal>(&tried)) {
             return std::move(*refusal);
         }
@@ -111,7 +113,7 @@ Outcome SignDraftContract::apply(const Checked<Operation>& checked, Overlay& ove
     const wire::SubmitDraft terms = terms_of(draft);
     std::vector<Fact> facts = {fact("status", "open")};
     if (is_last(terms, draft)) {
-        auto done = run(terms, draft.submitter(), context, overlay);
+        auto done = run(terms, draft, context, overlay);
         SANQUAN_ASSERT(std::holds_alternative<std::vector<Fact>>(done));
         facts = {fact("status", "done")};
         const auto& made = std::get<std::vector<Fact>>(done);

@@ -9,6 +9,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/reservation.h"
+#include "contracts/rights/revision.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -101,6 +102,9 @@ Outcome AmendAssetContract::apply(const Checked<Operation>& stage, Overlay& over
     const Operation& operation = stage.operation;
     wire::AssetRecord asset = load_asset(overlay, operation.asset());
     Outcome outcome{operation.asset(), {}};
+    if (!operation.content().empty() || operation.has_source()) {
+        note_revision(overlay, stage.context, operation.asset());
+    }
     if (!operation.responsible_officer().empty()) {
         asset.set_responsible_officer(operation.responsible_officer());
         outcome.facts.push_back(fact("responsible_officer", asset.responsible_officer()));

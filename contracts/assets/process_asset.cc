@@ -11,6 +11,7 @@
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/revision.h"
 #include "contracts/rights/sources.h"
 #include "ledger/base/limits.h"
 
@@ -174,6 +175,7 @@ Verdict ProcessAssetContract::check(const Preflighted<Operation>& stage, const R
 Outcome ProcessAssetContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     const Operation& operation = stage.operation;
     wire::AssetRecord asset = load_asset(overlay, operation.asset());
+    note_revision(overlay, stage.context, operation.asset());
     asset.set_processings(asset.processings() + 1);
     asset.set_content(operation.steps(operation.steps_size() - 1).output());
     asset.set_stage(std::max(asset.stage(), wire::PROCESSED));

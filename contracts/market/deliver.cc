@@ -7,6 +7,7 @@
 #include "contracts/market/market_rules.h"
 #include "contracts/market/order_terms.h"
 #include "contracts/rights/reservation.h"
+#include "contracts/rights/revision.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -31,6 +32,7 @@ Verdict DeliverContract::check(const Preflighted<Operation>& stage, const ReadVi
 
 Outcome DeliverContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     auto order = find_order(overlay, stage.operation.order()).record;
+    note_revision(overlay, stage.context, order.asset());
     order.set_status(wire::DELIVERED);
     order.set_delivered(stage.operation.delivered());
     order.set_acceptance_deadline_ms(acceptance_deadline(overlay, stage.context, order).value);

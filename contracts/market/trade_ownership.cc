@@ -12,10 +12,13 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
+#include "contracts/core/rules.h"
+#include "contracts/market/sale_terms.h"
 #include "contracts/money/balances.h"
 #include "contracts/money/mandate.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/revision.h"
 #include "contracts/rights/sources.h"
 #include "contracts/rights/use_payment.h"
 #include "ledger/model/state_keys.h"
@@ -74,10 +77,10 @@ std::uint32_t share_sold(const wire::AssetRecord& asset, const wire::TradeOwners
 }
 
 // The seller signs or has given a mandate; the others have signed.
-Verdict check_sellers(const wire::TradeOwnership& operation, const wire::AssetRecord& asset,
-                      const Context& context, const ReadView& view) {
-    SANQUAN_TRY_PASS(require_consent(view, context, operation.seller(), Side::kSell,
-                                     operation.asset(), operation.price()));
+Verdict check_sellers(const wire::TradeOwnership& operation, const Deal& deal,
+                      const wire::AssetRecord& asset, const Context& context,
+                      const ReadView& view) {
+    SANQUAN_TRY_PASS(require_consent(view, context, operation.seller(), Side::kSell, deal));
     for (const auto& owner : asset.owners()) {
         if (owner.organisation() != operation.seller()) {
             SANQUAN_TRY_PASS(require_signer(view, context, owner.organisation()));
@@ -104,10 +107,39 @@ Verdict check_not_broker_and_party(const wire::TradeOwnership& operation,
     return kPass;
 }
 
+Deal deal_of(const wire::TradeOwnership& operation, const wire::AssetRecord& asset,
+             const Context& context, const ReadView& view) {
+    const bool brokered = !context.signers.contains(operation.buyer()) ||
+                          !context.signers.contains(operation.seller());
+    return {operation.asset(), operation.price(),
+            context.has(Change::kSaleAsSigned)
+                ? last_unseen_change(view, context, operation.asset(), asset, operation.buyer())
+                : TimeMs{},
+            brokered && context.has(Change::kMandateLimits) &&
+                parameter(view, context, Parameter::kMandateLimitsRequired) != 0};
+}
+
+// The seller and the broker read the receipt too.
+Verdict check_buyers_funds(const wire::TradeOwnership& operation, const Context& context,
+                           const ReadView& view) {
+    Verdict verdict = require_funds(view, operation.buyer(), operation.price());
+    if (verdict.refused() && context.has(Change::kSaleHidesBalance)) {
+        std::erase_if(verdict.refusal().facts,
+                      [](const Fact& one) { return one.name == "balance"; });
+    }
+    return verdict;
+}
+
 }  // namespace
 
 Verdict TradeOwnershipContract::preflight(const Operation& operation, const Context& /*context*/) {
     SANQUAN_TRY_PASS(check_money(operation.price()));
+    if (!operation.content().empty()) {
+        SANQUAN_TRY_PASS(check_digest("content", operation.content()));
+    }
+    if (!operation.grants().empty()) {
+        SANQUAN_TRY_PASS(check_digest("grants", operation.grants()));
+    }
     return check_reference(operation.client_reference());
 }
 
@@ -139,9 +171,9 @@ Verdict TradeOwnershipContract::check(const Preflighted<Operation>& preflighted,
                        fact("role", keys::word(wire::SETTLEMENT_BANK))});  // it makes the money
     }
     SANQUAN_TRY_PASS(check_not_broker_and_party(operation, *asset, context));
-    SANQUAN_TRY_PASS(check_sellers(operation, *asset, context, view));
-    SANQUAN_TRY_PASS(require_consent(view, context, operation.buyer(), Side::kBuy,
-                                     operation.asset(), operation.price()));
+    const Deal deal = deal_of(operation, *asset, context, view);
+    SANQUAN_TRY_PASS(check_sellers(operation, deal, *asset, context, view));
+    SANQUAN_TRY_PASS(require_consent(view, context, operation.buyer(), Side::kBuy, deal));
     if (asset->derived()) {
         SANQUAN_TRY_PASS(check_owners_of_sources(operation.asset(), view));
     }
@@ -150,25 +182,47 @@ Verdict TradeOwnershipContract::check(const Preflighted<Operation>& preflighted,
     if (asset->derived()) {
         SANQUAN_TRY_PASS(check_price_of_derived(operation.asset(), view));
     }
+    SANQUAN_TRY_PASS(check_as_signed(view, context, operation, *asset, deal.changed));
+    if (context.has(Change::kSellerKeepsNothing)) {
+        SANQUAN_TRY_PASS(check_sellers_grants(view, operation, *asset));
+    }
     SANQUAN_TRY_PASS(require_currency(view, operation.price().currency()));
-    return require_funds(view, operation.buyer(), operation.price());
+    return check_buyers_funds(operation, context, view);
 }
 
 Outcome TradeOwnershipContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     auto asset = load_existing<wire::AssetRecord>(overlay, keys::asset(operation.asset()));
+    if (buys_against_total(overlay, context, operation.buyer())) {
+        spend_mandate(overlay, context, operation.buyer(),
+                      deal_of(operation, asset, context, overlay));
+    }
     debit(overlay, operation.buyer(), operation.price());
     if (asset.derived()) {
         pay_price_of_derived(operation.asset(), operation.price(), context, overlay);
     } else {
         credit_owners(overlay, asset.owners(), operation.price());
     }
+    Outcome outcome{
+        operation.asset(),
+        {fact("owner", operation.buyer()), fact("currency", operation.price().currency()),
+         fact("price", amount_of(operation.price()))}};
+    if (!operation.content().empty()) {
+        outcome.facts.push_back(hex_fact("content", operation.content()));
+    }
+    if (context.has(Change::kSellerKeepsNothing)) {
+        if (const auto ended = end_sellers_grants(overlay, context, operation, asset); ended > 0) {
+            outcome.facts.push_back(fact("grants_ended", ended));
+        }
+        // The officer reads all of the asset's trades, and without one its use could not be sold.
+        if (!asset.responsible_officer().empty()) {
+            asset.set_responsible_officer(operation.buyer());
+        }
+    }
     transfer_ownership(overlay, operation.asset(), std::move(asset), operation.buyer());
     use_reference(overlay, context, kTradeReference, operation.client_reference(),
                   operation.asset());
-    return {operation.asset(),
-            {fact("owner", operation.buyer()), fact("currency", operation.price().currency()),
-             fact("price", amount_of(operation.price()))}};
+    return outcome;
 }
 
 }  // namespace sanquan::contracts

@@ -7,6 +7,7 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/money/mandate.h"
+#include "ledger/model/mandate_limits.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -81,12 +82,70 @@ Verdict check_price_min(const wire::GrantMandate& operation) {
          fact("price_min_at_most", amount_of(operation.price_max()))});
 }
 
+// A total bounds purchases, in the ceiling's currency.
+Verdict check_mandate_total(const wire::GrantMandate& operation) {
+    if (!operation.has_total()) {
+        return kPass;
+    }
+    const wire::Money& total = operation.total();
+    SANQUAN_TRY_PASS(check_money(total));
+    if (operation.may_buy() && !amount_of(total).is_zero() &&
+        total.currency() == operation.price_max().currency()) {
+        return kPass;
+    }
+    return refuse(Code::kMandateShape,
+                  {fact("may_buy", operation.may_buy() ? "yes" : "no"),
+                   fact("currency", total.currency()), fact("total", amount_of(total))},
+                  {fact("may_buy", "yes"), fact("currency", operation.price_max().currency()),
+                   fact("total_above", Amount())});
+}
+
+Verdict check_limits_required(const wire::GrantMandate& operation, const ReadView& view,
+                              const Context& context) {
+    const std::string missing = missing_limits(operation);
+    if (!context.has(Change::kMandateLimits) || missing.empty() ||
+        parameter(view, context, Parameter::kMandateLimitsRequired) == 0) {
+        return kPass;
+    }
+    return refuse(Code::kMandateUnlimited,
+                  {fact("missing_limits", missing),
+                   parameter_fact(view, context, Parameter::kMandateLimitsRequired)},
+                  {fact("field", missing)});
+}
+
+// Adds the total of the newest mandate in `index`, and drops the totals of mandates that have left it.
+void store_totals(const wire::GrantMandate& operation, const wire::MandateIndexRecord& index,
+                  const Context& context, Overlay& overlay) {
+    const Bytes key = keys::mandate_totals(context.sender, operation.broker());
+    const auto before =
+        load<wire::MandateTotalsRecord>(overlay, key).value_or(wire::MandateTotalsRecord());
+    const auto& live = index.mandates();
+    wire::MandateTotalsRecord record;
+    for (const wire::MandateTotal& total : before.totals()) {
+        if (std::find(live.begin(), live.end(), total.mandate()) != live.end()) {
+            *record.add_totals() = total;
+        }
+    }
+    if (operation.has_total()) {
+        wire::MandateTotal& added = *record.add_totals();
+        added.set_mandate(*live.rbegin());
+        *added.mutable_total() = operation.total();
+        *added.mutable_left() = operation.total();
+    }
+    if (!record.totals().empty()) {
+        store(overlay, key, record);
+    } else if (!before.totals().empty()) {
+        overlay.erase(key);
+    }
+}
+
 }  // namespace
 
 Verdict GrantMandateContract::preflight(const Operation& operation, const Context& context) {
     SANQUAN_TRY_PASS(check_reference(operation.reference()));
     SANQUAN_TRY_PASS(check_money(operation.price_max()));
     SANQUAN_TRY_PASS(check_price_min(operation));
+    SANQUAN_TRY_PASS(check_mandate_total(operation));
     const auto& assets = operation.assets();
     const bool assets_fit = assets.size() <= kAssetsMax && is_strictly_ascending(assets) &&
                             std::all_of(assets.begin(), assets.end(), [](const std::string& code) {
@@ -122,6 +181,7 @@ Verdict GrantMandateContract::check(const Preflighted<Operation>& preflighted,
                       {fact("at_most", TimeMs{context.time.value + longest})});
     }
     SANQUAN_TRY_PASS(check_room(operation, view, context));
+    SANQUAN_TRY_PASS(check_limits_required(operation, view, context));
     return require_new(view, keys::mandate(make_id("M", context)));
 }
 
@@ -131,6 +191,7 @@ Outcome GrantMandateContract::apply(const Checked<Operation>& checked, Overlay& 
     wire::MandateRecord mandate;
     mandate.set_grantor(context.sender);
     *mandate.mutable_terms() = operation;
+    mandate.mutable_terms()->clear_total();  // old clients could not read the record with it
     mandate.set_granted_ms(context.time.value);
     store(overlay, keys::mandate(id), mandate);
     wire::MandateIndexRecord index;
@@ -140,9 +201,19 @@ Outcome GrantMandateContract::apply(const Checked<Operation>& checked, Overlay& 
     index.add_mandates(id);
     store(overlay, keys::mandates(context.sender, operation.broker()), index);
     use_reference(overlay, context, kMandateReference, operation.reference(), id);
-    return {
+    Outcome outcome{
         id,
         {fact("broker", operation.broker()), fact("until", TimeMs{operation.valid_until_ms()})}};
+    if (context.has(Change::kMandateLimits)) {
+        store_totals(operation, index, context, overlay);
+        if (operation.has_total()) {
+            outcome.facts.push_back(fact("total", amount_of(operation.total())));
+        }
+        if (const std::string missing = missing_limits(operation); !missing.empty()) {
+            outcome.facts.push_back(fact("missing_limits", missing));
+        }
+    }
+    return outcome;
 }
 
 }  // namespace sanquan::contracts

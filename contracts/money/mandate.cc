@@ -5,13 +5,24 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
+#include "ledger/model/mandate_limits.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 namespace {
 
 // How near a mandate came to covering a trade; the nearest miss explains a refusal best.
-enum class Fit : std::uint8_t { kMissing, kRevoked, kExpired, kAsset, kPrice, kCovers };
+enum class Fit : std::uint8_t {
+    kMissing,
+    kRevoked,
+    kExpired,
+    kAsset,
+    kUnlimited,
+    kPrice,
+    kTotal,
+    kChanged,
+    kCovers
+};
 
 Fit fit_of(const wire::GrantMandate& terms, bool has_ended, const Context& context, Side side,
            ByteView asset, const wire::Money& price) {
@@ -45,6 +56,59 @@ struct Nearest {
     std::uint64_t ended_ms = 0;
 };
 
+// How a mandate that covers asset and price fits the other limits. Its `total` is what is left.
+Fit fit_of_limits(const wire::MandateRecord& mandate, Side side, const Deal& deal) {
+    const wire::GrantMandate& terms = mandate.terms();
+    if (deal.limits_required && !missing_limits(terms).empty()) {
+        return Fit::kUnlimited;
+    }
+    if (side == Side::kSell) {
+        return Fit::kCovers;
+    }
+    if (terms.has_total() && amount_of(deal.price) > amount_of(terms.total())) {
+        return Fit::kTotal;
+    }
+    // A client that names an asset means the asset as it was then, whatever the broker names later.
+    return !terms.assets().empty() && deal.changed.value >= mandate.granted_ms() ? Fit::kChanged
+                                                                                 : Fit::kCovers;
+}
+
+// The oldest mandate that covers the deal, otherwise the nearest miss.
+Nearest nearest_mandate(const ReadView& view, const Context& context, ByteView party, Side side,
+                        const Deal& deal) {
+    Nearest nearest;
+    const auto index = load<wire::MandateIndexRecord>(view, keys::mandates(party, context.sender));
+    if (!index) {
+        return nearest;
+    }
+    const auto grantor = load_existing<wire::OrganisationRecord>(view, keys::organisation(party));
+    const bool has_limits =
+        context.has(Change::kMandateLimits) && (side == Side::kBuy || deal.limits_required);
+    const auto totals = has_limits ? load<wire::MandateTotalsRecord>(
+                                         view, keys::mandate_totals(party, context.sender))
+                                   : std::nullopt;
+    for (const auto& id : index->mandates()) {
+        auto mandate = load_existing<wire::MandateRecord>(view, keys::mandate(id));
+        for (int i = 0; totals && i < totals->totals_size(); ++i) {
+            if (totals->totals(i).mandate() == id) {
+                *mandate.mutable_terms()->mutable_total() = totals->totals(i).left();
+            }
+        }
+        const std::uint64_t ended = ended_ms(mandate, grantor);
+        Fit fit = fit_of(mandate.terms(), ended != 0, context, side, deal.asset, deal.price);
+        if (fit == Fit::kCovers && has_limits) {
+            fit = fit_of_limits(mandate, side, deal);
+        }
+        if (fit > nearest.fit) {
+            nearest = {fit, id, std::move(mandate), ended};
+        }
+        if (fit == Fit::kCovers) {
+            break;
+        }
+    }
+    return nearest;
+}
+
 std::vector<Fact> price_limits(const wire::GrantMandate& terms, Side side) {
     std::vector<Fact> limits{fact("price_at_most", amount_of(terms.price_max()))};
     if (side == Side::kSell) {
@@ -55,7 +119,8 @@ std::vector<Fact> price_limits(const wire::GrantMandate& terms, Side side) {
 }
 
 Verdict explain(const Nearest& nearest, const Context& context, ByteView party, Side side,
-                const wire::Money& price) {
+                const Deal& deal) {
+    const wire::Money& price = deal.price;
     std::vector<Fact> facts{fact("party", party), fact("side", side == Side::kBuy ? "buy" : "sell"),
                             fact("broker", context.sender)};
     if (nearest.fit != Fit::kMissing) {
@@ -75,6 +140,17 @@ Verdict explain(const Nearest& nearest, const Context& context, ByteView party, 
             return refuse(Code::kMandateExpired, std::move(facts), {fact("signature_of", party)});
         case Fit::kAsset:
             return refuse(Code::kMandateAsset, std::move(facts));
+        case Fit::kUnlimited:
+            facts.push_back(fact("missing_limits", missing_limits(nearest.mandate.terms())));
+            return refuse(Code::kMandateUnlimited, std::move(facts), {fact("signature_of", party)});
+        case Fit::kTotal:
+            facts.push_back(fact("price", amount_of(price)));
+            return refuse(Code::kMandateTotal, std::move(facts),
+                          {fact("price_at_most", amount_of(nearest.mandate.terms().total()))});
+        case Fit::kChanged:
+            facts.push_back(fact("granted", TimeMs{nearest.mandate.granted_ms()}));
+            facts.push_back(fact("changed", deal.changed));
+            return refuse(Code::kSaleChanged, std::move(facts), {fact("signature_of", party)});
         case Fit::kPrice:
             facts.push_back(fact("price", amount_of(price)));
             return refuse(Code::kMandatePrice, std::move(facts),
@@ -95,33 +171,8 @@ std::uint64_t ended_ms(const wire::MandateRecord& mandate,
                : mandate.revoked_ms();
 }
 
-Verdict require_mandate(const ReadView& view, const Context& context, ByteView party, Side side,
-                        ByteView asset, const wire::Money& price) {
-    if (!holds_role(view, context, context.sender, wire::EXCHANGE)) {
-        return refuse(Code::kBrokerNotExchange, {fact("sender", context.sender)});
-    }
-    Nearest nearest;
-    const auto index = load<wire::MandateIndexRecord>(view, keys::mandates(party, context.sender));
-    if (index) {
-        const auto grantor =
-            load_existing<wire::OrganisationRecord>(view, keys::organisation(party));
-        for (const auto& id : index->mandates()) {
-            auto mandate = load_existing<wire::MandateRecord>(view, keys::mandate(id));
-            const std::uint64_t ended = ended_ms(mandate, grantor);
-            const Fit fit = fit_of(mandate.terms(), ended != 0, context, side, asset, price);
-            if (fit == Fit::kCovers) {
-                return kPass;
-            }
-            if (fit > nearest.fit) {
-                nearest = {fit, id, std::move(mandate), ended};
-            }
-        }
-    }
-    return explain(nearest, context, party, side, price);
-}
-
 Verdict require_consent(const ReadView& view, const Context& context, ByteView party, Side side,
-                        ByteView asset, const wire::Money& price) {
+                        const Deal& deal) {
     if (context.signers.contains(std::string(party.substr(0, limits::kIdentifierBytesMax)))) {
         return require_signer(view, context, party);
     }
@@ -129,8 +180,28 @@ Verdict require_consent(const ReadView& view, const Context& context, ByteView p
     if (!holds_role(view, context, context.sender, wire::EXCHANGE)) {
         return require_signer(view, context, party);
     }
-    SANQUAN_TRY_PASS(require_mandate(view, context, party, side, asset, price));
-    return require_active(view, context, party);
+    const Nearest nearest = nearest_mandate(view, context, party, side, deal);
+    return nearest.fit == Fit::kCovers ? require_active(view, context, party)
+                                       : explain(nearest, context, party, side, deal);
+}
+
+bool buys_against_total(const ReadView& view, const Context& context, const std::string& buyer) {
+    return context.has(Change::kMandateLimits) && !context.signers.contains(buyer) &&
+           exists(view, keys::mandate_totals(buyer, context.sender));
+}
+
+void spend_mandate(Overlay& overlay, const Context& context, ByteView buyer, const Deal& deal) {
+    const std::string id = nearest_mandate(overlay, context, buyer, Side::kBuy, deal).id;
+    const Bytes key = keys::mandate_totals(buyer, context.sender);
+    auto record = load_existing<wire::MandateTotalsRecord>(overlay, key);
+    for (wire::MandateTotal& total : *record.mutable_totals()) {
+        if (total.mandate() == id) {
+            const auto left = amount_of(total.left()).minus(amount_of(deal.price));
+            SANQUAN_ASSERT(left.has_value());  // the mandate covers the deal
+            total.mutable_left()->set_amount(left->encode());
+            store(overlay, key, record);
+        }
+    }
 }
 
 }  // namespace sanquan::contracts

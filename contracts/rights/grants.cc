@@ -12,6 +12,7 @@
 #include "contracts/rights/exclusive_scan.h"
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/reservation.h"
+#include "contracts/rights/revision.h"
 #include "contracts/rights/rights_table.h"
 #include "contracts/rights/sources.h"
 #include "contracts/tenders/franchises.h"
@@ -408,6 +409,7 @@ Verdict require_new_grant(const Context& context, const ReadView& view, std::uin
 std::string write_grant(const GrantRequest& request, const Context& context, Overlay& overlay) {
     const wire::GrantRight& terms = request.terms;
     std::string id = make_id(kGrantPrefix, context, request.ordinal);
+    note_grant(overlay, context, terms);
     wire::GrantRecord grant;
     grant.set_asset(terms.asset());
     grant.set_grantor(request.grantor);

@@ -2,6 +2,7 @@
 // (grant_live walks the chain). Whoever owns the asset now may revoke, and who passed a right on that
 // it holds; who sold the asset may no more. A licence that an order paid for is revoked with its
 // holder's signature, or for cause by an authority.
+#include <algorithm>
 #include <array>
 
 #include "contracts/core/checks.h"
@@ -40,6 +41,24 @@ bool may_revoke(const ReadView& view, const Context& context, const wire::GrantR
     return authority_of_sector(view, context, sender, sector_of(grant.asset())).passed();
 }
 
+// A sale reads only so many grants of co-owners, so they need a way to shorten their lists.
+void unlist_revoked_of_co_owner(const wire::GrantRecord& grant, Overlay& overlay) {
+    const wire::AssetRecord asset = load_asset(overlay, grant.asset());
+    if (asset.owners_size() == 1 || share_of(asset, grant.holder()) == 0) {
+        return;
+    }
+    const Bytes key = keys::right(grant.asset(), grant.holder());
+    auto held = load_existing<wire::HolderRecord>(overlay, key);
+    auto& ids = *held.mutable_grants();
+    // The newest one stays, so the record is never empty.
+    const auto newest = ids.end() - 1;
+    ids.erase(std::remove_if(
+                  ids.begin(), newest,
+                  [&](const std::string& id) { return load_term(overlay, id).revoked_ms() != 0; }),
+              newest);
+    store(overlay, key, held);
+}
+
 }  // namespace
 
 Verdict RevokeRightContract::preflight(const Operation& operation, const Context& /*context*/) {
@@ -70,6 +89,9 @@ Outcome RevokeRightContract::apply(const Checked<Operation>& stage, Overlay& ove
     grant.set_revoked_ms(stage.context.time.value);
     grant.set_revoked_by(stage.context.sender);
     store(overlay, keys::grant(id), grant);
+    if (stage.context.has(Change::kSellerKeepsNothing)) {
+        unlist_revoked_of_co_owner(grant, overlay);
+    }
     return {id, {fact("asset", grant.asset()), fact("holder", grant.holder())}};
 }
 

@@ -1,0 +1,35 @@
+// What the buyer of a whole asset gets, what stays on the asset, and what the sellers lose with it.
+// TradeOwnership enforces these terms, and the gateway shows them to those who are about to sign.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "contracts/core/contract.h"
+#include "ledger/codec/operations_market.pb.h"
+#include "ledger/codec/state_asset.pb.h"
+
+namespace sanquan::contracts {
+
+// What a TradeOwnership names.
+struct SaleTerms {
+    Bytes content;
+    Bytes grants;  // changes with every grant, delivery, new content and new licence of a source
+};
+// The asset must exist.
+SaleTerms sale_terms(const ReadView& view, const std::string& code);
+
+// kSaleChanged. `changed` is the buyer's last_unseen_change.
+Verdict check_as_signed(const ReadView& view, const Context& context,
+                        const wire::TradeOwnership& sale, const wire::AssetRecord& asset,
+                        TimeMs changed);
+
+// The sellers hold few enough grants for one sale to end them: kSellersHoldTooMany.
+Verdict check_sellers_grants(const ReadView& view, const wire::TradeOwnership& sale,
+                             const wire::AssetRecord& asset);
+
+// Ends the sellers' grants on the asset, except licences that they ordered like any customer. Returns how many ended.
+std::uint64_t end_sellers_grants(Overlay& overlay, const Context& context,
+                                 const wire::TradeOwnership& sale, const wire::AssetRecord& asset);
+
+}  // namespace sanquan::contracts

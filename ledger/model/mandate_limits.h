@@ -1,0 +1,24 @@
+// The limits that bound what a client can lose under a mandate. The contracts and the command line share this list.
+#pragma once
+
+#include <string>
+
+#include "ledger/codec/operations_party.pb.h"
+
+namespace sanquan {
+
+// The fields that the mandate lacks for the sides that it allows, such as "total, assets"; empty if it has them all.
+inline std::string missing_limits(const wire::GrantMandate& terms) {
+    std::string names;
+    const auto add_if = [&](bool missing, const char* name) {
+        if (missing) {
+            names.append(names.empty() ? "" : ", ").append(name);
+        }
+    };
+    add_if(terms.may_buy() && !terms.has_total(), "total");
+    add_if(terms.may_buy() && terms.assets().empty(), "assets");
+    add_if(terms.may_sell() && !terms.has_price_min(), "price_min");
+    return names;
+}
+
+}  // namespace sanquan
