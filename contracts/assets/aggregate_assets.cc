@@ -8,6 +8,7 @@
 #include <set>
 
 #include "contracts/assets/asset_registration.h"
+#include "contracts/assets/record_verdicts.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/odrl/odrl.h"
@@ -171,10 +172,11 @@ Outcome AggregateAssetsContract::apply(const Checked<Operation>& stage, Overlay&
         derivation.add_foreign_sectors(sector);
     }
     store(overlay, keys::derivation(output.code), derivation);
-    return {output.code,
-            {fact("stage", name_of(output.asset.stage())),
-             fact("inputs", static_cast<std::uint64_t>(operation.inputs_size())),
-             fact("notice_ends", TimeMs{output.asset.notice_ends_ms()})}};
+    return flag_same_content(overlay, stage.context,
+                             {output.code,
+                              {fact("stage", name_of(output.asset.stage())),
+                               fact("inputs", static_cast<std::uint64_t>(operation.inputs_size())),
+                               fact("notice_ends", TimeMs{output.asset.notice_ends_ms()})}});
 }
 
 }  // namespace sanquan::contracts

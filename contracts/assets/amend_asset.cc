@@ -2,17 +2,25 @@
 // the new licence of a source, without which it is traded no more.
 #include <algorithm>
 
+#include "contracts/assets/record_verdicts.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/reservation.h"
 #include "contracts/rights/revision.h"
+#include "contracts/rights/standing.h"
 
 namespace sanquan::contracts {
 namespace {
+
+wire::AssetRecord with_content(wire::AssetRecord asset, const wire::AmendAsset& operation) {
+    asset.set_content(operation.content());
+    return asset;
+}
 
 Verdict may_state_content(const wire::AmendAsset& operation, const wire::AssetRecord& asset) {
     // What is there changes by steps that say how (ProcessAsset), so that provenance has no gap.
@@ -95,12 +103,16 @@ Verdict AmendAssetContract::check(const Preflighted<Operation>& stage, const Rea
     if (operation.has_source()) {
         SANQUAN_TRY_PASS(may_renew(operation, stage.context, view));
     }
-    return operation.content().empty() ? kPass : may_state_content(operation, asset);
+    if (operation.content().empty()) {
+        return kPass;
+    }
+    SANQUAN_TRY_PASS(may_state_content(operation, asset));
+    return content_not_stopped(view, stage.context, kNewcomer, with_content(asset, operation));
 }
 
 Outcome AmendAssetContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     const Operation& operation = stage.operation;
-    wire::AssetRecord asset = load_asset(overlay, operation.asset());
+    wire::AssetRecord asset = load_asset_now(overlay, stage.context, operation.asset());
     Outcome outcome{operation.asset(), {}};
     if (!operation.content().empty() || operation.has_source()) {
         note_revision(overlay, stage.context, operation.asset());
@@ -111,6 +123,7 @@ Outcome AmendAssetContract::apply(const Checked<Operation>& stage, Overlay& over
     }
     if (!operation.content().empty()) {
         asset.set_content(operation.content());
+        inherit_verdicts(overlay, stage.context, kNewcomer, asset);
         asset.set_status(wire::ASSET_CHANGED);
         reopen_reviews(asset, stage.context.time);
         outcome.facts.push_back(hex_fact("content", asset.content()));
@@ -121,7 +134,7 @@ Outcome AmendAssetContract::apply(const Checked<Operation>& stage, Overlay& over
     }
     outcome.facts.push_back(fact("status", name_of(asset.status())));
     store(overlay, keys::asset(operation.asset()), asset);
-    return outcome;
+    return flag_same_content(overlay, stage.context, outcome);
 }
 
 }  // namespace sanquan::contracts

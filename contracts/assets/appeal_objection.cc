@@ -1,11 +1,13 @@
 // AppealObjection 申诉: brings the decision on an objection before another authority, once and
 // within the appeal period; until that has decided, certificate and trade are blocked again.
+#include "contracts/assets/dataset_names.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/standing.h"
 
 namespace sanquan::contracts {
 
@@ -21,6 +23,16 @@ Verdict may_appeal(const Context& context, const wire::AppealObjection& operatio
                         {fact("sender", context.sender), fact("upheld", upheld ? "yes" : "no")},
                         {upheld ? fact("sender", "an owner of the asset")
                                 : fact("sender", operation.objector())});
+}
+
+void count_appeal(Overlay& overlay, std::string_view code) {
+    const Bytes key = keys::dismissals(code);
+    auto dismissals = load<wire::DismissalsRecord>(overlay, key).value_or(wire::DismissalsRecord());
+    dismissals.set_open_appeals(dismissals.open_appeals() + 1);
+    if (dismissals.not_appealed() > 0) {  // dismissals under version 1 were not counted
+        dismissals.set_not_appealed(dismissals.not_appealed() - 1);
+    }
+    store(overlay, key, dismissals);
 }
 
 }  // namespace
@@ -54,6 +66,9 @@ Verdict AppealObjectionContract::check(const Preflighted<Operation>& stage, cons
         return refuse(Code::kAppealEnded, {fact("now", context.time)},
                       {fact("before", TimeMs{objection->appeal_ends_ms()})});
     }
+    if (upheld && !asset.certificate().empty()) {
+        SANQUAN_TRY_PASS(check_name_uncertified(operation.asset(), context, view));
+    }
     // A dismissed objection has no object any more once the registration has ended otherwise.
     return !upheld && has_ended(asset.status())
                ? refuse(Code::kAssetEnded, {fact("status", name_of(asset.status()))})
@@ -72,13 +87,20 @@ Outcome AppealObjectionContract::apply(const Checked<Operation>& stage, Overlay&
     appeal.set_time_ms(stage.context.time.value);
     objection.set_state(wire::OBJECTION_APPEALED);
     store(overlay, key, objection);
+    if (appeal.against() == wire::OBJECTION_DISMISSED &&
+        stage.context.has(Change::kDismissedObjectorsStopNoUse)) {
+        count_appeal(overlay, operation.asset());
+    }
 
-    wire::AssetRecord asset = load_asset(overlay, operation.asset());
+    wire::AssetRecord asset = load_asset_now(overlay, stage.context, operation.asset());
     if (appeal.against() == wire::OBJECTION_UPHELD) {
         // Nothing but this decision has ended the asset, and it kept the status before.
         SANQUAN_ASSERT(has_ended(asset.status()) && asset.appeal_ends_ms() > 0);
         asset.set_status(wire::ASSET_OBJECTED);
         asset.clear_appeal_ends_ms();
+        if (!asset.certificate().empty()) {
+            award_name(operation.asset(), stage.context, overlay);
+        }
     } else if (is_open_to_objection(asset.status())) {
         asset.set_status_before(asset.status());
         asset.set_status(wire::ASSET_OBJECTED);

@@ -1,13 +1,14 @@
 #include "contracts/assets/asset_registration.h"
 
+#include "contracts/assets/dataset_names.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/periods.h"
 #include "contracts/core/rules.h"
 #include "contracts/rights/asset_records.h"
+#include "contracts/rights/content_verdicts.h"
 #include "ledger/base/amount.h"
 #include "ledger/base/limits.h"
-#include "ledger/crypto/digest.h"
 #include "ledger/model/asset_code.h"
 
 namespace sanquan::contracts {
@@ -101,28 +102,6 @@ Verdict check_classification(const wire::RegisterAsset& operation) {
     return operation.dataset().media_type().empty() ? missing("dataset.media_type") : kPass;
 }
 
-Bytes dataset_key(const wire::Dataset& dataset, const Context& context) {
-    // Neither part holds a control character (check_dataset), so the separator keeps them apart.
-    const Bytes body = dataset.catalogue() + '\n' + dataset.identifier();
-    const Digest digest = domain_digest(context.chain.hash, "dataset-id", context.chain.id, body);
-    return keys::dataset_id(digest.hex());
-}
-
-// A registration that was refused or cancelled does not keep the dataset from its owner, unless an
-// appeal may still bring it back.
-Verdict check_free(const wire::Dataset& dataset, const std::string& code, const Context& context,
-                   const ReadView& view) {
-    const wire::AssetRecord asset = load_asset(view, code);
-    const std::vector<Fact> facts = {fact("identifier", dataset.identifier()), fact("asset", code)};
-    if (!has_ended(asset.status())) {
-        return refuse(Code::kDuplicateDataset, facts);
-    }
-    return context.time.value < asset.appeal_ends_ms()
-               ? refuse(Code::kDuplicateDataset, facts,
-                        {fact("not_before", TimeMs{asset.appeal_ends_ms()})})
-               : kPass;
-}
-
 std::uint64_t last_serial(const wire::RegisterAsset& operation, const ReadView& view) {
     const auto record = load<wire::AssetSerialRecord>(
         view, keys::asset_serial(operation.region(), operation.sector()));
@@ -171,11 +150,7 @@ Verdict check_registration(const wire::RegisterAsset& operation, const Context& 
     if (!operation.responsible_officer().empty()) {
         SANQUAN_TRY_PASS(require_registered(view, operation.responsible_officer()));
     }
-    const auto present =
-        load<wire::DatasetIdRecord>(view, dataset_key(operation.dataset(), context));
-    if (present) {
-        SANQUAN_TRY_PASS(check_free(operation.dataset(), present->asset(), context, view));
-    }
+    SANQUAN_TRY_PASS(check_name_open(operation, context, view));
     if (last_serial(operation, view) >= kAssetSerialMax) {
         return refuse(Code::kSerialExhausted,
                       {fact("region", operation.region()), fact("sector", operation.sector())});
@@ -208,19 +183,17 @@ Registered write_registration(const wire::RegisterAsset& operation, const Contex
     Registered registered{format({operation.region(), operation.sector(), serial}),
                           make_record(operation, notice_ends)};
     // What a secrecy or cyber-security authority said of the data does not go away with its registration.
-    const Bytes id_key = dataset_key(operation.dataset(), context);
-    if (const auto before = load<wire::DatasetIdRecord>(overlay, id_key)) {
-        const wire::AssetRecord last = load_asset(overlay, before->asset());
-        const wire::Level said = last.security_level();
+    for (const std::string& earlier : enter_name(operation, registered.code, context, overlay)) {
+        const wire::AssetRecord last = load_asset(overlay, earlier);
+        const wire::Level said = std::max(last.security_level(), registered.asset.security_level());
         registered.asset.set_security_level(said);
         registered.asset.set_level(std::max(registered.asset.level(), said));
         for (const wire::ReviewMark& mark : last.reviews()) {
             if (!mark.passed() && mark.kind() != wire::SECTOR_REVIEW) {
-                *registered.asset.add_reviews() = mark;
+                set_review(registered.asset, mark);
             }
         }
     }
-    store(overlay, keys::asset(registered.code), registered.asset);
 
     wire::DatasetRecord dataset;
     *dataset.mutable_dataset() = operation.dataset();
@@ -228,9 +201,8 @@ Registered write_registration(const wire::RegisterAsset& operation, const Contex
     dataset.set_registered_ms(context.time.value);
     store(overlay, keys::dataset(registered.code), dataset);
 
-    wire::DatasetIdRecord id;
-    id.set_asset(registered.code);
-    store(overlay, id_key, id);
+    inherit_verdicts(overlay, context, registered.code, registered.asset);
+    store(overlay, keys::asset(registered.code), registered.asset);
     return registered;
 }
 

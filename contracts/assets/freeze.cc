@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "contracts/assets/office_limits.h"
+#include "contracts/assets/record_verdicts.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
@@ -57,8 +59,13 @@ Verdict check_renewal(const wire::Freeze& operation, const wire::FreezeRecord& l
 
 }  // namespace
 
-Verdict require_freezer(const ReadView& view, const Context& context, ByteView subject) {
+ByteView stopped_asset(ByteView subject) {
     const ByteView code = id_in(subject, "asset");
+    return code.empty() ? id_in(subject, "suspension") : code;
+}
+
+Verdict require_freezer(const ReadView& view, const Context& context, ByteView subject) {
+    const ByteView code = stopped_asset(subject);
     const auto asset =
         code.empty() ? std::nullopt : load<wire::AssetRecord>(view, keys::asset(code));
     if (asset && share_of(*asset, context.sender) > 0) {
@@ -113,7 +120,13 @@ Verdict FreezeContract::check(const Preflighted<Operation>& preflighted, const R
         return refuse(Code::kAlreadyFrozen,
                       {fact("frozen_by", last->by()), fact("until", freeze_end(*last))});
     }
-    return last ? check_renewal(operation, *last, context, view) : kPass;
+    if (last) {
+        SANQUAN_TRY_PASS(check_renewal(operation, *last, context, view));
+    }
+    const ByteView code = stopped_asset(operation.subject());
+    return !code.empty() && context.has(Change::kSuspensionsLapse)
+               ? check_stop_renewal(view, context, code)
+               : kPass;
 }
 
 Outcome FreezeContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
@@ -130,7 +143,12 @@ Outcome FreezeContract::apply(const Checked<Operation>& checked, Overlay& overla
     record.set_ratify_until_ms(
         continues ? last->ratify_until_ms()
                   : after_ratification_periods(context.time, context, overlay).value);
+    const ByteView code = stopped_asset(operation.subject());
+    if (!code.empty() && context.has(Change::kSuspensionsLapse)) {
+        record.set_ratify_until_ms(ratification_deadline(overlay, context, code).value);
+    }
     store(overlay, key, record);
+    record_verdicts_of_subject(overlay, context, operation.subject());
     return {operation.subject(),
             {fact("until", freeze_end(record)),
              fact("ratify_until", TimeMs{record.ratify_until_ms()})}};

@@ -7,6 +7,9 @@
 
 namespace sanquan::contracts {
 
+// The code in "asset/<code>" or "suspension/<code>"; empty for any other subject.
+ByteView stopped_asset(ByteView subject);
+
 // Three authorities freeze anything, the authority of a sector its assets; none what it sells itself: kRoleRequired.
 Verdict require_freezer(const ReadView& view, const Context& context, ByteView subject);
 

@@ -1,6 +1,7 @@
 // LiftFreeze: by the authority that set it, while it is one; before ratification also by any member of the leading
 // group.
 #include "contracts/assets/freeze.h"
+#include "contracts/assets/record_verdicts.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
@@ -43,6 +44,7 @@ Outcome LiftFreezeContract::apply(const Checked<Operation>& checked, Overlay& ov
     auto freeze = load_existing<wire::FreezeRecord>(overlay, key);
     freeze.set_expires_ms(context.time.value);
     store(overlay, key, freeze);
+    record_verdicts_of_subject(overlay, context, operation.subject());
     return {operation.subject(), {}};
 }
 

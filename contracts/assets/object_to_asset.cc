@@ -8,6 +8,7 @@
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/standing.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/asset_code.h"
 
@@ -46,7 +47,7 @@ Verdict ObjectToAssetContract::check(const Preflighted<Operation>& stage, const 
     const std::string& code = stage.operation.asset();
     const Context& context = stage.context;
     SANQUAN_TRY_PASS(require_asset(view, code));
-    const wire::AssetRecord asset = load_asset(view, code);
+    const wire::AssetRecord asset = load_asset_now(view, stage.context, code);
     if (asset.status() != wire::ASSET_OBJECTED && !is_open_to_objection(asset.status())) {
         return refuse(Code::kAssetStatus, {fact("status", name_of(asset.status()))});
     }
@@ -62,7 +63,8 @@ Verdict ObjectToAssetContract::check(const Preflighted<Operation>& stage, const 
     if (exists(view, keys::objection(code, context.sender))) {
         return refuse(Code::kObjectionRepeated, {fact("objector", context.sender)});
     }
-    if (asset.open_objections() >= kStrangersMax && !may_object_late(view, context, code, asset)) {
+    if (!context.has(Change::kEveryObjectorHeard) && asset.open_objections() >= kStrangersMax &&
+        !may_object_late(view, context, code, asset)) {
         return refuse(Code::kObjectionLimit,
                       {fact("open_objections", std::uint64_t{asset.open_objections()})});
     }
@@ -71,7 +73,7 @@ Verdict ObjectToAssetContract::check(const Preflighted<Operation>& stage, const 
 
 Outcome ObjectToAssetContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     const std::string& code = stage.operation.asset();
-    wire::AssetRecord asset = load_asset(overlay, code);
+    wire::AssetRecord asset = load_asset_now(overlay, stage.context, code);
     if (asset.status() != wire::ASSET_OBJECTED) {
         asset.set_status_before(asset.status());
         asset.set_status(wire::ASSET_OBJECTED);

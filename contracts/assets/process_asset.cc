@@ -5,14 +5,17 @@
 // change: what was reviewed before is reviewed again.
 #include <algorithm>
 
+#include "contracts/assets/record_verdicts.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/revision.h"
 #include "contracts/rights/sources.h"
+#include "contracts/rights/standing.h"
 #include "ledger/base/limits.h"
 
 namespace sanquan::contracts {
@@ -174,8 +177,10 @@ Verdict ProcessAssetContract::check(const Preflighted<Operation>& stage, const R
 
 Outcome ProcessAssetContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     const Operation& operation = stage.operation;
-    wire::AssetRecord asset = load_asset(overlay, operation.asset());
+    wire::AssetRecord asset = load_asset_now(overlay, stage.context, operation.asset());
     note_revision(overlay, stage.context, operation.asset());
+    // A copy could otherwise shed the verdicts on its content by one trivial step.
+    inherit_verdicts(overlay, stage.context, operation.asset(), asset);
     asset.set_processings(asset.processings() + 1);
     asset.set_content(operation.steps(operation.steps_size() - 1).output());
     asset.set_stage(std::max(asset.stage(), wire::PROCESSED));
@@ -190,8 +195,10 @@ Outcome ProcessAssetContract::apply(const Checked<Operation>& stage, Overlay& ov
     record.set_operator_(stage.context.sender);
     record.set_time_ms(stage.context.time.value);
     store(overlay, keys::processing(operation.asset(), asset.processings()), record);
-    return {operation.asset(),
-            {fact("stage", name_of(asset.stage())), hex_fact("content", asset.content())}};
+    return flag_same_content(
+        overlay, stage.context,
+        {operation.asset(),
+         {fact("stage", name_of(asset.stage())), hex_fact("content", asset.content())}});
 }
 
 }  // namespace sanquan::contracts

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "contracts/assets/freeze.h"
+#include "contracts/assets/record_verdicts.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
@@ -104,6 +105,7 @@ Outcome RatifyFreezeContract::apply(const Checked<Operation>& checked, Overlay& 
         freeze.set_expires_ms(agreement.expires_ms);
     }
     store(overlay, key, freeze);
+    record_verdicts_of_subject(overlay, context, operation.subject());
     return {operation.subject(),
             {fact("agree", agreement.members), fact("quorum", quorum),
              fact("until", freeze_end(freeze))}};

@@ -1,6 +1,7 @@
 // RecordReview 审查: secrecy, security, ethics, and the review by a foreign sector whose data went
 // into the asset. A sector that stays silent for the review period leaves its review to the asset's own
 // sector, which leads (rows 63 and 73 of the mission); its word counts again as soon as it is given.
+#include "contracts/assets/record_verdicts.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
@@ -138,6 +139,7 @@ Outcome RecordReviewContract::apply(const Checked<Operation>& stage, Overlay& ov
     review.set_time_ms(stage.context.time.value);
     store(overlay, keys::review(operation.asset(), name_of(operation.kind()), operation.sector()),
           review);
+    record_content_review(overlay, stage.context, operation);
     return {operation.asset(),
             {fact("review", name_of(operation.kind())),
              fact("passed", operation.passed() ? "yes" : "no")}};

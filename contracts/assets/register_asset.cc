@@ -1,5 +1,6 @@
 // RegisterAsset 登记: gives the asset its code and starts the public notice.
 #include "contracts/assets/asset_registration.h"
+#include "contracts/assets/record_verdicts.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
@@ -56,9 +57,10 @@ Verdict RegisterAssetContract::check(const Preflighted<Operation>& stage, const 
 
 Outcome RegisterAssetContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     const Registered registered = write_registration(stage.operation, stage.context, overlay);
-    return {registered.code,
-            {fact("status", name_of(registered.asset.status())),
-             fact("notice_ends", TimeMs{registered.asset.notice_ends_ms()})}};
+    return flag_same_content(overlay, stage.context,
+                             {registered.code,
+                              {fact("status", name_of(registered.asset.status())),
+                               fact("notice_ends", TimeMs{registered.asset.notice_ends_ms()})}});
 }
 
 }  // namespace sanquan::contracts

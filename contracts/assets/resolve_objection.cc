@@ -1,5 +1,8 @@
 // ResolveObjection 异议处理: upheld ends the registration; dismissed lets it go on once no other
 // objection is open. The first decision can be appealed; the decision on an appeal is final.
+#include <algorithm>
+
+#include "contracts/assets/office_limits.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
@@ -8,6 +11,7 @@
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/standing.h"
 
 namespace sanquan::contracts {
 
@@ -54,6 +58,23 @@ void decide(wire::AssetRecord& asset, bool upheld, TimeMs appeal_ends) {
     }
 }
 
+void count_decision(Overlay& overlay, std::string_view code,
+                    const wire::ObjectionRecord& objection) {
+    const Bytes key = keys::dismissals(code);
+    auto dismissals = load<wire::DismissalsRecord>(overlay, key).value_or(wire::DismissalsRecord());
+    if (!objection.has_appeal() && objection.state() == wire::OBJECTION_DISMISSED) {
+        dismissals.set_not_appealed(dismissals.not_appealed() + 1);
+    } else if (objection.appeal().against() == wire::OBJECTION_DISMISSED &&
+               dismissals.open_appeals() > 0) {
+        dismissals.set_open_appeals(dismissals.open_appeals() - 1);
+    } else {
+        return;
+    }
+    dismissals.set_appeal_ends_ms(
+        std::max(dismissals.appeal_ends_ms(), objection.appeal_ends_ms()));
+    store(overlay, key, dismissals);
+}
+
 }  // namespace
 
 Verdict ResolveObjectionContract::preflight(const Operation& operation,
@@ -74,7 +95,9 @@ Verdict ResolveObjectionContract::check(const Preflighted<Operation>& stage, con
         holds_role(view, context, operation.objector(), wire::INFORMATISATION_AUTHORITY) &&
         holds_role(view, context, context.sender, wire::LEADING_GROUP) &&
         share_of(asset, context.sender) == 0;
-    if (!appealed && !stands_in) {
+    const bool overdue =
+        objection && replaces_silent_office(view, context, asset, TimeMs{objection->time_ms()});
+    if (!appealed && !stands_in && !overdue) {
         SANQUAN_TRY_PASS(impartial_authority(view, context, operation.asset(), asset));
     }
     // A suspension must not keep an appeal from being decided.
@@ -112,8 +135,11 @@ Outcome ResolveObjectionContract::apply(const Checked<Operation>& stage, Overlay
     }
     objection.set_state(operation.upheld() ? wire::OBJECTION_UPHELD : wire::OBJECTION_DISMISSED);
     store(overlay, key, objection);
+    if (context.has(Change::kDismissedObjectorsStopNoUse)) {
+        count_decision(overlay, operation.asset(), objection);
+    }
 
-    wire::AssetRecord asset = load_asset(overlay, operation.asset());
+    wire::AssetRecord asset = load_asset_now(overlay, stage.context, operation.asset());
     decide(asset, operation.upheld(), appeal_ends);
     store(overlay, keys::asset(operation.asset()), asset);
     Outcome outcome{operation.asset(),

@@ -1,5 +1,7 @@
 // ReviewGrading 分级审定 (GB/T 43697-2024): an authority sets the level; raising it reopens the
 // other reviews. Below what a secrecy or cyber-security authority has set goes only such a one.
+#include "contracts/assets/office_limits.h"
+#include "contracts/assets/record_verdicts.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
@@ -35,7 +37,10 @@ Verdict ReviewGradingContract::check(const Preflighted<Operation>& stage, const 
     const wire::AssetRecord asset = load_asset(view, operation.asset());
     const bool security =
         is_security_authority(view, context) && share_of(asset, context.sender) == 0;
-    if (!security && assessor(view, context, operation.asset(), asset).refused()) {
+    const bool stands_in =
+        !asset.level_reviewed() &&
+        replaces_silent_office(view, context, asset, TimeMs{asset.notice_ends_ms()});
+    if (!security && !stands_in && assessor(view, context, operation.asset(), asset).refused()) {
         return refuse(Code::kNotGradingAuthority, {fact("sender", context.sender),
                                                    fact("sector", sector_of(operation.asset()))});
     }
@@ -72,10 +77,16 @@ Outcome ReviewGradingContract::apply(const Checked<Operation>& stage, Overlay& o
     }
     asset.set_level(operation.level());
     asset.set_level_reviewed(true);
-    if (is_security_authority(overlay, stage.context)) {
+    const bool security = is_security_authority(overlay, stage.context);
+    if (security) {
         asset.set_security_level(operation.level());
     }
     store(overlay, keys::asset(operation.asset()), asset);
+    if (security) {
+        record_security_grading(overlay, stage.context, operation);
+    } else {
+        record_verdicts(overlay, stage.context, operation.asset());
+    }
     return {operation.asset(),
             {fact("level", name_of(asset.level())), fact("level_before", name_of(before))}};
 }

@@ -20,6 +20,7 @@
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/revision.h"
 #include "contracts/rights/sources.h"
+#include "contracts/rights/standing.h"
 #include "contracts/rights/use_payment.h"
 #include "ledger/model/state_keys.h"
 
@@ -186,6 +187,7 @@ Verdict TradeOwnershipContract::check(const Preflighted<Operation>& preflighted,
     if (context.has(Change::kSellerKeepsNothing)) {
         SANQUAN_TRY_PASS(check_sellers_grants(view, operation, *asset));
     }
+    SANQUAN_TRY_PASS(require_no_appeal_possible(view, context, operation.asset()));
     SANQUAN_TRY_PASS(require_currency(view, operation.price().currency()));
     return check_buyers_funds(operation, context, view);
 }

@@ -8,7 +8,9 @@
 #include "contracts/core/rules.h"
 #include "contracts/odrl/odrl_constraint.h"
 #include "contracts/rights/asset_records.h"
+#include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/sources.h"
+#include "contracts/rights/standing.h"
 #include "contracts/rights/stops.h"
 #include "ledger/base/amount.h"
 #include "ledger/model/asset_code.h"
@@ -39,7 +41,10 @@ Verdict not_certified(std::string_view code, const wire::AssetRecord& asset) {
 
 Verdict certified_record(const ReadView& view, const Context& context, std::string_view code,
                          const wire::AssetRecord& asset) {
-    const wire::AssetStatus status = status_at(asset, context.time);
+    const wire::AssetStatus status =
+        has_lapsed(view, context.time, code, asset)
+            ? status_at(load_asset_now(view, context, code), context.time)
+            : status_at(asset, context.time);
     const std::vector<Fact> facts = {fact("asset", code), fact("status", name_of(status))};
     if (status == wire::ASSET_SUSPENDED) {
         return refuse(Code::kAssetSuspended, facts);
@@ -58,7 +63,8 @@ Verdict certified_record(const ReadView& view, const Context& context, std::stri
     if (!is_certified(status)) {
         return not_certified(code, asset);
     }
-    return require_not_frozen(view, context, keys::asset(code));
+    SANQUAN_TRY_PASS(require_not_frozen(view, context, keys::asset(code)));
+    return content_not_stopped(view, context, code, asset);
 }
 
 Verdict review_in_force(const Context& context, std::string_view code,
@@ -167,7 +173,8 @@ Verdict ownership_tradable(const ReadView& view, const Context& context, std::st
                       {fact("operation", "review_grading")});
     }
     SANQUAN_TRY_PASS(no_negative_review(code, asset));
-    return sources_live(view, context, code, asset, source_grants_max);
+    SANQUAN_TRY_PASS(sources_live(view, context, code, asset, source_grants_max));
+    return no_inherited_ban(view, context, code, asset);
 }
 
 Verdict tradable(const ReadView& view, const Context& context, std::string_view code,
@@ -187,7 +194,8 @@ Verdict tradable(const ReadView& view, const Context& context, std::string_view 
     if (asset.source_class() == wire::PERSONAL_DATA && !asset.desensitised()) {
         return refuse(Code::kDesensitisingMissing, {fact("asset", code)});
     }
-    return reviews_in_force(view, context, code, asset, purposes);
+    return reviews_in_force(view, context, code, with_all_verdicts(view, context, code, asset),
+                            purposes);
 }
 
 Verdict ethics_reviewed(const ReadView& view, const Context& context, std::string_view code,
@@ -264,6 +272,9 @@ void advance_stage(Overlay& overlay, std::string_view code, wire::Stage stage) {
 
 void transfer_ownership(Overlay& overlay, std::string_view code, wire::AssetRecord asset,
                         const std::string& buyer) {
+    if (asset.status() == wire::ASSET_SUSPENDED) {  // the sale passed, so the suspension has lapsed
+        resume(asset);
+    }
     SANQUAN_ASSERT(is_certified(asset.status()));
     asset.clear_owners();
     wire::OwnershipShare& owner = *asset.add_owners();

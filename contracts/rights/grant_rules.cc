@@ -7,8 +7,10 @@
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/rights_table.h"
+#include "contracts/rights/standing.h"
 #include "contracts/rights/stops.h"
 #include "contracts/tenders/franchises.h"
 #include "ledger/codec/wire_form.h"
@@ -83,7 +85,7 @@ rights::AssetState state_of(const ReadView& view, const Context& context, std::s
 Verdict table_allows(const ReadView& view, const Context& context, const GrantLink& link,
                      wire::Action action) {
     const std::string& code = link.record.asset();
-    const wire::AssetRecord asset = load_asset(view, code);
+    const wire::AssetRecord asset = load_asset_now(view, context, code);
     const auto holder = link.record.franchise().empty() ? rights::Holder::kGrantHolder
                                                         : rights::Holder::kFranchiseGrantHolder;
     const Code answer =
@@ -92,6 +94,16 @@ Verdict table_allows(const ReadView& view, const Context& context, const GrantLi
                ? kPass
                : refuse(answer, {fact("grant", link.id), fact("action", name_of(action)),
                                  fact("asset", code), fact("level", name_of(asset.level()))});
+}
+
+Verdict may_use(const LicenseeView& view, const Context& context,
+                const std::vector<GrantLink>& chain) {
+    const wire::GrantRecord& licence = chain.front().record;
+    SANQUAN_TRY_PASS(certified(view, context, licence.asset()));
+    SANQUAN_TRY_PASS(table_allows(view, context, chain.front(), wire::USE));
+    // An order was reviewed before its delivery. Only a stop, which gives the paid time back, interrupts its licence.
+    return licence.order().empty() ? may_reach(view, context, licence.asset(), licence.holder())
+                                   : kPass;
 }
 
 template <typename Load>
@@ -215,7 +227,10 @@ Verdict grant_live(const ReadView& view, const Context& context, std::string_vie
     SANQUAN_TRY_PASS(require_grant(view, grant));
     const auto chain = term_chain(view, grant);
     SANQUAN_TRY_PASS(chain_in_force(view, context, chain));
-    return certified(view, context, chain.front().record.asset());
+    const wire::GrantRecord& record = chain.front().record;
+    return record.right() == wire::USAGE
+               ? certified(LicenseeView(view, context), context, record.asset())
+               : certified(view, context, record.asset());
 }
 
 Verdict may_act_under(const ReadView& view, const Context& context, std::string_view grant,
@@ -242,13 +257,16 @@ Verdict may_act_under(const ReadView& view, const Context& context, std::string_
     }
     const auto chain = term_chain(view, grant);
     SANQUAN_TRY_PASS(chain_in_force(view, context, chain));
+    if (action == wire::USE) {
+        return may_use(LicenseeView(view, context), context, chain);
+    }
     SANQUAN_TRY_PASS(certified(view, context, asset));
     return table_allows(view, context, chain.front(), action);
 }
 
 std::vector<wire::Action> owner_actions(const ReadView& view, const Context& context,
                                         std::string_view organisation, std::string_view asset) {
-    const wire::AssetRecord record = load_asset(view, asset);
+    const wire::AssetRecord record = load_asset_now(view, context, asset);
     const auto state = state_of(view, context, asset, record);
     const auto holder = owner_kind(view, record, organisation);
     std::vector<wire::Action> actions;
@@ -263,7 +281,7 @@ std::vector<wire::Action> owner_actions(const ReadView& view, const Context& con
 
 Verdict owner_may(const ReadView& view, const Context& context, std::string_view organisation,
                   std::string_view asset, wire::Action action) {
-    const wire::AssetRecord record = load_asset(view, asset);
+    const wire::AssetRecord record = load_asset_now(view, context, asset);
     const Code answer =
         rights::decide(wire::OWNERSHIP, action, owner_kind(view, record, organisation),
                        state_of(view, context, asset, record));

@@ -9,6 +9,7 @@
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/exclusive_scan.h"
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/reservation.h"
@@ -391,6 +392,9 @@ Verdict check_grant(const GrantRequest& request, const Context& context, const R
                                             : check_delegate(request, context, view));
     if (request.order.empty()) {
         SANQUAN_TRY_PASS(check_paid_usage(request, context, view));
+        if (terms.right() == wire::USAGE) {
+            SANQUAN_TRY_PASS(may_reach(view, context, terms.asset(), terms.holder()));
+        }
     }
     SANQUAN_TRY_PASS(check_franchise(terms, context, view));
     SANQUAN_TRY_PASS(check_holder_room(request, context, view));

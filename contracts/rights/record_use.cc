@@ -16,6 +16,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"
+#include "contracts/rights/standing.h"
 #include "contracts/rights/use_payment.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/state_market.pb.h"
@@ -145,7 +146,7 @@ Verdict RecordUseContract::check(const Preflighted<Operation>& stage, const Read
         SANQUAN_TRY_PASS(check_link(operation, context, view, link));
     }
     SANQUAN_TRY_PASS(check_purpose(operation, context, view, links.back()));
-    return check_payment(operation, chain, context, view);
+    return check_payment(operation, chain, context, LicenseeView(view, context));
 }
 
 Outcome RecordUseContract::apply(const Checked<Operation>& stage, Overlay& overlay) {

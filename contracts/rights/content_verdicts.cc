@@ -1,0 +1,177 @@
+#include "contracts/rights/content_verdicts.h"
+
+#include <algorithm>
+#include <limits>
+#include <optional>
+
+#include "contracts/core/explain.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
+#include "contracts/rights/sources.h"
+
+namespace sanquan::contracts {
+namespace {
+
+// The verdicts on the asset's content, without its own and those that spare it.
+std::optional<wire::ContentVerdictsRecord> verdicts_reaching(const ReadView& view,
+                                                             const Context& context,
+                                                             std::string_view code,
+                                                             const wire::AssetRecord& asset) {
+    if (!context.has(Change::kVerdictsFollowContent) || asset.content().empty()) {
+        return std::nullopt;
+    }
+    auto verdicts =
+        load<wire::ContentVerdictsRecord>(view, keys::content_verdicts(asset.content()));
+    if (!verdicts || verdicts->assets().empty()) {
+        return verdicts;
+    }
+    const std::uint64_t since = content_since(view, code, asset);
+    const auto spares = [&](const wire::AssetVerdict& other) {
+        return other.asset() == code ||
+               (since <= other.since_ms() && share_of(asset, other.owner()) == 0);
+    };
+    auto& others = *verdicts->mutable_assets();
+    others.erase(std::remove_if(others.begin(), others.end(), spares), others.end());
+    return verdicts;
+}
+
+void mark_negative(wire::AssetRecord& asset, wire::ReviewKind kind) {
+    wire::ReviewMark mark;
+    mark.set_kind(kind);
+    set_review(asset, mark);
+}
+
+// A product answers for its sources, except where an authority has judged the product itself to be harmless.
+void inherit_from_sources(const ReadView& view, const Context& context, std::string_view code,
+                          wire::AssetRecord& product) {
+    const auto derivation = load_existing<wire::DerivationRecord>(view, keys::derivation(code));
+    const auto sources = sources_of(view, derivation.inputs());
+    SANQUAN_ASSERT(sources.has_value());  // the derivation was refused otherwise
+    wire::Level highest = wire::GENERAL;
+    for (const wire::AggregationInput& input : *sources) {
+        wire::AssetRecord source = load_asset(view, input.asset());
+        inherit_verdicts(view, context, input.asset(), source);
+        highest = std::max(highest, source.level());
+        for (const wire::ReviewMark& mark : source.reviews()) {
+            if (mark.passed() || mark.kind() == wire::SECTOR_REVIEW) {
+                continue;
+            }
+            const std::string_view kind = name_of(mark.kind());
+            const auto own = load<wire::ReviewRecord>(view, keys::review(code, kind));
+            const auto refusal = load<wire::ReviewRecord>(view, keys::review(input.asset(), kind));
+            if (!own || (refusal && own->time_ms() <= refusal->time_ms())) {
+                mark_negative(product, mark.kind());
+            }
+        }
+    }
+    if (highest <= product.level()) {
+        return;
+    }
+    const auto downgrade = load<wire::DowngradeRecord>(view, keys::downgrade(code));
+    if (!downgrade || downgrade->sources_level() < highest) {
+        product.set_level(highest);
+    }
+}
+
+Verdict not_banned(std::string_view code, const wire::AssetRecord& asset) {
+    if (asset.level() >= wire::CORE) {
+        return refuse(Code::kLevelCore,
+                      {fact("asset", code), fact("level", name_of(asset.level()))},
+                      {fact("level_at_most", name_of(wire::IMPORTANT))});
+    }
+    return no_negative_review(code, asset);
+}
+
+}  // namespace
+
+std::uint64_t content_since(const ReadView& view, std::string_view code,
+                            const wire::AssetRecord& asset) {
+    if (asset.processings() > 0) {
+        return load_existing<wire::ProcessingRecord>(view,
+                                                     keys::processing(code, asset.processings()))
+            .time_ms();
+    }
+    const auto dataset = load<wire::DatasetRecord>(view, keys::dataset(code));
+    return dataset ? dataset->registered_ms() : std::numeric_limits<std::uint64_t>::max();
+}
+
+Verdict content_not_stopped(const ReadView& view, const Context& context, std::string_view code,
+                            const wire::AssetRecord& asset) {
+    const auto verdicts = verdicts_reaching(view, context, code, asset);
+    if (!verdicts) {
+        return kPass;
+    }
+    for (const wire::AssetVerdict& other : verdicts->assets()) {
+        const TimeMs until{std::max(other.suspended_until_ms(), other.frozen_until_ms())};
+        if (context.time < until) {
+            const bool suspended = context.time.value < other.suspended_until_ms();
+            return refuse(suspended ? Code::kAssetSuspended : Code::kSubjectFrozen,
+                          {fact("same_content_as", other.asset())}, {fact("after", until)});
+        }
+    }
+    return kPass;
+}
+
+void inherit_verdicts(const ReadView& view, const Context& context, std::string_view code,
+                      wire::AssetRecord& asset) {
+    const auto verdicts = verdicts_reaching(view, context, code, asset);
+    if (!verdicts) {
+        return;
+    }
+    asset.set_security_level(std::max(asset.security_level(), verdicts->security_level()));
+    asset.set_level(std::max(asset.level(), verdicts->security_level()));
+    if (verdicts->secrecy_negative()) {
+        mark_negative(asset, wire::SECRECY);
+    }
+    if (verdicts->security_negative()) {
+        mark_negative(asset, wire::SECURITY_REVIEW);
+    }
+    for (const wire::AssetVerdict& other : verdicts->assets()) {
+        asset.set_level(std::max(asset.level(), other.level()));
+        if (other.ethics_negative()) {
+            mark_negative(asset, wire::ETHICS);
+        }
+    }
+}
+
+wire::AssetRecord with_all_verdicts(const ReadView& view, const Context& context,
+                                    std::string_view code, wire::AssetRecord asset) {
+    inherit_verdicts(view, context, code, asset);
+    if (asset.derived() && context.has(Change::kVerdictsFollowContent)) {
+        inherit_from_sources(view, context, code, asset);
+    }
+    return asset;
+}
+
+Verdict no_inherited_ban(const ReadView& view, const Context& context, std::string_view code,
+                         const wire::AssetRecord& asset) {
+    // Nearly every sale ends here, without copying the record.
+    if (!asset.derived() && !verdicts_reaching(view, context, code, asset)) {
+        return kPass;
+    }
+    Verdict verdict = not_banned(code, with_all_verdicts(view, context, code, asset));
+    if (verdict.refused()) {
+        verdict.refusal().facts.push_back(
+            fact("because", "a verdict on the same content or on a source"));
+    }
+    return verdict;
+}
+
+Verdict may_reach(const ReadView& view, const Context& context, std::string_view code,
+                  std::string_view user) {
+    if (!context.has(Change::kVerdictsFollowContent)) {
+        return kPass;
+    }
+    const wire::AssetRecord asset = load_asset(view, code);
+    if (share_of(asset, user) > 0) {
+        return kPass;
+    }
+    SANQUAN_TRY_PASS(not_banned(code, asset));
+    if (asset.source_class() == wire::PERSONAL_DATA && !asset.desensitised()) {
+        return refuse(Code::kDesensitisingMissing, {fact("asset", code)},
+                      {fact("step", "STEP_DESENSITISING")});
+    }
+    return no_inherited_ban(view, context, code, asset);
+}
+
+}  // namespace sanquan::contracts
