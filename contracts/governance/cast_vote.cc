@@ -69,8 +69,19 @@ Verdict check_voters(const wire::ProposalRecord& proposal, const ReadView& view,
 void set_parameter(const wire::SetRuleParameter& change, const Context& context, Overlay& overlay) {
     const Bytes key = keys::parameter(change.name());
     auto record = load<wire::ParameterRecord>(overlay, key).value_or(wire::ParameterRecord());
-    add_version(record, change.value(), Height{change.activation_height()}, context.height);
-    store(overlay, key, record);
+    auto& versions = *record.mutable_versions();
+    if (change.withdraw()) {
+        versions.erase(std::remove_if(versions.begin(), versions.end(),
+                                      [&](const auto& one) { return names_version(change, one); }),
+                       versions.end());
+    } else {
+        add_version(record, change.value(), Height{change.activation_height()}, context.height);
+    }
+    if (versions.empty()) {
+        overlay.erase(key);
+    } else {
+        store(overlay, key, record);
+    }
 }
 
 // Does what the proposal says; answers what a reader of the receipt wants to know of it.

@@ -32,11 +32,37 @@ Verdict check_quorum(std::uint64_t quorum, const ReadView& view) {
                   {fact("quorum_above", members / 2), fact("quorum_at_most", quorum_max(members))});
 }
 
+Verdict check_withdrawal(const wire::SetRuleParameter& change, const ReadView& view,
+                         const Context& context) {
+    const auto record = load<wire::ParameterRecord>(view, keys::parameter(change.name()))
+                            .value_or(wire::ParameterRecord());
+    std::vector<Fact> pending;
+    for (const wire::ParameterVersion& version : record.versions()) {
+        if (version.activation_height() <= context.height.value) {
+            continue;
+        }
+        if (names_version(change, version)) {
+            return kPass;
+        }
+        pending.push_back(
+            fact("pending", std::to_string(version.value())
+                                .append(" at height ")
+                                .append(std::to_string(version.activation_height()))));
+    }
+    return refuse(
+        Code::kVersionNotPending,
+        {fact("value", change.value()), fact("activation_height", change.activation_height())},
+        std::move(pending));
+}
+
 Verdict check_parameter(const wire::SetRuleParameter& change, const ReadView& view,
                         const Context& context) {
     const auto which = find_parameter(change.name(), context.rules);
     if (!which) {
         return refuse(Code::kParameterUnknown, {fact("parameter", change.name())});
+    }
+    if (change.withdraw()) {
+        return check_withdrawal(change, view, context);
     }
     const ParameterInfo& bounds = info(*which);
     if (change.value() < bounds.least || change.value() > bounds.most) {

@@ -29,4 +29,11 @@ bool has_new_keys(const ReadView& view, const std::string& member, std::uint64_t
 Verdict check_action(const wire::SubmitProposal& proposal, const ReadView& view,
                      const Context& context);
 
+// Whether a withdrawal means this version.
+inline bool names_version(const wire::SetRuleParameter& change,
+                          const wire::ParameterVersion& version) {
+    return version.value() == change.value() &&
+           version.activation_height() == change.activation_height();
+}
+
 }  // namespace sanquan::contracts

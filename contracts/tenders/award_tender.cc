@@ -53,10 +53,15 @@ Verdict AwardTenderContract::check(const Preflighted<Operation>& preflighted,
     if (!tender) {
         return verdict;
     }
-    SANQUAN_TRY_PASS(require_organiser(view, context, *tender));
+    SANQUAN_TRY_PASS(require_organiser(view, context, operation.tender(), *tender));
     if (context.time.value < tender->terms().reveal_ends_ms()) {
         return refuse(Code::kAwardTooEarly, {fact("now", context.time)},
                       {fact("from", TimeMs{tender->terms().reveal_ends_ms()})});
+    }
+    if (context.has(Change::kTendersEnd)) {
+        if (const TimeMs last = award_deadline(view, context, *tender); context.time >= last) {
+            return refuse(Code::kAwardTooLate, {fact("now", context.time)}, {fact("before", last)});
+        }
     }
     const auto bid = load<wire::BidRecord>(view, keys::bid(operation.tender(), operation.winner()));
     if (!bid || !bid->revealed()) {

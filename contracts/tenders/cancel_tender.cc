@@ -17,7 +17,7 @@ Verdict CancelTenderContract::check(const Preflighted<Operation>& preflighted,
     const auto& [operation, context] = preflighted;
     Verdict verdict;
     const auto tender = open_tender(view, operation.tender(), verdict);
-    return tender ? require_organiser(view, context, *tender) : verdict;
+    return tender ? require_organiser(view, context, operation.tender(), *tender) : verdict;
 }
 
 Outcome CancelTenderContract::apply(const Checked<Operation>& checked, Overlay& overlay) {

@@ -61,15 +61,34 @@ std::optional<wire::TenderRecord> open_tender(const ReadView& view, ByteView id,
     return verdict.refused() ? std::nullopt : std::move(tender);
 }
 
-Verdict require_organiser(const ReadView& view, const Context& context,
+TimeMs award_deadline(const ReadView& view, const Context& context,
+                      const wire::TenderRecord& tender) {
+    return add_periods(context.chain.profile, TimeMs{tender.terms().reveal_ends_ms()},
+                       parameter(view, context, Parameter::kTenderAwardPeriods));
+}
+
+Verdict require_organiser(const ReadView& view, const Context& context, ByteView id,
                           const wire::TenderRecord& tender) {
-    if (tender.organiser() == context.sender &&
-        holds_role(view, context, context.sender, wire::SECTOR_AUTHORITY,
-                   tender.terms().sector())) {
+    const std::string& sender = context.sender;
+    const std::string& sector = tender.terms().sector();
+    const bool in_office =
+        holds_role(view, context, tender.organiser(), wire::SECTOR_AUTHORITY, sector);
+    if (in_office && tender.organiser() == sender) {
         return kPass;
     }
-    return refuse(Code::kNotOrganiser, {fact("sender", context.sender)},
-                  {fact("organiser", tender.organiser()), fact("sector", tender.terms().sector())});
+    if (!context.has(Change::kTendersEnd) ||
+        (in_office && context.time < award_deadline(view, context, tender))) {
+        return refuse(Code::kNotOrganiser, {fact("sender", sender)},
+                      {fact("organiser", tender.organiser()), fact("sector", sector)});
+    }
+    const bool is_authority = holds_role(view, context, sender, wire::SECTOR_AUTHORITY, sector) ||
+                              holds_role(view, context, sender, wire::INFORMATISATION_AUTHORITY);
+    if (is_authority && !exists(view, keys::bid(id, sender))) {
+        return kPass;
+    }
+    return refuse(Code::kNotOrganiser, {fact("sender", sender)},
+                  {fact("stand_in", "a sector or informatisation authority that has not bid"),
+                   fact("sector", sector)});
 }
 
 Verdict OpenTenderContract::preflight(const Operation& operation, const Context& /*context*/) {
