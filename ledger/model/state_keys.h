@@ -114,7 +114,8 @@ inline Bytes objection(ByteView asset, ByteView objector) {
 inline Bytes review(ByteView asset, ByteView kind, ByteView sector = {}) {
     return sector.empty() ? join({"review", asset, kind}) : join({"review", asset, kind, sector});
 }
-inline Bytes revision(ByteView asset) { return join({"revision", asset}); }
+// Sorts beside the grants, which are secret too, so that it withholds no proof that a right is absent.
+inline Bytes revision(ByteView asset) { return join({"grant-revision", asset}); }
 inline Bytes grant(ByteView id) { return join({"grant", id}); }
 // Exists only when `holder` was ever granted something on the asset.
 inline Bytes right(ByteView asset, ByteView holder) { return join({"right", asset, holder}); }

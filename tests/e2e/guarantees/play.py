@@ -93,8 +93,7 @@ class Play:
         return json.loads(self.cli("get", path, "--as", reader).stdout)
 
     def balance(self, member):
-        balances = self.get(f"/v1/balances/{member}")["balances"]
-        return sum(int(one["amount"]) for one in balances if one["currency"] == "CNY")
+        return int(self.get(f"/v1/balances/{member}")["balances"].get("CNY", 0))
 
     def member(self, name, fen=0):
         """A new company that may trade at the exchange."""
