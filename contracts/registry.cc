@@ -6,7 +6,7 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
-#include "contracts/parties/standing.h"
+#include "contracts/parties/identity.h"
 #include "contracts/quotas/open_items.h"
 
 namespace sanquan::contracts {
@@ -35,7 +35,7 @@ Refusal unsupported(const wire::Operation& operation) {
 // The rules that span many contracts. They come last, so that a contract's own refusal keeps its code.
 Verdict apply_common_rules(const wire::Operation& operation, const Outcome& outcome,
                            const Context& context, Overlay& overlay) {
-    SANQUAN_TRY_PASS(check_standing(operation, context, overlay));
+    SANQUAN_TRY_PASS(check_identities(operation, context, overlay));
     return track_open_items(operation, outcome.subject, context, overlay);
 }
 

@@ -8,8 +8,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
-#include "contracts/rights/asset_records.h"
-#include "contracts/rights/asset_rules.h"
+#include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {

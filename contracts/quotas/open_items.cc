@@ -9,8 +9,8 @@
 #include "contracts/core/rules.h"
 #include "contracts/quotas/daily_quota.h"
 #include "contracts/rights/asset_records.h"
-#include "contracts/rights/asset_rules.h"
 #include "ledger/codec/state_market.pb.h"
+#include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {

@@ -98,8 +98,31 @@ TEST_CASE("operations of a block see each other's writes", "[contracts][apply_bl
     CHECK(receipts[0].results(1).rule_version() == 1);
     fixture.state.apply(block.writes);
     CHECK(balance_of(fixture.state, "X-OW", "CNY").to_string() == "18");
-    // Balance, supply and three references: each hot key stands once.
-    CHECK(block.writes.size() == 5);
+    // Balance, supply, quota and three references: each hot key stands once.
+    CHECK(block.writes.size() == 6);
+}
+
+TEST_CASE("a batch spends the daily quota only on what it keeps", "[contracts][apply_block]") {
+    BlockFixture fixture;
+    const std::uint64_t limit =
+        default_value(info(Parameter::kOfficeRecordsPerDay), fixture.genesis.chain.profile);
+    wire::QuotaRecord quota;
+    quota.set_day((fixture.genesis.message.time_ms() + 1) / 86'400'000);
+    quota.set_records(limit - 2);
+    fixture.state.apply(
+        fixture.apply({fixture.bank({issue("X-OW", 1, "first")}, wire::ATOMIC)}).writes);
+    fixture.state.apply({{keys::quota("X-BANK"), encode(quota)}});
+    const std::vector three = {issue("X-OW", 1, "a"), issue("X-OW", 1, "b"), issue("X-OW", 1, "c")};
+    const auto block =
+        fixture.apply({fixture.bank(three, wire::ATOMIC), fixture.bank(three, wire::INDEPENDENT),
+                       fixture.bank({issue("X-OW", 1, "d")}, wire::ATOMIC)});
+    const auto receipts = receipts_of(block);
+    CHECK(code_text(receipts[0].code()) == "DAILY_QUOTA");
+    CHECK(code_text(receipts[1].results(1).code()) == "OK");
+    CHECK(code_text(receipts[1].results(2).code()) == "DAILY_QUOTA");
+    CHECK(code_text(receipts[2].code()) == "DAILY_QUOTA");
+    fixture.state.apply(block.writes);
+    CHECK(balance_of(fixture.state, "X-OW", "CNY").to_string() == "3");
 }
 
 TEST_CASE("an atomic transaction is all or nothing", "[contracts][apply_block]") {

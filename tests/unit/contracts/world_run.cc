@@ -2,6 +2,7 @@
 #include "contracts/core/rules.h"
 #include "contracts/core/wire_versions.h"
 #include "contracts/invariants/invariant.h"
+#include "contracts/quotas/daily_quota.h"
 #include "contracts/registry.h"
 #include "ledger/base/text.h"
 #include "ledger/codec/canonical.h"
@@ -67,6 +68,13 @@ Ran World::run(const std::string& sender, const std::set<std::string>& signers,
         overlay_.rollback();
         return {Code::kInvariantBreach, {}, {{"breach", *breach}}, {}};
     }
+    DailyQuota quota(context, overlay_);
+    if (const Verdict spent = is_free_of_quota(operation) ? kPass : quota.spend(changes);
+        spent.refused()) {
+        overlay_.rollback();
+        return {spent.refusal().code, {}, spent.refusal().facts, spent.refusal().would_pass};
+    }
+    quota.save();
     overlay_.commit();
     const auto& outcome = std::get<Outcome>(execution.result);
     return {Code::kOk, outcome.subject, outcome.facts, {}};

@@ -57,6 +57,23 @@ OperationEntry claim_organisation() {
              "SHA-256 of the supporting documents, hexadecimal", "所示材料的 SHA-256，十六进制"}}};
 }
 
+OperationEntry confirm_organisation() {
+    constexpr auto kExample = R"({
+        "id": "X-NEW-MEMBER", "key_ids": ["KEY-ID"],
+        "evidence": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"})";
+    return {
+        .sample = {"confirm_organisation", kInformatisation, "", kExample},
+        .command = "confirm",
+        .about = "Confirm that a company entered by an exchange holds its own keys",
+        .about_zh = "核实交易中心录入的机构确由其自身掌握密钥",
+        .fields = {
+            {"id", "id", K::kText, kMust, "The organisation", "机构编号"},
+            {"key", "key_ids", K::kTexts, kMust, "Every key id that the company's documents name",
+             "证明材料所列的全部密钥编号"},
+            {"evidence", "evidence", K::kText, kMust,
+             "SHA-256 of the supporting documents, hexadecimal", "所示材料的 SHA-256，十六进制"}}};
+}
+
 OperationEntry add_key() {
     constexpr auto kExample = R"({
         "key": {
@@ -215,9 +232,9 @@ OperationGroup org() {
     return {"org",
             "Organisations, roles, money and mandates",
             "机构、角色、资金与委托",
-            {register_organisation(), claim_organisation(), add_key(), revoke_key(),
-             set_threshold(), grant_role(), revoke_role(), issue_money(), redeem_money(),
-             grant_mandate(), revoke_mandate()}};
+            {register_organisation(), claim_organisation(), confirm_organisation(), add_key(),
+             revoke_key(), set_threshold(), grant_role(), revoke_role(), issue_money(),
+             redeem_money(), grant_mandate(), revoke_mandate()}};
 }
 
 }  // namespace sanquan::cli::groups

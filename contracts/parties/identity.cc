@@ -1,4 +1,4 @@
-#include "contracts/parties/standing.h"
+#include "contracts/parties/identity.h"
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
@@ -23,8 +23,8 @@ bool needs_co_owners(const wire::RegisterAsset& asset, const Context& context,
            holds_role(view, context, context.sender, wire::EXCHANGE);
 }
 
-Verdict check_owners_standing(const wire::RegisterAsset& asset, const Context& context,
-                              const ReadView& view) {
+Verdict check_owners_identities(const wire::RegisterAsset& asset, const Context& context,
+                                const ReadView& view) {
     const bool must_sign = needs_co_owners(asset, context, view);
     for (const wire::OwnershipShare& owner : asset.owners()) {
         const auto& id = owner.organisation();
@@ -41,16 +41,16 @@ Verdict check_owners_standing(const wire::RegisterAsset& asset, const Context& c
 
 }  // namespace
 
-Verdict check_standing(const wire::Operation& operation, const Context& context,
-                       const ReadView& view) {
+Verdict check_identities(const wire::Operation& operation, const Context& context,
+                         const ReadView& view) {
     if (operation.has_trade_ownership()) {
         return require_confirmed(view, context, operation.trade_ownership().buyer());
     }
     if (operation.has_register_asset()) {
-        return check_owners_standing(operation.register_asset(), context, view);
+        return check_owners_identities(operation.register_asset(), context, view);
     }
     if (operation.has_aggregate_assets()) {
-        return check_owners_standing(operation.aggregate_assets().output(), context, view);
+        return check_owners_identities(operation.aggregate_assets().output(), context, view);
     }
     if (operation.has_grant_right() && operation.grant_right().right() != wire::USAGE) {
         SANQUAN_TRY_PASS(require_confirmed(view, context, operation.grant_right().holder()));

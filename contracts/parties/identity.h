@@ -10,7 +10,7 @@ namespace sanquan::contracts {
 
 // Everybody who owns, sells, bids or objects by `operation` is confirmed, and co-owners signed what an exchange registers
 // for them: kPartyUnconfirmed, kOwnerSignatureMissing. The operation's own contract has accepted it.
-Verdict check_standing(const wire::Operation& operation, const Context& context,
-                       const ReadView& view);
+Verdict check_identities(const wire::Operation& operation, const Context& context,
+                         const ReadView& view);
 
 }  // namespace sanquan::contracts
