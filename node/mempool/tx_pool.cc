@@ -14,6 +14,16 @@ constexpr std::size_t kBlockOverheadBytes = 1'024;
 constexpr std::size_t kFramingBytes = 5;
 // One organisation's part of the pool's bytes.
 constexpr std::size_t kSharesOfBytes = 8;
+// SECURITY: a few senders within their quotas could fill the pool. Its last fifth is therefore kept for senders who have
+// nothing waiting or stay within a thousandth of it.
+constexpr std::size_t kReserveDivisor = 5;
+constexpr std::size_t kLightSenderDivisor = 1'000;
+
+// Whether a sender may hold `own` of `capacity` when all together hold `total`.
+bool respects_reserve(std::size_t own, std::size_t total, std::size_t capacity) {
+    return total <= capacity - (capacity / kReserveDivisor) ||
+           own <= capacity / kLightSenderDivisor;
+}
 
 }  // namespace
 
@@ -46,6 +56,11 @@ Status TxPool::find_room(const Transaction& transaction) const {
             return fail(Code::kQuotaExceeded, std::to_string(sender.waiting.size()) +
                                                   " transactions of " + name + " wait, " +
                                                   std::to_string(sender.bytes) + " bytes");
+        }
+        if (!respects_reserve(sender.waiting.size() + 1, by_id_.size() + 1, limits_.transactions) ||
+            !respects_reserve(sender.bytes + size, bytes_ + size, limits_.bytes)) {
+            return fail(Code::kPoolFull,
+                        "the remaining room is kept for senders with less waiting than " + name);
         }
     }
     return {};

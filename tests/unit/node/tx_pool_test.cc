@@ -118,3 +118,16 @@ TEST_CASE("what may no longer stand in a block leaves the pool", "[node][tx_pool
     CHECK(expired[0].octets[0] == 1);
     CHECK(pool.size() == 1);
 }
+
+TEST_CASE("senders within their quotas leave room for others", "[node][tx_pool]") {
+    const std::size_t size = GENERATE(100U, 1U << 19U);  // fills the places, then the bytes
+    TxPool pool({.transactions = 100, .bytes = 16U << 20U, .per_organisation = 40});
+    std::uint8_t id = 0;
+    for (const char* sender : {"A", "B", "C", "D", "E", "F", "G", "H"}) {
+        while (pool.add(make(id, sender, size))) {
+            ++id;
+        }
+    }
+    CHECK(pool.add(make(id, "H", size)).error().code == Code::kPoolFull);
+    CHECK(pool.add(make(id, "HONEST", size)).has_value());
+}
