@@ -191,6 +191,7 @@ paths:
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
         - {$ref: "#/components/parameters/AssetCode"}
+        - {name: only, in: query, description: "`done` leaves out refused operations, which anybody can add to a history", schema: {type: string, enum: [done]}}
         - {$ref: "#/components/parameters/Cursor"}
         - {$ref: "#/components/parameters/Limit"}
       responses:

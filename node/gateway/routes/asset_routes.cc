@@ -138,7 +138,13 @@ Result<Answer> show_history(const RouteContext& context, const Call& call,
     if (cursor && cursor->empty()) {
         return tl::unexpected(bad_cursor());
     }
-    SANQUAN_TRY_ASSIGN(const auto page, context.history->find(code, cursor.value_or(""), limit));
+    const auto only = call.parameter("only");
+    if (only && *only != "done") {
+        return fail(Code::kBadRequest, "only: write only=done, or leave it out");
+    }
+    SANQUAN_TRY_ASSIGN(const auto page,
+                       context.history->find(code, cursor.value_or(""), limit,
+                                             only ? HistoryList::kDone : HistoryList::kAll));
     json::array entries;
     HistoryReader reader(context.ledger);
     std::string next_cursor = page.next_cursor;
@@ -276,7 +282,7 @@ void add_asset_routes(Router& router, const RouteContextPtr& context) {
     };
     route("/v1/assets", {"sector", "region", "owner", "status", "cursor", "limit"}, &list_assets);
     route("/v1/assets/{code}", {}, &show_asset);
-    route("/v1/assets/{code}/history", {"cursor", "limit"}, &show_history);
+    route("/v1/assets/{code}/history", {"only", "cursor", "limit"}, &show_history);
     route("/v1/assets/{code}/provenance", {}, &show_provenance);
 }
 

@@ -14,12 +14,12 @@
 namespace sanquan::node {
 namespace {
 
-// grammar: "e" subject 0x00 height(8) transaction(4) operation(4), big-endian -> empty
+// grammar: list(1) subject 0x00 height(8) transaction(4) operation(4), big-endian -> empty
 //          "h" -> height(8)
 //          "f" -> height(8), when the node lacks the blocks below
 //          "c" -> chain id(32) version(1)
 constexpr std::size_t kPlaceBytes = 16;
-constexpr std::string_view kVersion = "3";
+constexpr std::string_view kVersion = "4";
 constexpr auto kCatchUpTime = std::chrono::milliseconds(500);
 constexpr std::uint64_t kBlocksPerBatch = 16;
 constexpr std::size_t kErasedPerBatch = 10'000;
@@ -44,7 +44,9 @@ Bytes height_bytes(Height height) {
     return bytes;
 }
 
-Bytes subject_prefix(const std::string& subject) { return "e" + subject + std::string(1, '\0'); }
+Bytes subject_prefix(HistoryList list, const std::string& subject) {
+    return static_cast<char>(list) + subject + '\0';
+}
 
 Bytes place_bytes(const HistoryPlace& place) {
     Bytes bytes;
@@ -95,11 +97,22 @@ Status HistoryIndex::index_block(Height height, KvBatch& batch) {
         for (int j = 0; j < body.operations_size(); ++j) {
             const Bytes place =
                 place_bytes({height, static_cast<std::uint32_t>(i), static_cast<std::uint32_t>(j)});
+            const auto file = [&](HistoryList list, const std::set<std::string>& subjects) {
+                for (const auto& subject : subjects) {
+                    batch.put(subject_prefix(list, subject) + place, "");
+                }
+            };
             // What a refused transaction made is gone, and its id may be given again: asset codes count up.
             const bool is_done = receipt.code() == 0 && j < receipt.results_size();
             const auto made = is_done ? made_by(receipt.results(j)) : std::set<std::string>();
-            for (const auto& subject : subjects_of(*state.view, body.operations(j), made)) {
-                batch.put(subject_prefix(subject) + place, "");
+            const auto subjects = subjects_of(*state.view, body.operations(j), made);
+            file(HistoryList::kAll, subjects);
+            if (is_done && receipt.results(j).code() == 0) {
+                file(HistoryList::kDone, subjects);
+                for (const auto& paying :
+                     payments_in(*state.view, body.operations(j), receipt.results(j))) {
+                    file(HistoryList::kPayments, subjects_of(*state.view, paying, {}));
+                }
             }
         }
     }
@@ -195,7 +208,7 @@ Status HistoryIndex::refresh() {
 }
 
 Result<HistoryPage> HistoryIndex::find(const std::string& subject, const std::string& cursor,
-                                       std::size_t limit) {
+                                       std::size_t limit, HistoryList list) {
     const auto after = from_hex(cursor);
     if (!after || (!after->empty() && after->size() != kPlaceBytes)) {
         return tl::unexpected(bad_cursor());
@@ -207,7 +220,7 @@ Result<HistoryPage> HistoryIndex::find(const std::string& subject, const std::st
     if (!is_loaded_ || !is_subject(subject)) {
         return page;
     }
-    const Bytes prefix = subject_prefix(subject);
+    const Bytes prefix = subject_prefix(list, subject);
     KvRange range;
     range.prefix = prefix;
     range.after = after->empty() ? Bytes() : prefix + *after;

@@ -23,6 +23,14 @@ struct HistoryPlace {
     std::uint32_t operation = 0;    // index in the transaction
 };
 
+// SECURITY: anybody can name an asset in a refused operation, so readers need lists that such operations stay out of.
+// The value is the first byte of the list's keys.
+enum class HistoryList : char {
+    kAll = 'e',
+    kDone = 'd',      // accepted and not rolled back
+    kPayments = 'p',  // settlements and sales of ownership among those
+};
+
 struct HistoryPage {
     std::vector<HistoryPlace> places;  // in ledger order
     std::string next_cursor;           // empty: no more
@@ -40,7 +48,7 @@ class HistoryIndex {
     // Operations that name `subject` (an id of an asset, grant, listing, order, …) or created it,
     // after `cursor`. kBadRequest (cursor), kIo, kCorrupt.
     Result<HistoryPage> find(const std::string& subject, const std::string& cursor,
-                             std::size_t limit);
+                             std::size_t limit, HistoryList list = HistoryList::kAll);
 
   private:
     // Adds what is new, unless somebody else is at it and has a long way to go.

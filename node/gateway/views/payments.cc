@@ -6,8 +6,8 @@
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/state_market.pb.h"
-#include "ledger/codec/state_party.pb.h"
 #include "ledger/model/state_keys.h"
+#include "node/gateway/views/subjects.h"
 
 namespace sanquan::node {
 namespace {
@@ -32,26 +32,6 @@ Result<std::optional<wire::OrderRecord>> settled_order(const LedgerService& ledg
     }
     SANQUAN_TRY_ASSIGN(auto order, decode<wire::OrderRecord>(*bytes, limits::kStateValueBytesMax));
     return std::optional(std::move(order));
-}
-
-// What the entry did: its own operation, or those of the draft whose last signature it is; nothing when it was refused.
-std::vector<wire::Operation> done_by(const LedgerService& ledger, const HistoryEntry& entry) {
-    const auto outcome = entry.outcome();
-    if (!outcome || outcome->code() != 0) {
-        return {};
-    }
-    if (!entry.operation().has_sign_draft()) {
-        return {entry.operation()};
-    }
-    const auto bytes =
-        ledger.state().view->get(keys::draft(entry.operation().sign_draft().draft()));
-    const auto record = bytes ? decode<wire::DraftRecord>(*bytes, limits::kStateValueBytesMax)
-                              : fail(Code::kNotFound);
-    wire::SubmitDraft terms;
-    if (!record || !terms.ParseFromString(record->draft())) {
-        return {};
-    }
-    return {terms.operations().begin(), terms.operations().end()};
 }
 
 // The payment that `operation`, which the entry did, made for `asset`, if it is one that the viewer may see.
@@ -95,7 +75,8 @@ Result<Payments> payments_of(PaymentSearch& search, HistoryIndex& history, const
     Payments payments;
     std::string cursor;
     do {
-        SANQUAN_TRY_ASSIGN(const auto page, history.find(asset, cursor, kPage));
+        SANQUAN_TRY_ASSIGN(const auto page,
+                           history.find(asset, cursor, kPage, HistoryList::kPayments));
         payments.left_off = page.indexed_from.value > 1 || page.indexed_to < search.to;
         for (const auto& place : page.places) {
             if (place.height > search.to) {
@@ -107,7 +88,9 @@ Result<Payments> payments_of(PaymentSearch& search, HistoryIndex& history, const
             }
             --search.operations_left;
             SANQUAN_TRY_ASSIGN(const auto entry, search.reader.load(place));
-            for (const auto& operation : done_by(search.ledger, entry)) {
+            const auto done = payments_in(*search.ledger.state().view, entry.operation(),
+                                          entry.outcome().value_or(wire::OperationResult()));
+            for (const auto& operation : done) {
                 SANQUAN_TRY_ASSIGN(
                     auto shown, payment(search.ledger, entry, operation, asset, sees_all, viewer));
                 if (shown) {

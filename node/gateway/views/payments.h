@@ -23,7 +23,7 @@ struct PaymentSearch {
     const LedgerService& ledger;
     const Height to;  // later payments are of another state than the graph
     HistoryReader reader;
-    std::size_t operations_left = 1'000;  // of the history, paid or not
+    std::size_t operations_left = 1'000;  // that paid
 };
 
 struct Payments {

@@ -5,11 +5,13 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 
 #include "ledger/base/limits.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
+#include "ledger/codec/state_party.pb.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::node {
@@ -90,6 +92,30 @@ std::set<std::string> subjects_of(const ReadView& view, const Message& message,
     }
     subjects.merge(assets);
     return subjects;
+}
+
+std::vector<wire::Operation> payments_in(const ReadView& view, const wire::Operation& operation,
+                                         const wire::OperationResult& result) {
+    const auto pays = [](const wire::Operation& one) {
+        return one.has_trade_ownership() || one.has_settle_order();
+    };
+    if (pays(operation)) {
+        return {operation};
+    }
+    const bool completes_draft =
+        operation.has_sign_draft() &&
+        std::any_of(result.facts().begin(), result.facts().end(),
+                    [](const auto& fact) { return fact.name() == "made"; });
+    const auto bytes =
+        completes_draft ? view.get(keys::draft(operation.sign_draft().draft())) : std::nullopt;
+    wire::DraftRecord draft;
+    wire::SubmitDraft terms;
+    std::vector<wire::Operation> payments;
+    if (bytes && draft.ParseFromString(*bytes) && terms.ParseFromString(draft.draft())) {
+        std::copy_if(terms.operations().begin(), terms.operations().end(),
+                     std::back_inserter(payments), pays);
+    }
+    return payments;
 }
 
 }  // namespace sanquan::node

@@ -109,6 +109,26 @@ TEST_CASE("a node that lacks the first blocks says that there may be more paymen
     CHECK(payments->left_off == begins_later);
 }
 
+TEST_CASE("operations that pay nothing do not use up the search for payments", "[gateway]") {
+    FakeLedger ledger;
+    add_asset(ledger.view());
+    const auto key = SigningKey::generate();
+    client::TransactionBuilder builder(ledger.chain(), "X-OTHER");
+    wire::Operation objection;
+    objection.mutable_object_to_asset()->set_asset(kPaidAsset);
+    builder.add(objection);
+    ledger.submit(client::sign_transaction(builder.build().value(), {&key}).value().raw,
+                  WaitFor::kFinal, std::chrono::seconds(1), [](const auto&) {});
+    ledger.repeat_block(3);
+    HistoryIndex history(ledger, std::make_unique<MemoryKvStore>());
+    PaymentSearch search(ledger, Height{3});
+    search.operations_left = 1;
+    CHECK_FALSE(payments_of(search, history, kPaidAsset, /*sees_all=*/true, Viewer{"X-OTHER"})
+                    .value()
+                    .left_off);
+    CHECK(history.find(kPaidAsset, "", 10).value().places.size() == 3);
+}
+
 TEST_CASE("a sale that a draft's last signature did is a payment, too", "[gateway]") {
     FakeLedger ledger;
     add_asset(ledger.view());
