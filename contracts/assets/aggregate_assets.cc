@@ -14,6 +14,7 @@
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/grant_chain.h"
 #include "contracts/rights/reservation.h"
 #include "contracts/rights/sources.h"
 #include "ledger/base/limits.h"
@@ -98,6 +99,18 @@ Verdict check_input(const wire::AggregateAssets& operation, const wire::Aggregat
     return check_licence(operation, input, view);
 }
 
+// A franchise spares the products that exist, but nobody makes new ones out of them.
+Verdict check_franchises_of_sources(const Inputs& inputs, const Context& context,
+                                    const ReadView& view) {
+    const auto sources = sources_of(view, inputs);
+    SANQUAN_ASSERT(sources.has_value());  // sources_granted() has asked
+    for (const wire::AggregationInput& source : *sources) {
+        SANQUAN_TRY_PASS(
+            chain_in_force(view, context, {{source.grant(), load_term(view, source.grant())}}));
+    }
+    return kPass;
+}
+
 // As high as the sources of every depth: an input may stand below its own since they were raised.
 Verdict check_level(const wire::AggregateAssets& operation, const ReadView& view) {
     const wire::Level highest = highest_level(view, operation.inputs());
@@ -148,6 +161,7 @@ Verdict AggregateAssetsContract::check(const Preflighted<Operation>& stage, cons
         SANQUAN_TRY_PASS(check_input(stage.operation, input, stage.context, view));
     }
     SANQUAN_TRY_PASS(sources_granted(view, stage.context, stage.operation.inputs()));
+    SANQUAN_TRY_PASS(check_franchises_of_sources(stage.operation.inputs(), stage.context, view));
     SANQUAN_TRY_PASS(check_level(stage.operation, view));
     SANQUAN_TRY_PASS(check_registration(stage.operation.output(), stage.context, view));
     return owners_agree(stage.operation.output(), stage.context, view);

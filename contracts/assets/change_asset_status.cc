@@ -1,5 +1,5 @@
 // ChangeAssetStatus: suspend, resume, cancel, refuse; by the sector's or the informatisation
-// authority, and cancellation also by all owners together, once no licence that was sold runs any more. An
+// authority, and cancellation also by the owners' majority, once no licence that was sold runs any more. An
 // authority that owns a part of the asset is an owner here: what it sold is not its to take back.
 #include "contracts/assets/office_limits.h"
 #include "contracts/assets/record_verdicts.h"
@@ -9,6 +9,7 @@
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/majority.h"
 #include "contracts/rights/standing.h"
 
 namespace sanquan::contracts {
@@ -58,7 +59,7 @@ Verdict may_change(const Context& context, const ReadView& view, std::string_vie
         return verdict;
     }
     SANQUAN_TRY_PASS(require_not_frozen(view, context, keys::asset(code)));
-    return require_owner_signatures(view, context, asset);
+    return require_majority(view, context, asset, Parameter::kDisposalMajority);
 }
 
 // Resuming a lapsed suspension still passes, and brings the stored status up to date.

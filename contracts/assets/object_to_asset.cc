@@ -8,6 +8,7 @@
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/majority.h"
 #include "contracts/rights/standing.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/asset_code.h"
@@ -59,6 +60,9 @@ Verdict ObjectToAssetContract::check(const Preflighted<Operation>& stage, const 
             Code::kNoticeEnded,
             {fact("notice_ended", TimeMs{asset.notice_ends_ms()}), fact("now", context.time)},
             is_seller ? when_unsold(view, code) : std::vector<Fact>());
+    }
+    if (is_certified(standing(asset)) && share_of(asset, context.sender) > 0) {
+        SANQUAN_TRY_PASS(require_blocking_share(view, context, asset));
     }
     if (exists(view, keys::objection(code, context.sender))) {
         return refuse(Code::kObjectionRepeated, {fact("objector", context.sender)});

@@ -13,6 +13,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/content_verdicts.h"
+#include "contracts/rights/offers.h"
 #include "contracts/rights/revision.h"
 #include "contracts/rights/sources.h"
 #include "contracts/rights/standing.h"
@@ -165,6 +166,7 @@ Verdict ProcessAssetContract::check(const Preflighted<Operation>& stage, const R
     const Context& context = stage.context;
     SANQUAN_TRY_PASS(certified(view, context, operation.asset()));
     SANQUAN_TRY_PASS(may_process(operation, context, view));
+    SANQUAN_TRY_PASS(require_no_other_offer(view, context, operation.asset()));
     SANQUAN_TRY_PASS(sources_granted(view, context, operation.asset()));
     const wire::AssetRecord asset = load_asset(view, operation.asset());
     SANQUAN_TRY_PASS(check_stage(operation, asset));

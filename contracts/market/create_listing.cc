@@ -9,10 +9,12 @@
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/market/fair_split.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/order_terms.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/offers.h"
 #include "contracts/rights/sources.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/state_asset.pb.h"
@@ -185,6 +187,7 @@ Verdict CreateListingContract::check(const Preflighted<Operation>& stage, const 
     if (operation.split_size() != 0) {
         SANQUAN_TRY_PASS(check_payees(view, context, operation));
     }
+    SANQUAN_TRY_PASS(check_fair_split(view, context, operation, context.sender, operation.price()));
     return require_new(view, keys::listing(make_id("L", context)));
 }
 
@@ -199,6 +202,8 @@ Outcome CreateListingContract::apply(const Checked<Operation>& stage, Overlay& o
     listing.set_created_ms(stage.context.time.value);
     store_acceptance_limit(overlay, listing);
     store(overlay, keys::listing(listing.id()), listing);
+    note_offer(overlay, stage.context, operation.asset(), listing.seller(),
+               TimeMs{operation.valid_until_ms()});
     use_reference(overlay, stage.context, "listing", operation.reference(), listing.id());
     return {listing.id(), {{"asset", operation.asset()}, {"status", "COMPLIANCE_CHECK"}}};
 }

@@ -6,11 +6,13 @@
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/market/fair_split.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/order_terms.h"
 #include "contracts/money/balances.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grants.h"
+#include "contracts/rights/offers.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/state_keys.h"
@@ -112,6 +114,8 @@ Verdict PlaceOrderContract::check(const Preflighted<Operation>& stage, const Rea
     SANQUAN_TRY_PASS(require_franchise(view, context, listing.sector(), listing.seller()));
     SANQUAN_TRY_PASS(require_selling_right(view, context, listing.terms(), listing.seller()));
     SANQUAN_TRY_PASS(check_agreed_price(operation, listing, view, context));
+    SANQUAN_TRY_PASS(
+        check_fair_split(view, context, listing.terms(), listing.seller(), operation.price()));
     // The licence must be grantable until the last moment at which the order may settle.
     const auto terms =
         usage_terms(listing, context.sender, TimeMs{operation.acceptance_deadline_ms()});
@@ -153,6 +157,8 @@ Outcome PlaceOrderContract::apply(const Checked<Operation>& stage, Overlay& over
         hold_negotiation(overlay, stage.context, order.id(), operation.negotiation());
     }
     store(overlay, keys::order(order.id()), order);
+    note_offer(overlay, stage.context, order.asset(), order.seller(),
+               TimeMs{order.delivery_deadline_ms()});
     use_reference(overlay, stage.context, "order", operation.client_reference(), order.id());
     return {order.id(), {{"status", "FUNDED"}, {"escrow", price_text(order.price())}}};
 }

@@ -2,11 +2,12 @@
 //
 // Open once the buyer has accepted, or when it stayed silent past the acceptance deadline. Sender: a party, an owner, the
 // exchange, or who stands in for it, so that nobody's silence locks the money or binds the owners. Only a stop of the
-// use holds it up. The parts sum to the price exactly: largest remainder, ties to the earlier share (ledger/base/amount.h).
+// use holds it up. The parts sum to the price exactly (contracts/money/portions.h).
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
+#include "contracts/market/fair_split.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/stranded_orders.h"
 #include "contracts/money/balances.h"
@@ -37,22 +38,18 @@ Verdict check_ripe(const wire::OrderRecord& order, const Context& context) {
 }
 
 // Pays every part and notes it in the order; the facts for the receipt.
-std::vector<Fact> pay_out(Overlay& overlay, wire::OrderRecord& order,
+std::vector<Fact> pay_out(Overlay& overlay, const Context& context, wire::OrderRecord& order,
                           const wire::ListingRecord& listing) {
     std::vector<Fact> facts;
     const Amount total = release_escrow(overlay, order);
     if (total.is_zero()) {
         return facts;
     }
-    std::vector<std::uint32_t> shares;
-    for (const auto& share : listing.terms().split()) {
-        shares.push_back(share.basis_points());
-    }
-    const auto parts = split_by_basis_points(total, shares);
-    SANQUAN_ASSERT(parts.has_value());  // the listing's preflight checked the sum
+    const auto parts =
+        divide_price(total, split_portions(context, listing.terms(), order.seller()));
     for (int i = 0; i < listing.terms().split_size(); ++i) {
         const auto& share = listing.terms().split(i);
-        const Amount part = (*parts)[static_cast<std::size_t>(i)];
+        const Amount part = parts[static_cast<std::size_t>(i)];
         credit(overlay, share.organisation(), order.price().currency(), part);
         auto* paid = order.add_paid();
         paid->set_part(share.part());
@@ -94,7 +91,7 @@ Verdict SettleOrderContract::check(const Preflighted<Operation>& stage, const Re
 Outcome SettleOrderContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     auto order = find_order(overlay, stage.operation.order()).record;
     const auto listing = find_listing(overlay, order.listing()).record;
-    std::vector<Fact> facts = pay_out(overlay, order, listing);
+    std::vector<Fact> facts = pay_out(overlay, stage.context, order, listing);
     const auto terms = settlement_terms(overlay, order, stage.context.time);
     order.set_usage_grant(
         write_grant({terms, order.seller(), 0, order.id()}, stage.context, overlay));

@@ -1,6 +1,6 @@
 // TradeOwnership: the owners sell a whole asset; ownership and money change hands in one operation.
 //
-// Of several owners one is named as the seller and each other signs; the price is paid out by their
+// Of several owners one is named as the seller and enough others sign; the price is paid out by their
 // shares. A share alone is not sold: the message names none, and whoever buys one would have to agree
 // with the others on every grant.
 //
@@ -18,6 +18,7 @@
 #include "contracts/money/mandate.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/majority.h"
 #include "contracts/rights/revision.h"
 #include "contracts/rights/sources.h"
 #include "contracts/rights/standing.h"
@@ -77,13 +78,14 @@ std::uint32_t share_sold(const wire::AssetRecord& asset, const wire::TradeOwners
     return sold;
 }
 
-// The seller signs or has given a mandate; the others have signed.
+// The seller signs or has given a mandate; the co-owners who signed can act.
 Verdict check_sellers(const wire::TradeOwnership& operation, const Deal& deal,
                       const wire::AssetRecord& asset, const Context& context,
                       const ReadView& view) {
     SANQUAN_TRY_PASS(require_consent(view, context, operation.seller(), Side::kSell, deal));
     for (const auto& owner : asset.owners()) {
-        if (owner.organisation() != operation.seller()) {
+        if (owner.organisation() != operation.seller() &&
+            context.signers.contains(owner.organisation())) {
             SANQUAN_TRY_PASS(require_signer(view, context, owner.organisation()));
         }
     }
@@ -154,11 +156,13 @@ Verdict TradeOwnershipContract::check(const Preflighted<Operation>& preflighted,
         return refuse(Code::kNoSuchAsset, {fact("asset", operation.asset())});
     }
     const std::uint32_t sold = share_sold(*asset, operation, context);
-    if (sold != kBasisPointsWhole) {
+    const std::uint64_t needed = asset->owners_size() == 1
+                                     ? kBasisPointsWhole
+                                     : deciding_share(view, context, Parameter::kDisposalMajority);
+    if (sold < needed) {
         return refuse(Code::kSellerNotOwner,
                       {fact("seller", operation.seller()), fact("basis_points", sold)},
-                      {fact("seller", owners_text(*asset)),
-                       fact("basis_points", static_cast<std::uint64_t>(kBasisPointsWhole))});
+                      {fact("seller", owners_text(*asset)), fact("basis_points", needed)});
     }
     if (!find_organisation(view, operation.buyer())) {
         return refuse(Code::kBuyerUnknown, {fact("buyer", operation.buyer())});
@@ -181,7 +185,8 @@ Verdict TradeOwnershipContract::check(const Preflighted<Operation>& preflighted,
     SANQUAN_TRY_PASS(
         ownership_tradable(view, context, operation.asset(), *asset, source_grants_max(*asset)));
     if (asset->derived()) {
-        SANQUAN_TRY_PASS(check_price_of_derived(operation.asset(), view));
+        SANQUAN_TRY_PASS(
+            check_price_of_derived(operation.asset(), operation.price(), context, view));
     }
     SANQUAN_TRY_PASS(check_as_signed(view, context, operation, *asset, deal.changed));
     if (context.has(Change::kSellerKeepsNothing)) {

@@ -5,6 +5,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/rights/majority.h"
 #include "contracts/rights/sources.h"
 #include "ledger/model/asset_code.h"
 
@@ -63,18 +64,7 @@ void reopen_reviews(wire::AssetRecord& asset, TimeMs now) {
 
 Verdict require_owner_signatures(const ReadView& view, const Context& context,
                                  const wire::AssetRecord& asset) {
-    for (const wire::OwnershipShare& owner : asset.owners()) {
-        const std::string& id = owner.organisation();
-        const auto record = find_organisation(view, id);
-        if (!record || record->threshold() == 0) {
-            return refuse(Code::kGrantorUnclaimed, {fact("owner", id)});
-        }
-        if (!context.signers.contains(id)) {
-            return refuse(Code::kOwnerSignatureMissing, {fact("missing_signature_of", id)});
-        }
-        SANQUAN_TRY_PASS(require_signer(view, context, id));
-    }
-    return kPass;
+    return require_majority(view, context, asset, Parameter::kOwnersMajority);
 }
 
 wire::Level highest_input_level(const ReadView& view, std::string_view code) {

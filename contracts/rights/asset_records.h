@@ -30,8 +30,7 @@ void set_review(wire::AssetRecord& asset, const wire::ReviewMark& mark);
 // ones, which have no end, stay.
 void reopen_reviews(wire::AssetRecord& asset, TimeMs now);
 
-// Passes when each owner signed the transaction; kGrantorUnclaimed names an owner that cannot,
-// kOwnerSignatureMissing one that has not.
+// Passes when the owners' ordinary majority signed the transaction (majority.h).
 Verdict require_owner_signatures(const ReadView& view, const Context& context,
                                  const wire::AssetRecord& asset);
 

@@ -39,6 +39,16 @@ std::optional<GrantLink> derivation_limit(const ReadView& view, const std::strin
 Verdict chain_in_force(const ReadView& view, const Context& context,
                        const std::vector<GrantLink>& chain);
 
+// As above, as if `running` were the sector's exclusive franchise; empty for none.
+Verdict chain_in_force(const ReadView& view, const Context& context,
+                       const std::vector<GrantLink>& chain, const std::string& running);
+
+// SECURITY: anybody can cite a grant, so a refusal names its asset only to its holder.
+inline bool may_learn_asset(const Context& context, const wire::GrantRecord& grant,
+                            std::string_view organisation) {
+    return grant.holder() == organisation || !context.has(Change::kGrantAssetToldToHolder);
+}
+
 // The time during which a grant is in force as far as grants of its own right decide it: from when
 // it was made and begins until it, or one of the same right that it rests on, ends or was revoked;
 // empty when `from` >= `until`. The loss of an operation right is not counted against usage rights,

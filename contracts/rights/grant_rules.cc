@@ -13,6 +13,7 @@
 #include "contracts/rights/standing.h"
 #include "contracts/rights/stops.h"
 #include "contracts/tenders/franchises.h"
+#include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/wire_form.h"
 #include "ledger/model/asset_code.h"
 
@@ -53,6 +54,13 @@ Verdict in_force(const ReadView& view, const Context& context, const GrantLink& 
     return refuse(Code::kFranchiseRequired,
                   {fact("grant", link.id), fact("rests_on", link.record.franchise()),
                    fact("franchise_now", running.empty() ? "none" : running)});
+}
+
+bool outlasts_operator(const ReadView& view, const Context& context,
+                       const wire::GrantRecord& licence) {
+    return parameter(view, context, Parameter::kUsageEndsWithOperation) == 0 ||
+           (context.has(Change::kPaidLicenceOutlastsSeller) && !licence.order().empty() &&
+            load_existing<wire::OrderRecord>(view, keys::order(licence.order())).has_price());
 }
 
 bool allows(const wire::GrantRecord& grant, wire::Action action) {
@@ -163,12 +171,16 @@ Verdict chain_in_force(const ReadView& view, const Context& context,
                        const std::vector<GrantLink>& chain) {
     const auto franchise =
         exclusive_franchise(view, context, sector_of(chain.front().record.asset()));
-    const std::string running = franchise ? franchise->id : std::string();
+    return chain_in_force(view, context, chain, franchise ? franchise->id : std::string());
+}
+
+Verdict chain_in_force(const ReadView& view, const Context& context,
+                       const std::vector<GrantLink>& chain, const std::string& running) {
     SANQUAN_TRY_PASS(in_force(view, context, chain.front(), running));
     for (std::size_t i = 1; i < chain.size(); ++i) {
         if (chain[i - 1].record.right() == wire::USAGE &&
             chain[i].record.right() == wire::OPERATION_MANAGEMENT &&
-            parameter(view, context, Parameter::kUsageEndsWithOperation) == 0) {
+            outlasts_operator(view, context, chain[i - 1].record)) {
             return kPass;
         }
         if (const Verdict dead = in_force(view, context, chain[i], running); dead.refused()) {
@@ -238,7 +250,7 @@ Verdict may_act_under(const ReadView& view, const Context& context, std::string_
                       Exclusivity exclusivity) {
     SANQUAN_TRY_PASS(require_grant(view, grant));
     const auto record = load_term(view, grant);
-    if (record.asset() != asset) {
+    if (record.asset() != asset && may_learn_asset(context, record, organisation)) {
         return refuse(Code::kGrantOtherAsset, {fact("grant", grant), fact("asset", record.asset())},
                       {fact("asset", asset)});
     }

@@ -12,7 +12,9 @@
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/exclusive_scan.h"
 #include "contracts/rights/grant_chain.h"
+#include "contracts/rights/offers.h"
 #include "contracts/rights/reservation.h"
+#include "contracts/rights/revenue_terms.h"
 #include "contracts/rights/revision.h"
 #include "contracts/rights/rights_table.h"
 #include "contracts/rights/sources.h"
@@ -134,7 +136,7 @@ Verdict check_delegate(const GrantRequest& request, const Context& context, cons
     const wire::GrantRight& terms = request.terms;
     SANQUAN_TRY_PASS(require_grant(view, terms.parent()));
     const auto parent = load_existing<wire::GrantRecord>(view, keys::grant(terms.parent()));
-    if (parent.asset() != terms.asset()) {
+    if (parent.asset() != terms.asset() && may_learn_asset(context, parent, request.grantor)) {
         return refuse(Code::kGrantOtherAsset,
                       {fact("parent_grant", terms.parent()), fact("asset", parent.asset())});
     }
@@ -392,6 +394,7 @@ Verdict check_grant(const GrantRequest& request, const Context& context, const R
                                             : check_delegate(request, context, view));
     if (request.order.empty()) {
         SANQUAN_TRY_PASS(check_paid_usage(request, context, view));
+        SANQUAN_TRY_PASS(check_revenue_terms(terms, context, view));
         if (terms.right() == wire::USAGE) {
             SANQUAN_TRY_PASS(may_reach(view, context, terms.asset(), terms.holder()));
         }
@@ -430,6 +433,11 @@ std::string write_grant(const GrantRequest& request, const Context& context, Ove
     grant.set_granted_ms(context.time.value);
     grant.set_order(std::string(request.order));
     store(overlay, keys::grant(id), grant);
+    write_revenue_terms(terms, id, context, overlay);
+    if (terms.right() == wire::USAGE && has_operand(terms.constraints(), "payAmount")) {
+        note_offer(overlay, context, terms.asset(), request.grantor,
+                   TimeMs{terms.valid_until_ms()});
+    }
     add_to_holder(terms, id, context, overlay);
     add_to_index(request, id, context, overlay);
     return id;

@@ -23,7 +23,7 @@ struct GrantRequest {
 Verdict preflight_grant(const wire::GrantRight& terms, const Context& context);
 
 // Whether `grantor` may grant this now: asset certified; holder registered; the grantor holds the
-// live parent grant with authority to grant, or is an owner with every owner's signature in
+// live parent grant with authority to grant, or is an owner with the owners' majority in
 // `context.signers`; scope, term, constraints, depth and sector within the parent's; no overlap
 // with exclusive grants nor with what a delivery sells; franchise respected. Usage that is paid for is a trade: outside an order the
 // asset must be tradable() for the purposes that the constraints name.

@@ -141,12 +141,14 @@ Verdict RecordUseContract::check(const Preflighted<Operation>& stage, const Read
     const auto chain = grant_chain(view, operation.grant());
     SANQUAN_TRY_PASS(may_act_under(view, context, operation.grant(), context.sender,
                                    chain.front().record.asset(), operation.action()));
+    SANQUAN_TRY_PASS(check_use_total(operation, chain, context));
+    const Operation use = per_payee(operation, chain, context);
     const auto links = counting_links(view, chain);
     for (const GrantLink& link : links) {
-        SANQUAN_TRY_PASS(check_link(operation, context, view, link));
+        SANQUAN_TRY_PASS(check_link(use, context, view, link));
     }
     SANQUAN_TRY_PASS(check_purpose(operation, context, view, links.back()));
-    return check_payment(operation, chain, context, LicenseeView(view, context));
+    return check_payment(use, chain, context, LicenseeView(view, context));
 }
 
 Outcome RecordUseContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
@@ -159,10 +161,14 @@ Outcome RecordUseContract::apply(const Checked<Operation>& stage, Overlay& overl
             add_use(operation, stage.context, links[i], overlay);
         }
     }
+    Outcome outcome{operation.grant(),
+                    {fact("used", count), fact("asset", chain.front().record.asset())}};
     if (operation.has_paid()) {
-        pay(operation, chain, stage.context, overlay);
+        const auto paid =
+            pay(per_payee(operation, chain, stage.context), chain, stage.context, overlay);
+        outcome.facts.insert(outcome.facts.end(), paid.begin(), paid.end());
     }
-    return {operation.grant(), {fact("used", count), fact("asset", chain.front().record.asset())}};
+    return outcome;
 }
 
 }  // namespace sanquan::contracts

@@ -11,15 +11,16 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"
+#include "contracts/rights/majority.h"
 #include "ledger/model/asset_code.h"
 
 namespace sanquan::contracts {
 
 namespace {
 
-bool may_revoke(const ReadView& view, const Context& context, const wire::GrantRecord& grant) {
+bool may_revoke(const ReadView& view, const Context& context, const wire::GrantRecord& grant,
+                bool is_owner) {
     const std::string& sender = context.sender;
-    const bool is_owner = owner_may(view, context, sender, grant.asset(), wire::VETO).passed();
     const bool passed_it_on = !grant.parent().empty() && sender == grant.grantor();
     if (is_owner || passed_it_on) {
         // What was sold and paid for is not taken back by those who sold it.
@@ -69,11 +70,18 @@ Verdict RevokeRightContract::check(const Preflighted<Operation>& stage, const Re
     const std::string& id = stage.operation.grant();
     SANQUAN_TRY_PASS(require_grant(view, id));
     const auto grant = load_existing<wire::GrantRecord>(view, keys::grant(id));
-    if (!may_revoke(view, stage.context, grant)) {
+    const Context& context = stage.context;
+    const bool is_owner =
+        owner_may(view, context, context.sender, grant.asset(), wire::VETO).passed();
+    if (!may_revoke(view, context, grant, is_owner)) {
         return refuse(Code::kNotRevoker,
                       {fact("sender", stage.context.sender), fact("order", grant.order())},
                       {grant.order().empty() ? fact("sender", "an owner of the asset")
                                              : fact("signature_of", "the grant's holder")});
+    }
+    if (is_owner && !context.signers.contains(grant.holder()) &&
+        !may_revoke(view, context, grant, /*is_owner=*/false)) {
+        SANQUAN_TRY_PASS(require_blocking_share(view, context, load_asset(view, grant.asset())));
     }
     if (grant.revoked_ms() != 0) {
         return refuse(Code::kGrantRevoked,

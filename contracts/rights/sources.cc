@@ -73,7 +73,9 @@ Verdict sources_granted(const ReadView& view, const Context& context,
             return refuse(Code::kBadInputs, {fact("sources", sources.size())},
                           {fact("grants_of_sources_at_most", grants_max)});
         }
-        Verdict dead = chain_in_force(view, context, chain);
+        Verdict dead = context.has(Change::kProductsOutlastFranchise)
+                           ? chain_in_force(view, context, chain, chain.front().record.franchise())
+                           : chain_in_force(view, context, chain);
         if (dead.passed()) {
             dead = certified(view, context, source.asset());
         }

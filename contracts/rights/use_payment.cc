@@ -10,6 +10,7 @@
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/payout.h"
 #include "contracts/rights/sources.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/asset_code.h"
@@ -157,45 +158,10 @@ void set_paid(wire::UsageRecord& usage, const wire::Money& sum) {
               [](const auto& a, const auto& b) { return a.currency() < b.currency(); });
 }
 
-}  // namespace
-
-Verdict check_payment(const wire::RecordUse& operation, const std::vector<GrantLink>& chain,
-                      const Context& context, const ReadView& view) {
-    if (!operation.has_paid()) {
-        return kPass;
-    }
-    SANQUAN_TRY_PASS(require_currency(view, operation.paid().currency()));
-    const Result<Payment> payment = payment_of(operation, chain, view);
-    if (!payment) {
-        return refuse(payment.error(), "paid");
-    }
-    SANQUAN_TRY_PASS(
-        require_funds(view, context.sender, make_money(operation.paid().currency(), payment->now)));
-    SANQUAN_TRY_PASS(check_sale(operation, chain, context, view));
-    return check_other_owners(chain.front().record.asset(), payees_of(chain), view);
-}
-
-Verdict check_price_of_derived(const std::string& code, const ReadView& view) {
-    return check_other_owners(code, {kOwners}, view);
-}
-
-void pay_price_of_derived(const std::string& code, const wire::Money& price, const Context& context,
-                          Overlay& overlay) {
-    const Owners others = other_owners(code, {kOwners}, overlay);
-    const Amount others_part = part_of(others, amount_of(price), context, overlay);
-    credit_owners(overlay, load_asset(overlay, code).owners(),
-                  make_money(price.currency(), *amount_of(price).minus(others_part)));
-    if (!others.empty()) {
-        credit_owners(overlay, others, make_money(price.currency(), others_part));
-    }
-}
-
-void pay(const wire::RecordUse& operation, const std::vector<GrantLink>& chain,
-         const Context& context, Overlay& overlay) {
+// Rules version 1.
+void pay_with_pooled_share(const wire::RecordUse& operation, const std::vector<GrantLink>& chain,
+                           const Context& context, Overlay& overlay) {
     const std::string& currency = operation.paid().currency();
-    const Result<Payment> payment = payment_of(operation, chain, overlay);
-    SANQUAN_ASSERT(payment.has_value());  // check_payment has asked
-    debit(overlay, context.sender, make_money(currency, payment->now));
     const std::string& code = chain.front().record.asset();
     const std::set<std::string> payees = payees_of(chain);
     const Owners others = other_owners(code, payees, overlay);
@@ -214,10 +180,135 @@ void pay(const wire::RecordUse& operation, const std::vector<GrantLink>& chain,
         const auto sum = others_part.times(payees.size());  // no more than is paid
         credit_owners(overlay, others, make_money(currency, *sum));
     }
+}
+
+Payout payout_of(const wire::RecordUse& operation, const std::vector<GrantLink>& chain) {
+    return {chain.front().record.asset(), chain.back().id, payees_of(chain), operation.paid()};
+}
+
+// The holder's own licence lies within all above it, so it alone decides the price.
+bool accepts_price(const wire::GrantRecord& licence, const wire::Money& price) {
+    UseFacts facts;
+    facts.paid = &price;
+    return std::all_of(licence.constraints().begin(), licence.constraints().end(),
+                       [&](const wire::Constraint& constraint) {
+                           return constraint.left_operand() != "payAmount" ||
+                                  evaluate(constraint, facts) == Truth::kTrue;
+                       });
+}
+
+// A total that the licence accepts, at or just above a price that it names.
+Fact acceptable_total(const wire::GrantRecord& licence, std::uint64_t payees) {
+    for (const wire::Constraint& constraint : licence.constraints()) {
+        if (constraint.left_operand() != "payAmount") {
+            continue;
+        }
+        const Amount named = Amount::parse(constraint.right_operand(0)).value_or(Amount());
+        for (const Amount each : {named, named.plus(Amount(1)).value_or(named)}) {
+            const auto total = each.times(payees);
+            if (total && accepts_price(licence, make_money(constraint.unit(), each))) {
+                return fact("paid", constraint.unit() + " " + total->to_string());
+            }
+        }
+    }
+    return fact("paid", std::to_string(payees) + " times the licence's price");
+}
+
+}  // namespace
+
+wire::RecordUse per_payee(wire::RecordUse operation, const std::vector<GrantLink>& chain,
+                          const Context& context) {
+    if (operation.has_paid() && context.has(Change::kUseNamesTotal)) {
+        const Amount each = amount_of(operation.paid()).divided_by(payees_of(chain).size());
+        operation.mutable_paid()->set_amount(each.encode());
+    }
+    return operation;
+}
+
+Verdict check_use_total(const wire::RecordUse& operation, const std::vector<GrantLink>& chain,
+                        const Context& context) {
+    const std::uint64_t payees = payees_of(chain).size();
+    if (!operation.has_paid() || payees == 1 || !context.has(Change::kUseNamesTotal)) {
+        return kPass;
+    }
+    const Amount total = amount_of(operation.paid());
+    const Amount each = total.divided_by(payees);
+    const std::string& currency = operation.paid().currency();
+    const wire::GrantRecord& licence = chain.front().record;
+    if (*each.times(payees) == total && accepts_price(licence, make_money(currency, each))) {
+        return kPass;
+    }
+    return refuse(Code::kUseTotal,
+                  {fact("paid", currency + " " + total.to_string()), fact("payees", payees)},
+                  {acceptable_total(licence, payees)});
+}
+
+Verdict check_payment(const wire::RecordUse& operation, const std::vector<GrantLink>& chain,
+                      const Context& context, const ReadView& view) {
+    if (!operation.has_paid()) {
+        return kPass;
+    }
+    if (context.has(Change::kBankBuysNothing) &&
+        holds_role(view, context, context.sender, wire::SETTLEMENT_BANK)) {
+        return refuse(
+            Code::kRolesIncompatible,
+            {fact("payer", context.sender), fact("role", keys::word(wire::SETTLEMENT_BANK))},
+            {fact("payer", "an organisation that does not issue money")});
+    }
+    SANQUAN_TRY_PASS(require_currency(view, operation.paid().currency()));
+    const Result<Payment> payment = payment_of(operation, chain, view);
+    if (!payment) {
+        return refuse(payment.error(), "paid");
+    }
+    SANQUAN_TRY_PASS(
+        require_funds(view, context.sender, make_money(operation.paid().currency(), payment->now)));
+    SANQUAN_TRY_PASS(check_sale(operation, chain, context, view));
+    if (context.has(Change::kOwnShares)) {
+        return check_payout(payout_of(operation, chain), context, view);
+    }
+    return check_other_owners(chain.front().record.asset(), payees_of(chain), view);
+}
+
+Verdict check_price_of_derived(const std::string& code, const wire::Money& price,
+                               const Context& context, const ReadView& view) {
+    if (context.has(Change::kOwnShares)) {
+        return check_payout({code, "", {kOwners}, price}, context, view);
+    }
+    return check_other_owners(code, {kOwners}, view);
+}
+
+void pay_price_of_derived(const std::string& code, const wire::Money& price, const Context& context,
+                          Overlay& overlay) {
+    if (context.has(Change::kOwnShares)) {
+        make_payout({code, "", {kOwners}, price}, context, overlay);
+        return;
+    }
+    const Owners others = other_owners(code, {kOwners}, overlay);
+    const Amount others_part = part_of(others, amount_of(price), context, overlay);
+    credit_owners(overlay, load_asset(overlay, code).owners(),
+                  make_money(price.currency(), *amount_of(price).minus(others_part)));
+    if (!others.empty()) {
+        credit_owners(overlay, others, make_money(price.currency(), others_part));
+    }
+}
+
+std::vector<Fact> pay(const wire::RecordUse& operation, const std::vector<GrantLink>& chain,
+                      const Context& context, Overlay& overlay) {
+    const std::string& currency = operation.paid().currency();
+    const Result<Payment> payment = payment_of(operation, chain, overlay);
+    SANQUAN_ASSERT(payment.has_value());  // check_payment has asked
+    debit(overlay, context.sender, make_money(currency, payment->now));
     const Bytes key = keys::use(operation.grant());
     auto usage = load_existing<wire::UsageRecord>(overlay, key);
     set_paid(usage, make_money(currency, payment->sum));
     store(overlay, key, usage);
+    if (!context.has(Change::kOwnShares)) {
+        pay_with_pooled_share(operation, chain, context, overlay);
+        return {};
+    }
+    std::vector<Fact> facts = make_payout(payout_of(operation, chain), context, overlay);
+    facts.insert(facts.begin(), fact("paid", currency + " " + payment->now.to_string()));
+    return facts;
 }
 
 }  // namespace sanquan::contracts
