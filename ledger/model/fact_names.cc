@@ -187,6 +187,8 @@ constexpr Name kNames[] = {
     {"other_owners", "其他所有权人"},
     {"owner", "所有权人"},
     {"owners", "所有权人数"},
+    {"owners_basis_points", "所有权人分成（万分比）"},
+    {"paid", "已付金额"},
     {"parameter", "参数"},
     {"parent_depth", "上级授权层数"},
     {"parent_grant", "上级授权"},
@@ -197,6 +199,7 @@ constexpr Name kNames[] = {
     {"passed", "通过"},
     {"payAmount", "付款金额"},
     {"payee", "收款方"},
+    {"payees", "收款方数量"},
     {"payer", "付款方"},
     {"pending", "待生效版本"},
     {"platform", "平台公司"},
@@ -319,6 +322,9 @@ std::string_view find(std::string_view name) {
 std::string chinese_fact_name(std::string_view name) {
     if (const auto known = find(name); !known.empty()) {
         return std::string(known);
+    }
+    if (name.starts_with("payee ")) {
+        return std::string(find("payee")).append(name.substr(name.find(' ')));
     }
     for (const auto& [ending, meaning] : kBounds) {
         if (name.ends_with(ending)) {
