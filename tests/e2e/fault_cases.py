@@ -150,10 +150,15 @@ def clocks_corrected(bin_dir):
         for node in network.nodes:
             expect(f"{node.name} stops", node.stop() == 0)
 
-        network.start()
         node = network.validators[0]
-        first = max(heights_of(network.submit(3)))
+        network.start([node])
         command = ["org", "issue-money", "--as", "settlement-bank", "--to", "X-DATA-EXCHANGE", "--money", "1:CNY"]
+        alone = network.cli("--node", node.name, *command, "--reference", "alone", "--wait", "admitted", check=False)
+        expect(f"one node cannot make a client sign for the future: {alone}", "EXPIRED" in alone.stdout + alone.stderr)
+
+        network.start([other for other in network.nodes if other is not node])
+        first = max(heights_of(network.submit(3)))
+        network.cli("--node", node.name, *command, "--reference", "confirmed")
         network.cli(*command, "--reference", "at-once")
         files = [str(network.directory / name) for name in ("written.tx", "signed.tx")]
         network.cli(*command, "--reference", "written", "--out", files[0])

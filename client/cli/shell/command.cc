@@ -128,10 +128,14 @@ Result<std::vector<client::NodeAddress>> Context::all_nodes() {
 
 TimeMs Context::ledger_time() {
     if (!ledger_time_) {
-        auto asked = all_nodes();
-        ledger_time_ = asked
-                           ? client::LedgerClient(profile_->chain, std::move(*asked)).ledger_time()
-                           : TimeMs{};
+        if (!profile()) {
+            return client::now_ms();
+        }
+        // SECURITY: --node only chooses whom to ask first. Other nodes must confirm a time ahead of the clock.
+        auto asked = profile_->nodes;
+        std::partition(asked.begin(), asked.end(),
+                       [this](const auto& address) { return address.name == node; });
+        ledger_time_ = client::LedgerClient(profile_->chain, std::move(asked)).ledger_time();
     }
     return std::max(*ledger_time_, client::now_ms());
 }
