@@ -24,6 +24,7 @@ constexpr auto kContracts = std::to_array<Registration>({
          return Gate::run<Message##Contract>(operation.field(), context, overlay);    \
      }},
 #include "contracts/operations.def"
+#include "contracts/rights/stops.h"
 #undef SANQUAN_OPERATION
 });
 
@@ -66,6 +67,7 @@ Execution execute(const wire::Operation& operation, const Context& context, Over
     }
     Execution execution{contract->rule, contract->run(operation, context, overlay)};
     if (const auto* outcome = std::get_if<Outcome>(&execution.result)) {
+        note_stops(operation, context, overlay);
         if (Verdict common = apply_common_rules(operation, *outcome, context, overlay);
             common.refused()) {
             execution.result = std::move(common.refusal());

@@ -981,6 +981,7 @@ components:
         id: {type: string}
         grant: {type: object, description: GrantRecord}
         state: {type: string, description: "OK, or the code that says why it cannot be used"}
+        effective_until_ms: {type: string, description: "The end of a paid licence that gained time while its use was stopped. Absent otherwise, and while a stop has no end."}
         rests_on: {type: array, items: {type: string}, description: ids of the grants above it}
     Node:
       type: object

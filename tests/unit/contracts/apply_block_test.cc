@@ -4,6 +4,7 @@
 #include "contracts/apply_block.h"
 
 #include "contracts/admission.h"
+#include "contracts/core/rules.h"
 #include "contracts/invariants/invariant.h"
 #include "contracts/money/balances.h"
 #include "ledger/codec/block.pb.h"
