@@ -211,7 +211,8 @@ Status Node::make_parts(const NodeConfig& config) {
                                     limits::kWeightPerBlockMax},
                         std::chrono::milliseconds(config.consensus.clock_drift_ms),
                         wall_clock,
-                        upgrade_gate()};
+                        upgrade_gate(),
+                        [this] { return directory_->mark_later_rules(posix_env()); }};
     executor_ = std::make_unique<Executor>(std::move(parts), executor_events());
     GenesisBlock genesis;
     genesis.raw = genesis_.bytes;

@@ -6,18 +6,19 @@
 namespace sanquan {
 namespace {
 
-// identity := "SQID" ‖ version 2 (4) ‖ chain (32) ‖ node (32) ‖ CRC-32C of what precedes (4)
+// identity := "SQID" ‖ version (4) ‖ chain (32) ‖ node (32) ‖ CRC-32C of what precedes (4)
 constexpr std::string_view kFile = "identity";
 constexpr std::string_view kLockFile = "lock";
 constexpr std::string_view kMagic = "SQID";
 constexpr std::uint32_t kVersion = 2;
+constexpr std::uint32_t kVersionWithLaterRules = 3;
 constexpr std::size_t kBytes = 4 + 4 + 32 + 32 + 4;
 
 std::string path_of(const std::string& directory) { return directory + "/" + std::string(kFile); }
 
-Bytes encode(const DirectoryIdentity& identity) {
+Bytes encode(const DirectoryIdentity& identity, std::uint32_t version = kVersion) {
     Bytes out(kMagic);
-    append_u32(out, kVersion);
+    append_u32(out, version);
     out.append(identity.chain.view());
     out.append(identity.node.view());
     append_u32(out, crc32c(out));
@@ -29,7 +30,8 @@ Result<DirectoryIdentity> decode(ByteView bytes) {
         crc32c(bytes.substr(0, kBytes - 4)) != load_u32(bytes.substr(kBytes - 4))) {
         return fail(Code::kCorrupt, "the identity file of the data directory is damaged");
     }
-    if (load_u32(bytes.substr(4)) != kVersion) {
+    if (const auto version = load_u32(bytes.substr(4));
+        version != kVersion && version != kVersionWithLaterRules) {
         return fail(Code::kUnsupported, "the data directory is of another version");
     }
     DirectoryIdentity identity;
@@ -74,6 +76,18 @@ Result<std::unique_ptr<DataDirectory>> DataDirectory::open(Env& env, const std::
     SANQUAN_TRY_ASSIGN(std::unique_ptr<FileLock> lock,
                        env.lock_file(path + "/" + std::string(kLockFile)));
     return std::unique_ptr<DataDirectory>(new DataDirectory(path, std::move(lock)));
+}
+
+Status DataDirectory::mark_later_rules(Env& env) {
+    if (!is_marked_) {
+        SANQUAN_TRY_ASSIGN(const DirectoryIdentity identity, read_identity(env, path_));
+        const Bytes marked = encode(identity, kVersionWithLaterRules);
+        if (read_whole_file(env, path_of(path_), kBytes) != marked) {
+            SANQUAN_TRY(write_file_atomically(env, path_, std::string(kFile), marked));
+        }
+        is_marked_ = true;
+    }
+    return {};
 }
 
 }  // namespace sanquan

@@ -30,6 +30,10 @@ class DataDirectory {
     // The identity alone, for tools; takes no lock. kDirectoryMissing, kCorrupt.
     static Result<DirectoryIdentity> read_identity(Env& env, const std::string& path);
 
+    // Raises the version of the identity file, so that the first release refuses the directory. That program knows nothing
+    // of rules versions and would apply version 1 to new blocks.
+    Status mark_later_rules(Env& env);
+
     [[nodiscard]] const std::string& path() const { return path_; }
     [[nodiscard]] std::string file(const std::string& name) const { return path_ + "/" + name; }
 
@@ -38,6 +42,7 @@ class DataDirectory {
         : path_(std::move(path)), lock_(std::move(lock)) {}
     std::string path_;
     std::unique_ptr<FileLock> lock_;
+    bool is_marked_ = false;
 };
 
 }  // namespace sanquan

@@ -35,6 +35,8 @@ struct ExecutorParts {
     std::chrono::milliseconds drift;
     std::function<TimeMs()> wall_clock;
     UpgradeGate upgrade_gate = {};
+    // Called before a state that has enacted later rules than the first is stored or used.
+    std::function<Status()> mark_later_rules = [] { return Status(); };
 };
 
 // Height 0: not a block of transactions, but the state that the genesis file says.

@@ -1,5 +1,6 @@
 // Executor, second half: making blocks durable, catching up, and putting the stores right at start.
 #include <algorithm>
+#include <limits>
 
 #include "contracts/apply_block.h"
 #include "contracts/governance/restart.h"
@@ -27,6 +28,11 @@ FinalizedBlock stored_form(const ExecutedBlock& block, const Bytes& certificate)
         stored.transactions.push_back(transaction->id);
     }
     return stored;
+}
+
+Status mark_rules(const ExecutorParts& parts, const ReadView& state) {
+    const Height end{std::numeric_limits<std::uint64_t>::max()};
+    return contracts::rules_at(state, end) == kFirstRules ? Status() : parts.mark_later_rules();
 }
 
 }  // namespace
@@ -74,7 +80,7 @@ bool Executor::commit_together(const std::vector<SharedExecution>& blocks,
     const auto began = Strand::Clock::now();
     // ORDER: the state log first, then one synced batch with everything else (D6): a crash between them leaves the
     // state ahead of the blocks, which recover() undoes.
-    Status status;
+    Status status = mark_rules(parts_, *blocks.back()->state);
     std::vector<FinalizedBlock> stored;
     for (auto next = blocks.begin(); next != blocks.end() && status; ++next) {
         status = parts_.state.commit((*next)->state);
@@ -236,6 +242,7 @@ Status Executor::recover(const GenesisBlock& genesis) {
         SANQUAN_TRY(recover_heights(genesis));
     }
     const Height height = *parts_.blocks.height();
+    SANQUAN_TRY(mark_rules(parts_, *parts_.state.head()));
     SANQUAN_TRY(contracts::check_rules_known(*parts_.state.head(), height.next()));
     SANQUAN_TRY_ASSIGN(auto head, load_stored(height, genesis));
     tree_[head->digest] = head;

@@ -83,6 +83,10 @@ def rolling_upgrade(old, new):
             network.cli("verify", voucher)
             today.cli("verify", voucher)
         stop_and_verify(network.nodes)
+        for node in network.nodes:
+            node.program = old / "sanquan-node"
+            code, output = node.verify_data()
+            expect(f"the release refuses upgraded data: {output}", code != 0 and "another version" in output)
         print(f"  {len(answers)} transactions, all accepted", flush=True)
 
 

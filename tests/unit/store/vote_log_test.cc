@@ -221,6 +221,9 @@ TEST_CASE("a data directory knows its chain and node and has one user", "[store]
         const auto held = DataDirectory::open(env, path, identity);
         REQUIRE(held.has_value());
         CHECK(DataDirectory::open(env, path, identity).error().code == Code::kDirectoryLocked);
+        CHECK(read_whole_file(env, path + "/identity", 100)->at(7) == 2);
+        REQUIRE((*held)->mark_later_rules(env));
+        CHECK(read_whole_file(env, path + "/identity", 100)->at(7) == 3);
     }
     CHECK(DataDirectory::open(env, path, identity).has_value());
     CHECK(DataDirectory::open(env, path, {ChainId{{9}}, identity.node}).error().code ==
