@@ -1,6 +1,7 @@
 #include "contracts/assets/record_verdicts.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "contracts/assets/freeze.h"
 #include "contracts/core/checks.h"
@@ -42,8 +43,9 @@ void drop_spent_verdicts(wire::ContentVerdictsRecord& verdicts, TimeMs now) {
     };
     auto& assets = *verdicts.mutable_assets();
     assets.erase(std::remove_if(assets.begin(), assets.end(), is_spent), assets.end());
-    std::stable_sort(assets.begin(), assets.end(),
-                     [](const auto& a, const auto& b) { return a.since_ms() < b.since_ms(); });
+    std::sort(assets.begin(), assets.end(), [](const auto& a, const auto& b) {
+        return std::pair(a.since_ms(), a.asset()) < std::pair(b.since_ms(), b.asset());
+    });
     if (assets.size() > kVerdictsPerContentMax) {
         assets.RemoveLast();
     }

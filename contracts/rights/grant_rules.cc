@@ -241,7 +241,8 @@ Verdict grant_live(const ReadView& view, const Context& context, std::string_vie
     SANQUAN_TRY_PASS(chain_in_force(view, context, chain));
     const wire::GrantRecord& record = chain.front().record;
     return record.right() == wire::USAGE
-               ? certified(LicenseeView(view, context), context, record.asset())
+               ? certified(LicenseeView(view, context, chain.front().record), context,
+                           record.asset())
                : certified(view, context, record.asset());
 }
 
@@ -270,7 +271,7 @@ Verdict may_act_under(const ReadView& view, const Context& context, std::string_
     const auto chain = term_chain(view, grant);
     SANQUAN_TRY_PASS(chain_in_force(view, context, chain));
     if (action == wire::USE) {
-        return may_use(LicenseeView(view, context), context, chain);
+        return may_use(LicenseeView(view, context, chain.front().record), context, chain);
     }
     SANQUAN_TRY_PASS(certified(view, context, asset));
     return table_allows(view, context, chain.front(), action);

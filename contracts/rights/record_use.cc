@@ -148,7 +148,7 @@ Verdict RecordUseContract::check(const Preflighted<Operation>& stage, const Read
         SANQUAN_TRY_PASS(check_link(use, context, view, link));
     }
     SANQUAN_TRY_PASS(check_purpose(operation, context, view, links.back()));
-    return check_payment(use, chain, context, LicenseeView(view, context));
+    return check_payment(use, chain, context, LicenseeView(view, context, chain.front().record));
 }
 
 Outcome RecordUseContract::apply(const Checked<Operation>& stage, Overlay& overlay) {

@@ -61,6 +61,9 @@ Verdict require_no_appeal_possible(const ReadView& view, const Context& context,
 }
 
 std::optional<Bytes> LicenseeView::get(ByteView key) const {
+    if (is_delivered_ && key.starts_with(keys::content_verdicts(""))) {
+        return std::nullopt;
+    }
     constexpr ByteView kAssets = "asset/";
     std::optional<Bytes> stored = state_.get(key);
     if (!stored || !key.starts_with(kAssets) ||

@@ -32,17 +32,19 @@ Verdict require_no_appeal_possible(const ReadView& view, const Context& context,
                                    std::string_view code);
 
 // The state as it applies to the holder of a licence: an asset whose use goes on is not OBJECTED.
+// A delivered licence also ignores stops under other names, because those would not give its paid time back.
 // Every rule about a use, its payment and its sources can then be asked unchanged.
 class LicenseeView final : public ReadView {
   public:
-    LicenseeView(const ReadView& state, const Context& context)
-        : state_(state), context_(context) {}
+    LicenseeView(const ReadView& state, const Context& context, const wire::GrantRecord& licence)
+        : state_(state), context_(context), is_delivered_(!licence.order().empty()) {}
 
     [[nodiscard]] std::optional<Bytes> get(ByteView key) const override;
 
   private:
     const ReadView& state_;
     const Context& context_;
+    bool is_delivered_;
 };
 
 }  // namespace sanquan::contracts

@@ -8,6 +8,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"
+#include "contracts/rights/standing.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/transaction.pb.h"
 
@@ -33,11 +34,14 @@ std::uint64_t frozen_until(const ReadView& view, const Context& context, ByteVie
 
 // When use resumes if nobody acts. A cancellation counts, because an appeal may undo it.
 std::uint64_t use_resumes(const ReadView& view, const Context& context, std::string_view code) {
-    const auto status = load_asset(view, code).status();
-    if (has_ended(status) || status == wire::ASSET_SUSPENDED || status == wire::ASSET_OBJECTED) {
-        return kUntilDecided;
+    wire::AssetRecord asset = load_asset(view, code);
+    std::uint64_t until = frozen_until(view, context, keys::asset(code));
+    if (asset.status() == wire::ASSET_SUSPENDED) {
+        until = std::max(until, suspension_end(view, code).value);
+        resume(asset);
     }
-    return frozen_until(view, context, keys::asset(code));
+    const bool objected = asset.status() == wire::ASSET_OBJECTED && !use_goes_on(view, code, asset);
+    return objected || has_ended(asset.status()) ? kUntilDecided : until;
 }
 
 // From now on the subject is stopped until `until`, which may have passed.

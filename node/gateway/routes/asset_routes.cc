@@ -3,6 +3,8 @@
 #include <boost/json/object.hpp>
 
 #include "contracts/assets/provenance.h"
+#include "contracts/rights/asset_life_cycle.h"
+#include "contracts/rights/standing.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/block.pb.h"
 #include "ledger/codec/canonical.h"
@@ -83,6 +85,15 @@ Result<wire::AssetRecord> readable_asset(const StateSnapshot& state, const std::
     return asset;
 }
 
+// Suspensions lapse and certificates expire without a change to the record.
+std::string effective_status(const StateSnapshot& state, const std::string& code,
+                             wire::AssetRecord asset) {
+    if (contracts::has_lapsed(*state.view, state.time, code, asset)) {
+        contracts::resume(asset);
+    }
+    return wire::AssetStatus_Name(contracts::status_at(asset, state.time));
+}
+
 Result<Answer> show_asset(const RouteContext& context, const Call& call,
                           const MaybeViewer& viewer) {
     const std::string& code = call.value("code");
@@ -93,6 +104,7 @@ Result<Answer> show_asset(const RouteContext& context, const Call& call,
     body["sector"] = std::string(sector_of(code));
     body["region"] = std::string(region_of(code));
     body["asset"] = to_json(asset);
+    body["effective_status"] = effective_status(state, code, asset);
     const auto dataset = load<wire::DatasetRecord>(state, keys::dataset(code));
     body["dataset"] = dataset ? json::value(to_json(*dataset)) : json::value(json::object());
     return json_answer(stamp_of(state), std::move(body));

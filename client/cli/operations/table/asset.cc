@@ -165,8 +165,12 @@ OperationEntry change_asset_status() {
             .command = "change-status",
             .about = "Suspend, resume, cancel or refuse an asset",
             .about_zh = "暂停、恢复、注销资产或拒绝登记",
-            .fields = {
-                kAsset, {"change", "change", K::kText, kMust, "Change to make", "变更"}, kReason}};
+            .fields = {kAsset,
+                       {"change", "change", K::kText, kMust, "Change to make", "变更"},
+                       kReason,
+                       {"evidence", "evidence", K::kText, kMay,
+                        "SHA-256 of the grounds, in hex; a network may require it to cancel",
+                        "依据材料的 SHA-256（十六进制）；网络可要求注销时必须提供"}}};
 }
 
 OperationEntry license_asset() {

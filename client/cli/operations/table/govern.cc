@@ -134,8 +134,8 @@ OperationEntry ratify_freeze() {
         "subject": "asset/530000S0100000001S", "expires_ms": "+30m"})";
     return {.sample = {"ratify_freeze", kLeader, "", kExample},
             .command = "ratify-freeze",
-            .about = "Leading group: ratify a freeze",
-            .about_zh = "领导小组成员：追认冻结",
+            .about = "Leading group: ratify a freeze, or a suspension (--subject suspension/CODE)",
+            .about_zh = "领导小组成员：追认冻结或暂停（--subject suspension/资产代码）",
             .fields = {{"subject", "subject", K::kText, kMust, "What is frozen", "被冻结对象"},
                        {"until", "expires_ms", K::kTime, kMust,
                         "When the freeze expires, such as +30m", "冻结至何时，如 +30m"}}};
