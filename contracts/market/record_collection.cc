@@ -6,6 +6,7 @@
 #include "contracts/core/operations.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/content_verdicts.h"
 #include "ledger/codec/state_market.pb.h"
 
 namespace sanquan::contracts {
@@ -29,7 +30,11 @@ Verdict RecordCollectionContract::check(const Preflighted<Operation>& stage, con
         return refuse(Code::kNotLiveData, {fact("asset", code), fact("real_time", "no")},
                       {fact("operation", "process_asset")});
     }
-    return kPass;
+    // Otherwise a live asset would be another name for any banned or frozen data.
+    wire::AssetRecord batch;
+    batch.set_content(stage.operation.content());
+    SANQUAN_TRY_PASS(content_not_stopped(view, stage.context, kNewcomer, batch));
+    return no_inherited_ban(view, stage.context, kNewcomer, batch);
 }
 
 Outcome RecordCollectionContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
