@@ -233,6 +233,40 @@ paths:
         "401": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
+  /v1/assets/{code}/sale:
+    get:
+      summary: What a buyer of the whole asset would get
+      description: |
+        Copy `content` and `grants` into a `trade_ownership`, and the ledger refuses it if either has changed. The dates say how
+        long grants stay on the asset after a sale; "0" means that none does. Beyond 32 grants they also count revoked ones.
+        `sold_until_ms` is for paid licences, and `grants_ending` counts the owners' own grants, which a sale ends.
+      parameters: [{$ref: "#/components/parameters/AssetCode"}]
+      responses:
+        "200":
+          description: The terms, without holders or prices
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [code, content, grants, binding, stamp]
+                properties:
+                  code: {type: string}
+                  content: {$ref: "#/components/schemas/Hex"}
+                  grants: {$ref: "#/components/schemas/Hex32"}
+                  binding: {type: boolean, description: "false under rules version 1, where a sale cannot name its terms"}
+                  revised: {type: boolean, description: "content or grants have changed since registration"}
+                  operation_until_ms: {$ref: "#/components/schemas/Number64"}
+                  usage_until_ms: {$ref: "#/components/schemas/Number64"}
+                  exclusive_until_ms: {$ref: "#/components/schemas/Number64"}
+                  sold_until_ms: {$ref: "#/components/schemas/Number64"}
+                  grants_ending: {$ref: "#/components/schemas/Number64"}
+                  open_deliveries: {type: boolean}
+                  open_exclusive_deliveries: {type: boolean}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
   /v1/rights:
     get:
       summary: Who may do what with an asset, now or at a past height

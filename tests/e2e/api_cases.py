@@ -194,6 +194,7 @@ def read_everything(api, market):
             f"/v1/transactions/{market.transaction}", f"/v1/transactions/{market.transaction}?proof=1",
             "/v1/assets", f"/v1/assets?sector={cast.SECTOR}&region=530000&owner={SELLER}&status=ASSET_CERTIFIED&limit=1",
             f"/v1/assets/{asset}", f"/v1/assets/{asset}/history", f"/v1/assets/{asset}/history?limit=1",
+            f"/v1/assets/{asset}/sale",
             f"/v1/assets/{asset}/provenance", f"/v1/rights?asset={asset}", f"/v1/rights?asset={asset}&at={height - 1}",
             f"/v1/rights?asset={asset}&holder={cast.PLATFORM}", "/v1/market/listings",
             f"/v1/market/listings?sector={cast.SECTOR}&status=LISTED", "/v1/market/orders",

@@ -8,6 +8,7 @@
 
 #include "client/cli/operations/file_digest.h"
 #include "client/cli/operations/key_registration.h"
+#include "client/cli/operations/mandate_prompt.h"
 #include "client/cli/operations/operation_examples.h"
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/send_transaction.h"
@@ -56,6 +57,9 @@ Status run_operation(Context& context, Typed typed) {
     SANQUAN_TRY(fill_content(context, typed));
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(auto* keys, context.keys());
+    if (typed.fields.command->operation == "grant_mandate") {
+        ask_mandate_limits(context, typed.fields);
+    }
     SANQUAN_TRY_ASSIGN(auto fields,
                        build_fields(*profile, registrations_in(*profile, *keys), typed.fields));
     wire::Operation operation;

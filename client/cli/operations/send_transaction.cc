@@ -3,6 +3,7 @@
 #include <CLI/CLI.hpp>
 #include <boost/json/array.hpp>
 
+#include "client/cli/operations/signing_terms.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/receipt_text.h"
 #include "client/cli/shell/signing_keys.h"
@@ -128,7 +129,10 @@ Status send_operation(Context& context, wire::Operation operation, const SendOpt
         builder.valid_until({context.ledger_time().value + kCosignedValidityMs});
     }
     builder.ledger_time(context.ledger_time()).add(std::move(operation));
-    SANQUAN_TRY_ASSIGN(const auto transaction, builder.build());
+    SANQUAN_TRY_ASSIGN(const auto built, builder.build());
+    SigningTerms terms(context, built);
+    SANQUAN_TRY_ASSIGN(const auto transaction, terms.name_sales());
+    terms.print();
     if (!options.out.empty()) {
         SANQUAN_TRY_ASSIGN(const auto partly, sign_here(context, transaction, signers));
         return write_for_signers(context, partly, options.out);

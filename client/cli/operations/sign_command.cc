@@ -6,6 +6,7 @@
 #include "client/cli/operations/document_flags.h"
 #include "client/cli/operations/operation_file.h"
 #include "client/cli/operations/send_transaction.h"
+#include "client/cli/operations/signing_terms.h"
 #include "client/cli/operations/transaction_file.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/reader.h"
@@ -43,7 +44,10 @@ Status sign(Context& context, const SignFlags& flags) {
     }
     SANQUAN_TRY_ASSIGN(const std::string document, read_input(flags.file));
     OperationFile source(profile, signing_keys(context), flags.defaults, context.ledger_time());
-    SANQUAN_TRY_ASSIGN(const auto built, source.build_line(document));
+    SANQUAN_TRY_ASSIGN(auto built, source.build_line(document));
+    SigningTerms terms(context, built.transaction);
+    SANQUAN_TRY_ASSIGN(built.transaction, terms.name_sales());
+    terms.print();
     SANQUAN_TRY_ASSIGN(const auto partly, sign_here(context, built.transaction, built.signers));
     if (!flags.out.empty()) {
         return write_for_signers(context, partly, flags.out);
@@ -93,6 +97,7 @@ Status cosign(Context& context, const CosignFlags& flags) {
     const std::string missing = missing_signers(states);
     show(context, transaction_json(transaction, states),
          transaction_text(context, transaction, states) +
+             (context.json ? "" : SigningTerms(context, transaction.body).text()) +
              (missing.empty()
                   ? context.say("Next:\n  sanquan submit ", "下一步：\n  sanquan submit ") +
                         flags.file + '\n'

@@ -10,6 +10,7 @@
 #include "client/cli/operations/operation_file.h"
 #include "client/cli/operations/operation_table.h"
 #include "client/cli/operations/send_transaction.h"
+#include "client/cli/operations/signing_terms.h"
 #include "client/cli/operations/transaction_file.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/reader.h"
@@ -173,7 +174,10 @@ Status submit_one(Context& context, const SubmitFlags& flags) {
         return submit_signed(context, flags, document);
     }
     OperationFile source(*profile, signing_keys(context), flags.defaults, context.ledger_time());
-    SANQUAN_TRY_ASSIGN(const auto built, source.build_line(document));
+    SANQUAN_TRY_ASSIGN(auto built, source.build_line(document));
+    SigningTerms terms(context, built.transaction);
+    SANQUAN_TRY_ASSIGN(built.transaction, terms.name_sales());
+    terms.print();
     SANQUAN_TRY_ASSIGN(const auto transaction,
                        sign_whole(context, built.transaction, built.signers));
     return send_transaction(context, transaction, flags.wait,
@@ -232,7 +236,10 @@ Status dry_run(Context& context, const SubmitFlags& flags) {
     SANQUAN_TRY_ASSIGN(const std::string document, read_input(flags.file));
     const auto keys_of = signing_keys(context);
     OperationFile source(*profile, keys_of, flags.defaults, context.ledger_time());
-    SANQUAN_TRY_ASSIGN(const auto built, source.build_line(document));
+    SANQUAN_TRY_ASSIGN(auto built, source.build_line(document));
+    SigningTerms terms(context, built.transaction);
+    SANQUAN_TRY_ASSIGN(built.transaction, terms.name_sales());
+    terms.print();
     SANQUAN_TRY_ASSIGN(const auto signers, keys_of(built.sender));
     SANQUAN_TRY_ASSIGN(auto signatures, cosign(built, keys_of));
     client::LedgerClient ledger(profile->chain, nodes);

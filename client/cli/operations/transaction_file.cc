@@ -95,16 +95,6 @@ bool is_by(const wire::Signature& signature, const std::vector<PublicKey>& keys,
     });
 }
 
-std::string utc_text(std::uint64_t time_ms) {
-    const auto seconds = static_cast<std::time_t>(time_ms / 1'000);
-    std::tm parts{};
-    char text[32];
-    return ::gmtime_r(&seconds, &parts) != nullptr &&
-                   std::strftime(text, sizeof text, "%Y-%m-%dT%H:%M:%SZ", &parts) > 0
-               ? text
-               : std::to_string(time_ms);
-}
-
 // What the operation does, in words, where a command of its own says it.
 std::string about(const Context& context, std::string_view operation) {
     const auto& commands = operation_commands();
@@ -115,6 +105,16 @@ std::string about(const Context& context, std::string_view operation) {
 }
 
 }  // namespace
+
+std::string utc_text(std::uint64_t time_ms) {
+    const auto seconds = static_cast<std::time_t>(time_ms / 1'000);
+    std::tm parts{};
+    char text[32];
+    return ::gmtime_r(&seconds, &parts) != nullptr &&
+                   std::strftime(text, sizeof text, "%Y-%m-%dT%H:%M:%SZ", &parts) > 0
+               ? text
+               : std::to_string(time_ms);
+}
 
 Result<Transaction> parse_transaction_text(std::string_view text, const Chain& chain) {
     const auto raw = from_hex(trimmed(text));

@@ -16,6 +16,9 @@
 
 namespace sanquan::cli {
 
+// "2030-01-31T08:00:00Z".
+std::string utc_text(std::uint64_t time_ms);
+
 // kBadHex, kWrongChain, and what decode_transaction refuses.
 Result<Transaction> parse_transaction_text(std::string_view text, const Chain& chain);
 

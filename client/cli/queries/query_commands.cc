@@ -266,6 +266,11 @@ void add_query_commands(CLI::App& app, Context& context) {
     add_query(app, context,
               {"asset", "provenance", context.say("Show an asset's provenance", "资产溯源"),
                "asset", "530000S0100000001S --json", asset_path("/provenance")});
+    add_query(app, context,
+              {"asset", "sale",
+               context.say("Show what a buyer of the asset would get",
+                           "查看买方将获得的内容及资产上的授权"),
+               "asset", "530000S0100000001S --as platform-company", asset_path("/sale")});
     add_query(
         app, context,
         {"org", "show",

@@ -17,6 +17,7 @@
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/payments.h"
 #include "node/gateway/views/receipt_json.h"
+#include "node/gateway/views/sale_view.h"
 #include "node/gateway/views/transaction_view.h"
 
 namespace sanquan::node {
@@ -282,6 +283,14 @@ Result<Answer> show_provenance(const RouteContext& context, const Call& call,
     return json_answer(graph.stamp, std::move(body));
 }
 
+Result<Answer> show_sale(const RouteContext& context, const std::string& code) {
+    const StateSnapshot state = context.ledger.state();
+    SANQUAN_TRY_ASSIGN(const auto asset, load_asset(state, code));
+    const auto block =
+        contracts::block_on(*state.view, context.ledger.chain(), state.height.next(), state.time);
+    return json_answer(stamp_of(state), sale_json(*state.view, block, code, asset));
+}
+
 }  // namespace
 
 void add_asset_routes(Router& router, const RouteContextPtr& context) {
@@ -296,6 +305,10 @@ void add_asset_routes(Router& router, const RouteContextPtr& context) {
     route("/v1/assets/{code}", {}, &show_asset);
     route("/v1/assets/{code}/history", {"only", "cursor", "limit"}, &show_history);
     route("/v1/assets/{code}/provenance", {}, &show_provenance);
+    router.add("GET", "/v1/assets/{code}/sale", {},
+               member_read(context, [context](const Call& call, const Viewer&) {
+                   return show_sale(*context, call.value("code"));
+               }));
 }
 
 }  // namespace sanquan::node

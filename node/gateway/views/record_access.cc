@@ -36,7 +36,17 @@ bool organises(const StateSnapshot& state, const std::string& tender, const View
     const auto value = state.view->get(keys::tender(tender));
     const auto record = value ? decode<wire::TenderRecord>(*value, limits::kStateValueBytesMax)
                               : fail(Code::kNotFound);
-    return record && record->organiser() == viewer.organisation;
+    if (!record || record->organiser() == viewer.organisation) {
+        return record.has_value();
+    }
+    // Whoever stands in for an organiser that has lost its role needs the bids, once they can no longer change.
+    const std::string& sector = record->terms().sector();
+    return state.time.value >= record->terms().reveal_ends_ms() &&
+           record->status() == wire::TENDER_OPEN &&
+           !has_role(state, record->organiser(), wire::SECTOR_AUTHORITY, sector) &&
+           !state.view->get(keys::bid(tender, viewer.organisation)) &&
+           (has_role(state, viewer.organisation, wire::SECTOR_AUTHORITY, sector) ||
+            has_role(state, viewer.organisation, wire::INFORMATISATION_AUTHORITY));
 }
 
 // Whether the record names the viewer, or concerns an asset that the viewer sees in full; `subject` is the id in its key.

@@ -196,25 +196,30 @@ OperationEntry redeem_money() {
 OperationEntry grant_mandate() {
     constexpr auto kExample = R"({
         "reference": "mandate-1", "broker": "X-DATA-EXCHANGE", "may_buy": true,
-        "price_max": {"currency": "CNY", "amount": "50000"}, "valid_until_ms": "+30d"})";
+        "price_max": {"currency": "CNY", "amount": "50000"},
+        "total": {"currency": "CNY", "amount": "50000"},
+        "assets": ["530000S0100000001S"], "valid_until_ms": "+30d"})";
     return {
         .sample = {"grant_mandate", kPlatform, "", kExample},
         .command = "grant-mandate",
         .about = "Let an exchange trade on your behalf: --may-buy, --may-sell or both",
         .about_zh = "委托交易中心以本方名义买卖：--may-buy、--may-sell 或两者",
-        .fields = {kReference,
-                   {"broker", "broker", K::kOrganisation, kMust, "The exchange", "受托交易中心"},
-                   {"may-buy", "may_buy", K::kFlag, kMay, "Allow buying", "可买入"},
-                   {"may-sell", "may_sell", K::kFlag, kMay, "Allow selling", "可卖出"},
-                   {"price-max", "price_max", K::kMoney, kMust, "Maximum price per operation",
-                    "单笔价格上限"},
-                   {"price-min", "price_min", K::kMoney, kMay,
-                    "Minimum price per sale (default: any price above 0)",
-                    "单笔卖出价格下限（默认大于零即可）"},
-                   {"asset", "assets", K::kTexts, kMay, "Only these assets (default: all)",
-                    "仅限这些资产（默认全部）"},
-                   {"until", "valid_until_ms", K::kTime, kMust, "End, such as +30d",
-                    "截止时间，如 +30d"}}};
+        .fields = {
+            kReference,
+            {"broker", "broker", K::kOrganisation, kMust, "The exchange", "受托交易中心"},
+            {"may-buy", "may_buy", K::kFlag, kMay, "Allow buying", "可买入"},
+            {"may-sell", "may_sell", K::kFlag, kMay, "Allow selling", "可卖出"},
+            {"price-max", "price_max", K::kMoney, kMust, "Maximum price per operation",
+             "单笔价格上限"},
+            {"total", "total", K::kMoney, kMay,
+             "Maximum of all purchases together (default: no limit)", "买入总额上限（默认不限）"},
+            {"price-min", "price_min", K::kMoney, kMay,
+             "Minimum price per sale (default: any price above 0)",
+             "单笔卖出价格下限（默认大于零即可）"},
+            {"asset", "assets", K::kTexts, kMay, "Only these assets (default: all)",
+             "仅限这些资产（默认全部）"},
+            {"until", "valid_until_ms", K::kTime, kMust, "End, such as +30d",
+             "截止时间，如 +30d"}}};
 }
 
 OperationEntry revoke_mandate() {

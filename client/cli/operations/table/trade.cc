@@ -162,6 +162,12 @@ OperationEntry trade_ownership() {
                  "Current owner (signs, or has granted a mandate)", "现所有权人（签名或已委托）"},
                 {"buyer", "buyer", K::kOrganisation, kMust,
                  "New owner (signs, or has granted a mandate)", "新所有权人（签名或已委托）"},
+                {"content", "content", K::kText, kMay,
+                 "Content that the buyer saw in `asset sale` (default: as it is now)",
+                 "买方在 `asset sale` 中所见的内容指纹（默认以当前为准）"},
+                {"grants", "grants", K::kText, kMay,
+                 "Digest of the grants that the buyer saw there (default: as they are now)",
+                 "买方所见的授权状况指纹（默认以当前为准）"},
                 {"price", "price", K::kMoney, kMust, "MINOR_UNITS:CURRENCY", "最小单位数:币种"},
                 {"reference", "client_reference", K::kText, kMust,
                  "Your own reference, unique per sender", "业务编号，同一发送方不得重复"}}};

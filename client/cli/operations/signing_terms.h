@@ -1,0 +1,43 @@
+// What a signature binds its signer to: totals, the content of a sold asset, what stays on it and what ends with the sale.
+// A node is asked about each asset. Without a node, signing still works and the text says what could not be checked.
+#pragma once
+
+#include <boost/json/object.hpp>
+#include <map>
+#include <string>
+
+#include "client/cli/shell/command.h"
+#include "client/lib/transaction_builder.h"
+
+namespace sanquan::cli {
+
+class SigningTerms {
+  public:
+    // Nodes are asked in the name of the first signer whose keys are on this machine.
+    SigningTerms(Context& context, wire::TransactionBody body);
+    SigningTerms(Context& context, const client::UnsignedTransaction& built);
+
+    // The transaction, with today's content and grants filled into the sales that need them.
+    Result<client::UnsignedTransaction> name_sales();
+
+    // The terms in words; empty if no operation binds money or ownership.
+    std::string text();
+    // Prints them to standard error, because standard output may carry signed bytes. Silent with --json.
+    void print();
+
+  private:
+    using Operations = google::protobuf::RepeatedPtrField<wire::Operation>;
+
+    const boost::json::object* look_up(const std::string& asset);
+    void name_sales(Operations& operations, bool in_draft);
+    std::string text_of(const wire::Operation& operation);
+    std::string text_of(const wire::TradeOwnership& sale);
+
+    Context& context_;
+    wire::TransactionBody body_;
+    std::map<std::string, boost::json::object>
+        sales_;  // by asset; empty if the node has no such asset
+    bool asking_ = true;
+};
+
+}  // namespace sanquan::cli
