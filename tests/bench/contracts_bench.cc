@@ -4,11 +4,11 @@
 //   trades   1,000 assets, 500 parties, one exchange with everybody's mandates; batches of 100
 //   INDEPENDENT trades,
 //            10 transactions a block; the figure counts settled trades only
+//   versions the same trades under the newest rules and under version 1, in alternating blocks
 // Figures are per second of processor time. The ceiling is what the reads and writes of those trades cost alone: the same keys got and put,
 // nothing decided.
-#include <sys/resource.h>
-
 #include <CLI/CLI.hpp>
+#include <ctime>
 #include <random>
 
 #include "contracts/apply_block.h"
@@ -28,12 +28,7 @@ namespace sanquan::bench {
 namespace {
 
 // Processor time of this process: other load on the machine does not count.
-double cpu_seconds() {
-    rusage usage{};
-    getrusage(RUSAGE_SELF, &usage);
-    return static_cast<double>(usage.ru_utime.tv_sec) +
-           static_cast<double>(usage.ru_utime.tv_usec) / 1e6;
-}
+double cpu_seconds() { return static_cast<double>(std::clock()) / CLOCKS_PER_SEC; }
 
 constexpr std::size_t kAssets = 1'000;
 constexpr std::size_t kParties = 500;
@@ -70,6 +65,7 @@ void add_party(MapView& state, std::size_t index) {
     state.values[keys::balance(id, "CNY")] = encode(balance);
     wire::MandateRecord mandate;
     mandate.set_grantor(id);
+    mandate.set_granted_ms(1);
     mandate.mutable_terms()->set_broker("X-EX");
     mandate.mutable_terms()->set_may_buy(true);
     mandate.mutable_terms()->set_may_sell(true);
@@ -95,7 +91,7 @@ void add_asset(MapView& state, std::size_t index, const std::string& owner) {
 
 class TradeBench {
   public:
-    TradeBench() {
+    explicit TradeBench(RulesVersion rules) : rules_(rules) {
         auto writes = contracts::genesis_state(genesis_);
         SANQUAN_ASSERT(writes.has_value());
         state_.values = std::move(*writes);
@@ -108,34 +104,32 @@ class TradeBench {
         }
     }
 
-    // Executes `blocks` blocks and returns settled trades a second; 0 when one was refused.
-    double run(std::size_t blocks) {
-        std::vector<std::vector<Transaction>> prepared;
-        for (std::size_t i = 0; i < blocks; ++i) {
-            prepared.push_back(make_block());
+    void run_block() {
+        const std::vector<Transaction> block = make_block();
+        std::vector<const Transaction*> pointers;
+        for (const auto& transaction : block) {
+            pointers.push_back(&transaction);
         }
+        ++blocks_;
         const double start = cpu_seconds();
-        for (std::size_t i = 0; i < blocks; ++i) {
-            std::vector<const Transaction*> pointers;
-            for (const auto& transaction : prepared[i]) {
-                pointers.push_back(&transaction);
-            }
-            const contracts::BlockContext context{genesis_.chain, Height{i + 1},
-                                                  TimeMs{genesis_.message.time_ms() + i + 1},
-                                                  kNewestRules};
-            const auto result = contracts::apply_block(context, pointers, state_);
-            SANQUAN_ASSERT(result.valid);
-            for (const Bytes& receipt : result.receipts) {
-                count_settled(receipt);
-            }
-            for (const auto& [key, value] : result.writes) {
-                state_.values[key] = value;
-            }
-            touched_ = result.writes;
+        const contracts::BlockContext context{genesis_.chain, Height{blocks_},
+                                              TimeMs{genesis_.message.time_ms() + blocks_}, rules_};
+        const auto result = contracts::apply_block(context, pointers, state_);
+        SANQUAN_ASSERT(result.valid);
+        for (const Bytes& receipt : result.receipts) {
+            count_settled(receipt);
         }
-        const double seconds = cpu_seconds() - start;
-        return settled_ == blocks * kBatchesPerBlock * kBatch
-                   ? static_cast<double>(settled_) / seconds
+        for (const auto& [key, value] : result.writes) {
+            state_.values[key] = value;
+        }
+        touched_ = result.writes;
+        seconds_ += cpu_seconds() - start;
+    }
+
+    // Settled trades a second; 0 when one was refused.
+    double rate() const {
+        return settled_ == blocks_ * kBatchesPerBlock * kBatch
+                   ? static_cast<double>(settled_) / seconds_
                    : 0;
     }
 
@@ -196,6 +190,9 @@ class TradeBench {
         }
     }
 
+    RulesVersion rules_;
+    std::uint64_t blocks_ = 0;
+    double seconds_ = 0;
     Genesis genesis_ = testing::decoded_sample();
     MapView state_;
     std::vector<std::size_t> owners_;
@@ -215,10 +212,19 @@ int main(int argc, char** argv) {
     app.add_flag("--json", json, "One JSON object per line");
     app.add_option("--blocks", blocks, "Blocks of 1,000 trades");
     CLI11_PARSE(app, argc, argv);
-    sanquan::bench::TradeBench bench;
-    const double trades = bench.run(blocks);
+    sanquan::bench::TradeBench bench(sanquan::kNewestRules);
+    sanquan::bench::TradeBench first(1);
+    for (std::size_t i = 0; i < blocks; ++i) {
+        bench.run_block();
+        first.run_block();
+    }
+    const double trades = bench.rate();
     sanquan::bench::print_figure({"ownership trades under mandates", trades, "trades/s",
                                   bench.ceiling(), "same keys, no rules"},
                                  json);
-    return trades > 0 ? 0 : 1;
+    sanquan::bench::print_figure(
+        {"the same under rules version " + std::to_string(sanquan::kNewestRules), trades,
+         "trades/s", first.rate(), "rules version 1"},
+        json);
+    return trades > 0 && first.rate() > 0 ? 0 : 1;
 }
