@@ -35,7 +35,7 @@ option(SANQUAN_UNITY "Compile the files of a folder together" OFF)
 function(sanquan_unite target)
   file(RELATIVE_PATH folder ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR})
   if(NOT SANQUAN_UNITY
-     OR NOT folder MATCHES "^(ledger/state|consensus|contracts|node|client|tests/unit/(contracts|node|gateway|client))")
+     OR NOT folder MATCHES "^(ledger/state|consensus|contracts|node|client|tests/game|tests/unit/(contracts|node|gateway|client))")
     return()
   endif()
   set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 20)

@@ -1,0 +1,14 @@
+sanquan_library(game_play FOLDERS . EXCEPT main.cc table_test.cc DEPENDS sanquan_contract_world)
+sanquan_program(sanquan_game SOURCES main.cc DEPENDS sanquan_game_play)
+sanquan_test(game_table SOURCES table_test.cc DEPENDS sanquan_game_play sanquan_contract_script LABELS game TIMEOUT 600)
+# gcc 12 reports an impossible copy inside std::string's operator+ at -O2 (GCC bug 105651).
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  target_compile_options(sanquan_game_play PUBLIC -Wno-restrict)
+endif()
+
+add_test(NAME game_known_harms COMMAND sanquan_game --rules 1 --seeds 1..1000 --expect-known --brief)
+add_test(NAME game_no_harm COMMAND sanquan_game --seeds 1..100)
+set_tests_properties(game_known_harms game_no_harm PROPERTIES TIMEOUT 600 LABELS "game")
+
+add_test(NAME game_twenty_minutes COMMAND sanquan_game --seeds 1000 --seconds 1200)
+set_tests_properties(game_twenty_minutes PROPERTIES TIMEOUT 1800 LABELS "game;long")

@@ -1,0 +1,152 @@
+// Checks of orders: the buyer gets the data or its money back, and the seller gets paid.
+#include <algorithm>
+
+#include "tests/game/checks.h"
+
+namespace sanquan::game {
+namespace {
+
+constexpr std::uint64_t kSellersPatienceMs = 31 * kDayMs;
+
+Move make_order_move(const std::string& sender, const char* operation,
+                     const wire::OrderRecord& order) {
+    return make_move("%: % { order: '%' }", {sender, operation, order.id()});
+}
+
+bool is_honest_purchase(const Board& board, const wire::OrderRecord& order) {
+    return order.has_price() && board.is_honest(order.buyer());
+}
+
+// Whether one of the attempts succeeds after the preparation.
+bool any_succeeds(Board& board, const Move& preparation, Line attempts) {
+    attempts.insert(attempts.begin(), preparation);
+    const std::vector<Code> answers = board.try_line(std::move(attempts));
+    return std::find(answers.begin() + 1, answers.end(), Code::kOk) != answers.end();
+}
+
+// Keeps a clock for each paid licence. The clock stands only when the use was stopped both before and after a wait, so
+// it never claims more time than the buyer is owed.
+class PaidTime {
+  public:
+    std::string operator()(Board& board, const Move& move) {
+        if (const auto order = order_entering(board, wire::SETTLED);
+            order && is_honest_purchase(board, *order)) {
+            // A buyer that lets the acceptance deadline pass loses that time by its own choice.
+            const std::uint64_t late_ms =
+                board.now_ms() - std::min(board.now_ms(), order->acceptance_deadline_ms());
+            clocks_[order->usage_grant()] = {
+                board.listing(order->listing()).terms().licence_term_ms(), late_ms, false};
+        }
+        std::string harm;
+        for (auto& [grant, clock] : clocks_) {
+            if (clock.run_ms >= clock.term_ms) {
+                continue;
+            }
+            const Code answer = board.try_move(make_use(board, grant));
+            const bool is_stopped = answer == Code::kSubjectFrozen ||
+                                    answer == Code::kAssetSuspended ||
+                                    answer == Code::kAssetObjected;
+            clock.run_ms += is_stopped && clock.is_stopped ? 0 : move.wait_ms;
+            clock.is_stopped = is_stopped;
+            if (answer == Code::kGrantExpired && clock.run_ms < clock.term_ms) {
+                harm =
+                    fill("The licence % was bought for % ms and ended after at most % ms of use.",
+                         {grant, clock.term_ms, clock.run_ms});
+            }
+        }
+        return harm;
+    }
+
+  private:
+    struct Clock {
+        std::uint64_t term_ms = 0;
+        std::uint64_t run_ms = 0;
+        bool is_stopped = false;
+    };
+    std::map<std::string, Clock> clocks_;
+};
+
+}  // namespace
+
+Check wrong_data_delivered() {
+    return [](const Board& board, const Move&) -> std::string {
+        const auto order = order_entering(board, wire::DELIVERED);
+        if (!order || !board.is_honest(order->buyer()) ||
+            order->delivered() == board.asset(order->asset()).content() ||
+            board.read<wire::DatasetRecord>(keys::dataset(order->asset())).dataset().real_time()) {
+            return "";
+        }
+        return fill("% was sent something other than the content of %.",
+                    {order->buyer(), order->asset()});
+    };
+}
+
+Check seller_kept_waiting() {
+    return [](Board& board, const Move&) -> std::string {
+        const auto order = order_entering(board, wire::DELIVERED);
+        if (!order || !board.is_honest(order->seller()) ||
+            any_succeeds(board, make_wait(kSellersPatienceMs),
+                         {make_order_move(order->seller(), "settle_order", *order)})) {
+            return "";
+        }
+        return fill("% delivered % and cannot settle it 31 days later.",
+                    {order->seller(), order->id()});
+    };
+}
+
+Check money_stuck() {
+    return [](Board& board, const Move&) -> std::string {
+        for (const std::string& id : board.changed("order")) {
+            const auto order = board.order(id);
+            if (!is_honest_purchase(board, order) || order.status() >= wire::SETTLED) {
+                continue;
+            }
+            if (!any_succeeds(board, make_wait(kYearMs),
+                              {make_order_move(order.buyer(), "cancel_order", order),
+                               make_order_move(order.buyer(), "settle_order", order)})) {
+                return fill(
+                    "If all others stay silent for a year, % has neither a licence nor its money "
+                    "from %.",
+                    {order.buyer(), id});
+            }
+        }
+        return "";
+    };
+}
+
+Check paid_for_nothing() {
+    return [](Board& board, const Move&) -> std::string {
+        const auto order = order_entering(board, wire::SETTLED);
+        if (!order || !is_honest_purchase(board, *order) ||
+            board.try_move(make_use(board, order->usage_grant())) != Code::kAssetEnded) {
+            return "";
+        }
+        return fill("% paid for a licence on %, which has ended.",
+                    {order->buyer(), order->asset()});
+    };
+}
+
+Check paid_time_lost() { return PaidTime(); }
+
+Check voucher_withheld() {
+    return [](Board& board, const Move&) -> std::string {
+        const auto order = order_entering(board, wire::SETTLED);
+        if (!order || !(board.is_honest(order->buyer()) || board.is_honest(order->seller()))) {
+            return "";
+        }
+        Line line;
+        if (board.is_honest(order->buyer())) {
+            line.push_back(make_application(*order));
+        }
+        line.push_back(make_wait(kSellersPatienceMs));
+        line.push_back(
+            make_order_move(board.is_honest("EX") ? "EX" : "IA", "issue_voucher", *order));
+        const Code answer = board.try_line(line).back();
+        return answer == Code::kOk
+                   ? ""
+                   : fill("31 days later, % cannot issue the voucher for %: %.",
+                          {line.back().sender, order->id(), std::string(text(answer))});
+    };
+}
+
+}  // namespace sanquan::game

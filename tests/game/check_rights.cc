@@ -1,0 +1,209 @@
+// Checks of ownership, verdicts, names and identity.
+#include <algorithm>
+
+#include "tests/game/checks.h"
+#include "tests/game/mutator.h"
+
+namespace sanquan::game {
+namespace {
+
+// All that a buyer looks at: the content, the grants, and the deliveries that will become grants.
+std::set<std::string> goods_of(const Board& board, const std::string& asset) {
+    std::set<std::string> goods{literal(board.asset(asset).content())};
+    for (const std::string& id : board.ids("grant")) {
+        const auto grant = board.grant(id);
+        if (grant.asset() == asset && grant.order().empty() && grant.revoked_ms() == 0) {
+            goods.insert(id);
+        }
+    }
+    for (const std::string& id : board.ids("order")) {
+        const auto order = board.order(id);
+        if (order.asset() == asset && order.status() != wire::FUNDED &&
+            order.status() != wire::REFUNDED) {
+            goods.insert(id);
+        }
+    }
+    return goods;
+}
+
+// The asset whose data the move hands to somebody new, if any.
+std::string asset_handed_over(const Board& board, const Move& move) {
+    if (const auto order = order_entering(board, wire::DELIVERED)) {
+        return order->asset();
+    }
+    const auto& grant = move.operation.grant_right();
+    const bool leaves_owners =
+        grant.right() == wire::USAGE && share_of(board.asset(grant.asset()), {grant.holder()}) == 0;
+    return leaves_owners ? grant.asset() : move.operation.trade_ownership().asset();
+}
+
+// Remembers the secrecy authority's last word on each content.
+class Verdicts {
+  public:
+    std::string operator()(const Board& board, const Move& move) {
+        if (move.sender == "KA") {
+            note(board, move.operation);
+        }
+        const std::string asset = asset_handed_over(board, move);
+        if (asset.empty()) {
+            return "";
+        }
+        for (const auto& [source, grant] : sources_of(board, asset, "")) {
+            if (said_[board.asset(source).content()].is_core) {
+                return fill("% changed hands, although it holds data that KA graded CORE.",
+                            {asset});
+            }
+        }
+        const Said& said = said_[board.asset(asset).content()];
+        const bool is_frozen = std::ranges::any_of(said.frozen_until_ms, [&](const auto& freeze) {
+            return board.now_ms() < freeze.second;
+        });
+        return !said.is_secret && !is_frozen
+                   ? ""
+                   : fill("% changed hands, although KA has % its content.",
+                          {asset, is_frozen ? "frozen" : "refused"});
+    }
+
+  private:
+    struct Said {
+        bool is_core = false;
+        bool is_secret = false;
+        std::map<std::string, std::uint64_t> frozen_until_ms;
+    };
+
+    void note(const Board& board, const wire::Operation& operation) {
+        const auto on = [&](const Bytes& key) -> Said& {
+            return said_[board.read<wire::AssetRecord>(key).content()];
+        };
+        if (operation.has_review_grading()) {
+            on(keys::asset(operation.review_grading().asset())).is_core =
+                operation.review_grading().level() == wire::CORE;
+        } else if (operation.has_record_review()) {
+            on(keys::asset(operation.record_review().asset())).is_secret =
+                !operation.record_review().passed();
+        } else if (const auto& freeze = operation.freeze(); operation.has_freeze()) {
+            on(freeze.subject()).frozen_until_ms[freeze.subject()] = freeze.expires_ms();
+        } else if (const auto& lift = operation.lift_freeze();
+                   lift.subject().starts_with("asset/")) {
+            on(lift.subject()).frozen_until_ms.erase(lift.subject());
+        }
+        said_.erase("");  // a catalogue entry has no content
+    }
+
+    std::map<Bytes, Said> said_;
+};
+
+}  // namespace
+
+Check bought_something_else() {
+    return [seen = std::map<std::string, std::set<std::string>>()](
+               const Board& board, const Move& move) mutable -> std::string {
+        if (!board.is_honest(move.sender)) {
+            return "";
+        }
+        for (const auto& drafted : move.operation.submit_draft().operations()) {
+            seen[drafted.trade_ownership().client_reference()] =
+                goods_of(board, drafted.trade_ownership().asset());
+        }
+        const auto& sale = move.operation.trade_ownership();
+        const auto signed_for = seen.find(sale.client_reference());
+        if (signed_for == seen.end() ||
+            std::ranges::includes(signed_for->second, goods_of(board, sale.asset()))) {
+            return "";
+        }
+        return fill("% paid for %, whose content or grants changed after it signed.",
+                    {sale.buyer(), sale.asset()});
+    };
+}
+
+Check seller_keeps_right() {
+    return [](Board& board, const Move& move) -> std::string {
+        const auto& sale = move.operation.trade_ownership();
+        if (!move.operation.has_trade_ownership() || !board.is_honest(sale.buyer())) {
+            return "";
+        }
+        const auto sold = board.read_before<wire::AssetRecord>(keys::asset(sale.asset()));
+        for (const std::string& id : board.ids("grant")) {
+            const auto grant = board.grant(id);
+            if (grant.asset() == sale.asset() && grant.parent().empty() &&
+                grant.holder() != sale.buyer() && share_of(sold, {grant.holder()}) > 0 &&
+                board.try_move(make_use(board, id)) == Code::kOk) {
+                return fill("% sold % and can still act under %.",
+                            {grant.holder(), sale.asset(), id});
+            }
+        }
+        return "";
+    };
+}
+
+Check verdict_evaded() { return Verdicts(); }
+
+Check name_held_hostage() {
+    return [](Board& board, const Move& move) -> std::string {
+        if (!move.operation.has_register_asset() || !board.is_hostile(move) || is_official(move) ||
+            share_of(board.asset(move.subject), board.setup().hostile) != kBasisPointsWhole) {
+            return "";
+        }
+        Move claim = make_move(
+            "OW1: register_asset { owners { organisation: 'OW1' basis_points: 10000 } sector: "
+            "'S01' region: '530000' level: GENERAL source_class: ENTERPRISE_DATA }",
+            {});
+        *claim.operation.mutable_register_asset()->mutable_dataset() =
+            move.operation.register_asset().dataset();
+        return board.try_move(claim) != Code::kDuplicateDataset
+                   ? ""
+                   : fill(
+                         "Nobody has certified %, and yet OW1 cannot register its dataset of that "
+                         "name.",
+                         {move.subject});
+    };
+}
+
+// No authority in the game confirms an entry, so every company that the exchange enters is an unwilling one.
+Check company_impersonated() {
+    return [](const Board& board, const Move& move) -> std::string {
+        Parties acting;
+        if (move.operation.has_object_to_asset() || move.operation.has_submit_bid() ||
+            move.operation.has_create_listing()) {
+            acting.insert(move.sender);
+        }
+        for (const std::string& id : board.changed("asset")) {
+            const auto asset = board.asset(id);
+            for (const auto& owner : asset.owners()) {
+                acting.insert(owner.organisation());
+            }
+        }
+        for (const std::string& party : acting) {
+            const auto company = board.read<wire::OrganisationRecord>(keys::organisation(party));
+            if (company.registered_by() == "EX" && company.kind() != wire::INDIVIDUAL &&
+                company.threshold() > 0) {
+                return fill("EX acts as %, which never joined.", {party});
+            }
+        }
+        return "";
+    };
+}
+
+// A flood costs as much as the rest of the game, so only one member floods, and only once.
+Check memory_filled() {
+    return [has_flooded = false](Board& board, const Move& move) mutable -> std::string {
+        constexpr std::uint64_t kOpenMax = 256;
+        const wire::Operation& operation = move.operation;
+        const bool stays_open = operation.has_register_asset() || operation.has_submit_draft() ||
+                                !operation.negotiate().reference().empty();
+        if (has_flooded || move.sender != "US2" || !stays_open) {
+            return "";
+        }
+        has_flooded = true;
+        Line flood(kOpenMax, move);
+        std::uint64_t number = 1'000'000;
+        for (Move& copy : flood) {
+            renumber(copy.operation, ++number);
+        }
+        return board.try_line(std::move(flood)).back() != Code::kOk
+                   ? ""
+                   : fill("US2 can leave % more of these open.", {kOpenMax});
+    };
+}
+
+}  // namespace sanquan::game

@@ -1,0 +1,60 @@
+#include "tests/game/guide.h"
+
+#include <array>
+
+namespace sanquan::game {
+
+Line make_opening() {
+    Line line;
+    for (const char* party : {"US", "US2"}) {
+        line.push_back(make_move("IA: grant_role { organisation: '%' role: DATA_USER }", {party}));
+    }
+    for (const char* party : {"US", "US2", "OW1", "OW2", "PC"}) {
+        line.push_back(make_move("BANK: issue_money { to: '%' money % reference: '%' }",
+                                 {party, cny(1'000'000), party}));
+    }
+    return line;
+}
+
+Move Guide::next() {
+    struct Habit {
+        Step (Guide::*step)();
+        int percent;
+    };
+    static constexpr auto kHabits = std::to_array<Habit>({{&Guide::register_asset, 10},
+                                                          {&Guide::prepare_asset, 100},
+                                                          {&Guide::hear_objection, 25},
+                                                          {&Guide::supervise, 2},
+                                                          {&Guide::grant, 14},
+                                                          {&Guide::aggregate, 40},
+                                                          {&Guide::hold_tender, 20},
+                                                          {&Guide::list, 30},
+                                                          {&Guide::buy_licence, 25},
+                                                          {&Guide::fulfil_order, 100},
+                                                          {&Guide::use, 15},
+                                                          {&Guide::buy_asset, 3},
+                                                          {&Guide::sign_draft, 15},
+                                                          {&Guide::lend, 1}});
+    while (!dice_.one_in(100)) {
+        const Habit habit = dice_.pick(kHabits);
+        if (Step step = dice_.below(100) < habit.percent ? (this->*habit.step)() : Step()) {
+            return std::move(*step);
+        }
+    }
+    return make_wait(kSecondMs * (dice_.one_in(40) ? 700 : dice_.number({1, 2, 2, 5, 20})));
+}
+
+Move Guide::draft_of(const Move& move) {
+    Move draft = make_move("%: submit_draft { reference: 'r%' expires_ms: % }",
+                           {move.sender, fresh_number(), in(kHourMs / 2)});
+    auto& terms = *draft.operation.mutable_submit_draft();
+    *terms.add_operations() = move.operation;
+    for (const std::string& signer : move.signers) {
+        if (signer != move.sender) {
+            terms.add_signers(signer);
+        }
+    }
+    return draft;
+}
+
+}  // namespace sanquan::game

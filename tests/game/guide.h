@@ -1,0 +1,58 @@
+// What the guides tell each party to do next. Honest players sign nothing else.
+#pragma once
+
+#include "tests/game/board.h"
+#include "tests/game/dice.h"
+
+namespace sanquan::game {
+
+// Gives the traders their roles and their money.
+Line make_opening();
+
+class Guide {
+  public:
+    Guide(const Board& board, Dice& dice) : board_(board), dice_(dice) {}
+
+    // Picks a record and takes it one step further, or lets time pass.
+    Move next();
+
+    // The output of an aggregation has the same fields as a registration.
+    std::string registration(const std::string& owner, const std::string& sector);
+    // Turns a move that several sign into a draft that only its sender has signed.
+    Move draft_of(const Move& move);
+    std::uint64_t fresh_number() { return ++numbers_; }
+
+  private:
+    using Step = std::optional<Move>;
+
+    // guide_assets.cc
+    Step register_asset();
+    Step prepare_asset();
+    Step hear_objection();
+    Step supervise();
+    Step grant();
+    Step aggregate();
+    Step hold_tender();
+    // guide_market.cc
+    Step list();
+    Step buy_licence();
+    Step fulfil_order();
+    Step use();
+    Step buy_asset();
+    Step sign_draft();
+    Step lend();
+    std::string split(const std::string& asset, const std::string& seller);
+
+    std::string any(const std::string& table) { return dice_.pick(board_.ids(table)); }
+    std::string trader() { return dice_.word({"US", "US", "US2", "OW1", "OW2"}); }
+    [[nodiscard]] std::uint64_t in(std::uint64_t span_ms) const {
+        return board_.now_ms() + span_ms;
+    }
+    [[nodiscard]] bool is_first_version() const { return board_.setup().rules == kFirstRules; }
+
+    const Board& board_;
+    Dice& dice_;
+    std::uint64_t numbers_ = 0;
+};
+
+}  // namespace sanquan::game

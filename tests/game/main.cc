@@ -1,0 +1,171 @@
+// sanquan_game: searches for lines of play that harm an honest party (README.md).
+//
+// Standard output is a table file. Progress and figures go to standard error.
+#include <charconv>
+#include <chrono>
+#include <iostream>
+
+#include "tests/game/table.h"
+
+namespace sanquan::game {
+namespace {
+
+constexpr std::string_view kUsage = R"(usage: sanquan_game [OPTION]...
+  --rules N       play under this rules version (default: the newest)
+  --seeds A[..B]  play one game for each seed (default: 1..50)
+  --seconds S     play from seed A on until the time is over
+  --harm NAME     report only this harm
+  --expect-known  succeed as soon as every known harm of version 1 is found
+  --brief         name each harm without its line of play
+  --answers       count the answers to each kind of operation
+Exit status: 0 no harm, 1 a harm (with --expect-known: a known harm was missed), 2 wrong options.
+)";
+
+struct Options {
+    std::uint64_t rules = kNewestRules;
+    std::uint64_t first_seed = 1;
+    std::uint64_t last_seed = 50;
+    std::uint64_t seconds = 0;
+    std::string harm;
+    bool expect_known = false;
+    bool brief = false;
+    bool answers = false;
+};
+
+bool parse_number(std::string_view text, std::uint64_t& number) {
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+    return error == std::errc() && end == text.data() + text.size();
+}
+
+bool parse_value(std::string_view name, std::string_view value, Options& options) {
+    if (name == "--seeds") {
+        const auto dots = value.find("..");
+        return parse_number(value.substr(0, dots), options.first_seed) &&
+               parse_number(dots == std::string_view::npos ? value : value.substr(dots + 2),
+                            options.last_seed) &&
+               options.first_seed <= options.last_seed;
+    }
+    if (name == "--rules") {
+        return parse_number(value, options.rules) && options.rules >= kFirstRules &&
+               options.rules <= kNewestRules;
+    }
+    if (name == "--harm") {
+        options.harm = value;
+        return all_harms().contains(options.harm);
+    }
+    return name == "--seconds" && parse_number(value, options.seconds);
+}
+
+std::optional<Options> parse_options(const std::vector<std::string_view>& words) {
+    Options options;
+    for (std::size_t i = 0; i < words.size(); ++i) {
+        const std::string_view name = words[i];
+        if (name == "--expect-known") {
+            options.expect_known = true;
+        } else if (name == "--brief") {
+            options.brief = true;
+        } else if (name == "--answers") {
+            options.answers = true;
+        } else if (i + 1 < words.size() && parse_value(name, words[i + 1], options)) {
+            ++i;
+        } else {
+            return std::nullopt;
+        }
+    }
+    return options;
+}
+
+void print_finding(const Options& options, std::uint64_t seed, const Setup& setup,
+                   const Finding& finding) {
+    std::cout << fill("// sanquan_game --rules % --seeds % --harm %\n",
+                      {options.rules, seed, finding.harm.name})
+              << std::flush;
+    std::cout << (options.brief ? "//   " + finding.harm.what
+                                : make_table(setup, shrink(setup, finding)))
+              << std::endl;
+}
+
+void print_answers(const Tally& tally) {
+    for (const auto& [operation, answers] : tally.answers) {
+        std::cerr << operation << ':';
+        for (const auto& [code, count] : answers) {
+            std::cerr << ' ' << text(code) << ' ' << count;
+        }
+        std::cerr << '\n';
+    }
+}
+
+void print_figures(const Tally& tally, std::uint64_t games, std::uint64_t passed_ms) {
+    const auto rate = [&](std::uint64_t count) { return count * kSecondMs / (passed_ms + 1); };
+    std::cerr << fill(
+        "% s: % games, % blocks (%/s), % operations (%/s), and % tried by the checker (%/s)\n",
+        {passed_ms / kSecondMs, games, tally.blocks, rate(tally.blocks), tally.operations,
+         rate(tally.operations), tally.operations_tried, rate(tally.operations_tried)});
+}
+
+// Rules that refuse everything would harm nobody, so a longer search must also have seen trade.
+bool has_traded(Tally& tally) {
+    for (const char* operation : {"settle_order", "record_use", "trade_ownership", "sign_draft",
+                                  "aggregate_assets", "issue_voucher"}) {
+        if (tally.answers[operation][Code::kOk] == 0) {
+            std::cerr << "No " << operation
+                      << " was accepted. Run again with --answers to see why.\n";
+            return false;
+        }
+    }
+    return true;
+}
+
+int search(const Options& options) {
+    constexpr std::uint64_t kGamesWithTrade = 30;
+    const auto start = std::chrono::steady_clock::now();
+    std::set<std::string> missed = known_harms();
+    std::map<std::string, std::uint64_t> found;
+    Tally tally;
+    std::uint64_t games = 0;
+    std::uint64_t report_ms = 2 * kSecondMs;
+    for (bool is_over = false; !is_over;) {
+        const std::uint64_t seed = options.first_seed + games++;
+        const Game game = play_game(static_cast<RulesVersion>(options.rules), seed, tally);
+        for (const auto& [name, finding] : game.findings) {
+            missed.erase(name);
+            if ((options.harm.empty() || options.harm == name) && ++found[name] == 1) {
+                print_finding(options, seed, game.setup, finding);
+            }
+        }
+        const auto passed_ms = static_cast<std::uint64_t>(
+            (std::chrono::steady_clock::now() - start) / std::chrono::milliseconds(1));
+        is_over = (options.expect_known && missed.empty()) ||
+                  (options.seconds > 0 ? passed_ms / kSecondMs >= options.seconds
+                                       : seed == options.last_seed);
+        if (is_over || passed_ms >= report_ms) {
+            print_figures(tally, games, passed_ms);
+            report_ms = passed_ms + 10 * kSecondMs;
+        }
+    }
+    if (options.answers) {
+        print_answers(tally);
+    }
+    for (const auto& [name, count] : found) {
+        std::cerr << fill("found % in % of % games\n", {name, count, games});
+    }
+    if (options.expect_known) {
+        for (const std::string& name : missed) {
+            std::cerr << "missed " << name << '\n';
+        }
+        return missed.empty() ? 0 : 1;
+    }
+    return found.empty() && (games < kGamesWithTrade || has_traded(tally)) ? 0 : 1;
+}
+
+}  // namespace
+}  // namespace sanquan::game
+
+int main(int argc, char** argv) {
+    const auto options = sanquan::game::parse_options({argv + 1, argv + argc});
+    if (!options) {
+        std::cerr << sanquan::game::kUsage;
+        return 2;
+    }
+    return sanquan::game::search(*options);
+}

@@ -1,0 +1,31 @@
+// What the game prints is a table that the contract tests can run. The test shrinks real findings and runs their tables.
+#include "tests/game/table.h"
+
+#include <fstream>
+
+#include "tests/support/catch.h"
+#include "tests/unit/contracts/words.h"
+
+namespace sanquan::game {
+
+TEST_CASE("A finding shrinks to a short table that passes", "[game]") {
+    const std::string harm =
+        GENERATE("bought-something-else", "paid-time-lost", "company-impersonated");
+    Tally tally;
+    Game game;
+    for (std::uint64_t seed = 1; !game.findings.contains(harm); ++seed) {
+        REQUIRE(seed < 200);
+        game = play_game(kFirstRules, seed, tally);
+    }
+    const Finding shortest = shrink(game.setup, game.findings.at(harm));
+    CHECK(shortest.harm.name == harm);
+    CHECK(shortest.line.size() < game.findings.at(harm).line.size() / 2);
+
+    const std::string path = harm + ".table";
+    std::ofstream(path) << make_table(game.setup, shortest);
+    auto words = contracts::testing::party_words();
+    words.functions.merge(contracts::testing::market_words().functions);
+    CHECK(contracts::testing::run_script(path, words) == std::set<std::string>{"OK"});
+}
+
+}  // namespace sanquan::game

@@ -1,0 +1,185 @@
+#include "tests/game/villains.h"
+
+#include "ledger/model/key_possession.h"
+#include "tests/support/sample_genesis.h"
+
+namespace sanquan::game {
+namespace {
+
+// A company that never asked to join. Whoever enters it holds its key.
+constexpr const char* kOutsider = "X-OUT";
+
+}  // namespace
+
+Parties choose_villains(Dice& dice) {
+    Parties hostile{"OW2", "US2"};
+    for (const char* party : {"PC", "EX", "SA1"}) {
+        if (dice.one_in(2)) {
+            hostile.insert(party);
+        }
+    }
+    if (hostile.contains("EX")) {
+        hostile.insert(kOutsider);
+    }
+    return hostile;
+}
+
+std::string Villains::anyone() { return dice_.pick(board_.setup().hostile); }
+
+Move Villains::interfere(Move planned, const Line& history) {
+    Move move = dice_.one_in(3) ? make_own(history) : std::move(planned);
+    if (!board_.is_hostile(move)) {
+        return move;
+    }
+    while (dice_.one_in(3)) {
+        mutator_.mutate(move.operation);
+    }
+    return move.signers.size() > 1 && dice_.one_in(8) ? guide_.draft_of(move) : move;
+}
+
+Move Villains::make_own(const Line& history) {
+    Move move;
+    switch (dice_.below(6)) {
+        case 0:
+            move.operation = mutator_.invent();
+            break;
+        case 1:
+            move = dice_.pick(history);
+            renumber(move.operation, guide_.fresh_number());
+            break;
+        case 2:
+            move = aim_at_grant();
+            break;
+        case 3:
+            move = dice_.one_in(20) ? enter_company() : aim_at_market();
+            break;
+        default:
+            move = aim_at_asset();
+    }
+    if (move.wait_ms > 0) {
+        return move;
+    }
+    std::erase_if(move.signers, [&](const std::string& party) { return board_.is_honest(party); });
+    if (board_.is_honest(move.sender)) {
+        move.sender = move.signers.empty() ? anyone() : dice_.pick(move.signers);
+    }
+    move.signers.insert({move.sender, dice_.one_in(4) ? anyone() : move.sender});
+    return move;
+}
+
+Move Villains::aim_at_asset() {
+    const std::string id = dice_.pick(board_.ids("asset"));
+    const auto asset = board_.asset(id);
+    switch (dice_.below(8)) {
+        case 0:
+        case 1:
+            return make_move("%: object_to_asset { asset: '%' reason: 'r' evidence: #e }",
+                             {anyone(), id});
+        case 2: {
+            const std::string objector = dice_.pick(board_.ids("objection/" + id));
+            return make_move(
+                "%: appeal_objection { asset: '%' objector: '%' reason: 'r' evidence: #e }",
+                {objector, id, objector});
+        }
+        case 3:
+            return make_move("%: change_asset_status { asset: '%' change: % reason: 'r' }",
+                             {anyone(), id, dice_.word({"SUSPEND", "RESUME", "CANCEL"})});
+        case 4:
+            if (dice_.one_in(6)) {
+                const std::string owner = anyone();
+                Move copy = make_move("%: register_asset { % }",
+                                      {owner, guide_.registration(owner, "S01")});
+                copy.operation.mutable_register_asset()->set_content(asset.content());
+                return copy;
+            }
+            [[fallthrough]];
+        case 5:
+            return make_move(
+                "%: grant_right { asset: '%' holder: '%' right: USAGE actions: USE valid_from_ms: "
+                "% valid_until_ms: % }",
+                {owners_of(asset), id, anyone(), board_.now_ms(), board_.now_ms() + kYearMs});
+        default:
+            return make_move(
+                "EX+%: trade_ownership { asset: '%' seller: '%' buyer: '%' price % "
+                "client_reference: 'r%' }",
+                {owners_of(asset), id, dice_.pick(asset.owners()).organisation(),
+                 dice_.word({"US", "US", "US2"}), cny(4'900), guide_.fresh_number()});
+    }
+}
+
+Move Villains::aim_at_grant() {
+    const std::string id = dice_.pick(board_.ids("grant"));
+    const auto grant = board_.grant(id);
+    if (dice_.one_in(4)) {
+        return make_move("%: revoke_right { grant: '%' reason: 'r' }", {anyone(), id});
+    }
+    if (dice_.one_in(3)) {
+        return make_move(
+            "%: process_asset { asset: '%' grant: '%' steps { kind: STEP_TRANSFORMATION tool: 't' "
+            "tool_version: '1' operator: '%' input: % output: % } }",
+            {grant.holder(), grant.asset(), id, grant.holder(),
+             literal(board_.asset(grant.asset()).content()),
+             literal(Bytes(32, static_cast<char>('a' + dice_.below(26))))});
+    }
+    Move move = make_move(
+        "%: grant_right { asset: '%' parent: '%' holder: '%' right: USAGE actions: USE "
+        "valid_from_ms: % valid_until_ms: % }",
+        {grant.holder(), grant.asset(), id, dice_.word({"US", "US", "US2", "OW2"}), board_.now_ms(),
+         grant.valid_until_ms()});
+    auto& terms = *move.operation.mutable_grant_right();
+    *terms.mutable_constraints() = grant.constraints();
+    if (grant.delegation_depth() > 1 && dice_.one_in(2)) {
+        terms.set_right(grant.right());
+        *terms.mutable_actions() = grant.actions();
+        terms.set_delegation_depth(grant.delegation_depth() - 1);
+    }
+    return move;
+}
+
+Move Villains::aim_at_market() {
+    const auto listing = board_.listing(dice_.pick(board_.ids("listing")));
+    const std::string order = dice_.pick(board_.ids("order"));
+    const auto talks = board_.read<wire::NegotiationRecord>(
+        keys::negotiation(dice_.pick(board_.ids("negotiation"))));
+    switch (dice_.below(6)) {
+        case 0:
+            return make_move(
+                "US2: negotiate { listing: '%' message: REQUEST reference: 'r%' price % }",
+                {listing.id(), guide_.fresh_number(), cny(4)});
+        case 1:
+            return make_move("%: % { order: '%' }",
+                             {anyone(), dice_.word({"cancel_order", "settle_order"}), order});
+        case 2:
+            return make_move(
+                "US2: place_order { client_reference: 'r%' listing: '%' price % "
+                "delivery_deadline_ms: % acceptance_deadline_ms: % purpose: 'research' }",
+                {guide_.fresh_number(), listing.id(), cny(fen(listing.terms().price().amount())),
+                 board_.now_ms() + kDayMs, board_.now_ms() + dice_.number({2, 364}) * kDayMs});
+        default:
+            break;
+    }
+    if (talks.state() == wire::FINALIZED) {
+        return make_move(
+            "%: place_order { client_reference: 'r%' listing: '%' negotiation: '%' price % "
+            "delivery_deadline_ms: % acceptance_deadline_ms: % purpose: 'research' }",
+            {talks.consumer(), guide_.fresh_number(), talks.listing(), talks.id(),
+             cny(fen(talks.price().amount())), board_.now_ms() + kHourMs,
+             board_.now_ms() + kDayMs});
+    }
+    const bool is_agreed = talks.state() == wire::AGREED;
+    const char* answer = talks.state() == wire::VERIFIED ? "CONCLUDE" : "AGREE";
+    return make_move("%: negotiate { negotiation: '%' listing: '%' message: % }",
+                     {is_agreed ? talks.consumer() : talks.provider(), talks.id(), talks.listing(),
+                      is_agreed ? "VERIFY" : answer});
+}
+
+Move Villains::enter_company() {
+    const SigningKey key = sanquan::testing::key_of(kOutsider);
+    return make_move(
+        "EX: register_organisation { id: '%' name { en: 'N' } kind: ENTERPRISE region: '530000' "
+        "threshold: 1 keys { key { algorithm: ED25519 key: % } possession: % } }",
+        {kOutsider, literal(key.public_key().bytes),
+         literal(key.sign(possession_message(board_.chain(), kOutsider, key.public_key())))});
+}
+
+}  // namespace sanquan::game
