@@ -1,5 +1,6 @@
 // The words of the market's table.
 #include "contracts/core/records.h"
+#include "contracts/market/sale_terms.h"
 #include "contracts/money/balances.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/state_asset.pb.h"
@@ -32,6 +33,15 @@ Vocabulary market_words() {
             held.add_grants(arguments.at(2));
         }
         store(world.state(), keys::right(arguments.at(0), arguments.at(1)), held);
+    };
+    vocabulary.functions["sale_grants"] = [](const World& world,
+                                             const std::vector<std::string>& arguments) {
+        return escaped(sale_terms(world.state(), arguments.at(0)).grants);
+    };
+    vocabulary.questions["officer"] = [](const World& world,
+                                         const std::vector<std::string>& arguments) {
+        return load_existing<wire::AssetRecord>(world.state(), keys::asset(arguments.at(0)))
+            .responsible_officer();
     };
     return vocabulary;
 }
