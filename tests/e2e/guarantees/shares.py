@@ -1,8 +1,10 @@
 """Owners get their own shares, a use takes what it names, and neither a minority nor a franchise stops trade."""
 
+import json
+
 from network import expect
 
-from guarantees.play import BANK, DAY, EX, KA, cny, digest, facts, later
+from guarantees.play import BANK, DAY, EX, KA, SA, cny, digest, facts, later
 
 
 def split(operator, owners):
@@ -82,4 +84,31 @@ def no_minority_stops_you(play):
     play.do([minor, major], "process_asset", asset=asset, grant=rival, steps=[step])
 
 
-GUARANTEES = [an_owner_gets_its_own_share, a_use_takes_what_it_names, no_minority_stops_you]
+def award_franchise(play, sector, platform):
+    tender = play.do(SA, "open_tender", reference=play.unique(), sector=sector, title={"en": sector}, exclusive=True,
+                     bids_open_ms=later(5_000), bids_close_ms=later(9_000), reveal_ends_ms=later(13_000),
+                     franchise_term_ms=str(DAY))
+    sealed = play.cli("--json", "bid-commitment", "--tender", tender, "--bidder", platform, "--currency", "CNY",
+                      "--amount", "1", "--proposal", digest("proposal"), "--salt", digest("salt"))
+    play.when_due("BIDDING_NOT_OPEN", platform, "submit_bid", tender=tender, commitment=json.loads(sealed.stdout)["commitment"])
+    play.when_due("REVEAL_NOT_OPEN", platform, "reveal_bid", tender=tender, price=cny(1), proposal=digest("proposal"),
+                  salt=digest("salt"))
+    play.when_due("AWARD_TOO_EARLY", SA, "award_tender", tender=tender, winner=platform, reason="only bid")
+
+
+def a_franchise_spares_your_product(play):
+    """A product still sells after another company wins the sector of one of its sources."""
+    owner, maker, buyer = play.member("owner"), play.member("maker"), play.member("buyer", 10_000)
+    sources = [play.asset(owner, sector=sector) for sector in ("S01", "S09")]
+    grants = {source: play.operate(owner, source, maker) for source in sources}
+    product, grant = product_of(play, maker, grants)
+    play.do(SA, "record_review", asset=product, kind="SECTOR_REVIEW", sector="S09", passed=True,
+            evidence=digest("review"), valid_until_ms=later(DAY))
+    listing = play.listing(owner, product, maker, grant)
+    award_franchise(play, "S09", play.member("platform"))
+    play.do(maker, "deliver", order=play.order(buyer, listing), delivered=digest("".join(sources)))
+    play.refused("FRANCHISE_REQUIRED", maker, "aggregate_assets", output=play.registration(maker),
+                 inputs=[{"asset": source, "grant": grants[source]} for source in sources])
+
+
+GUARANTEES = [an_owner_gets_its_own_share, a_use_takes_what_it_names, no_minority_stops_you, a_franchise_spares_your_product]
