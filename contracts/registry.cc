@@ -8,6 +8,7 @@
 #include "contracts/core/operations.h"
 #include "contracts/parties/identity.h"
 #include "contracts/quotas/open_items.h"
+#include "contracts/rights/stops.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -24,7 +25,6 @@ constexpr auto kContracts = std::to_array<Registration>({
          return Gate::run<Message##Contract>(operation.field(), context, overlay);    \
      }},
 #include "contracts/operations.def"
-#include "contracts/rights/stops.h"
 #undef SANQUAN_OPERATION
 });
 
