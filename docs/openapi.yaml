@@ -179,6 +179,7 @@ paths:
                   sector: {type: string}
                   region: {type: string}
                   asset: {type: object, description: AssetRecord}
+                  effective_status: {type: string, description: The status after a lapsed suspension or an expired certificate}
                   dataset: {type: object, description: DatasetRecord}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
