@@ -81,6 +81,7 @@ void add_asset(MapView& state, std::size_t index, const std::string& owner) {
     wire::AssetRecord asset;
     asset.set_status(wire::ASSET_CERTIFIED);
     asset.set_level(wire::GENERAL);
+    asset.set_content(Bytes(hash(HashAlgorithm::kSha256, {asset_id(index)}).view()));
     asset.set_level_reviewed(true);
     asset.set_certificate_until_ms(~0ULL);
     auto& share = *asset.add_owners();
@@ -89,9 +90,21 @@ void add_asset(MapView& state, std::size_t index, const std::string& owner) {
     state.values[keys::asset(asset_id(index))] = encode(asset);
 }
 
+Genesis genesis_under(RulesVersion rules) {
+    wire::Genesis message = testing::sample_genesis();
+    if (rules != kFirstRules) {
+        auto& version = *message.add_parameters();
+        version.set_name(std::string(kRulesParameter));
+        version.set_value(rules);
+    }
+    auto genesis = decode_genesis(encode(message));
+    SANQUAN_ASSERT(genesis.has_value());
+    return std::move(*genesis);
+}
+
 class TradeBench {
   public:
-    explicit TradeBench(RulesVersion rules) : rules_(rules) {
+    explicit TradeBench(RulesVersion rules) : rules_(rules), genesis_(genesis_under(rules)) {
         auto writes = contracts::genesis_state(genesis_);
         SANQUAN_ASSERT(writes.has_value());
         state_.values = std::move(*writes);
@@ -193,7 +206,7 @@ class TradeBench {
     RulesVersion rules_;
     std::uint64_t blocks_ = 0;
     double seconds_ = 0;
-    Genesis genesis_ = testing::decoded_sample();
+    Genesis genesis_;
     MapView state_;
     std::vector<std::size_t> owners_;
     std::mt19937_64 random_{1};
@@ -213,7 +226,7 @@ int main(int argc, char** argv) {
     app.add_option("--blocks", blocks, "Blocks of 1,000 trades");
     CLI11_PARSE(app, argc, argv);
     sanquan::bench::TradeBench bench(sanquan::kNewestRules);
-    sanquan::bench::TradeBench first(1);
+    sanquan::bench::TradeBench first(sanquan::kFirstRules);
     for (std::size_t i = 0; i < blocks; ++i) {
         bench.run_block();
         first.run_block();
