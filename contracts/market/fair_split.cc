@@ -5,7 +5,6 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
-#include "contracts/rights/asset_records.h"
 #include "contracts/rights/dues.h"
 
 namespace sanquan::contracts {
@@ -22,11 +21,11 @@ std::uint64_t owner_part(const wire::CreateListing& listing, const std::string& 
 
 // Raises each co-owner's due to the best rate that the split gives another. The part of an owner of
 // several of the assets sets no rate, since the split does not say what it is for.
-void level_co_owners(Dues& dues, const ReadView& view, const std::vector<Stake>& stakes,
+void level_co_owners(Dues& dues, const std::vector<Stake>& stakes,
                      const wire::CreateListing& listing, const std::string& seller) {
     std::map<std::string, wire::AssetRecord> assets;
     for (const Stake& stake : stakes) {
-        assets[stake.asset] = load_asset(view, stake.asset);
+        assets[stake.asset] = stake.record;
     }
     std::map<std::string, int> holdings;
     for (const auto& [code, asset] : assets) {
@@ -90,10 +89,10 @@ Verdict check_fair_split(const ReadView& view, const Context& context,
     if (listing.split().empty()) {
         return kPass;
     }
-    Dues dues = dues_of(view, context, load_asset(view, listing.asset()), stakes, seller);
+    Dues dues = dues_of(view, context, stakes.front().record, stakes, seller);
     SANQUAN_TRY_PASS(require_payable(dues));
     SANQUAN_TRY_PASS(require_dues(dues, listing, /*by_proportion=*/false));
-    level_co_owners(dues, view, stakes, listing, seller);
+    level_co_owners(dues, stakes, listing, seller);
     SANQUAN_TRY_PASS(require_dues(dues, listing, /*by_proportion=*/true));
     return require_every_owner_paid(amount_of(price), split_portions(context, listing, seller));
 }

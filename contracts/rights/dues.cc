@@ -4,7 +4,6 @@
 
 #include "contracts/core/explain.h"
 #include "contracts/core/rules.h"
-#include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 
 namespace sanquan::contracts {
@@ -12,7 +11,7 @@ namespace {
 
 // The best terms among all paths that lead to one asset.
 struct Entitlement {
-    bool is_source = false;
+    const Stake* stake = nullptr;
     std::uint64_t stated = 0;
     std::uint64_t by_default = 0;
     std::uint64_t pooled = 0;
@@ -25,7 +24,7 @@ std::map<std::string, Entitlement> entitlements_by_asset(const std::vector<Stake
     std::map<std::string, Entitlement> assets;
     for (const Stake& stake : stakes) {
         Entitlement& best = assets[stake.asset];
-        best.is_source = stake.is_source;
+        best.stake = &stake;
         if (stake.terms) {
             std::uint64_t& share = stake.terms->stated() ? best.stated : best.by_default;
             share = std::max<std::uint64_t>(share, stake.terms->owners_basis_points());
@@ -58,10 +57,9 @@ Dues dues_of(const ReadView& view, const Context& context, const wire::AssetReco
     Dues dues;
     Dues defaults;
     for (const auto& [code, best] : entitlements_by_asset(stakes, pool)) {
-        const wire::AssetRecord owned = best.is_source ? load_asset(view, code) : asset;
-        for (const wire::OwnershipShare& owner : owned.owners()) {
+        for (const wire::OwnershipShare& owner : best.stake->record.owners()) {
             const std::string& id = owner.organisation();
-            if (best.is_source && share_of(asset, id) > 0) {
+            if (best.stake->is_source && share_of(asset, id) > 0) {
                 dues[id] += owned_part(best.stated, owner);
             } else {
                 dues[id] += owned_part(std::max(best.stated, best.pooled), owner);

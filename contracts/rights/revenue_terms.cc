@@ -1,13 +1,13 @@
 #include "contracts/rights/revenue_terms.h"
 
 #include <algorithm>
+#include <set>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/majority.h"
-#include "contracts/rights/sources.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -73,18 +73,25 @@ Verdict check_licence_price(const wire::GrantRight& licence, const Stake& stake)
 
 std::vector<Stake> stakes_in(const ReadView& view, const std::string& asset,
                              const std::string& grant) {
-    std::vector<Stake> stakes;
-    if (!grant.empty()) {
-        stakes.push_back(
-            {asset, false, load<wire::RevenueTermsRecord>(view, keys::revenue(grant))});
-    }
-    if (const auto derivation = load<wire::DerivationRecord>(view, keys::derivation(asset))) {
-        const auto sources = sources_of(view, derivation->inputs());
-        SANQUAN_ASSERT(sources.has_value());  // the derivation was refused otherwise
-        for (const wire::AggregationInput& source : *sources) {
-            stakes.push_back({source.asset(), true,
-                              load<wire::RevenueTermsRecord>(view, keys::revenue(source.grant()))});
+    const auto stake = [&](const std::string& code, const std::string& under) {
+        return Stake{code, load_asset(view, code), code != asset,
+                     under.empty() ? std::nullopt
+                                   : load<wire::RevenueTermsRecord>(view, keys::revenue(under))};
+    };
+    // BOUND: the inputs that sources_of() finds, but with one read fewer for each that is not derived.
+    std::vector<Stake> stakes{stake(asset, grant)};
+    std::set<std::string> visited;
+    for (std::size_t next = 0; next < stakes.size(); ++next) {
+        if (stakes[next].record.derived() && visited.insert(stakes[next].asset).second) {
+            const auto derivation =
+                load_existing<wire::DerivationRecord>(view, keys::derivation(stakes[next].asset));
+            for (const wire::AggregationInput& input : derivation.inputs()) {
+                stakes.push_back(stake(input.asset(), input.grant()));
+            }
         }
+    }
+    if (grant.empty()) {
+        stakes.erase(stakes.begin());
     }
     return stakes;
 }

@@ -14,6 +14,7 @@ namespace sanquan::contracts {
 // An asset whose data is being sold.
 struct Stake {
     std::string asset;
+    wire::AssetRecord record;
     bool is_source = false;
     std::optional<wire::RevenueTermsRecord> terms;  // absent for a grant of rules version 1
 };
