@@ -112,17 +112,6 @@ Verdict content_not_stopped(const ReadView& view, const Context& context, std::s
     return kPass;
 }
 
-std::uint64_t content_stopped_until(const ReadView& view, const Context& context,
-                                    std::string_view code, const wire::AssetRecord& asset) {
-    std::uint64_t until = 0;
-    if (const auto verdicts = verdicts_reaching(view, context, code, asset)) {
-        for (const wire::AssetVerdict& other : verdicts->assets()) {
-            until = std::max({until, other.suspended_until_ms(), other.frozen_until_ms()});
-        }
-    }
-    return until;
-}
-
 void inherit_verdicts(const ReadView& view, const Context& context, std::string_view code,
                       wire::AssetRecord& asset) {
     const auto verdicts = verdicts_reaching(view, context, code, asset);

@@ -24,10 +24,6 @@ std::uint64_t content_since(const ReadView& view, std::string_view code,
 Verdict content_not_stopped(const ReadView& view, const Context& context, std::string_view code,
                             const wire::AssetRecord& asset);
 
-// When the last of those stops ends, in milliseconds; 0 when there is none.
-std::uint64_t content_stopped_until(const ReadView& view, const Context& context,
-                                    std::string_view code, const wire::AssetRecord& asset);
-
 // Adds the level and the negative reviews of the same content to the record.
 void inherit_verdicts(const ReadView& view, const Context& context, std::string_view code,
                       wire::AssetRecord& asset);

@@ -8,7 +8,6 @@
 #include "contracts/core/checks.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/standing.h"
 #include "ledger/codec/state_market.pb.h"
@@ -19,8 +18,6 @@ namespace {
 
 // BOUND: stops per record. The shortest one makes room, so that a flood of brief stops cannot erase a long one.
 constexpr int kStopsMax = 64;
-// BOUND: sold assets of one content whose stops an operation updates.
-constexpr int kSoldNamesMax = 8;
 
 wire::StopsRecord stops_of(const ReadView& view, ByteView subject) {
     return load<wire::StopsRecord>(view, keys::stops(subject)).value_or(wire::StopsRecord());
@@ -36,33 +33,6 @@ std::uint64_t frozen_until(const ReadView& view, const Context& context, ByteVie
     return freeze ? freeze_end(*freeze).value : 0;
 }
 
-wire::SoldContentRecord sold_names(const ReadView& view, ByteView content) {
-    return load<wire::SoldContentRecord>(view, keys::sold_content(content))
-        .value_or(wire::SoldContentRecord());
-}
-
-bool is_among(const wire::SoldContentRecord& sold, std::string_view code) {
-    return std::find(sold.assets().begin(), sold.assets().end(), code) != sold.assets().end();
-}
-
-// Lets a stop under another name find this asset's buyers.
-void add_sold_name(Overlay& overlay, const Context& context, const std::string& code) {
-    const Bytes content = load_asset(overlay, code).content();
-    wire::SoldContentRecord sold = sold_names(overlay, content);
-    if (content.empty() || is_among(sold, code) || !is_sold(overlay, context, code)) {
-        return;
-    }
-    auto& codes = *sold.mutable_assets();
-    codes.erase(
-        std::remove_if(codes.begin(), codes.end(),
-                       [&](const auto& other) { return !is_sold(overlay, context, other); }),
-        codes.end());
-    if (codes.size() < kSoldNamesMax) {
-        sold.add_assets(code);
-        store(overlay, keys::sold_content(content), sold);
-    }
-}
-
 // When use resumes if nobody acts. A cancellation counts, because an appeal may undo it.
 std::uint64_t use_resumes(const ReadView& view, const Context& context, std::string_view code) {
     wire::AssetRecord asset = load_asset(view, code);
@@ -71,14 +41,8 @@ std::uint64_t use_resumes(const ReadView& view, const Context& context, std::str
         until = std::max(until, suspension_end(view, code).value);
         resume(asset);
     }
-    if (has_ended(asset.status()) ||
-        (asset.status() == wire::ASSET_OBJECTED && !use_goes_on(view, code, asset))) {
-        return kUntilDecided;
-    }
-    // An asset outside the list would not learn that such a stop was lifted.
-    return is_among(sold_names(view, asset.content()), code)
-               ? std::max(until, content_stopped_until(view, context, code, asset))
-               : until;
+    const bool objected = asset.status() == wire::ASSET_OBJECTED && !use_goes_on(view, code, asset);
+    return objected || has_ended(asset.status()) ? kUntilDecided : until;
 }
 
 // From now on the subject is stopped until `until`, which may have passed.
@@ -104,16 +68,11 @@ void note_stop(Overlay& overlay, ByteView subject, TimeMs now, std::uint64_t unt
     store(overlay, keys::stops(subject), record);
 }
 
-void note_asset_stop(Overlay& overlay, const Context& context, const std::string& code) {
-    wire::SoldContentRecord concerned = sold_names(overlay, load_asset(overlay, code).content());
-    if (!is_among(concerned, code)) {
-        concerned.add_assets(code);
-    }
-    for (const std::string& each : concerned.assets()) {
-        if (const auto index = load<wire::GrantIndexRecord>(overlay, keys::grants(each))) {
-            note_stop(overlay, keys::asset(each), context.time, use_resumes(overlay, context, each),
-                      index->sold_until_ms());
-        }
+void note_asset_stop(Overlay& overlay, const Context& context, std::string_view code) {
+    const auto index = load<wire::GrantIndexRecord>(overlay, keys::grants(code));
+    if (index) {
+        note_stop(overlay, keys::asset(code), context.time, use_resumes(overlay, context, code),
+                  index->sold_until_ms());
     }
 }
 
@@ -127,14 +86,6 @@ void note_stops(const wire::Operation& operation, const Context& context, Overla
     if (!context.has(Change::kPaidTimeStandsStill)) {
         return;
     }
-    if (operation.has_deliver()) {
-        add_sold_name(
-            overlay, context,
-            load_existing<wire::OrderRecord>(overlay, keys::order(operation.deliver().order()))
-                .asset());
-    } else if (operation.has_process_asset()) {
-        add_sold_name(overlay, context, operation.process_asset().asset());
-    }
     // The fields of every other kind of operation are empty.
     for (const std::string* subject :
          {&operation.freeze().subject(), &operation.lift_freeze().subject(),
@@ -147,8 +98,7 @@ void note_stops(const wire::Operation& operation, const Context& context, Overla
     }
     for (const std::string* code :
          {&operation.change_asset_status().asset(), &operation.object_to_asset().asset(),
-          &operation.resolve_objection().asset(), &operation.appeal_objection().asset(),
-          &operation.process_asset().asset()}) {
+          &operation.resolve_objection().asset(), &operation.appeal_objection().asset()}) {
         if (!code->empty()) {
             note_asset_stop(overlay, context, *code);
         }

@@ -38,7 +38,6 @@ constexpr RecordType kTypes[] = {
     {"dataset-id", &make<wire::DatasetIdRecord>, 1},
     {"derivation", &make<wire::DerivationRecord>, 1},
     {"digest", &make<wire::DatasetIdRecord>, 2},
-    {"digest-sold", &make<wire::SoldContentRecord>, 2},
     {"digest-verdicts", &make<wire::ContentVerdictsRecord>, 2},
     {"dismissals", &make<wire::DismissalsRecord>, 2},
     {"downgrade", &make<wire::DowngradeRecord>, 2},

@@ -30,7 +30,6 @@ constexpr auto kKeyPatterns = std::to_array<KeyPattern>({
     {"dataset-id/*", SecretPart::kNeither},
     {"derivation/ASSET", SecretPart::kNeither},
     {"digest/*", SecretPart::kNeither},
-    {"digest-sold/*", SecretPart::kNeither},
     {"digest-verdicts/*", SecretPart::kNeither},
     {"dismissals/ASSET", SecretPart::kNeither},
     {"downgrade/ASSET", SecretPart::kNeither},
