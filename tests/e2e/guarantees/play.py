@@ -81,10 +81,7 @@ class Play:
         """As `do`, but repeats the operation while the ledger answers the code `early`."""
         def due():
             result = self.attempt(signers, operation, **fields)
-            if result["code"] != early:
-                return result
-            time.sleep(0.3)
-            return None
+            return None if result["code"] == early else result
         result = wait_for(f"{operation} is no longer {early}", due, 60)
         expect(f"{operation} {fields} is accepted: {result}", result["code"] == "OK")
         return result.get("subject")
