@@ -74,6 +74,7 @@ const std::map<std::string, std::size_t> kBytes = {
     {"description", kDigest},
     {"draft", kDraftBytesMax},
     {"en", kName},
+    {"entered_by", kId},
     {"evidence", kDigest},
     {"exchange", kId},
     {"exclusive", kId},
@@ -185,6 +186,7 @@ const std::map<std::string, std::size_t> kCounts = {
     {"ProposalRecord.approvals", kVotes},
     {"ProposalRecord.rejections", 0},  // counted with the approvals
     {"DraftRecord.signed", kDraftSignersMax},
+    {"OpenItemsRecord.items", 256},  // 1,000 assets take less: they have no reference
     {"SetValidators.nodes", limits::kValidatorsMax},
     {"MandateIndexRecord.mandates", 64},
     {"MandateTotalsRecord.totals", 64},
