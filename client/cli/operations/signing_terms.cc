@@ -12,6 +12,7 @@
 #include "ledger/base/amount.h"
 #include "ledger/base/assert.h"
 #include "ledger/codec/canonical.h"
+#include "ledger/codec/json_format.h"
 #include "ledger/model/transaction.h"
 
 namespace sanquan::cli {
@@ -21,6 +22,10 @@ namespace {
 constexpr std::size_t kSaleLookUpsMax = 32;
 // The least that admission.validity_window_ms can be.
 constexpr std::uint64_t kShortestWindowMs = 600'000;
+
+std::string sale_target(const wire::TradeOwnership& sale) {
+    return "/v1/assets/" + client::percent_encode(sale.asset()) + "/sale";
+}
 
 bool member_is_true(const boost::json::object& object, std::string_view name) {
     const auto* value = object.if_contains(name);
@@ -73,21 +78,20 @@ SigningTerms::SigningTerms(Context& context, const client::UnsignedTransaction& 
     SANQUAN_ASSERT(body_.ParseFromString(built.body));
 }
 
-const boost::json::object* SigningTerms::look_up(const std::string& asset) {
-    if (asking_ && !sales_.contains(asset) && sales_.size() < kSaleLookUpsMax) {
+const boost::json::object* SigningTerms::look_up(const std::string& target) {
+    if (asking_ && !answers_.contains(target) && answers_.size() < kSaleLookUpsMax) {
         asking_ = false;
         for (const std::string& signer : signers_of(body_)) {
             if (auto ledger = open_ledger(context_, signer)) {
-                const auto answer =
-                    ledger->get("/v1/assets/" + client::percent_encode(asset) + "/sale");
+                const auto answer = ledger->get(target);
                 asking_ = answer || info(answer.error().code).group != CodeGroup::kOperating;
-                sales_[asset] = answer ? *answer : boost::json::object();
+                answers_[target] = answer ? *answer : boost::json::object();
                 break;
             }
         }
     }
-    const auto found = sales_.find(asset);
-    return found == sales_.end() || found->second.empty() ? nullptr : &found->second;
+    const auto found = answers_.find(target);
+    return found == answers_.end() || found->second.empty() ? nullptr : &found->second;
 }
 
 void SigningTerms::name_sales(Operations& operations, bool in_draft) {
@@ -100,7 +104,7 @@ void SigningTerms::name_sales(Operations& operations, bool in_draft) {
             return;  // it may change the asset, and today's terms would then be wrong
         }
         wire::TradeOwnership& sale = *operation.mutable_trade_ownership();
-        const auto* now = sale.grants().empty() ? look_up(sale.asset()) : nullptr;
+        const auto* now = sale.grants().empty() ? look_up(sale_target(sale)) : nullptr;
         // An asset that never changed is as safe unnamed, and old programs can then cosign the file.
         if (now != nullptr && member_is_true(*now, "binding") &&
             (in_draft || member_is_true(*now, "revised"))) {
@@ -130,7 +134,7 @@ std::string SigningTerms::text_of(const wire::TradeOwnership& sale) {
             "still change the asset",
             "警告：该出售的有效期过远且未指明授权状况，卖方仍可能变更资产");
     }
-    const auto* now = look_up(sale.asset());
+    const auto* now = look_up(sale_target(sale));
     if (now == nullptr) {
         return text +
                term_line(context_.say("content and grants not checked; run sanquan asset sale ",
@@ -158,7 +162,28 @@ std::string SigningTerms::text_of(const wire::TradeOwnership& sale) {
     return text;
 }
 
+std::string SigningTerms::text_of(const wire::SignDraft& signature) {
+    const auto* answer = look_up("/v1/drafts/" + client::percent_encode(signature.draft()));
+    const auto* record = answer == nullptr ? nullptr : answer->if_contains("draft");
+    const auto* terms = record != nullptr && record->is_object()
+                            ? record->get_object().if_contains("draft")
+                            : nullptr;
+    wire::Operation drafted;
+    // The digest keeps a node from showing other terms than those that are signed.
+    if (terms == nullptr || !from_json(*terms, *drafted.mutable_submit_draft()) ||
+        hash(HashAlgorithm::kSha256, {encode(drafted.submit_draft())}).view() !=
+            signature.content()) {
+        return term_line(context_.say("draft not checked; run sanquan draft show ",
+                                      "未核对待签文件；请执行 sanquan draft show "),
+                         visible(signature.draft()));
+    }
+    return text_of(drafted);
+}
+
 std::string SigningTerms::text_of(const wire::Operation& operation) {
+    if (operation.has_sign_draft()) {
+        return text_of(operation.sign_draft());
+    }
     if (operation.has_trade_ownership()) {
         return text_of(operation.trade_ownership());
     }

@@ -28,15 +28,15 @@ class SigningTerms {
   private:
     using Operations = google::protobuf::RepeatedPtrField<wire::Operation>;
 
-    const boost::json::object* look_up(const std::string& asset);
+    const boost::json::object* look_up(const std::string& target);
     void name_sales(Operations& operations, bool in_draft);
     std::string text_of(const wire::Operation& operation);
     std::string text_of(const wire::TradeOwnership& sale);
+    std::string text_of(const wire::SignDraft& signature);
 
     Context& context_;
     wire::TransactionBody body_;
-    std::map<std::string, boost::json::object>
-        sales_;  // by asset; empty if the node has no such asset
+    std::map<std::string, boost::json::object> answers_;  // by target; empty if the node refused
     bool asking_ = true;
 };
 

@@ -37,7 +37,10 @@ def you_get_what_you_sign(play):
         "input": digest("the data for sale"), "output": digest("what is left of it")}])
     expect("cosign warns", "names other content or grants" in play.cli("cosign", file).stdout)
     play.command("submit", file, code="SALE_CHANGED")
-    play.refused("SALE_CHANGED", seller, "sign_draft", draft=draft["subject"], content=facts(draft)["content"])
+    signature = {"draft": draft["subject"], "content": facts(draft)["content"]}
+    tried = play.cli("dry-run", "--as", seller, "--file", "-", stdin=json.dumps({"sign_draft": signature}), check=False)
+    expect(f"the dry run warns: {tried.stderr}", "names other content or grants" in tried.stderr)
+    play.refused("SALE_CHANGED", seller, "sign_draft", **signature)
     expect("the buyer has its money", play.balance(buyer) == 1_000)
     play.command("trade", "ownership", "--asset", asset, "--seller", seller, "--buyer", buyer, "--price", "1:CNY",
                  "--reference", play.unique(), "--as", buyer, "--also", seller)
