@@ -174,4 +174,10 @@ Verdict may_reach(const ReadView& view, const Context& context, std::string_view
     return no_inherited_ban(view, context, code, asset);
 }
 
+Verdict verdicts_allow_use(const ReadView& view, const Context& context,
+                           const wire::GrantRecord& licence) {
+    return licence.order().empty() ? may_reach(view, context, licence.asset(), licence.holder())
+                                   : kPass;
+}
+
 }  // namespace sanquan::contracts

@@ -41,4 +41,9 @@ Verdict no_inherited_ban(const ReadView& view, const Context& context, std::stri
 Verdict may_reach(const ReadView& view, const Context& context, std::string_view code,
                   std::string_view user);
 
+// The same for a licence's holder. An order was reviewed before its delivery, so its licence passes: only a
+// stop, which gives the paid time back, interrupts it.
+Verdict verdicts_allow_use(const ReadView& view, const Context& context,
+                           const wire::GrantRecord& licence);
+
 }  // namespace sanquan::contracts

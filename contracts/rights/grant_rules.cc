@@ -104,16 +104,6 @@ Verdict table_allows(const ReadView& view, const Context& context, const GrantLi
                                  fact("asset", code), fact("level", name_of(asset.level()))});
 }
 
-Verdict may_use(const LicenseeView& view, const Context& context,
-                const std::vector<GrantLink>& chain) {
-    const wire::GrantRecord& licence = chain.front().record;
-    SANQUAN_TRY_PASS(certified(view, context, licence.asset()));
-    SANQUAN_TRY_PASS(table_allows(view, context, chain.front(), wire::USE));
-    // An order was reviewed before its delivery. Only a stop, which gives the paid time back, interrupts its licence.
-    return licence.order().empty() ? may_reach(view, context, licence.asset(), licence.holder())
-                                   : kPass;
-}
-
 template <typename Load>
 std::vector<GrantLink> chain_of(std::string_view grant, const Load& load) {
     std::vector<GrantLink> chain;
@@ -270,11 +260,10 @@ Verdict may_act_under(const ReadView& view, const Context& context, std::string_
     }
     const auto chain = term_chain(view, grant);
     SANQUAN_TRY_PASS(chain_in_force(view, context, chain));
-    if (action == wire::USE) {
-        return may_use(LicenseeView(view, context, chain.front().record), context, chain);
-    }
-    SANQUAN_TRY_PASS(certified(view, context, asset));
-    return table_allows(view, context, chain.front(), action);
+    const LicenseeView of_licensee(view, context, chain.front().record);
+    const ReadView& state = action == wire::USE ? of_licensee : view;
+    SANQUAN_TRY_PASS(certified(state, context, asset));
+    return table_allows(state, context, chain.front(), action);
 }
 
 std::vector<wire::Action> owner_actions(const ReadView& view, const Context& context,
@@ -310,8 +299,11 @@ Code decide_by_grants(const ReadView& view, const Context& context, std::string_
     Code nearest = Code::kNoSuchGrant;
     const auto held = load<wire::HolderRecord>(view, keys::right(asset, organisation));
     for (int i = held ? held->grants_size() - 1 : -1; i >= 0; --i) {
-        const Verdict verdict =
+        Verdict verdict =
             may_act_under(view, context, held->grants(i), organisation, asset, action, exclusivity);
+        if (verdict.passed() && action == wire::USE) {
+            verdict = verdicts_allow_use(view, context, load_term(view, held->grants(i)));
+        }
         if (verdict.passed()) {
             return Code::kOk;
         }

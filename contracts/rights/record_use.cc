@@ -15,6 +15,7 @@
 #include "contracts/odrl/odrl_constraint.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/standing.h"
 #include "contracts/rights/use_payment.h"
@@ -148,7 +149,10 @@ Verdict RecordUseContract::check(const Preflighted<Operation>& stage, const Read
         SANQUAN_TRY_PASS(check_link(use, context, view, link));
     }
     SANQUAN_TRY_PASS(check_purpose(operation, context, view, links.back()));
-    return check_payment(use, chain, context, LicenseeView(view, context, chain.front().record));
+    SANQUAN_TRY_PASS(
+        check_payment(use, chain, context, LicenseeView(view, context, chain.front().record)));
+    return operation.action() == wire::USE ? verdicts_allow_use(view, context, chain.front().record)
+                                           : kPass;
 }
 
 Outcome RecordUseContract::apply(const Checked<Operation>& stage, Overlay& overlay) {

@@ -28,7 +28,7 @@ bool is_franchised(AssetState state) {
 // One ledger, for one try.
 class Trial {
   public:
-    explicit Trial(const Cell& cell) : cell_(cell) {
+    Trial(const Cell& cell, RulesVersion rules) : cell_(cell), world_(rules) {
         registered();
         if (cell_.state == AssetState::kNotCertified) {
             return;
@@ -213,6 +213,13 @@ class Trial {
     std::string grant_;
 };
 
+// These trials license or use core data outside its owners, which kVerdictsFollowContent forbids.
+bool gives_core_data_away(const Cell& cell) {
+    return (cell.state == AssetState::kCore || cell.state == AssetState::kCoreFranchised) &&
+           (cell.right == wire::USAGE || cell.action == wire::AUTHORISE ||
+            cell.action == wire::SET_CONDITIONS);
+}
+
 // A right that rests on a franchise ends with it, so nobody holds one where none runs.
 bool can_be(const Cell& cell) {
     return cell.holder != Holder::kFranchiseGrantHolder ||
@@ -235,7 +242,9 @@ TEST_CASE("The contracts do what the truth table says, in every cell", "[contrac
                          << " " << wire::Action_Name(action) << " holder "
                          << static_cast<int>(holder) << " state " << static_cast<int>(state));
                     const Code code = rights::decide(right, cell.action, holder, state);
-                    CHECK(Trial(cell).succeeds() == (code == Code::kOk));
+                    CHECK(Trial(cell, kFirstRules).succeeds() == (code == Code::kOk));
+                    CHECK(Trial(cell, kNewestRules).succeeds() ==
+                          (code == Code::kOk && !gives_core_data_away(cell)));
                     ++tried;
                 }
             }
