@@ -235,6 +235,9 @@ class Deep {
         record.set_stage(wire::PROCESSED);
         record.set_level(wire::GENERAL);
         record.set_level_reviewed(true);
+        if (number > 0) {  // a source with content costs the reads of its verdicts
+            record.set_content(Bytes(32, static_cast<char>(number)));
+        }
         record.set_source_class(wire::ENTERPRISE_DATA);
         record.set_access(wire::PUBLIC);
         record.set_certificate_until_ms(kUntil);

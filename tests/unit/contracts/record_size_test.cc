@@ -111,6 +111,7 @@ const std::map<std::string, std::size_t> kBytes = {
     {"organisation", kId},
     {"organiser", kId},
     {"output", kDigest},
+    {"owner", kId},
     {"parent", kId},
     {"platform", kId},
     {"possession", 128},
@@ -193,6 +194,7 @@ const std::map<std::string, std::size_t> kCounts = {
     {"RevisionRecord.signers", 65},
     {"GrantMandate.assets", 256},
     {"FreezeRecord.ratifications", kVotes},
+    {"ContentVerdictsRecord.assets", 16},  // record_verdicts.cc
     {"AssetRecord.owners", limits::kOwnersMax},
     {"AssetRecord.reviews", 3 + kSectors},
     {"Dataset.keywords", 64},
