@@ -107,7 +107,7 @@ Verdict reviews_in_force(const ReadView& view, const Context& context, std::stri
 Verdict sources_live(const ReadView& view, const Context& context, std::string_view code,
                      const wire::AssetRecord& asset, std::size_t source_grants_max) {
     if (!asset.derived()) {
-        return kPass;
+        return no_inherited_ban(view, context, code, asset);
     }
     const auto derivation = load_existing<wire::DerivationRecord>(view, keys::derivation(code));
     for (const std::string& sector : derivation.foreign_sectors()) {
@@ -116,6 +116,10 @@ Verdict sources_live(const ReadView& view, const Context& context, std::string_v
     const auto sources = sources_of(view, derivation.inputs());
     SANQUAN_ASSERT(sources.has_value());  // the derivation was refused otherwise
     SANQUAN_TRY_PASS(sources_granted(view, context, *sources, source_grants_max));
+    Verdict inherited = no_inherited_ban(view, context, code, asset);
+    if (inherited.passed() && context.has(Change::kVerdictsFollowContent)) {
+        return kPass;  // it has read every source's level already
+    }
     for (const wire::AggregationInput& source : *sources) {
         const wire::Level level = load_asset(view, source.asset()).level();
         if (level >= wire::CORE) {
@@ -125,7 +129,7 @@ Verdict sources_live(const ReadView& view, const Context& context, std::string_v
                 {fact("level_at_most", name_of(wire::IMPORTANT))});
         }
     }
-    return kPass;
+    return inherited;
 }
 
 }  // namespace
@@ -173,8 +177,7 @@ Verdict ownership_tradable(const ReadView& view, const Context& context, std::st
                       {fact("operation", "review_grading")});
     }
     SANQUAN_TRY_PASS(no_negative_review(code, asset));
-    SANQUAN_TRY_PASS(sources_live(view, context, code, asset, source_grants_max));
-    return no_inherited_ban(view, context, code, asset);
+    return sources_live(view, context, code, asset, source_grants_max);
 }
 
 Verdict tradable(const ReadView& view, const Context& context, std::string_view code,

@@ -68,7 +68,7 @@ void inherit_from_sources(const ReadView& view, const Context& context, std::str
         return;
     }
     const auto downgrade = load<wire::DowngradeRecord>(view, keys::downgrade(code));
-    if (!downgrade || downgrade->sources_level() < highest) {
+    if (highest == wire::CORE || !downgrade || downgrade->sources_level() < highest) {
         product.set_level(highest);
     }
 }
@@ -146,7 +146,8 @@ wire::AssetRecord with_all_verdicts(const ReadView& view, const Context& context
 Verdict no_inherited_ban(const ReadView& view, const Context& context, std::string_view code,
                          const wire::AssetRecord& asset) {
     // Nearly every sale ends here, without copying the record.
-    if (!asset.derived() && !verdicts_reaching(view, context, code, asset)) {
+    if (!context.has(Change::kVerdictsFollowContent) ||
+        (!asset.derived() && !verdicts_reaching(view, context, code, asset))) {
         return kPass;
     }
     Verdict verdict = not_banned(code, with_all_verdicts(view, context, code, asset));
