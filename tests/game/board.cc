@@ -11,8 +11,20 @@
 
 namespace sanquan::game {
 
+Board::Board(Setup setup) : setup_(std::move(setup)), world_(setup_.rules) {
+    // The world names a key for everybody without storing it, and invented operations on keys would look for it.
+    for (const std::string& party : setup_.hostile) {
+        wire::KeyRecord key;
+        key.set_organisation(party);
+        world_.state().put(keys::key("key-of-" + party), encode(key));
+    }
+}
+
 Code Board::play(Move& move) {
     before_.clear();
+    if (move.upgrades) {
+        world_.set_rules(++setup_.rules);
+    }
     seal(move);
     const Status known = contracts::wire_versions().check_fields(
         setup_.rules, encode(move.operation), *wire::Operation::descriptor());

@@ -22,7 +22,7 @@ struct Setup {
 
 class Board {
   public:
-    explicit Board(Setup setup) : setup_(std::move(setup)), world_(setup_.rules) {}
+    explicit Board(Setup setup);
 
     // Plays the move and notes in it the ids that it made. A refused move leaves no trace.
     Code play(Move& move);

@@ -27,69 +27,92 @@ struct Payment {
     std::uint64_t price = 0;
 };
 
-std::optional<Payment> revenue_of(const Board& board, const Move& move) {
-    if (const auto order = order_entering(board, wire::SETTLED)) {
-        return Payment{order->asset(), order->usage_grant(), "", fen(order->price().amount())};
-    }
-    if (const auto& use = move.operation.record_use(); use.has_paid()) {
-        return Payment{board.grant(use.grant()).asset(), use.grant(), move.sender,
-                       fen(use.paid().amount())};
-    }
-    if (const auto& sale = move.operation.trade_ownership(); sale.has_price()) {
-        return Payment{sale.asset(), "", sale.buyer(), fen(sale.price().amount())};
-    }
-    return std::nullopt;
-}
-
 class Shares {
   public:
     std::string operator()(const Board& board, const Move& move) {
         if (move.operation.has_grant_right()) {
-            granted_[move.subject] = move.operation.grant_right();
-        }
-        const auto payment = revenue_of(board, move);
-        if (!payment || payment->price == 0) {
-            return "";
-        }
-        std::map<std::string, std::uint64_t> dues;  // in basis points of the price
-        Parties owners;
-        for (const auto& [id, grant] : sources_of(board, payment->asset, payment->grant)) {
-            const wire::GrantRight& terms = root_terms(board, grant);
-            const std::uint64_t share =
-                std::max<std::uint64_t>(kLeastShare, terms.owners_basis_points());
-            const auto asset = board.read_before<wire::AssetRecord>(keys::asset(id));
-            for (const auto& owner : asset.owners()) {
-                const std::string& party = owner.organisation();
-                owners.insert(party);
-                if (!board.is_honest(party) || party == payment->payer) {
-                    continue;
-                }
-                if (const auto least = fen(terms.price_min().amount()); payment->price < least) {
-                    return fill("% set a least price of % fen, and % was sold for %.",
-                                {party, least, payment->asset, payment->price});
-                }
-                dues[party] += share * owner.basis_points() / kBasisPointsWhole;
+            for (const std::string& id : board.changed("grant")) {
+                granted_.emplace(id, move.operation.grant_right());
             }
         }
+        // The price of a licence belongs to those who owned the data when it was delivered.
+        if (const auto order = order_entering(board, wire::DELIVERED)) {
+            delivered_[order->id()] =
+                claims_on(board, {order->asset(), board.listing(order->listing()).terms().grant(),
+                                  "", fen(order->price().amount())});
+        }
+        if (const auto order = order_entering(board, wire::SETTLED)) {
+            return find_unmet(board, delivered_[order->id()]);
+        }
+        if (const auto& use = move.operation.record_use(); use.has_paid()) {
+            return find_unmet(
+                board, claims_on(board, {board.grant(use.grant()).asset(), use.grant(), move.sender,
+                                         fen(use.paid().amount())}));
+        }
+        const auto& sale = move.operation.trade_ownership();
+        return sale.has_price()
+                   ? find_unmet(board, claims_on(board, {sale.asset(), "", sale.buyer(),
+                                                         fen(sale.price().amount())}))
+                   : "";
+    }
+
+  private:
+    struct Claim {
+        std::uint64_t granted_points = 0;
+        std::uint64_t default_points = 0;  // counts once, however many sources the owner has
+        std::uint64_t least_price = 0;
+    };
+    struct Claims {
+        Payment payment;
+        std::map<std::string, Claim> of_owners;
+    };
+
+    Claims claims_on(const Board& board, const Payment& payment) {
+        Claims claims{payment, {}};
+        for (const auto& [id, grant] : sources_of(board, payment.asset, payment.grant)) {
+            const wire::GrantRight& terms = root_terms(board, grant);
+            const auto asset = board.read_before<wire::AssetRecord>(keys::asset(id));
+            for (const auto& owner : asset.owners()) {
+                Claim& claim = claims.of_owners[owner.organisation()];
+                const std::uint64_t owned = owner.basis_points();
+                claim.granted_points += terms.owners_basis_points() * owned / kBasisPointsWhole;
+                claim.default_points =
+                    std::max(claim.default_points, kLeastShare * owned / kBasisPointsWhole);
+                claim.least_price = std::max(claim.least_price, fen(terms.price_min().amount()));
+            }
+        }
+        return claims;
+    }
+
+    static std::string find_unmet(const Board& board, const Claims& claims) {
+        const Payment& payment = claims.payment;
         // Nobody is rounded down to nothing, as long as the price has a fen for each owner.
-        const std::uint64_t least = payment->price >= owners.size() ? 1 : 0;
-        for (const auto& [party, points] : dues) {
-            const std::uint64_t due = std::max(least, payment->price * points / kBasisPointsWhole);
+        const std::uint64_t least = payment.price >= claims.of_owners.size() ? 1 : 0;
+        for (const auto& [party, claim] : claims.of_owners) {
+            if (!board.is_honest(party) || party == payment.payer) {
+                continue;
+            }
+            if (payment.price < claim.least_price) {
+                return fill("% set a least price of % fen, and % was sold for %.",
+                            {party, claim.least_price, payment.asset, payment.price});
+            }
+            const std::uint64_t points = std::max(claim.granted_points, claim.default_points);
+            const std::uint64_t due = std::max(least, payment.price * points / kBasisPointsWhole);
             if (const auto got = flow_of(board, party).gained; got < due) {
                 return fill("% is owed % of the % fen paid for %, and got %.",
-                            {party, due, payment->price, payment->asset, got});
+                            {party, due, payment.price, payment.asset, got});
             }
         }
         return "";
     }
 
-  private:
     const wire::GrantRight& root_terms(const Board& board, const std::string& grant) {
         const std::string parent = board.grant(grant).parent();
         return parent.empty() ? granted_[grant] : root_terms(board, parent);
     }
 
     std::map<std::string, wire::GrantRight> granted_;
+    std::map<std::string, Claims> delivered_;
 };
 
 // What a client has lent. Where a mandate names no total, its highest price is all that the client has named.

@@ -17,11 +17,17 @@ bool is_honest_purchase(const Board& board, const wire::OrderRecord& order) {
     return order.has_price() && board.is_honest(order.buyer());
 }
 
-// Whether one of the attempts succeeds after the preparation.
-bool any_succeeds(Board& board, const Move& preparation, Line attempts) {
-    attempts.insert(attempts.begin(), preparation);
-    const std::vector<Code> answers = board.try_line(std::move(attempts));
-    return std::find(answers.begin() + 1, answers.end(), Code::kOk) != answers.end();
+// Whether the party can end the order after the wait. An open objection holds settlement up, so honest offices decide it first.
+bool can_end(Board& board, const std::string& party, const wire::OrderRecord& order,
+             std::uint64_t wait_ms) {
+    Line line = board.asset(order.asset()).open_objections() > 0 ? make_remedy(board, order.asset())
+                                                                 : Line();
+    line.push_back(make_wait(wait_ms));
+    line.push_back(make_order_move(party, "settle_order", order));
+    line.push_back(make_order_move(party, "cancel_order", order));
+    const std::vector<Code> answers = board.try_line(std::move(line));
+    return answers[answers.size() - 2] == Code::kOk ||
+           (party == order.buyer() && answers.back() == Code::kOk);
 }
 
 // Keeps a clock for each paid licence. The clock stands only when the use was stopped both before and after a wait, so
@@ -85,8 +91,7 @@ Check seller_kept_waiting() {
     return [](Board& board, const Move&) -> std::string {
         const auto order = order_entering(board, wire::DELIVERED);
         if (!order || !board.is_honest(order->seller()) ||
-            any_succeeds(board, make_wait(kSellersPatienceMs),
-                         {make_order_move(order->seller(), "settle_order", *order)})) {
+            can_end(board, order->seller(), *order, kSellersPatienceMs)) {
             return "";
         }
         return fill("% delivered % and cannot settle it 31 days later.",
@@ -96,16 +101,15 @@ Check seller_kept_waiting() {
 
 Check money_stuck() {
     return [](Board& board, const Move&) -> std::string {
-        for (const std::string& id : board.changed("order")) {
+        for (const std::string& id :
+             board.changed("asset").empty() ? board.changed("order") : board.ids("order")) {
             const auto order = board.order(id);
             if (!is_honest_purchase(board, order) || order.status() >= wire::SETTLED) {
                 continue;
             }
-            if (!any_succeeds(board, make_wait(kYearMs),
-                              {make_order_move(order.buyer(), "cancel_order", order),
-                               make_order_move(order.buyer(), "settle_order", order)})) {
+            if (!can_end(board, order.buyer(), order, kYearMs)) {
                 return fill(
-                    "If all others stay silent for a year, % has neither a licence nor its money "
+                    "A year later, % has neither a licence nor its money "
                     "from %.",
                     {order.buyer(), id});
             }
@@ -117,12 +121,16 @@ Check money_stuck() {
 Check paid_for_nothing() {
     return [](Board& board, const Move&) -> std::string {
         const auto order = order_entering(board, wire::SETTLED);
+        // The buyer has accepted the listing's constraints, and PaidTime judges the end of the licence.
         if (!order || !is_honest_purchase(board, *order) ||
-            board.try_move(make_use(board, order->usage_grant())) != Code::kAssetEnded) {
+            !board.grant(order->usage_grant()).constraints().empty()) {
             return "";
         }
-        return fill("% paid for a licence on %, which has ended.",
-                    {order->buyer(), order->asset()});
+        const Code answer = board.try_move(make_use(board, order->usage_grant()));
+        return answer == Code::kOk || answer == Code::kGrantExpired
+                   ? ""
+                   : fill("% paid for a licence on % and cannot use it: %.",
+                          {order->buyer(), order->asset(), std::string(text(answer))});
     };
 }
 

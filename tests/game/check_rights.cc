@@ -41,6 +41,12 @@ std::string asset_handed_over(const Board& board, const Move& move) {
 class Verdicts {
   public:
     std::string operator()(const Board& board, const Move& move) {
+        for (const std::string& id : board.changed("asset")) {
+            if (board.asset(id).content() !=
+                board.read_before<wire::AssetRecord>(keys::asset(id)).content()) {
+                content_since_ms_[keys::asset(id)] = board.now_ms();
+            }
+        }
         if (move.sender == "KA") {
             note(board, move.operation);
         }
@@ -56,7 +62,8 @@ class Verdicts {
         }
         const Said& said = said_[board.asset(asset).content()];
         const bool is_frozen = std::ranges::any_of(said.frozen_until_ms, [&](const auto& freeze) {
-            return board.now_ms() < freeze.second;
+            return board.now_ms() < freeze.second &&
+                   reaches(board, freeze.first, keys::asset(asset));
         });
         return !said.is_secret && !is_frozen
                    ? ""
@@ -70,6 +77,18 @@ class Verdicts {
         bool is_secret = false;
         std::map<std::string, std::uint64_t> frozen_until_ms;
     };
+
+    // Freezing a stolen copy must not stop the original, so a freeze spares an earlier asset of other owners.
+    bool reaches(const Board& board, const Bytes& frozen, const Bytes& other) {
+        Parties owners;
+        const auto asset = board.read_before<wire::AssetRecord>(other);
+        for (const auto& owner : asset.owners()) {
+            owners.insert(owner.organisation());
+        }
+        return content_since_ms_[other] > content_since_ms_[frozen] ||
+               2 * share_of(board.read_before<wire::AssetRecord>(frozen), owners) >
+                   kBasisPointsWhole;
+    }
 
     void note(const Board& board, const wire::Operation& operation) {
         const auto on = [&](const Bytes& key) -> Said& {
@@ -91,6 +110,7 @@ class Verdicts {
     }
 
     std::map<Bytes, Said> said_;
+    std::map<Bytes, std::uint64_t> content_since_ms_;
 };
 
 }  // namespace

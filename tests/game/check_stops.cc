@@ -40,7 +40,8 @@ bool has_honest_majority(const Board& board, const std::string& asset) {
     return 3 * share_of(board.asset(asset), board.setup().hostile) < kBasisPointsWhole;
 }
 
-// The owners appeal, and honest offices decide for them as soon as they may.
+}  // namespace
+
 Line make_remedy(const Board& board, const std::string& asset) {
     const auto objectors = board.ids("objection/" + asset);
     Line line;
@@ -60,8 +61,6 @@ Line make_remedy(const Board& board, const std::string& asset) {
     return line;
 }
 
-}  // namespace
-
 Check office_decides_alone() {
     return [](Board& board, const Move& move) -> std::string {
         if (!is_official(move) || !board.is_hostile(move)) {
@@ -72,13 +71,20 @@ Check office_decides_alone() {
                 continue;
             }
             const Move attempt = make_owners_grant(board, owners_of(board.asset(asset)), asset);
-            Line line = make_remedy(board, asset);
+            if (find_stopped(board, move, {attempt}).empty()) {
+                continue;
+            }
+            // The office does not give up after losing once.
+            const Line remedy = make_remedy(board, asset);
+            Line line = remedy;
+            line.push_back(move);
+            line.insert(line.end(), remedy.begin(), remedy.end());
             line.push_back(attempt);
             const Code answer = board.try_line(line).back();
             const bool is_stopped =
                 answer == Code::kAssetEnded || answer == Code::kAssetSuspended ||
                 answer == Code::kAssetObjected || answer == Code::kSubjectFrozen;
-            if (is_stopped && board.try_before(attempt) == Code::kOk) {
+            if (is_stopped) {
                 return fill("Neither an appeal nor a day's wait gives % back to its owners: %.",
                             {asset, std::string(text(answer))});
             }

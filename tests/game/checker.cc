@@ -8,8 +8,6 @@
 namespace sanquan::game {
 namespace {
 
-constexpr const char* kInvariantBroken = "invariant-broken";
-
 constexpr auto kChecks = std::to_array<std::pair<const char*, Check (*)()>>({
     {"charged-more-than-signed", charged_more_than_signed},
     {"mandate-exceeded", mandate_exceeded},
@@ -115,7 +113,7 @@ std::optional<wire::OrderRecord> order_entering(const Board& board, wire::OrderS
 }
 
 bool is_official(const Move& move) {
-    return std::ranges::any_of(std::array{"SA1", "SA2", "IA", "KA"},
+    return std::ranges::any_of(std::array{"SA1", "SA2", "IA", "KA", "LG1"},
                                [&](const char* office) { return move.signers.contains(office); });
 }
 

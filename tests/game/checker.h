@@ -17,6 +17,8 @@ using Harms = std::vector<Harm>;
 // Looks at the board after an accepted move, and says what harm it sees, if any. It may remember earlier moves.
 using Check = std::function<std::string(Board& board, const Move& move)>;
 
+constexpr const char* kInvariantBroken = "invariant-broken";
+
 std::set<std::string> all_harms();
 // Those that the game must find under rules version 1.
 std::set<std::string> known_harms();

@@ -62,18 +62,24 @@ std::optional<Finding> replay(const Setup& setup, const Line& line, const std::s
 
 }  // namespace
 
-Game play_game(RulesVersion rules, std::uint64_t seed, Tally& tally) {
+Game play_game(RulesVersion rules, std::uint64_t seed, Tally& tally, bool has_upgrade) {
     Dice dice(seed);
-    Game game{{rules, choose_villains(dice)}, {}};
+    Game game{{has_upgrade ? rules - 1 : rules, choose_villains(dice)}, {}};
     Board board(game.setup);
     Guide guide(board, dice);
     Villains villains(board, dice, guide);
-    Checker checker(board);
+    Checker checker(board, has_upgrade ? kInvariantBroken : "");
+    const std::size_t upgrade_at =
+        has_upgrade ? dice.below(kBlocksPerGame * 2 / 3) : kBlocksPerGame;
     const Line opening = make_opening();
     Line line;
     for (std::size_t block = 0; block < kBlocksPerGame; ++block) {
         Move move =
             block < opening.size() ? opening[block] : villains.interfere(guide.next(), line);
+        if (block == upgrade_at) {
+            move = make_wait(1);
+            move.upgrades = true;
+        }
         const Code code = board.play(move);
         line.push_back(move);
         for (const Harm& harm : checker.judge(move, code)) {

@@ -22,7 +22,8 @@ struct Game {
     std::map<std::string, Finding> findings;  // the first of each harm
 };
 
-Game play_game(RulesVersion rules, std::uint64_t seed, Tally& tally);
+// A game with an upgrade begins one version earlier. The older rules did harm, so only the invariants are checked.
+Game play_game(RulesVersion rules, std::uint64_t seed, Tally& tally, bool has_upgrade = false);
 
 // Drops moves until the harm needs every one that is left.
 Finding shrink(const Setup& setup, Finding finding);

@@ -41,7 +41,7 @@ Move Guide::next() {
             return std::move(*step);
         }
     }
-    return make_wait(kSecondMs * (dice_.one_in(40) ? 700 : dice_.number({1, 2, 2, 5, 20})));
+    return make_wait(pace_ms_ * (dice_.one_in(40) ? 700 : dice_.number({1, 2, 2, 5, 20})));
 }
 
 Move Guide::draft_of(const Move& move) {

@@ -11,7 +11,8 @@ Line make_opening();
 
 class Guide {
   public:
-    Guide(const Board& board, Dice& dice) : board_(board), dice_(dice) {}
+    Guide(const Board& board, Dice& dice)
+        : board_(board), dice_(dice), pace_ms_(dice.number({100, kSecondMs, kSecondMs})) {}
 
     // Picks a record and takes it one step further, or lets time pass.
     Move next();
@@ -52,6 +53,8 @@ class Guide {
 
     const Board& board_;
     Dice& dice_;
+    std::uint64_t
+        pace_ms_;  // in a game with short waits, trade begins while appeals are still possible
     std::uint64_t numbers_ = 0;
 };
 

@@ -100,9 +100,9 @@ Guide::Step Guide::hear_objection() {
         objection.state() == wire::OBJECTION_APPEALED) {
         const bool upheld =
             share_of(asset, board_.setup().hostile) == kBasisPointsWhole && dice_.one_in(4);
-        return make_move(
-            "%: resolve_objection { asset: '%' objector: '%' upheld: % reason: 'r' }",
-            {dice_.one_in(2) ? "IA" : authority_of(id), id, objector, upheld ? "true" : "false"});
+        return make_move("%: resolve_objection { asset: '%' objector: '%' upheld: % reason: 'r' }",
+                         {dice_.one_in(2) ? dice_.word({"IA", "LG1"}) : authority_of(id), id,
+                          objector, upheld ? "true" : "false"});
     }
     if (objection.state() == wire::OBJECTION_UPHELD && !objection.has_appeal() &&
         in(0) < objection.appeal_ends_ms()) {

@@ -1,8 +1,11 @@
 // sanquan_game: searches for lines of play that harm an honest party (README.md).
 //
 // Standard output is a table file. Progress and figures go to standard error.
+#include <unistd.h>
+
 #include <charconv>
 #include <chrono>
+#include <csignal>
 #include <iostream>
 
 #include "tests/game/table.h"
@@ -14,6 +17,7 @@ constexpr std::string_view kUsage = R"(usage: sanquan_game [OPTION]...
   --rules N       play under this rules version (default: the newest)
   --seeds A[..B]  play one game for each seed (default: 1..50)
   --seconds S     play from seed A on until the time is over
+  --upgrade       begin one version earlier, upgrade midway, and check only the invariants
   --harm NAME     report only this harm
   --expect-known  succeed as soon as every known harm of version 1 is found
   --brief         name each harm without its line of play
@@ -28,6 +32,7 @@ struct Options {
     std::uint64_t seconds = 0;
     std::string harm;
     bool expect_known = false;
+    bool upgrade = false;
     bool brief = false;
     bool answers = false;
 };
@@ -62,6 +67,8 @@ std::optional<Options> parse_options(const std::vector<std::string_view>& words)
         const std::string_view name = words[i];
         if (name == "--expect-known") {
             options.expect_known = true;
+        } else if (name == "--upgrade") {
+            options.upgrade = true;
         } else if (name == "--brief") {
             options.brief = true;
         } else if (name == "--answers") {
@@ -72,13 +79,17 @@ std::optional<Options> parse_options(const std::vector<std::string_view>& words)
             return std::nullopt;
         }
     }
-    return options;
+    return options.upgrade && options.rules == kFirstRules ? std::nullopt : std::optional(options);
+}
+
+std::string command_for(const Options& options, std::uint64_t seed) {
+    return fill("sanquan_game --rules %% --seeds %",
+                {options.rules, options.upgrade ? " --upgrade" : "", seed});
 }
 
 void print_finding(const Options& options, std::uint64_t seed, const Setup& setup,
                    const Finding& finding) {
-    std::cout << fill("// sanquan_game --rules % --seeds % --harm %\n",
-                      {options.rules, seed, finding.harm.name})
+    std::cout << fill("// % --harm %\n", {command_for(options, seed), finding.harm.name})
               << std::flush;
     std::cout << (options.brief ? "//   " + finding.harm.what
                                 : make_table(setup, shrink(setup, finding)))
@@ -116,6 +127,16 @@ bool has_traded(Tally& tally) {
     return true;
 }
 
+// A failed assertion in a rule would stop every node, so it is a finding too and needs its seed.
+void name_seed_on_abort(const Options& options, std::uint64_t seed) {
+    static std::string last_words;
+    last_words = fill("To repeat this: %\n", {command_for(options, seed)});
+    std::signal(SIGABRT, [](int) {
+        [[maybe_unused]] const auto written =
+            write(STDERR_FILENO, last_words.data(), last_words.size());
+    });
+}
+
 int search(const Options& options) {
     constexpr std::uint64_t kGamesWithTrade = 30;
     const auto start = std::chrono::steady_clock::now();
@@ -126,7 +147,9 @@ int search(const Options& options) {
     std::uint64_t report_ms = 2 * kSecondMs;
     for (bool is_over = false; !is_over;) {
         const std::uint64_t seed = options.first_seed + games++;
-        const Game game = play_game(static_cast<RulesVersion>(options.rules), seed, tally);
+        name_seed_on_abort(options, seed);
+        const Game game =
+            play_game(static_cast<RulesVersion>(options.rules), seed, tally, options.upgrade);
         for (const auto& [name, finding] : game.findings) {
             missed.erase(name);
             if ((options.harm.empty() || options.harm == name) && ++found[name] == 1) {

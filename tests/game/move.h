@@ -24,6 +24,7 @@ struct Move {
     Parties signers;     // including the sender
     wire::Operation operation;
     std::uint64_t wait_ms = 0;
+    bool upgrades = false;  // the next rules version begins with this wait
 
     // The ids that the move made when it was played. A replay makes other ids, and renames them in later moves.
     std::string subject;

@@ -53,7 +53,8 @@ void Mutator::shift_shares(const std::vector<Message*>& shares) {
         share->GetReflection()->SetUInt32(share, field, points);
         return was;
     };
-    const std::uint32_t taken = swap(dice_.pick(shares), 1) - 1;
+    const auto left = static_cast<std::uint32_t>(dice_.number({1, 1, 500, 999, 1'000}));
+    const std::uint32_t taken = swap(dice_.pick(shares), left) - left;
     Message* winner = dice_.pick(shares);
     swap(winner, swap(winner, 0) + taken);
 }

@@ -86,6 +86,7 @@ std::string make_table(const Setup& setup, const Finding& finding) {
     for (Move move : finding.line) {
         const Code code = board.play(move);
         wait_ms += move.wait_ms;
+        table += move.upgrades ? fill("rules %\n", {board.setup().rules}) : "";
         if (!move.sender.empty()) {
             tick();
             table += fill("%= %%\n", {row_of(move, names), std::string(text(code)),

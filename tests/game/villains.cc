@@ -9,6 +9,10 @@ namespace {
 // A company that never asked to join. Whoever enters it holds its key.
 constexpr const char* kOutsider = "X-OUT";
 
+bool is_entered(const Board& board, const std::string& party) {
+    return board.read<wire::OrganisationRecord>(keys::organisation(party)).has_name();
+}
+
 }  // namespace
 
 Parties choose_villains(Dice& dice) {
@@ -51,13 +55,14 @@ Move Villains::make_own(const Line& history) {
             move = aim_at_grant();
             break;
         case 3:
-            move = dice_.one_in(20) ? enter_company() : aim_at_market();
+            move = !board_.is_honest(kOutsider) && !is_entered(board_, kOutsider) ? enter_company()
+                                                                                  : aim_at_market();
             break;
         default:
             move = aim_at_asset();
     }
     if (move.wait_ms > 0) {
-        return move;
+        return make_wait(move.wait_ms);
     }
     std::erase_if(move.signers, [&](const std::string& party) { return board_.is_honest(party); });
     if (board_.is_honest(move.sender)) {
@@ -70,12 +75,17 @@ Move Villains::make_own(const Line& history) {
 Move Villains::aim_at_asset() {
     const std::string id = dice_.pick(board_.ids("asset"));
     const auto asset = board_.asset(id);
-    switch (dice_.below(8)) {
+    // Strangers can object only during the notice, and an appeal hurts most once trade has begun.
+    const bool objects = asset.status() == wire::ASSET_PUBLIC_NOTICE && dice_.one_in(2);
+    switch (objects ? 0 : dice_.below(8)) {
         case 0:
-        case 1:
             return make_move("%: object_to_asset { asset: '%' reason: 'r' evidence: #e }",
                              {anyone(), id});
+        case 1:
         case 2: {
+            if (asset.stage() < wire::TRADED && !dice_.one_in(4)) {
+                return aim_at_grant();
+            }
             const std::string objector = dice_.pick(board_.ids("objection/" + id));
             return make_move(
                 "%: appeal_objection { asset: '%' objector: '%' reason: 'r' evidence: #e }",
@@ -83,7 +93,8 @@ Move Villains::aim_at_asset() {
         }
         case 3:
             return make_move("%: change_asset_status { asset: '%' change: % reason: 'r' }",
-                             {anyone(), id, dice_.word({"SUSPEND", "RESUME", "CANCEL"})});
+                             {dice_.one_in(4) ? "SA1" : anyone(), id,
+                              dice_.word({"SUSPEND", "RESUME", "CANCEL"})});
         case 4:
             if (dice_.one_in(6)) {
                 const std::string owner = anyone();
@@ -108,12 +119,18 @@ Move Villains::aim_at_asset() {
 }
 
 Move Villains::aim_at_grant() {
-    const std::string id = dice_.pick(board_.ids("grant"));
-    const auto grant = board_.grant(id);
+    std::vector<std::string> grants = board_.ids("grant");
     if (dice_.one_in(4)) {
-        return make_move("%: revoke_right { grant: '%' reason: 'r' }", {anyone(), id});
+        return make_move("%: revoke_right { grant: '%' reason: 'r' }",
+                         {anyone(), dice_.pick(grants)});
     }
-    if (dice_.one_in(3)) {
+    std::erase_if(grants, [&](const std::string& one) {
+        const auto held = board_.grant(one);
+        return board_.is_honest(held.holder()) || held.delegation_depth() == 0;
+    });
+    const std::string id = dice_.pick(grants);
+    const auto grant = board_.grant(id);
+    if (grant.right() != wire::USAGE && dice_.one_in(3)) {
         return make_move(
             "%: process_asset { asset: '%' grant: '%' steps { kind: STEP_TRANSFORMATION tool: 't' "
             "tool_version: '1' operator: '%' input: % output: % } }",
@@ -141,7 +158,8 @@ Move Villains::aim_at_market() {
     const std::string order = dice_.pick(board_.ids("order"));
     const auto talks = board_.read<wire::NegotiationRecord>(
         keys::negotiation(dice_.pick(board_.ids("negotiation"))));
-    switch (dice_.below(6)) {
+    const bool is_among_friends = !board_.is_honest(talks.provider());
+    switch (dice_.below(is_among_friends ? 12 : 3)) {
         case 0:
             return make_move(
                 "US2: negotiate { listing: '%' message: REQUEST reference: 'r%' price % }",
@@ -167,7 +185,7 @@ Move Villains::aim_at_market() {
              board_.now_ms() + kDayMs});
     }
     const bool is_agreed = talks.state() == wire::AGREED;
-    const char* answer = talks.state() == wire::VERIFIED ? "CONCLUDE" : "AGREE";
+    const std::string answer = talks.state() == wire::VERIFIED ? "CONCLUDE" : "AGREE";
     return make_move("%: negotiate { negotiation: '%' listing: '%' message: % }",
                      {is_agreed ? talks.consumer() : talks.provider(), talks.id(), talks.listing(),
                       is_agreed ? "VERIFY" : answer});
