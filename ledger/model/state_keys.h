@@ -134,7 +134,6 @@ inline Bytes order(ByteView id) { return join({"order", id}); }
 inline Bytes order_negotiation(ByteView order) { return join({"order-negotiation", order}); }
 inline Bytes acceptance(ByteView listing) { return join({"acceptance", listing}); }
 inline Bytes collection(ByteView asset) { return join({"collection", asset}); }
-inline Bytes sold_content(ByteView digest) { return join({"digest-sold", to_hex(digest)}); }
 inline Bytes stops(ByteView subject_key) { return join({"stops", subject_key}); }
 inline Bytes application(ByteView id) { return join({"application", id}); }
 inline Bytes voucher(ByteView number) { return join({"voucher", number}); }
