@@ -1,0 +1,22 @@
+// Writes tables as JSON or CSV, with the same bytes on every node (docs/JOURNAL.md). Any thread.
+#pragma once
+
+#include <string>
+
+#include "contracts/journal/table.h"
+#include "node/gateway/views/period.h"
+
+namespace sanquan::node {
+
+struct Sheet {
+    std::string name;
+    Period period;
+    journal::Tables tables;
+    std::string next_cursor = {};
+};
+
+// CSV for `Accept: text/csv` or `format=csv`, otherwise JSON. `state` supplies names and currencies. A CSV page that was
+// asked for with a cursor has rows only, so that the pages of a walk join into one file.
+Answer table_answer(const Call& call, const ReadView& state, const Sheet& sheet);
+
+}  // namespace sanquan::node
