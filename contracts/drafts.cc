@@ -26,4 +26,26 @@ wire::SubmitDraft terms_of(const wire::DraftRecord& draft) {
     return terms;
 }
 
+bool lacks_one_signature(const wire::SubmitDraft& terms, const wire::DraftRecord& draft) {
+    return draft.signed_().size() + 1 == terms.signers_size();
+}
+
+std::set<std::string> parties_of(const wire::SubmitDraft& terms, const wire::DraftRecord& draft) {
+    std::set<std::string> parties(terms.signers().begin(), terms.signers().end());
+    parties.insert(draft.submitter());
+    return parties;
+}
+
+Context context_in_draft(const Context& context, const wire::DraftRecord& draft,
+                         const std::set<std::string>& parties, int index) {
+    Context inner{context.chain,     context.height, context.time, context.transaction, 0,
+                  draft.submitter(), parties,        context.rules};
+    inner.drafted = TimeMs{draft.submitted_ms()};
+    // Ids are made of it: no other operation of the transaction, in a draft or not, has the same.
+    inner.operation_index =
+        context.operation_index + static_cast<std::uint32_t>(limits::kOperationsPerTransactionMax) *
+                                      static_cast<std::uint32_t>(index + 1);
+    return inner;
+}
+
 }  // namespace sanquan::contracts

@@ -20,4 +20,13 @@ std::optional<wire::DraftRecord> open_draft(const ReadView& view, ByteView id, V
 // What the submitter wrote.
 wire::SubmitDraft terms_of(const wire::DraftRecord& draft);
 
+bool lacks_one_signature(const wire::SubmitDraft& terms, const wire::DraftRecord& draft);
+
+// The submitter and the signers.
+std::set<std::string> parties_of(const wire::SubmitDraft& terms, const wire::DraftRecord& draft);
+
+// The context in which the last signature runs the draft's operation `index`. It refers to `draft` and `parties`.
+Context context_in_draft(const Context& context, const wire::DraftRecord& draft,
+                         const std::set<std::string>& parties, int index);
+
 }  // namespace sanquan::contracts

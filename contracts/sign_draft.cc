@@ -20,17 +20,11 @@ bool contains(const google::protobuf::RepeatedPtrField<std::string>& list, const
     return std::find(list.begin(), list.end(), id) != list.end();
 }
 
-bool is_last(const wire::SubmitDraft& terms, const wire::DraftRecord& draft) {
-    return draft.signed_().size() + 1 == terms.signers_size();
-}
-
 // SECURITY: whoever stole an organisation's keys may have submitted or signed drafts; none of them outlives the claim by
 // which it got new ones.
 Verdict check_not_claimed_since(const wire::SubmitDraft& terms, const wire::DraftRecord& draft,
                                 const ReadView& view) {
-    std::set<std::string> parties(terms.signers().begin(), terms.signers().end());
-    parties.insert(draft.submitter());
-    for (const std::string& id : parties) {
+    for (const std::string& id : parties_of(terms, draft)) {
         const auto party = load_existing<wire::OrganisationRecord>(view, keys::organisation(id));
         if (party.claimed_ms() != 0 && party.claimed_ms() >= draft.submitted_ms()) {
             return refuse(Code::kDraftExpired,
@@ -45,18 +39,10 @@ Verdict check_not_claimed_since(const wire::SubmitDraft& terms, const wire::Draf
 std::variant<std::vector<Fact>, Refusal> run(const wire::SubmitDraft& terms,
                                              const wire::DraftRecord& draft, const Context& context,
                                              Overlay& overlay) {
-    const std::string& submitter = draft.submitter();
-    std::set<std::string> signers(terms.signers().begin(), terms.signers().end());
-    signers.insert(submitter);
-    Context inner{context.chain, context.height, context.time, context.transaction, 0,
-                  submitter,     signers,        context.rules};
-    inner.drafted = TimeMs{draft.submitted_ms()};
+    const std::set<std::string> signers = parties_of(terms, draft);
     std::vector<Fact> made;
     for (int i = 0; i < terms.operations_size(); ++i) {
-        // Ids are made of it: no other operation of the transaction, in a draft or not, has the same.
-        inner.operation_index = context.operation_index +
-                                static_cast<std::uint32_t>(limits::kOperationsPerTransactionMax) *
-                                    static_cast<std::uint32_t>(i + 1);
+        const Context inner = context_in_draft(context, draft, signers, i);
         Execution execution = execute(terms.operations(i), inner, overlay);
         if (auto* refusal = std::get_if<Refusal>(&execution.result)) {
             refusal->facts.insert(refusal->facts.begin(),
@@ -96,7 +82,7 @@ Verdict SignDraftContract::check(const Preflighted<Operation>& preflighted, cons
                       {hex_fact("content", content.view())});
     }
     SANQUAN_TRY_PASS(check_not_claimed_since(terms, *draft, view));
-    if (is_last(terms, *draft)) {
+    if (lacks_one_signature(terms, *draft)) {
         Overlay scratch(view);
         auto tried = run(terms, *draft, context, scratch);
         if (auto* refusal = std::get_if<Refusal>(&tried)) {
@@ -112,7 +98,7 @@ Outcome SignDraftContract::apply(const Checked<Operation>& checked, Overlay& ove
     auto draft = load_existing<wire::DraftRecord>(overlay, key);
     const wire::SubmitDraft terms = terms_of(draft);
     std::vector<Fact> facts = {fact("status", "open")};
-    if (is_last(terms, draft)) {
+    if (lacks_one_signature(terms, draft)) {
         auto done = run(terms, draft, context, overlay);
         SANQUAN_ASSERT(std::holds_alternative<std::vector<Fact>>(done));
         facts = {fact("status", "done")};

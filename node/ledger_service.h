@@ -77,6 +77,10 @@ struct PastState {
     std::function<Status()> complete;
 };
 
+// Opens the state after a block, however long ago; kHistoryPruned, kNotFound. It is fastest when the heights rise, and a
+// view is good until the next call. One thread at a time.
+using StateReplay = std::function<Result<std::shared_ptr<const ReadView>>(Height)>;
+
 // Blocks as stored: canonical bytes, opaque to the gateway but for decoding.
 struct StoredBlock {
     Height height;
@@ -106,6 +110,9 @@ class LedgerService {
     // The state after block `at`, with that block's time and the root that the next header names; kNotFound above the
     // present height, kHistoryPruned.
     [[nodiscard]] virtual Result<PastState> state_at(Height at) const = 0;
+    [[nodiscard]] virtual StateReplay replay() const {
+        return [](Height) { return fail(Code::kHistoryPruned, "this node keeps no history"); };
+    }
     [[nodiscard]] virtual Result<StoredBlock> block(Height height) const = 0;
 
     // A self-contained voucher file (ledger/proof/voucher.h) for: a transaction's receipt; a state key now; a state

@@ -67,7 +67,9 @@ struct Row {
     std::vector<std::string> sources;  // the direct inputs of a kDerivation
     std::vector<std::string> others;   // further organisations that signed or are named, ascending
     std::vector<Movement> movements;   // ascending by party; escrow and supply have none
-    bool is_partial = false;  // the reader is only a payee, and sees neither price nor seller
+    bool is_partial = false;    // the reader is only a payee, and sees neither price nor seller
+    bool hides_origin = false;  // the reader does not see the reference, or who sent and signed
+    bool hides_split = false;   // the reader does not see what others were paid
 
     bool operator==(const Row&) const = default;
     [[nodiscard]] bool is_trade() const {

@@ -3,6 +3,7 @@
 #include "node/base/log.h"
 #include "node/service/past_view.h"
 #include "node/service/prover.h"
+#include "node/service/state_replay.h"
 
 namespace sanquan::node {
 namespace {
@@ -163,6 +164,10 @@ Result<PastState> LedgerServiceImpl::state_at(Height at) const {
     SANQUAN_TRY_ASSIGN(const BlockHeader next, header_of(at.next()));
     past.state.root = next.state_root;
     return past;
+}
+
+StateReplay LedgerServiceImpl::replay() const {
+    return make_state_replay([this] { return parts_.executor.head()->state; });
 }
 
 Result<BlockHeader> LedgerServiceImpl::header_of(Height height) const {

@@ -55,6 +55,7 @@ class LedgerServiceImpl final : public LedgerService {
         const TransactionId& id) const override;
     [[nodiscard]] StateSnapshot state() const override;
     [[nodiscard]] Result<PastState> state_at(Height at) const override;
+    [[nodiscard]] StateReplay replay() const override;
     [[nodiscard]] Result<StoredBlock> block(Height height) const override;
     [[nodiscard]] Result<Bytes> prove_receipt(const TransactionId& id) const override;
     [[nodiscard]] Result<Bytes> prove_state(ByteView key, std::optional<Height> at) const override;

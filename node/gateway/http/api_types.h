@@ -25,6 +25,7 @@ struct Call {
     std::map<std::string, std::string> query;
     std::map<std::string, std::string> path_values;  // {code} and the like, filled by the router
     std::string content_type;
+    std::string accept;
     std::string authorization;
     std::string last_event_id;
     Language language = Language::kEnglish;

@@ -238,6 +238,7 @@ class Session {
         call.content_type = std::string(head.header("content-type"));
         call.authorization = std::string(head.header("authorization"));
         call.last_event_id = std::string(head.header("last-event-id"));
+        call.accept = head.header("accept");
         call.language = language_;
         call.body = std::move(body);
         call.remote = remote_;

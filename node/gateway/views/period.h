@@ -10,7 +10,7 @@
 namespace sanquan::node {
 
 // A final block and the state after it.
-struct Stamp {
+struct BlockStamp {
     Height height;
     TimeMs time;
     StateRoot root;
@@ -19,12 +19,12 @@ struct Stamp {
 
 struct Period {
     Height from{1};  // above `to` when the period holds no block
-    Stamp to;
+    BlockStamp to;
     std::int32_t zone_minutes = 0;  // east of UTC
 };
 
 // kNotFound above this node's height, kHistoryPruned.
-Result<Stamp> load_stamp(const LedgerService& ledger, Height height);
+Result<BlockStamp> load_stamp(const LedgerService& ledger, Height height);
 
 // The last height at or before `time`, or 0 before the first block; kHistoryPruned.
 Result<Height> height_at(const LedgerService& ledger, TimeMs time);
