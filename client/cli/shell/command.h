@@ -14,6 +14,7 @@
 #include <string>
 #include <vector>
 
+#include "client/cli/shell/time_text.h"
 #include "client/lib/http_client.h"
 #include "client/lib/key_ring.h"
 #include "client/lib/profile.h"
@@ -32,10 +33,19 @@ enum class ExitCode : int {
     kRefused = 3,  // the ledger or a verification said no
 };
 
+class Directory;
+
 struct Context {
+    Context();
+    ~Context();
+    Context(const Context&) = delete;
+    Context& operator=(const Context&) = delete;
+
     bool json = false;
     bool chinese = false;
     bool colour = false;
+    Zone zone;                // --zone
+    std::size_t columns = 0;  // of the terminal; 0: the output is a file or a pipe
     std::filesystem::path profile_dir = ".";
     std::string node;  // --node NAME: only this one is asked
     ExitCode exit = ExitCode::kOk;
@@ -53,11 +63,14 @@ struct Context {
     Result<std::vector<client::NodeAddress>> all_nodes();
     // The clock, or block time if that is later (LedgerClient::ledger_time). Only the first call asks the nodes.
     TimeMs ledger_time();
+    // A cache, so that code that only prints may use it too.
+    [[nodiscard]] Directory& directory() const { return *directory_; }
 
   private:
     std::optional<client::Profile> profile_;
     std::optional<client::KeyRing> keys_;
     std::optional<TimeMs> ledger_time_;
+    std::unique_ptr<Directory> directory_;
 };
 
 // Shows a failure with its code, what it is about and what to do next, and sets the exit code.
@@ -72,7 +85,8 @@ std::string paint(const Context& context, char colour, const std::string& text);
 // Columns that a terminal gives to a UTF-8 text: CJK ideographs and full-width forms take two.
 std::size_t display_width(const std::string& text);
 
-// Rows with aligned columns (wide characters count as two); the first row is the heading.
+// Rows with aligned columns (wide characters count as two); the first row is the heading. Columns of money align
+// right. To fit a terminal, cells wrap between words, or each row becomes a paragraph; ids and amounts are never cut.
 std::string table(const Context& context, const std::vector<std::vector<std::string>>& rows);
 
 // "Example:" or "示例：" and the indented lines, for the end of a help page.
