@@ -5,13 +5,13 @@
 #include <set>
 #include <utility>
 
-#include "contracts/admission.h"
 #include "contracts/core/records.h"
 #include "contracts/drafts.h"
 #include "contracts/journal/describe.h"
 #include "contracts/registry.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/model/state_keys.h"
+#include "ledger/model/transaction.h"
 #include "ledger/state/read_cache.h"
 
 namespace sanquan::journal {
@@ -69,7 +69,7 @@ class BlockRows {
     Status add_transaction(std::uint32_t index, std::vector<Row>& rows) {
         const BlockTransaction& transaction = block_.transactions[index];
         const wire::TransactionBody& body = transaction.body;
-        const std::set<std::string> signers = contracts::signers_of(body);
+        const std::set<std::string> signers = signers_of(body);
         contracts::Context context{
             chain_,      block_.height,
             block_.time, transaction.id,

@@ -31,6 +31,7 @@ Cell list_cell(const std::vector<std::string>& ids) {
 
 Cell movements_cell(const Row& row) {
     Cell cell;
+    cell.is_hidden = row.hides_split;
     for (const Movement& movement : row.movements) {
         cell.text.append(cell.text.empty() ? "" : " ").append(movement.party);
         cell.text.append(movement.is_debit ? ":-" : ":").append(movement.amount.to_string());
@@ -82,7 +83,7 @@ std::vector<Cell> journal_cells(const Row& row) {
         row.currency, unless_hidden(row.is_partial, row.amount ? Cell(*row.amount) : Cell()),
         unless_hidden(row.hides_origin, row.reference), unless_hidden(row.is_partial, row.detail),
         row.until, list_cell(row.sources), unless_hidden(row.hides_origin, list_cell(row.others)),
-        unless_hidden(row.hides_split, movements_cell(row)));
+        movements_cell(row));
 }
 
 Table statement_table() {

@@ -4,7 +4,6 @@
 #include <charconv>
 
 #include "ledger/state/read_meter.h"
-#include "ledger/store/memory_kv_store.h"
 #include "node/gateway/http/problem.h"
 
 namespace sanquan::node {
@@ -100,19 +99,13 @@ Result<TransactionId> parse_transaction_id(const std::string& text) {
 Result<std::unique_ptr<Router>> make_router(LedgerService& ledger, AdmissionGate& gate,
                                             const GatewayConfig& config) {
     auto router = std::make_unique<Router>();
-    std::unique_ptr<KvStore> store = std::make_unique<MemoryKvStore>();
+    SANQUAN_TRY_ASSIGN(auto store, open_index(config.index_dir));
+    const auto context = std::make_shared<RouteContext>(
+        RouteContext{ledger, gate, config.limits,
+                     std::make_shared<HistoryIndex>(ledger, std::move(store), config.index_dir)});
     if (!config.index_dir.empty()) {
-        auto opened = open_leveldb(config.index_dir.string());
-        if (!opened && opened.error().code == Code::kCorrupt) {
-            // It is nothing but a shortcut: damaged, it is built again.
-            std::error_code ignored;
-            std::filesystem::remove_all(config.index_dir, ignored);
-            opened = open_leveldb(config.index_dir.string());
-        }
-        SANQUAN_TRY_ASSIGN(store, std::move(opened));
+        context->follower = std::make_unique<IndexFollower>(ledger, context->history);
     }
-    const auto context = std::make_shared<RouteContext>(RouteContext{
-        ledger, gate, config.limits, std::make_shared<HistoryIndex>(ledger, std::move(store))});
     add_transaction_routes(*router, context);
     add_trial_routes(*router, context);
     add_node_routes(*router, context);
@@ -122,6 +115,7 @@ Result<std::unique_ptr<Router>> make_router(LedgerService& ledger, AdmissionGate
     add_party_routes(*router, context);
     add_market_routes(*router, context);
     add_membership_routes(*router, context);
+    add_journal_routes(*router, context);
     add_record_routes(*router, context);
     SANQUAN_TRY(add_console_routes(*router, context, config.console_dir));
     return router;

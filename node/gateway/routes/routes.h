@@ -10,6 +10,7 @@
 #include "node/gateway/http/problem.h"
 #include "node/gateway/http/router.h"
 #include "node/gateway/views/history_index.h"
+#include "node/gateway/views/index_follower.h"
 #include "node/gateway/views/viewer.h"
 #include "node/ledger_service.h"
 
@@ -23,6 +24,7 @@ struct RouteContext {
     std::shared_ptr<HistoryIndex> history;
     std::unique_ptr<std::mutex> far_look =
         std::make_unique<std::mutex>();  // held by who looks far into the past
+    std::unique_ptr<IndexFollower> follower = nullptr;
 };
 using RouteContextPtr = std::shared_ptr<RouteContext>;
 
@@ -38,6 +40,7 @@ void add_asset_routes(Router& router, const RouteContextPtr& context);
 void add_market_routes(Router& router, const RouteContextPtr& context);
 void add_party_routes(Router& router, const RouteContextPtr& context);
 void add_membership_routes(Router& router, const RouteContextPtr& context);
+void add_journal_routes(Router& router, const RouteContextPtr& context);
 void add_record_routes(Router& router, const RouteContextPtr& context);
 // Serves the files of the folder, which are read once; kIo, kBadConfig (too many, too large).
 Status add_console_routes(Router& router, const RouteContextPtr& context,

@@ -1,210 +1,198 @@
 #include "node/gateway/views/history_index.h"
 
-#include <chrono>
+#include <algorithm>
 
-#include "ledger/base/limits.h"
-#include "ledger/codec/block.pb.h"
-#include "ledger/codec/canonical.h"
-#include "ledger/codec/transaction.pb.h"
 #include "ledger/state/read_meter.h"
+#include "node/gateway/views/index_keys.h"
+#include "node/gateway/views/index_walk.h"
 #include "node/gateway/views/listing.h"
-#include "node/gateway/views/receipt_json.h"
 #include "node/gateway/views/subjects.h"
 
 namespace sanquan::node {
 namespace {
 
-// grammar: list(1) subject 0x00 height(8) transaction(4) operation(4), big-endian -> empty
-//          "h" -> height(8)
-//          "f" -> height(8), when the node lacks the blocks below
-//          "c" -> chain id(32) version(1)
 constexpr std::size_t kPlaceBytes = 16;
-constexpr std::string_view kVersion = "4";
+// Raise it whenever keys, rows or their derivation change.
+constexpr std::string_view kVersion = "5";
 constexpr auto kCatchUpTime = std::chrono::milliseconds(500);
-constexpr std::uint64_t kBlocksPerBatch = 16;
-constexpr std::size_t kErasedPerBatch = 10'000;
+// BOUND: with more blocks missing, a question does not queue, so that a rebuild leaves a thread to those who submit.
+// A history can answer from what there is; a walk cannot.
+constexpr std::uint64_t kHistoryWaitsForBlocks = 16;
+constexpr std::uint64_t kWalkWaitsForBlocks = 1'024;
 
-void append_number(Bytes& bytes, std::uint64_t number, unsigned octets) {
-    for (unsigned i = octets; i-- > 0;) {
-        bytes.push_back(static_cast<char>((number >> (8 * i)) & 0xffU));
+// The names that follow `prefix` in the store's keys.
+Result<std::set<std::string>> names_under(const IndexStore& store, const Bytes& prefix) {
+    std::set<std::string> found;
+    for (KvRange range{prefix, {}, 1'024};;) {
+        SANQUAN_TRY_ASSIGN(const auto page, store.scan(range));
+        if (page.empty()) {
+            return found;
+        }
+        for (const auto& [key, value] : page) {
+            found.insert(key.substr(prefix.size()));
+        }
+        range.after = page.back().first;
     }
 }
 
-std::uint64_t read_number(ByteView bytes) {
-    std::uint64_t number = 0;
-    for (const char c : bytes) {
-        number = number << 8U | static_cast<unsigned char>(c);
+// What the store covers, or nothing if it does not fit the ledger.
+Result<std::optional<IndexExtent>> load_extent(const IndexStore& store,
+                                               const LedgerService& ledger) {
+    IndexExtent extent;
+    for (const auto& [key, height] : {std::pair(index_keys::kHeight, &extent.to),
+                                      std::pair(index_keys::kHistoryFrom, &extent.history_from),
+                                      std::pair(index_keys::kRowsFrom, &extent.rows_from)}) {
+        SANQUAN_TRY_ASSIGN(const Bytes value, store.get(key));
+        *height = std::max(*height, Height{index_keys::number_in(value)});
     }
-    return number;
-}
-
-Bytes height_bytes(Height height) {
-    Bytes bytes;
-    append_number(bytes, height.value, 8);
-    return bytes;
-}
-
-Bytes subject_prefix(HistoryList list, const std::string& subject) {
-    return static_cast<char>(list) + subject + '\0';
-}
-
-Bytes place_bytes(const HistoryPlace& place) {
-    Bytes bytes;
-    append_number(bytes, place.height.value, 8);
-    append_number(bytes, place.transaction, 4);
-    append_number(bytes, place.operation, 4);
-    return bytes;
-}
-
-// The ids that a result says were made or changed: a draft's last signature names them as facts, a freeze by their key.
-std::set<std::string> made_by(const wire::OperationResult& result) {
-    constexpr std::string_view kAssetKey = "asset/";
-    std::set<std::string> made = {result.subject()};
-    if (result.subject().starts_with(kAssetKey)) {
-        made.insert(result.subject().substr(kAssetKey.size()));
+    SANQUAN_TRY_ASSIGN(const Bytes chain, store.get(index_keys::kChain));
+    if (chain != ledger.chain().id.bytes() + Bytes(kVersion) || extent.to > ledger.state().height) {
+        return std::nullopt;
     }
-    for (const auto& fact : result.facts()) {
-        if (fact.name() == "made") {
-            made.insert(fact.value());
+    // The blocks' folder may have been replaced while this one stayed: by a longer history, or by a shorter one.
+    if (extent.history_from.value > 1 && ledger.block(Height{extent.history_from.value - 1})) {
+        return std::nullopt;
+    }
+    if (extent.history_from <= extent.to) {
+        const auto first = ledger.block(extent.history_from);
+        if (!first &&
+            (first.error().code == Code::kHistoryPruned || first.error().code == Code::kNotFound)) {
+            return std::nullopt;
         }
     }
-    return made;
+    return extent;
 }
 
 }  // namespace
 
+Bytes place_bytes(const HistoryPlace& place) {
+    using index_keys::with_number;
+    return with_number(with_number(with_number({}, place.height.value), place.transaction, 4),
+                       place.operation, 4);
+}
+
 std::string cursor_after(const HistoryPlace& place) { return to_hex(place_bytes(place)); }
 
-HistoryIndex::HistoryIndex(LedgerService& ledger, std::unique_ptr<KvStore> store)
-    : ledger_(ledger), store_(std::move(store)) {}
+HistoryIndex::HistoryIndex(const LedgerService& ledger, std::unique_ptr<KvStore> store,
+                           std::filesystem::path folder)
+    : ledger_(ledger), store_(std::move(store), std::move(folder)) {}
 
-Status HistoryIndex::index_block(Height height, KvBatch& batch) {
-    SANQUAN_TRY_ASSIGN(const StoredBlock stored, ledger_.block(height));
-    SANQUAN_TRY_ASSIGN(const auto block, decode<wire::Block>(stored.block, limits::kFrameBytesMax));
-    const StateSnapshot state = ledger_.state();
-    for (int i = 0; i < block.transactions_size(); ++i) {
-        SANQUAN_TRY_ASSIGN(
-            const auto envelope,
-            decode<wire::SignedTransaction>(block.transactions(i), limits::kTransactionBytesMax));
-        SANQUAN_TRY_ASSIGN(const auto body, decode<wire::TransactionBody>(
-                                                envelope.body(), limits::kTransactionBytesMax));
-        const auto at = static_cast<std::size_t>(i);
-        if (at >= stored.receipts.size()) {
-            return fail(Code::kCorrupt, "the block's receipts and transactions differ in number");
-        }
-        SANQUAN_TRY_ASSIGN(const auto receipt,
-                           decode<wire::Receipt>(stored.receipts[at], kReceiptBytesMax));
-        for (int j = 0; j < body.operations_size(); ++j) {
-            const Bytes place =
-                place_bytes({height, static_cast<std::uint32_t>(i), static_cast<std::uint32_t>(j)});
-            const auto file = [&](HistoryList list, const std::set<std::string>& subjects) {
-                for (const auto& subject : subjects) {
-                    batch.put(subject_prefix(list, subject) + place, "");
-                }
-            };
-            // What a refused transaction made is gone, and its id may be given again: asset codes count up.
-            const bool is_done = receipt.code() == 0 && j < receipt.results_size();
-            const auto made = is_done ? made_by(receipt.results(j)) : std::set<std::string>();
-            const auto subjects = subjects_of(*state.view, body.operations(j), made);
-            file(HistoryList::kAll, subjects);
-            if (is_done && receipt.results(j).code() == 0) {
-                file(HistoryList::kDone, subjects);
-                for (const auto& paying :
-                     payments_in(*state.view, body.operations(j), receipt.results(j))) {
-                    file(HistoryList::kPayments, subjects_of(*state.view, paying, {}));
-                }
-            }
-        }
+Status HistoryIndex::load() const {
+    auto extent = load_extent(store_, ledger_);
+    if (store_.is_damaged() || (extent && !*extent)) {
+        indexed_ = 0;  // ORDER: before the generation changes
+        SANQUAN_TRY(store_.clear());
+        extent = IndexExtent();
     }
+    SANQUAN_TRY(extent);
+    SANQUAN_TRY_ASSIGN(auto shared, names_under(store_, Bytes(1, index_keys::kShared)));
+    writer_.emplace(ledger_, **extent, std::move(shared));
+    publish();
     return {};
 }
 
-Status HistoryIndex::clear() {
-    while (true) {
-        KvRange range;
-        range.limit = kErasedPerBatch;
-        SANQUAN_TRY_ASSIGN(const auto found, store_->scan(range));
-        if (found.empty()) {
-            return {};
-        }
-        KvBatch batch;
-        for (const auto& [key, value] : found) {
-            batch.erase(key);
-        }
-        SANQUAN_TRY(store_->write(batch, /*sync=*/false));
-    }
+void HistoryIndex::publish() const {
+    history_from_ = writer_->extent().history_from.value;
+    rows_from_ = writer_->extent().rows_from.value;
+    indexed_ = writer_->extent().to.value;
 }
 
-// Whether blocks that the index names are gone: their folder was removed and this one was not.
-Result<bool> HistoryIndex::has_lost_blocks(std::uint64_t indexed) const {
-    if (from_ > indexed) {
-        return false;  // it names none
-    }
-    const auto first = ledger_.block(Height{from_});
-    if (!first && first.error().code != Code::kHistoryPruned &&
-        first.error().code != Code::kNotFound) {
-        return tl::unexpected(first.error());
-    }
-    return !first;
-}
-
-Status HistoryIndex::load() {
-    SANQUAN_TRY_ASSIGN(const auto chain, store_->get("c"));
-    SANQUAN_TRY_ASSIGN(const auto height, store_->get("h"));
-    SANQUAN_TRY_ASSIGN(const auto from, store_->get("f"));
-    std::uint64_t stored = height && height->size() == 8 ? read_number(*height) : 0;
-    from_ = from && from->size() == 8 ? read_number(*from) : 1;
-    const Bytes own_chain = ledger_.chain().id.bytes() + Bytes(kVersion);
-    SANQUAN_TRY_ASSIGN(const bool is_short, has_lost_blocks(stored));
-    if (chain != own_chain || stored > ledger_.state().height.value || is_short) {
-        SANQUAN_TRY(clear());
-        KvBatch batch;
-        batch.put("c", own_chain);
-        SANQUAN_TRY(store_->write(batch, /*sync=*/false));
-        stored = 0;
-        from_ = 1;
-    }
-    indexed_ = stored;
-    is_loaded_ = true;
-    return {};
-}
-
-Status HistoryIndex::catch_up() {
-    if (!is_loaded_) {
+Status HistoryIndex::add_blocks(Height target, Clock::time_point end) const {
+    if (!writer_ || store_.is_damaged()) {
         SANQUAN_TRY(load());
     }
-    const UncountedReads for_all;
-    const Height target = ledger_.state().height;
-    const auto end = std::chrono::steady_clock::now() + kCatchUpTime;
-    while (indexed_ < target.value && std::chrono::steady_clock::now() < end) {
-        KvBatch batch;
-        Height done{indexed_};
-        for (std::uint64_t i = 0; i < kBlocksPerBatch && done < target; ++i) {
-            done = done.next();
-            const Status status = index_block(done, batch);
-            if (!status && status.error().code == Code::kHistoryPruned) {
-                from_ = done.value + 1;
-                batch.put("f", height_bytes(done.next()));
-                continue;
-            }
-            SANQUAN_TRY(status);
-        }
-        batch.put("h", height_bytes(done));
-        SANQUAN_TRY(store_->write(batch, /*sync=*/false));
-        indexed_ = done.value;
+    const IndexExtent& extent = writer_->extent();
+    if (extent.to >= target) {
+        return {};
     }
+    KvBatch batch;
+    do {
+        SANQUAN_TRY(writer_->add_block(batch));
+    } while (extent.to < target && Clock::now() < end);
+    batch.put(index_keys::kChain, ledger_.chain().id.bytes() + Bytes(kVersion));
+    batch.put(index_keys::kHeight, index_keys::with_number({}, extent.to.value));
+    batch.put(index_keys::kHistoryFrom, index_keys::with_number({}, extent.history_from.value));
+    batch.put(index_keys::kRowsFrom, index_keys::with_number({}, extent.rows_from.value));
+    SANQUAN_TRY(store_.write(batch));
+    publish();
     return {};
 }
 
-Status HistoryIndex::refresh() {
-    const bool is_near = is_loaded_ && ledger_.state().height.value <= indexed_ + kBlocksPerBatch;
-    std::unique_lock lock(mutex_, std::defer_lock);
-    if (is_near) {
-        lock.lock();
-    } else if (!lock.try_lock()) {
-        return {};  // else a new index would hold up every thread of the gateway
+Status HistoryIndex::catch_up(Height target, Clock::time_point end) const {
+    const UncountedReads for_all;
+    Status status = add_blocks(target, end);
+    if (!status) {
+        writer_.reset();
     }
-    return catch_up();
+    return status;
+}
+
+Status HistoryIndex::follow(Clock::duration time) {
+    if (questions_ > 0) {
+        return {};
+    }
+    const std::lock_guard lock(mutex_);
+    return catch_up(ledger_.state().height, Clock::now() + time);
+}
+
+Status HistoryIndex::refresh(Height target, std::uint64_t blocks_max) const {
+    Status status;
+    if (indexed() >= target && !store_.is_damaged()) {
+        return status;
+    }
+    last_awaited_ = Clock::now();
+    if (++questions_ == 1 || target.value <= indexed_ + blocks_max) {
+        const std::lock_guard lock(mutex_);
+        status = catch_up(target, Clock::now() + kCatchUpTime);
+    }
+    --questions_;
+    return status;
+}
+
+Result<std::uint64_t> HistoryIndex::reach(Height height) const {
+    SANQUAN_TRY(refresh(height, kWalkWaitsForBlocks));
+    const std::uint64_t generation = store_.generation();
+    if (const Height reached = indexed(); reached < height) {
+        return fail(Code::kTimeout, "the journal has reached block " +
+                                        std::to_string(reached.value) + " of " +
+                                        std::to_string(height.value) + "; ask again");
+    }
+    return generation;
+}
+
+Status HistoryIndex::check_generation(std::uint64_t generation) const {
+    return generation == store_.generation()
+               ? Status()
+               : fail(Code::kTimeout, "the journal's index is being rebuilt; ask again");
+}
+
+Status HistoryIndex::walk(const journal::Filter& filter, const journal::Visitor& visit) const {
+    journal::Filter range = filter;
+    range.from = std::max(range.from, Height{1});
+    range.to = std::min(range.to, ledger_.state().height);
+    if (range.from > range.to) {
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(const std::uint64_t generation, reach(range.to));
+    if (const std::uint64_t first = rows_from_; range.from.value < first) {
+        return fail(Code::kHistoryPruned,
+                    "this node's journal begins at height " + std::to_string(first) +
+                        "; start there, or ask a node with the whole history");
+    }
+    Status status = walk_index(store_, range, visit);
+    SANQUAN_TRY(check_generation(generation));
+    if (!status && status.error().code == Code::kCorrupt) {
+        return tl::unexpected(store_.report_damage());
+    }
+    return status;
+}
+
+Result<std::set<std::string>> HistoryIndex::currencies_of(const std::string& party,
+                                                          Height height) const {
+    SANQUAN_TRY_ASSIGN(const std::uint64_t generation, reach(height));
+    auto currencies = names_under(store_, index_keys::term(index_keys::kAccount, party));
+    SANQUAN_TRY(check_generation(generation));
+    return currencies;
 }
 
 Result<HistoryPage> HistoryIndex::find(const std::string& subject, const std::string& cursor,
@@ -213,31 +201,43 @@ Result<HistoryPage> HistoryIndex::find(const std::string& subject, const std::st
     if (!after || (!after->empty() && after->size() != kPlaceBytes)) {
         return tl::unexpected(bad_cursor());
     }
-    SANQUAN_TRY(refresh());
+    SANQUAN_TRY(refresh(ledger_.state().height, kHistoryWaitsForBlocks));
+    const std::uint64_t generation = store_.generation();
     HistoryPage page;
-    page.indexed_to = Height{indexed_};
-    page.indexed_from = Height{from_};
-    if (!is_loaded_ || !is_subject(subject)) {
+    page.indexed_to = indexed();
+    page.indexed_from = Height{history_from_};
+    if (!is_subject(subject)) {
         return page;
     }
-    const Bytes prefix = subject_prefix(list, subject);
-    KvRange range;
-    range.prefix = prefix;
-    range.after = after->empty() ? Bytes() : prefix + *after;
-    range.limit = limit + 1;
-    SANQUAN_TRY_ASSIGN(const auto found, store_->scan(range));
-    for (const auto& [key, value] : found) {
-        const ByteView place = ByteView(key).substr(prefix.size());
+    std::set<Bytes> places;
+    for (const HistoryList part : {HistoryList::kPayments, HistoryList::kDone, HistoryList::kAll}) {
+        const Bytes prefix = index_keys::term(static_cast<char>(part), subject);
+        SANQUAN_TRY_ASSIGN(
+            const auto found,
+            store_.scan({prefix, after->empty() ? Bytes() : prefix + *after, limit + 1}));
+        for (const auto& [key, value] : found) {
+            places.insert(key.substr(prefix.size()));
+        }
+        if (part == list) {
+            break;
+        }
+    }
+    SANQUAN_TRY(check_generation(generation));
+    for (const ByteView place : places) {
+        using index_keys::number_in;
         if (place.size() != kPlaceBytes) {
-            return fail(Code::kCorrupt, "the history index has a damaged key");
+            return tl::unexpected(store_.report_damage());
+        }
+        const Height height{number_in(place.substr(0, 8))};
+        if (height > page.indexed_to) {
+            break;  // added between the scans, so perhaps to some lists only
         }
         if (page.places.size() == limit) {
             page.next_cursor = cursor_after(page.places.back());
             break;
         }
-        page.places.push_back({Height{read_number(place.substr(0, 8))},
-                               static_cast<std::uint32_t>(read_number(place.substr(8, 4))),
-                               static_cast<std::uint32_t>(read_number(place.substr(12, 4)))});
+        page.places.push_back({height, static_cast<std::uint32_t>(number_in(place.substr(8, 4))),
+                               static_cast<std::uint32_t>(number_in(place.substr(12, 4)))});
     }
     return page;
 }

@@ -1,18 +1,21 @@
-// Which operations touched which record: the gateway's own index over finalized blocks, built when
-// first asked.
+// The gateway's one index over final blocks: the journal's rows, and which operations touched which record.
 //
-// Not part of the ledger: it can be deleted and is built again, as it is when it is found to be of
-// another chain, ahead of the ledger, or of blocks that this node has lost. Each question first reads the blocks that are new since the
-// last one, for a bounded time; while one of them reads many, the others answer from what there is. Thread-safe.
+// It is no part of the ledger. It is rebuilt when it is missing, damaged, of another chain, ahead of the ledger, or of
+// blocks that this node has lost. A question first adds the newest blocks, for a bounded time, and an IndexFollower adds
+// them between questions. Thread-safe.
 #pragma once
 
 #include <atomic>
+#include <chrono>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <vector>
 
-#include "ledger/store/kv_store.h"
+#include "contracts/journal/journal.h"
+#include "node/gateway/views/index_store.h"
+#include "node/gateway/views/index_writer.h"
 #include "node/ledger_service.h"
 
 namespace sanquan::node {
@@ -24,7 +27,7 @@ struct HistoryPlace {
 };
 
 // SECURITY: anybody can name an asset in a refused operation, so readers need lists that such operations stay out of.
-// The value is the first byte of the list's keys.
+// Each list includes the ones below it. The value is the first byte of its own keys.
 enum class HistoryList : char {
     kAll = 'e',
     kDone = 'd',      // accepted and not rolled back
@@ -38,33 +41,56 @@ struct HistoryPage {
     Height indexed_from{1};            // blocks below are not on this node, which began later
 };
 
+Bytes place_bytes(const HistoryPlace& place);
 // The cursor after `place`.
 std::string cursor_after(const HistoryPlace& place);
 
-class HistoryIndex {
+class HistoryIndex final : public journal::Journal {
   public:
-    HistoryIndex(LedgerService& ledger, std::unique_ptr<KvStore> store);
+    using Clock = std::chrono::steady_clock;
+
+    // `folder` is where `store` lies; empty: in memory.
+    HistoryIndex(const LedgerService& ledger, std::unique_ptr<KvStore> store,
+                 std::filesystem::path folder = {});
 
     // Operations that name `subject` (an id of an asset, grant, listing, order, …) or created it,
     // after `cursor`. kBadRequest (cursor), kIo, kCorrupt.
     Result<HistoryPage> find(const std::string& subject, const std::string& cursor,
                              std::size_t limit, HistoryList list = HistoryList::kAll);
 
-  private:
-    // Adds what is new, unless somebody else is at it and has a long way to go.
-    Status refresh();
-    Status load();
-    [[nodiscard]] Result<bool> has_lost_blocks(std::uint64_t indexed) const;
-    Status clear();
-    Status catch_up();
-    Status index_block(Height height, KvBatch& batch);
+    // Also kTimeout, with the progress, while the index is far behind the filter's end: ask again.
+    Status walk(const journal::Filter& filter, const journal::Visitor& visit) const override;
+    // The currencies in which the party's balance has moved, in the blocks up to `height` at least; errors as walk().
+    Result<std::set<std::string>> currencies_of(const std::string& party, Height height) const;
 
-    LedgerService& ledger_;
-    std::unique_ptr<KvStore> store_;
-    std::mutex mutex_;                        // held by whoever adds to the index
-    std::atomic<std::uint64_t> indexed_ = 0;  // blocks
-    std::atomic<bool> is_loaded_ = false;
-    std::atomic<std::uint64_t> from_ = 1;  // the first of them that is on this node
+    // Adds blocks for about `time`, unless a question is doing so.
+    Status follow(Clock::duration time);
+    [[nodiscard]] Height indexed() const { return Height{indexed_}; }
+    // When a question last had to add blocks.
+    [[nodiscard]] Clock::time_point last_awaited() const { return last_awaited_; }
+
+  private:
+    // Adds blocks up to `target`, unless another question is at it and more than `blocks_max` are missing.
+    Status refresh(Height target, std::uint64_t blocks_max) const;
+    // The store's generation, once it covers `height`.
+    Result<std::uint64_t> reach(Height height) const;
+    [[nodiscard]] Status check_generation(std::uint64_t generation) const;
+    // These need the mutex.
+    Status catch_up(Height target, Clock::time_point end) const;
+    Status add_blocks(Height target, Clock::time_point end) const;
+    Status load() const;
+    void publish() const;
+
+    const LedgerService& ledger_;
+    // The index is a cache of the blocks, which even a const question extends.
+    mutable IndexStore store_;
+    mutable std::mutex mutex_;  // held by whoever adds to the index
+    mutable std::optional<IndexWriter> writer_;
+    mutable std::atomic<unsigned> questions_ = 0;  // that hold the mutex or wait for it
+    mutable std::atomic<Clock::time_point> last_awaited_ = Clock::time_point::min();
+    mutable std::atomic<std::uint64_t> indexed_ = 0;
+    mutable std::atomic<std::uint64_t> history_from_ = 1;
+    mutable std::atomic<std::uint64_t> rows_from_ = 1;
 };
 
 }  // namespace sanquan::node

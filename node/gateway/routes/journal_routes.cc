@@ -1,0 +1,69 @@
+// The journal, statements, and the height of a date (docs/JOURNAL.md).
+#include <boost/json/object.hpp>
+
+#include "ledger/model/organisation_id.h"
+#include "node/gateway/routes/routes.h"
+#include "node/gateway/views/journal_page.h"
+#include "node/gateway/views/visible_journal.h"
+
+namespace sanquan::node {
+namespace {
+
+Answer journal_answer(const RouteContext& context, const Call& call, const VisibleJournal& rows,
+                      const Result<Sheet>& sheet) {
+    Answer answer = sheet ? table_answer(call, *context.ledger.state().view, *sheet)
+                          : problem(sheet.error(), call.language);
+    answer.work = rows.work();
+    return answer;
+}
+
+Result<Answer> show_journal(const RouteContext& context, const Call& call, const Viewer& viewer) {
+    const VisibleJournal rows(*context.history, context.ledger.state(), viewer);
+    return journal_answer(context, call, rows, load_journal_page(context.ledger, rows, call));
+}
+
+Result<Answer> show_statement(const RouteContext& context, const Call& call, const Viewer& viewer) {
+    const std::string party = call.parameter("party").value_or(viewer.organisation);
+    SANQUAN_TRY(check_organisation_id(party));
+    if (party != viewer.organisation && !viewer.sees_everything) {
+        return fail(Code::kForbidden,
+                    "only auditors and the informatisation authority may read another "
+                    "organisation's statement");
+    }
+    const VisibleJournal rows(*context.history, context.ledger.state(), viewer);
+    return journal_answer(context, call, rows,
+                          load_statement_page(context.ledger, *context.history, rows, call, party));
+}
+
+Result<Answer> show_height_at(const LedgerService& ledger, const Call& call) {
+    SANQUAN_TRY_ASSIGN(const std::int32_t zone, zone_of(call));
+    SANQUAN_TRY_ASSIGN(const Height height, last_height_of(ledger, call.value("when"), zone));
+    SANQUAN_TRY_ASSIGN(const BlockStamp block, load_stamp(ledger, height));
+    return json_answer(stamp_of(ledger.state()), {{"height", std::to_string(height.value)},
+                                                  {"time_ms", std::to_string(block.time.value)},
+                                                  {"state_root", block.root.hex()},
+                                                  {"header_digest", block.digest.hex()}});
+}
+
+}  // namespace
+
+void add_journal_routes(Router& router, const RouteContextPtr& context) {
+    router.add("GET", "/v1/journal",
+               {"from", "to", "day", "at", "zone", "format", "lang", "party", "asset", "sector",
+                "kind", "code", "reference", "order", "limit", "cursor"},
+               member_read(context, [context](const Call& call, const Viewer& viewer) {
+                   return show_journal(*context, call, viewer);
+               }));
+    router.add("GET", "/v1/statement",
+               {"from", "to", "day", "at", "zone", "format", "lang", "party", "currency", "limit",
+                "cursor"},
+               member_read(context, [context](const Call& call, const Viewer& viewer) {
+                   return show_statement(*context, call, viewer);
+               }));
+    router.add("GET", "/v1/time/{when}", {"zone"},
+               public_read(context, [context](const Call& call, const MaybeViewer& /*viewer*/) {
+                   return show_height_at(context->ledger, call);
+               }));
+}
+
+}  // namespace sanquan::node

@@ -1,0 +1,57 @@
+// The keys of the history index. Numbers are big-endian.
+//
+// grammar: "c" -> chain id(32) version(1)
+//          "h" -> height(8)                       the last block in the index
+//          "f", "g" -> height(8)                  the first block with a history, and with rows
+//          "j" height(8) -> rows                  for every block from "g" on, so that a gap shows
+//          list(1) subject 0x00 height(8) transaction(4) operation(4)   in the narrowest HistoryList only
+//          ("P" party | "A" asset | "K" kind) 0x00 span(8)              blocks that have such a row
+//          "b" party 0x00 currency                a balance that has moved
+//          "m" asset                              an asset whose price is or was shared
+#pragma once
+
+#include <cstdint>
+
+#include "ledger/base/bytes.h"
+
+namespace sanquan::node::index_keys {
+
+constexpr ByteView kChain = "c";
+constexpr ByteView kHeight = "h";
+constexpr ByteView kHistoryFrom = "f";
+constexpr ByteView kRowsFrom = "g";
+constexpr char kRows = 'j';
+constexpr char kParty = 'P';
+constexpr char kAsset = 'A';
+constexpr char kKind = 'K';
+constexpr char kAccount = 'b';
+constexpr char kShared = 'm';
+
+// A span is a run of this many blocks.
+constexpr std::uint64_t kSpanBlocks = 16;
+
+inline Bytes with_number(Bytes bytes, std::uint64_t number, unsigned octets = 8) {
+    for (unsigned i = octets; i-- > 0;) {
+        bytes.push_back(static_cast<char>((number >> (8 * i)) & 0xffU));
+    }
+    return bytes;
+}
+
+inline std::uint64_t number_in(ByteView bytes) {
+    std::uint64_t number = 0;
+    for (const char c : bytes) {
+        number = number << 8U | static_cast<unsigned char>(c);
+    }
+    return number;
+}
+
+inline Bytes term(char list, ByteView name) {
+    Bytes key;
+    key.reserve(name.size() + 18);
+    key.append(1, list).append(name).push_back('\0');
+    return key;
+}
+
+inline Bytes rows(std::uint64_t height) { return with_number(Bytes(1, kRows), height); }
+
+}  // namespace sanquan::node::index_keys

@@ -1,0 +1,159 @@
+#include "node/gateway/views/index_writer.h"
+
+#include <map>
+
+#include "contracts/journal/derive.h"
+#include "contracts/journal/row_bytes.h"
+#include "ledger/model/block.h"
+#include "node/gateway/views/history_index.h"
+#include "node/gateway/views/index_keys.h"
+#include "node/gateway/views/subjects.h"
+
+namespace sanquan::node {
+namespace {
+
+// The canonical form was checked before the block was stored.
+Result<journal::FinalBlock> parse_final_block(const LedgerService& ledger, Height height) {
+    SANQUAN_TRY_ASSIGN(const StoredBlock stored, ledger.block(height));
+    wire::Block block;
+    if (!block.ParseFromString(stored.block) ||
+        static_cast<std::size_t>(block.transactions_size()) > stored.receipts.size()) {
+        return fail(Code::kCorrupt, "the block's receipts and transactions differ in number");
+    }
+    SANQUAN_TRY_ASSIGN(const BlockHeader header, decode_header(block.header()));
+    journal::FinalBlock parsed{height, header.time};
+    parsed.transactions.resize(static_cast<std::size_t>(block.transactions_size()));
+    wire::SignedTransaction envelope;
+    for (std::size_t i = 0; i < parsed.transactions.size(); ++i) {
+        journal::BlockTransaction& one = parsed.transactions[i];
+        if (!envelope.ParseFromString(block.transactions(static_cast<int>(i))) ||
+            !one.body.ParseFromString(envelope.body()) ||
+            !one.receipt.ParseFromString(stored.receipts[i])) {
+            return fail(Code::kCorrupt,
+                        "block " + std::to_string(height.value) + " does not parse");
+        }
+        SANQUAN_TRY_ASSIGN(one.id, TransactionId::from_bytes(one.receipt.transaction_id()));
+    }
+    return parsed;
+}
+
+// The ids that a result says were made or changed: a draft's last signature names them as facts, a freeze by their key.
+std::set<std::string> made_by(const wire::OperationResult& result) {
+    constexpr std::string_view kAssetKey = "asset/";
+    std::set<std::string> made = {result.subject()};
+    if (result.subject().starts_with(kAssetKey)) {
+        made.insert(result.subject().substr(kAssetKey.size()));
+    }
+    for (const auto& fact : result.facts()) {
+        if (fact.name() == "made") {
+            made.insert(fact.value());
+        }
+    }
+    return made;
+}
+
+// The subjects of an operation, each with the narrowest list that it belongs to.
+std::map<std::string, HistoryList> lists_of(const ReadView& state,
+                                            const journal::BlockTransaction& transaction,
+                                            int index) {
+    const wire::Operation& operation = transaction.body.operations(index);
+    const bool is_done = transaction.code_of(index) == Code::kOk;
+    if (is_done && operation.has_trade_ownership()) {
+        return {{operation.trade_ownership().asset(), HistoryList::kPayments}};
+    }
+    std::map<std::string, HistoryList> lists;
+    const auto file = [&](const std::set<std::string>& subjects, HistoryList list) {
+        for (const auto& subject : subjects) {
+            lists[subject] = list;
+        }
+    };
+    if (!is_done) {
+        // What a refused transaction made is gone, and its id may be given again: asset codes count up.
+        file(subjects_of(state, operation, {}), HistoryList::kAll);
+        return lists;
+    }
+    const wire::OperationResult& result = transaction.receipt.results(index);
+    file(subjects_of(state, operation, made_by(result)), HistoryList::kDone);
+    for (const auto& paying : payments_in(state, operation, result)) {
+        file(subjects_of(state, paying, {}), HistoryList::kPayments);
+    }
+    return lists;
+}
+
+void add_history(const ReadView& state, const journal::FinalBlock& block, KvBatch& batch) {
+    for (std::uint32_t i = 0; i < block.transactions.size(); ++i) {
+        for (int j = 0; j < block.transactions[i].body.operations_size(); ++j) {
+            const Bytes place = place_bytes({block.height, i, static_cast<std::uint32_t>(j)});
+            for (const auto& [subject, list] : lists_of(state, block.transactions[i], j)) {
+                batch.put(index_keys::term(static_cast<char>(list), subject) + place, "");
+            }
+        }
+    }
+}
+
+}  // namespace
+
+Status IndexWriter::add_block(KvBatch& batch) {
+    const auto parent = replay_(extent_.to);
+    extent_.to = extent_.to.next();
+    const auto block = parse_final_block(ledger_, extent_.to);
+    if (block) {
+        add_history(*ledger_.state().view, *block, batch);
+    } else {
+        extent_.history_from = extent_.to.next();
+    }
+    if (!block || !parent) {
+        const Error& error = block ? parent.error() : block.error();
+        extent_.rows_from = extent_.to.next();
+        return error.code == Code::kHistoryPruned ? Status() : tl::unexpected(error);
+    }
+    const auto may_be_shared = [&](const std::string& asset) {
+        return extent_.rows_from.value > 1 || shared_assets_.contains(asset);
+    };
+    SANQUAN_TRY_ASSIGN(const auto rows,
+                       journal::derive_rows(ledger_.chain(), *block, **parent, may_be_shared));
+    add_rows(rows, batch);
+    return {};
+}
+
+void IndexWriter::add_rows(const std::vector<journal::Row>& rows, KvBatch& batch) {
+    const std::uint64_t height = extent_.to.value;
+    batch.put(index_keys::rows(height), journal::encode_rows(rows));
+    if (height % index_keys::kSpanBlocks == 0) {
+        filed_.clear();
+    }
+    const Bytes span = index_keys::with_number({}, height / index_keys::kSpanBlocks);
+    const auto file = [&](char list, std::string_view name, const Bytes& rest) {
+        if (is_subject(name)) {
+            if (const auto [key, is_new] = filed_.insert(index_keys::term(list, name) + rest);
+                is_new) {
+                batch.put(*key, "");
+            }
+        }
+    };
+    for (const journal::Row& row : rows) {
+        file(index_keys::kKind, journal::word_of(row.kind), span);
+        file(index_keys::kAsset, row.asset, span);
+        for (const std::string& source : row.sources) {
+            file(index_keys::kAsset, source, span);
+        }
+        for (const std::string* party : {&row.sender, &row.seller, &row.buyer}) {
+            file(index_keys::kParty, *party, span);
+        }
+        for (const std::string& party : row.others) {
+            file(index_keys::kParty, party, span);
+        }
+        for (const journal::Movement& movement : row.movements) {
+            if (!row.names(movement.party)) {
+                file(index_keys::kParty, movement.party, span);
+            }
+            file(index_keys::kAccount, movement.party, row.currency);
+        }
+        if (journal::registers_shared_asset(row)) {
+            shared_assets_.insert(row.asset);
+            batch.put(index_keys::kShared + row.asset, "");
+        }
+    }
+}
+
+}  // namespace sanquan::node

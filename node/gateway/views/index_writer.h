@@ -1,0 +1,46 @@
+// Turns final blocks into the keys of the history index (index_keys.h). One thread at a time.
+#pragma once
+
+#include <set>
+#include <string>
+#include <unordered_set>
+#include <utility>
+#include <vector>
+
+#include "contracts/journal/row.h"
+#include "ledger/store/kv_store.h"
+#include "node/ledger_service.h"
+
+namespace sanquan::node {
+
+// Which blocks an index covers. A node that joined from a snapshot lacks the first ones.
+struct IndexExtent {
+    Height history_from{1};
+    Height rows_from{1};
+    Height to;
+};
+
+class IndexWriter {
+  public:
+    IndexWriter(const LedgerService& ledger, IndexExtent extent,
+                std::set<std::string> shared_assets)
+        : ledger_(ledger),
+          replay_(ledger.replay()),
+          extent_(extent),
+          shared_assets_(std::move(shared_assets)) {}
+
+    // Adds the block after extent().to. After an error, the batch and the writer must be dropped.
+    Status add_block(KvBatch& batch);
+    [[nodiscard]] const IndexExtent& extent() const { return extent_; }
+
+  private:
+    void add_rows(const std::vector<journal::Row>& rows, KvBatch& batch);
+
+    const LedgerService& ledger_;
+    StateReplay replay_;
+    IndexExtent extent_;
+    std::set<std::string> shared_assets_;
+    std::unordered_set<Bytes> filed_;  // keys that the present span has written
+};
+
+}  // namespace sanquan::node

@@ -1,0 +1,258 @@
+#include "node/gateway/views/journal_page.h"
+
+#include <algorithm>
+#include <charconv>
+#include <ranges>
+
+#include "contracts/core/records.h"
+#include "contracts/journal/row_table.h"
+#include "contracts/money/balances.h"
+#include "ledger/model/state_keys.h"
+#include "node/gateway/views/listing.h"
+
+namespace sanquan::node {
+namespace {
+
+constexpr std::size_t kJournalPageRowsMax = 5'000;  // BOUND: a few megabytes
+
+std::vector<std::string> split_at(const std::string& text, char separator) {
+    std::vector<std::string> parts;
+    for (const auto part : std::views::split(text, separator)) {
+        parts.emplace_back(part.begin(), part.end());
+    }
+    return parts;
+}
+
+// grammar: cursor = from "_" to "_" row id [ "_" currency "_" balance "_" debits "_" credits ]
+// The heights keep all pages of a walk in one range, on any node.
+struct PageRequest {
+    Period period;
+    std::size_t limit = 0;
+    std::optional<journal::Place> after;
+    std::vector<std::string> cursor;
+
+    [[nodiscard]] std::string cursor_after(const journal::Place& place) const {
+        return std::to_string(period.from.value) + '_' + std::to_string(period.to.height.value) +
+               '_' + journal::id_of(place);
+    }
+};
+
+Result<PageRequest> read_page_request(const LedgerService& ledger, Call call,
+                                      std::size_t cursor_parts) {
+    PageRequest request;
+    const std::string limit = call.parameter("limit").value_or("1000");
+    const char* end = limit.data() + limit.size();
+    if (std::from_chars(limit.data(), end, request.limit).ptr != end || request.limit == 0) {
+        return fail(Code::kBadRequest, "limit must be a positive number");
+    }
+    request.limit = std::min(request.limit, kJournalPageRowsMax);
+    request.cursor = split_at(call.parameter("cursor").value_or(""), '_');
+    if (!request.cursor.empty()) {
+        request.after = request.cursor.size() == cursor_parts
+                            ? journal::parse_place(request.cursor[2])
+                            : std::nullopt;
+        if (!request.after) {
+            return tl::unexpected(bad_cursor());
+        }
+        call.query.erase("day");
+        call.query.erase("at");
+        call.query["from"] = request.cursor[0];
+        call.query["to"] = request.cursor[1];
+    }
+    SANQUAN_TRY_ASSIGN(request.period, period_of(ledger, call));
+    return request;
+}
+
+Result<std::vector<journal::Kind>> read_row_kinds(const Call& call) {
+    using journal::Kind;
+    std::set<Kind> kinds;
+    for (const std::string& word : split_at(call.parameter("kind").value_or(""), ',')) {
+        if (word == "trade") {
+            kinds.insert({Kind::kSale, Kind::kSettlement, Kind::kPaidUse});
+        } else if (const auto kind = journal::kind_named(word)) {
+            kinds.insert(*kind);
+        } else {
+            return fail(Code::kBadRequest, "kind must be one or more of: trade"
+#define SANQUAN_ROW_KIND(Name, word, zh) ", " word
+#include "contracts/journal/kinds.def"
+#undef SANQUAN_ROW_KIND
+            );
+        }
+    }
+    return std::vector(kinds.begin(), kinds.end());
+}
+
+Result<Code> read_result_code(const std::string& wanted) {
+    static constexpr Code kCodes[] = {
+#define SANQUAN_CODE(name, number, text, group, english, chinese) Code::name,
+#include "ledger/base/codes/all.def"
+#undef SANQUAN_CODE
+    };
+    for (const Code code : kCodes) {
+        if (text(code) == wanted) {
+            return code;
+        }
+    }
+    return fail(Code::kBadRequest,
+                "code must be OK or the name of a refusal, such as INSUFFICIENT_FUNDS");
+}
+
+Result<journal::Filter> read_row_filter(const Call& call, const PageRequest& request) {
+    journal::Filter filter{request.period.from, request.period.to.height};
+    SANQUAN_TRY_ASSIGN(filter.kinds, read_row_kinds(call));
+    filter.party = call.parameter("party").value_or("");
+    filter.asset = call.parameter("asset").value_or("");
+    filter.sector = call.parameter("sector").value_or("");
+    filter.reference = call.parameter("reference").value_or("");
+    if (const auto code = call.parameter("code")) {
+        SANQUAN_TRY_ASSIGN(filter.code, read_result_code(*code));
+    }
+    const std::string order = call.parameter("order").value_or("asc");
+    if (order != "asc" && order != "desc") {
+        return fail(Code::kBadRequest, "order must be asc or desc");
+    }
+    filter.descending = order == "desc";
+    filter.after = request.after;
+    return filter;
+}
+
+// The currencies that a statement may need. On a node that joined from a snapshot, a balance may never have moved.
+Result<std::set<std::string>> statement_currencies(const LedgerService& ledger,
+                                                   const HistoryIndex& index, const Call& call,
+                                                   const std::string& party) {
+    constexpr std::size_t kCurrencyCodes = 26 * 26 * 26;
+    const Bytes prefix = keys::balance(party, "");
+    const StateRange held = read_range(ledger, prefix, {}, kCurrencyCodes);
+    if (!contracts::exists(*held.state.view, keys::organisation(party))) {
+        return fail(Code::kNotFound, "no organisation has the id given as party");
+    }
+    if (const auto currency = call.parameter("currency")) {
+        if (!contracts::exists(*held.state.view, keys::currency(*currency))) {
+            return fail(Code::kBadRequest,
+                        "currency must be a currency of this network, such as CNY");
+        }
+        return std::set{*currency};
+    }
+    SANQUAN_TRY_ASSIGN(auto currencies, index.currencies_of(party, held.state.height));
+    for (const auto& [key, value] : held.records) {
+        currencies.insert(key.substr(prefix.size()));
+    }
+    return currencies;
+}
+
+struct StatementPage {
+    const journal::Journal& rows;
+    const PageRequest request;
+    StateReplay replay;
+    const bool shows_unused;  // an account with no money and no movement
+    Sheet sheet{"statement", request.period, {journal::statement_table()}};
+
+    Result<Amount> balance_at(const journal::Account& account, Height height) const {
+        SANQUAN_TRY_ASSIGN(const auto state, replay(height));
+        return contracts::balance_of(*state, account.party, account.currency);
+    }
+
+    Status open(journal::Account& account) {
+        const Height before{request.period.from.value - 1};
+        SANQUAN_TRY_ASSIGN(account.balance, balance_at(account, before));
+        sheet.tables[0].rows.push_back(account.opening_cells(before));
+        return {};
+    }
+
+    Status resume(journal::Account& account) const {
+        account.last = request.after;
+        SANQUAN_TRY_ASSIGN(account.balance, Amount::parse(request.cursor[4]));
+        SANQUAN_TRY_ASSIGN(account.debits, Amount::parse(request.cursor[5]));
+        SANQUAN_TRY_ASSIGN(account.credits, Amount::parse(request.cursor[6]));
+        return {};
+    }
+
+    // Adds the account's lines until the page is full, and then sets the cursor.
+    Status book(journal::Account& account) {
+        auto& lines = sheet.tables[0].rows;
+        Status booked;
+        const journal::Filter filter{.from = request.period.from,
+                                     .to = request.period.to.height,
+                                     .party = account.party,
+                                     .after = account.last};
+        SANQUAN_TRY(rows.walk(filter, [&](const journal::Row& row) {
+            if (!account.is_moved_by(row)) {
+                return true;
+            }
+            if (lines.size() >= request.limit) {
+                sheet.next_cursor = request.cursor_after(account.last.value_or(journal::Place())) +
+                                    '_' + account.currency + '_' + account.balance.to_string() +
+                                    '_' + account.debits.to_string() + '_' +
+                                    account.credits.to_string();
+                return false;
+            }
+            auto line = account.book(row);
+            if (!line) {
+                booked = tl::unexpected(line.error());
+                return false;
+            }
+            lines.push_back(*std::move(line));
+            return true;
+        }));
+        return booked;
+    }
+
+    Status close(const journal::Account& account) {
+        const BlockStamp& end = request.period.to;
+        SANQUAN_TRY_ASSIGN(const Amount balance, balance_at(account, end.height));
+        if (balance != account.balance) {
+            return fail(Code::kStateMismatch,
+                        "the statement does not add up to the balance; start again without a "
+                        "cursor, or ask another node");
+        }
+        if (account.last || !balance.is_zero() || shows_unused) {
+            sheet.tables[0].rows.push_back(account.closing_cells(end.height, end.time));
+        } else {
+            sheet.tables[0].rows.pop_back();
+        }
+        return {};
+    }
+};
+
+}  // namespace
+
+Result<Sheet> load_journal_page(const LedgerService& ledger, const journal::Journal& rows,
+                                const Call& call) {
+    SANQUAN_TRY_ASSIGN(const PageRequest request, read_page_request(ledger, call, 3));
+    SANQUAN_TRY_ASSIGN(const journal::Filter filter, read_row_filter(call, request));
+    Sheet sheet{"journal", request.period, {journal::journal_table()}};
+    journal::Place last;
+    SANQUAN_TRY(rows.walk(filter, [&](const journal::Row& row) {
+        if (sheet.tables[0].rows.size() == request.limit) {
+            sheet.next_cursor = request.cursor_after(last);
+            return false;
+        }
+        sheet.tables[0].rows.push_back(journal::journal_cells(row));
+        last = row.place;
+        return true;
+    }));
+    return sheet;
+}
+
+Result<Sheet> load_statement_page(const LedgerService& ledger, const HistoryIndex& index,
+                                  const journal::Journal& rows, const Call& call,
+                                  const std::string& party) {
+    SANQUAN_TRY_ASSIGN(const PageRequest request, read_page_request(ledger, call, 7));
+    SANQUAN_TRY_ASSIGN(const auto currencies, statement_currencies(ledger, index, call, party));
+    StatementPage page{rows, request, ledger.replay(), call.parameter("currency").has_value()};
+    SANQUAN_TRY(page.replay(Height{request.period.from.value - 1}));  // even without any account
+    const std::string resumed = request.after ? request.cursor[3] : "";
+    for (auto currency = currencies.lower_bound(resumed); currency != currencies.end();
+         ++currency) {
+        journal::Account account{party, *currency};
+        SANQUAN_TRY(*currency == resumed ? page.resume(account) : page.open(account));
+        SANQUAN_TRY(page.book(account));
+        if (!page.sheet.next_cursor.empty()) {
+            break;
+        }
+        SANQUAN_TRY(page.close(account));
+    }
+    return std::move(page.sheet);
+}
+
+}  // namespace sanquan::node

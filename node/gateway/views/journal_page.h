@@ -1,0 +1,18 @@
+// One page of the journal or of a statement, as a request asks for it (docs/JOURNAL.md). Any thread.
+#pragma once
+
+#include "node/gateway/views/history_index.h"
+#include "node/gateway/views/table_answer.h"
+
+namespace sanquan::node {
+
+// `rows` is the journal as the caller may see it. Both return kBadRequest, and the errors of period_of and of a walk.
+Result<Sheet> load_journal_page(const LedgerService& ledger, const journal::Journal& rows,
+                                const Call& call);
+
+// Opening and closing balances come from the state and the lines from the journal; kStateMismatch if they disagree.
+Result<Sheet> load_statement_page(const LedgerService& ledger, const HistoryIndex& index,
+                                  const journal::Journal& rows, const Call& call,
+                                  const std::string& party);
+
+}  // namespace sanquan::node

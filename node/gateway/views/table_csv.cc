@@ -1,0 +1,197 @@
+// Writes a sheet as CSV (RFC 4180) that Excel and WPS open without an import dialogue.
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+#include "ledger/base/rfc3339.h"
+#include "node/gateway/views/table_text.h"
+
+namespace sanquan::node {
+namespace {
+
+// SECURITY: a spreadsheet would run such a text as a formula. It would also round a long number, or drop its leading zero.
+bool needs_apostrophe(std::string_view text) {
+    constexpr std::size_t kShownDigits = 11;
+    if (std::ranges::all_of(text, [](char c) { return c >= '0' && c <= '9'; })) {
+        return text.size() > kShownDigits || (text.size() > 1 && text.front() == '0');
+    }
+    text.remove_prefix(std::min(text.size(), text.find_first_not_of(' ')));
+    static constexpr std::string_view kStarts[] = {"=",  "+",  "-",  "@",  "\t", "\r",
+                                                   "\n", "＝", "＋", "－", "＠"};
+    return std::ranges::any_of(kStarts,
+                               [&](std::string_view start) { return text.starts_with(start); });
+}
+
+std::string in_major_units(std::string_view minor_units, std::uint32_t exponent) {
+    const bool is_negative = minor_units.starts_with('-');
+    const std::string_view digits = minor_units.substr(is_negative ? 1 : 0);
+    if (exponent == 0 || digits.empty()) {
+        return std::string(minor_units);
+    }
+    const std::size_t whole = digits.size() - std::min<std::size_t>(digits.size(), exponent);
+    std::string text(is_negative ? "-" : "");
+    text.append(whole == 0 ? "0" : digits.substr(0, whole)).append(".");
+    return text.append(exponent - (digits.size() - whole), '0').append(digits.substr(whole));
+}
+
+// "2026-12-01 09:30:00"
+std::string clock_in_zone(std::string_view milliseconds, std::int32_t zone_minutes) {
+    constexpr std::uint64_t kLastSecond = 253'402'214'400;  // 9999-12-31; a term may end later
+    std::uint64_t time = 0;
+    if (std::from_chars(milliseconds.data(), milliseconds.data() + milliseconds.size(), time).ec !=
+        std::errc()) {
+        return {};
+    }
+    std::string text = format_rfc3339(
+        static_cast<std::int64_t>(std::min(time / 1'000, kLastSecond)) + zone_minutes * 60);
+    text.pop_back();
+    std::ranges::replace(text, 'T', ' ');
+    return text;
+}
+
+class CsvSheet {
+  public:
+    CsvSheet(const Sheet& sheet, const Legend& legend, Language language)
+        : sheet_(sheet), legend_(legend), is_chinese_(language == Language::kChinese) {}
+
+    std::string write(bool with_headings) && {
+        if (with_headings) {
+            put_stamp();
+        }
+        for (const journal::Table& table : sheet_.tables) {
+            if (with_headings) {
+                put_headings(table);
+            }
+            const auto currency = static_cast<std::size_t>(
+                std::ranges::find(table.columns, "currency", &journal::Column::name) -
+                table.columns.begin());
+            for (const auto& row : table.rows) {
+                const auto known = currency < row.size()
+                                       ? legend_.exponents.find(row[currency].text)
+                                       : legend_.exponents.end();
+                for (std::size_t i = 0; i < row.size(); ++i) {
+                    put(row[i], table.columns[i].type,
+                        known == legend_.exponents.end() ? 0 : known->second);
+                }
+                end_line();
+            }
+        }
+        return std::move(out_);
+    }
+
+  private:
+    [[nodiscard]] std::string_view either(std::string_view en, std::string_view zh) const {
+        return en.empty() || (is_chinese_ && !zh.empty()) ? zh : en;
+    }
+    [[nodiscard]] std::string_view hidden_mark() const {
+        return either("(hidden)", "（无权查看）");
+    }
+
+    void put_plain(std::string_view text) { out_.append(text).push_back(','); }
+
+    void put_text(std::string_view text) {
+        const bool is_guarded = needs_apostrophe(text);
+        if (!is_guarded && std::ranges::none_of(text, [](char c) {
+                return c == ',' || c == '"' || c == ';' || static_cast<unsigned char>(c) < ' ';
+            })) {
+            put_plain(text);
+            return;
+        }
+        out_.append(is_guarded ? "\"'" : "\"");
+        for (const char c : text) {
+            // SECURITY: CSV is also printed on terminals, which obey control characters.
+            const bool is_control = static_cast<unsigned char>(c) < ' ' && c != '\n';
+            out_.append(c == '"' ? 2 : 1, is_control ? ' ' : c);
+        }
+        put_plain("\"");
+    }
+
+    void end_line() {
+        out_.back() = '\r';
+        out_.push_back('\n');
+    }
+
+    void put_stamp() {
+        const auto line = [&](std::string_view en, std::string_view zh, const std::string& value) {
+            put_plain(either(en, zh));
+            put_plain(value);
+            end_line();
+        };
+        const BlockStamp& stamp = sheet_.period.to;
+        out_.append("\xEF\xBB\xBF");
+        line("report", "报表", sheet_.name);
+        line("from_height", "起始高度", std::to_string(sheet_.period.from.value));
+        line("height", "截止高度", std::to_string(stamp.height.value));
+        line("state_root", "状态根", stamp.root.hex());
+        line("header_digest", "区块头摘要", stamp.digest.hex());
+        line("zone", "时区",
+             std::string("UTC").append(zone_offset_text(sheet_.period.zone_minutes)));
+    }
+
+    void put_headings(const journal::Table& table) {
+        out_.append("\r\n");
+        if (sheet_.tables.size() > 1) {
+            put_text(either(table.name, table.zh));
+            end_line();
+        }
+        for (const journal::Column& column : table.columns) {
+            if (column.type == journal::Type::kTime) {
+                put_text(either(column.name + "_utc", column.zh + "（UTC）"));
+                put_text(either(column.name + "_local", column.zh + "（本地）"));
+                continue;
+            }
+            put_text(either(column.name, column.zh));
+            if (column.type == journal::Type::kParty) {
+                put_text(either(column.name + "_name", column.zh + "名称"));
+            }
+        }
+        end_line();
+    }
+
+    void put_movements(const journal::Cell& cell, std::uint32_t exponent) {
+        std::string text;
+        for (const std::string_view item : items_in(cell.text)) {
+            const std::size_t amount = item.find(':') + 1;
+            text.append(text.empty() ? "" : " ")
+                .append(item.substr(0, amount))
+                .append(in_major_units(item.substr(amount), exponent));
+        }
+        put_plain(cell.is_hidden ? text.append(" ").append(hidden_mark()) : text);
+    }
+
+    void put(const journal::Cell& cell, journal::Type type, std::uint32_t exponent) {
+        using journal::Type;
+        if (cell.text.empty()) {
+            for (int i = type == Type::kTime || type == Type::kParty ? 2 : 1; i > 0; --i) {
+                put_plain(cell.is_hidden ? hidden_mark() : "");
+            }
+        } else if (type == Type::kNumber || type == Type::kMoney) {
+            put_plain(in_major_units(cell.text, type == Type::kMoney ? exponent : 0));
+        } else if (type == Type::kTime) {
+            put_plain(clock_in_zone(cell.text, 0));
+            put_plain(clock_in_zone(cell.text, sheet_.period.zone_minutes));
+        } else if (type == Type::kMovements) {
+            put_movements(cell, exponent);
+        } else if (type == Type::kParty) {
+            const auto name = legend_.names.find(cell.text);
+            put_text(cell.text);
+            put_text(name == legend_.names.end() ? "" : either(name->second.en, name->second.zh));
+        } else {
+            put_text(either(cell.text, cell.zh));
+        }
+    }
+
+    const Sheet& sheet_;
+    const Legend& legend_;
+    const bool is_chinese_;
+    std::string out_;
+};
+
+}  // namespace
+
+std::string sheet_csv(const Sheet& sheet, const Legend& legend, Language language,
+                      bool with_headings) {
+    return CsvSheet(sheet, legend, language).write(with_headings);
+}
+
+}  // namespace sanquan::node
