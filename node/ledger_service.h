@@ -81,6 +81,9 @@ struct PastState {
 // view is good until the next call. One thread at a time.
 using StateReplay = std::function<Result<std::shared_ptr<const ReadView>>(Height)>;
 
+// Takes what one block wrote, and returns whether to go on.
+using ChangesVisitor = std::function<Result<bool>(Height, const StateWrites&)>;
+
 // Blocks as stored: canonical bytes, opaque to the gateway but for decoding.
 struct StoredBlock {
     Height height;
@@ -112,6 +115,10 @@ class LedgerService {
     [[nodiscard]] virtual Result<PastState> state_at(Height at) const = 0;
     [[nodiscard]] virtual StateReplay replay() const {
         return [](Height) { return fail(Code::kHistoryPruned, "this node keeps no history"); };
+    }
+    // Visits the blocks from `from` on, genesis being block 0; kHistoryPruned.
+    [[nodiscard]] virtual Status walk_changes(Height /*from*/, const ChangesVisitor&) const {
+        return fail(Code::kHistoryPruned, "this node keeps no history");
     }
     [[nodiscard]] virtual Result<StoredBlock> block(Height height) const = 0;
 

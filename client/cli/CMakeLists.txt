@@ -8,6 +8,14 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS
              ${PROJECT_SOURCE_DIR}/network-config/codes/currencies.csv)
 configure_file(network/embedded_codes.cc.in ${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc @ONLY)
 
+file(GLOB migration_files CONFIGURE_DEPENDS mirror/sql/*.sql)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${migration_files})
+foreach(file ${migration_files})
+  file(READ ${file} sql)
+  string(APPEND MIGRATIONS "R\"migration(${sql})migration\",\n")
+endforeach()
+configure_file(mirror/embedded_migrations.cc.in ${CMAKE_CURRENT_BINARY_DIR}/embedded_migrations.cc @ONLY)
+
 execute_process(COMMAND git -C ${PROJECT_SOURCE_DIR} describe --always --dirty --abbrev=12
                 OUTPUT_VARIABLE SANQUAN_COMMIT OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
 if(NOT SANQUAN_COMMIT)
@@ -19,8 +27,9 @@ set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/build_id.cc PROPERTIES S
 
 sanquan_library(
   cli
-  FOLDERS shell queries operations operations/table network catalogue proofs bench
+  FOLDERS shell queries operations operations/table network catalogue proofs bench mirror
   SOURCES ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc
+          ${CMAKE_CURRENT_BINARY_DIR}/embedded_migrations.cc
   DEPENDS sanquan_client
-  PRIVATE_DEPENDS CLI11::CLI11 OpenSSL::Crypto Threads::Threads)
+  PRIVATE_DEPENDS CLI11::CLI11 OpenSSL::Crypto PkgConfig::LIBPQ Threads::Threads)
 sanquan_program(sanquan SOURCES main.cc DEPENDS sanquan_cli)

@@ -3,6 +3,7 @@
 #include "node/base/log.h"
 #include "node/service/past_view.h"
 #include "node/service/prover.h"
+#include "node/service/state_changes.h"
 #include "node/service/state_replay.h"
 
 namespace sanquan::node {
@@ -168,6 +169,10 @@ Result<PastState> LedgerServiceImpl::state_at(Height at) const {
 
 StateReplay LedgerServiceImpl::replay() const {
     return make_state_replay([this] { return parts_.executor.head()->state; });
+}
+
+Status LedgerServiceImpl::walk_changes(Height from, const ChangesVisitor& visit) const {
+    return walk_state_changes(*parts_.executor.head()->state, from, visit);
 }
 
 Result<BlockHeader> LedgerServiceImpl::header_of(Height height) const {

@@ -56,6 +56,7 @@ class LedgerServiceImpl final : public LedgerService {
     [[nodiscard]] StateSnapshot state() const override;
     [[nodiscard]] Result<PastState> state_at(Height at) const override;
     [[nodiscard]] StateReplay replay() const override;
+    [[nodiscard]] Status walk_changes(Height from, const ChangesVisitor& visit) const override;
     [[nodiscard]] Result<StoredBlock> block(Height height) const override;
     [[nodiscard]] Result<Bytes> prove_receipt(const TransactionId& id) const override;
     [[nodiscard]] Result<Bytes> prove_state(ByteView key, std::optional<Height> at) const override;

@@ -261,6 +261,7 @@ void add_commands(CLI::App& app, Context& context) {
     add_prove_command(app, context);
     add_verify_command(app, context);
     add_import_commands(app, context);
+    add_mirror_command(app, context);
     add_bench_command(app, context);
     add_raw_commands(app, context);
     add_completion_command(app, context);

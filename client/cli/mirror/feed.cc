@@ -1,0 +1,84 @@
+#include "client/cli/mirror/feed.h"
+
+#include <algorithm>
+#include <deque>
+#include <utility>
+
+#include "client/lib/ledger_client.h"
+
+namespace sanquan::cli::mirror {
+namespace {
+
+namespace json = boost::json;
+
+// The records that people ask about, without the indexes and counters that only the rules need.
+constexpr const char* kRecordTypes =
+    "acceptance,application,asset,balance,bid,currency,dataset,derivation,digest-verdicts,"
+    "dismissals,draft,escrow,franchise,freeze,governance,grant,key,listing,"
+    "mandate,negotiation,network,objection,order,organisation,parameter,processing,proposal,region,"
+    "revenue,review,role,sector,stops,supply,tender,unconfirmed,use,voucher";
+
+Result<const json::array*> array_at(const json::value& answer, std::string_view pointer) {
+    json::error_code error;
+    const auto* found = answer.find_pointer(pointer, error);
+    if (found == nullptr || !found->is_array()) {
+        return fail(Code::kBadAnswer, "the node's answer lacks " + std::string(pointer));
+    }
+    return &found->get_array();
+}
+
+Result<std::deque<BlockCopy>> blocks_of(const json::value& answer, std::int64_t next, Zone zone) {
+    SANQUAN_TRY_ASSIGN(const auto* listed, array_at(answer, "/blocks"));
+    std::deque<BlockCopy> blocks;
+    for (const json::value& one : *listed) {
+        SANQUAN_TRY_ASSIGN(BlockCopy block, make_block_copy(one, zone));
+        if (block.height != next) {
+            return fail(Code::kBadAnswer, "the node skipped block " + std::to_string(next));
+        }
+        blocks.push_back(std::move(block));
+        ++next;
+    }
+    return blocks;
+}
+
+}  // namespace
+
+Result<std::int64_t> Feed::read(std::int64_t from,
+                                const std::function<Status(const BlockCopy&)>& take) const {
+    SANQUAN_TRY_ASSIGN(const json::value changes,
+                       get("/v1/changes?from=" + std::to_string(from) + "&types=" + kRecordTypes));
+    SANQUAN_TRY_ASSIGN(auto blocks, blocks_of(changes, from, zone));
+    const std::int64_t last = blocks.empty() ? 0 : blocks.back().height;
+    const auto take_below = [&](std::int64_t height) -> Status {
+        for (; !blocks.empty() && blocks.front().height < height; blocks.pop_front()) {
+            SANQUAN_TRY(take(blocks.front()));
+        }
+        return {};
+    };
+    // With `at`, a node that lags says so instead of answering a shorter range.
+    const std::string query =
+        "/v1/journal?limit=5000&from=" + std::to_string(std::max<std::int64_t>(from, 1)) +
+        "&at=" + std::to_string(last);
+    for (std::string target = last > 0 ? query : ""; !target.empty();) {
+        SANQUAN_TRY_ASSIGN(const json::value page, get(target));
+        if (text_at(page, "header_digest") != blocks.back().header_digest) {
+            return fail(Code::kBadAnswer, "the journal and the changes disagree on block " +
+                                              std::to_string(last) + "; run `sanquan doctor`");
+        }
+        SANQUAN_TRY_ASSIGN(const auto* rows, array_at(page, "/tables/0/rows"));
+        for (const json::value& row : *rows) {
+            SANQUAN_TRY_ASSIGN(const auto height, parse_number(text_at(row, "height")));
+            if (height < blocks.front().height || height > last) {
+                return fail(Code::kBadAnswer, "the journal's rows are out of order");
+            }
+            SANQUAN_TRY(take_below(height));
+            SANQUAN_TRY(add_row(blocks.front(), row));
+        }
+        const std::string_view cursor = text_at(page, "next_cursor");
+        target = cursor.empty() ? "" : query + "&cursor=" + client::percent_encode(cursor);
+    }
+    SANQUAN_TRY(take_below(last + 1));
+    return parse_number(text_at(changes, "height"));
+}
+
+}  // namespace sanquan::cli::mirror

@@ -1,0 +1,22 @@
+// Joins the pages of /v1/changes and /v1/journal into whole blocks. It holds one page of each in memory.
+#pragma once
+
+#include <boost/json/object.hpp>
+#include <functional>
+#include <string>
+
+#include "client/cli/mirror/block_copy.h"
+
+namespace sanquan::cli::mirror {
+
+struct Feed {
+    std::function<Result<boost::json::object>(const std::string& target)> get;
+    Zone zone;
+
+    // Hands some blocks to `take`, from `from` on and without a gap, and returns the ledger's height.
+    // kBadAnswer, and the errors of `get` and `take`.
+    [[nodiscard]] Result<std::int64_t> read(
+        std::int64_t from, const std::function<Status(const BlockCopy&)>& take) const;
+};
+
+}  // namespace sanquan::cli::mirror

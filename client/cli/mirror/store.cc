@@ -1,0 +1,145 @@
+#include "client/cli/mirror/store.h"
+
+#include <algorithm>
+#include <boost/json/serialize.hpp>
+#include <charconv>
+#include <utility>
+
+#include "client/cli/mirror/migrations.h"
+
+namespace sanquan::cli::mirror {
+namespace {
+
+// The wait lets the session of a mirror that was just killed end. The key is "sanquan" in ASCII.
+constexpr const char* kLockWriter = R"(
+    SET search_path = sanquan, sanquan_store; SET synchronous_commit = on; SET jit = off;
+    SET tcp_keepalives_idle = 30; SET tcp_keepalives_interval = 5;
+    DO $$ BEGIN
+        SET LOCAL lock_timeout = '2s';
+        PERFORM pg_advisory_lock(x'73616e7175616e'::bigint);
+    EXCEPTION WHEN lock_not_available THEN
+        RAISE lock_not_available USING MESSAGE =
+            'another `sanquan mirror` is writing to this database, or the command names it twice';
+    END $$)";
+
+// Leaves a transaction open, so that a database that is then refused stays untouched.
+Result<Postgres> open_server(const std::string& uri, std::string label) {
+    SANQUAN_TRY_ASSIGN(Postgres server, Postgres::connect(uri, std::move(label)));
+    SANQUAN_TRY(server.run(kLockWriter));
+    SANQUAN_TRY(server.run("BEGIN"));
+    SANQUAN_TRY(migrate(server));
+    return server;
+}
+
+std::string options_json(const Postgres& server) {
+    boost::json::object options;
+    for (const auto& [name, value] : server.options()) {
+        options[name] = value;
+    }
+    return boost::json::serialize(options);
+}
+
+}  // namespace
+
+Result<Store> Store::open(const std::vector<std::string>& uris, const std::string& chain,
+                          Zone zone) {
+    Store store;
+    store.zone_ = zone;
+    SANQUAN_TRY(store.add_main(uris.front(), chain, uris.size() - 1));
+    for (std::size_t number = 1; number < uris.size(); ++number) {
+        SANQUAN_TRY(store.add_shard(uris[number], chain));
+    }
+    return store;
+}
+
+Status Store::add_main(const std::string& uri, const std::string& chain, std::size_t shards) {
+    SANQUAN_TRY_ASSIGN(Postgres server, open_server(uri, "--postgres"));
+    SANQUAN_TRY_ASSIGN(const auto mirror,
+                       server.run("SELECT id, height, zone_minutes FROM open_main($1, $2, $3)",
+                                  {chain, std::to_string(zone_.minutes), std::to_string(shards)}));
+    SANQUAN_TRY(server.run("COMMIT"));
+    SANQUAN_TRY_ASSIGN(const auto height, parse_number(mirror.at(0).at(1)));
+    SANQUAN_TRY_ASSIGN(const auto minutes, parse_number(mirror.at(0).at(2)));
+    id_ = mirror.at(0).at(0);
+    zone_ = Zone{static_cast<std::int32_t>(minutes)};
+    next_ = height + 1;
+    servers_.push_back({std::move(server), height});
+    return {};
+}
+
+Status Store::add_shard(const std::string& uri, const std::string& chain) {
+    const std::string number = std::to_string(servers_.size());
+    Postgres& main = servers_.front().connection;
+    SANQUAN_TRY_ASSIGN(Postgres shard, open_server(uri, "--shard " + number));
+    SANQUAN_TRY_ASSIGN(
+        const auto known,
+        main.run("SELECT coalesce(max(height), -1) FROM shards WHERE number = $1", {number}));
+    const std::string& expected = known.at(0).at(0);
+    SANQUAN_TRY_ASSIGN(const auto held, shard.run("SELECT open_shard($1, $2, $3, $4)",
+                                                  {id_, chain, number, expected}));
+    SANQUAN_TRY(shard.run("COMMIT"));
+    SANQUAN_TRY_ASSIGN(const auto linked,
+                       main.run("SELECT link_shard($1, $2)", {number, options_json(shard)}));
+    SANQUAN_TRY_ASSIGN(const auto height, parse_number(held.at(0).at(0)));
+    SANQUAN_TRY_ASSIGN(const auto first_height, parse_number(linked.at(0).at(0)));
+    if (held.at(0).at(0) != expected) {
+        next_ = std::min(next_, std::max(height + 1, first_height));
+    }
+    servers_.push_back({std::move(shard), height, first_height});
+    return {};
+}
+
+// The digest spreads blocks evenly. Their heights would not, since full and empty blocks often alternate.
+std::size_t Store::home_of(const BlockCopy& block) const {
+    const auto shards =
+        std::count_if(servers_.begin() + 1, servers_.end(),
+                      [&](const Server& shard) { return shard.first_height <= block.height; });
+    const std::string digits = block.header_digest.substr(0, 8);
+    std::size_t draw = 0;
+    std::from_chars(digits.data(), digits.data() + digits.size(), draw, 16);
+    return shards == 0 || block.rows == 0 ? 0 : 1 + draw % static_cast<std::size_t>(shards);
+}
+
+Status Store::begin(Server& server, const BlockCopy& block, bool with_rows) {
+    SANQUAN_TRY(server.connection.run("BEGIN"));
+    if (std::exchange(server.day, block.day) != block.day) {
+        SANQUAN_TRY(server.connection.run("CALL add_month($1)", {block.day}));
+    }
+    return with_rows ? server.connection.copy(copy_statement(), block.lines) : Status();
+}
+
+Result<std::uint64_t> Store::write(const BlockCopy& block) {
+    const std::string height = std::to_string(block.height);
+    const std::size_t home = home_of(block);
+    const std::uint64_t rows = block.height > servers_[home].height ? block.rows : 0;
+    if (Server& shard = servers_[home]; home > 0 && rows > 0) {
+        SANQUAN_TRY(begin(shard, block, true));
+        SANQUAN_TRY(shard.connection.run("UPDATE mirror SET height = " + height + "; COMMIT"));
+        shard.height = block.height;
+    }
+    if (Server& main = servers_.front(); block.height > main.height) {
+        SANQUAN_TRY(begin(main, block, home == 0 && rows > 0));
+        SANQUAN_TRY(main.connection.run(
+            "CALL add_block(($1, $2, $3, $4, $5, $6, $7), $8)",
+            {height, block.time, block.day, block.state_root, block.header_digest,
+             std::to_string(block.rows), std::to_string(home), block.changes}));
+        // A crash may undo the last blocks, but only together with their cursor.
+        SANQUAN_TRY(main.connection.run("SET LOCAL synchronous_commit = off; COMMIT"));
+        main.height = block.height;
+        is_durable_ = false;
+    }
+    next_ = block.height + 1;
+    return rows;
+}
+
+Status Store::flush() {
+    if (!std::exchange(is_durable_, true)) {
+        SANQUAN_TRY(servers_.front().connection.run("UPDATE mirror SET height = height"));
+    }
+    for (Server& server : servers_) {
+        SANQUAN_TRY(server.connection.run("SELECT"));
+    }
+    return {};
+}
+
+}  // namespace sanquan::cli::mirror

@@ -1,0 +1,51 @@
+// The mirror's databases: a main one, and any number of shards that hold journal rows for it.
+//
+// No transaction spans two servers. A block's rows become durable on their shard first, and the main database then moves
+// the cursor at which all views end. After any error, drop the store and open it again.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "client/cli/mirror/block_copy.h"
+#include "client/cli/mirror/postgres.h"
+
+namespace sanquan::cli::mirror {
+
+class Store {
+  public:
+    // Locks, migrates and reconciles the databases. The first URI is the main one, and `zone` applies only to a new mirror.
+    static Result<Store> open(const std::vector<std::string>& uris, const std::string& chain,
+                              Zone zone);
+
+    // The first block that some database lacks. It is at or below the cursor when a shard has lost rows.
+    [[nodiscard]] std::int64_t next() const { return next_; }
+    [[nodiscard]] std::int64_t cursor() const { return servers_.front().height; }
+    [[nodiscard]] Zone zone() const { return zone_; }
+    // Writes block next() wherever it is missing, and returns the number of journal rows that it wrote.
+    Result<std::uint64_t> write(const BlockCopy& block);
+    // Makes the cursor durable. It fails when any server has gone away, which an idle mirror must notice.
+    Status flush();
+
+  private:
+    struct Server {
+        Postgres connection;
+        std::int64_t height = -1;       // of the last block written here
+        std::int64_t first_height = 0;  // it takes rows from this block on
+        std::string day = {};           // known to have its partitions
+    };
+
+    Status add_main(const std::string& uri, const std::string& chain, std::size_t shards);
+    Status add_shard(const std::string& uri, const std::string& chain);
+    [[nodiscard]] std::size_t home_of(const BlockCopy& block) const;
+    static Status begin(Server& server, const BlockCopy& block, bool with_rows);
+
+    std::vector<Server> servers_;
+    std::string id_;
+    Zone zone_;
+    std::int64_t next_ = 0;
+    bool is_durable_ = true;
+};
+
+}  // namespace sanquan::cli::mirror
