@@ -2,9 +2,9 @@
 
 #include <array>
 #include <boost/asio/co_spawn.hpp>
-#include <boost/asio/detached.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>
+#include <exception>
 #include <memory>
 #include <utility>
 
@@ -23,13 +23,16 @@ constexpr std::array<std::pair<Stage, std::string_view>, 3> kStages = {
 using Trust = std::shared_ptr<ServerTrust>;
 
 struct Shared {
-    asio::io_context context{1};
+    asio::io_context& context;
     const std::vector<NodeAddress>& nodes;
     std::vector<Trust> trusts;
     const BulkOptions& options;
     const std::function<std::optional<SubmitTask>()>& next;
     const std::function<void(const SubmitResult&)>& done;
     std::string target;
+    std::size_t under_way = 0;
+    // Never expires. Idle lanes wait on it, and cancelling wakes them.
+    asio::steady_timer& idle;
 };
 
 bool worth_another_try(const Result<HttpResponse>& response) {
@@ -49,9 +52,19 @@ class Lane {
     }
 
     awaitable<void> run() {
-        while (auto task = shared_.next()) {
-            SubmitResult result = co_await submit(std::move(*task));
-            shared_.done(result);
+        while (true) {
+            std::optional<SubmitTask> task = shared_.next();
+            if (task) {
+                ++shared_.under_way;
+                shared_.idle.cancel_one();  // the last result may have released several tasks
+                SubmitResult result = co_await submit(std::move(*task));
+                --shared_.under_way;
+                shared_.done(result);
+            } else if (shared_.options.ask_again && shared_.under_way > 0) {
+                co_await shared_.idle.async_wait(kWait);
+            } else {
+                break;
+            }
         }
         connection_->close();
     }
@@ -142,13 +155,17 @@ Status submit_all(const std::vector<NodeAddress>& nodes, const BulkOptions& opti
         SANQUAN_TRY_ASSIGN(auto trust, make_server_trust(node));
         trusts.push_back(std::move(trust));
     }
-    Shared shared{.nodes = nodes,
+    asio::io_context context{1};
+    asio::steady_timer idle(context, asio::steady_timer::time_point::max());
+    Shared shared{.context = context,
+                  .nodes = nodes,
                   .trusts = std::move(trusts),
                   .options = options,
                   .next = next,
                   .done = done,
                   .target = "/v1/transactions?wait=" + std::string(name(options.wait)) +
-                            "&timeout_ms=" + std::to_string(options.timeout.count())};
+                            "&timeout_ms=" + std::to_string(options.timeout.count()),
+                  .idle = idle};
     std::vector<std::unique_ptr<Lane>> lanes;
     for (std::size_t i = 0; i < std::max<std::size_t>(options.connections, 1); ++i) {
         lanes.push_back(std::make_unique<Lane>(shared, i % nodes.size()));
@@ -156,7 +173,9 @@ Status submit_all(const std::vector<NodeAddress>& nodes, const BulkOptions& opti
     const auto all = [&](awaitable<void> (Lane::*part)()) {
         shared.context.restart();
         for (const auto& lane : lanes) {
-            asio::co_spawn(shared.context, ((*lane).*part)(), asio::detached);
+            // However a lane ends, the idle ones must look again. Otherwise they would wait for ever.
+            asio::co_spawn(shared.context, ((*lane).*part)(),
+                           [&idle](const std::exception_ptr&) { idle.cancel(); });
         }
         shared.context.run();
     };

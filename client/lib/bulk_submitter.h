@@ -47,6 +47,8 @@ struct BulkOptions {
     // Called once all connections are made, before the first transaction: for who measures the load alone. Without it
     // each connection begins as soon as it can.
     std::function<void()> connected;
+    // For a source whose tasks wait for one another: when `next` has nothing, it is asked again after each result.
+    bool ask_again = false;
 };
 
 // Calls `next` until it answers nothing and `done` once per task. An unreachable node, 429 and 503

@@ -6,6 +6,7 @@
 #include <iostream>
 
 #include "client/cli/operations/document_flags.h"
+#include "client/cli/operations/line_feed.h"
 #include "client/cli/operations/operation_examples.h"
 #include "client/cli/operations/operation_file.h"
 #include "client/cli/operations/operation_table.h"
@@ -32,6 +33,7 @@ struct SubmitFlags {
     unsigned timeout_ms = 30'000;
     std::size_t connections = 64;
     bool stop_on_refusal = false;
+    bool any_order = false;
     std::string example;  // operation
 };
 
@@ -47,7 +49,7 @@ struct SubmitTotals {
 // One line per transaction: {"line", "id", "stage", "accepted", "receipt", …} or {"line", "id",
 // "error"}.
 json::object result_line(const client::SubmitResult& result, SubmitTotals& totals) {
-    ++totals.sent;
+    totals.sent += result.node.empty() ? 0U : 1U;
     json::object line;
     line["line"] = result.number;
     line["id"] = result.id.hex();
@@ -76,8 +78,8 @@ json::object result_line(const client::SubmitResult& result, SubmitTotals& total
 }
 
 std::string plain_line(const Context& context, const json::object& line) {
-    const std::string head = "#" + json::serialize(line.at("line")) + " " +
-                             std::string(line.at("id").as_string()).substr(0, 16) + " ";
+    const std::string head =
+        "#" + json::serialize(line.at("line")) + " " + std::string(line.at("id").as_string()) + " ";
     if (const auto* error = line.if_contains("error")) {
         return head + paint(context, 'r', std::string(error->at("code").as_string())) + " " +
                std::string(error->at("detail").as_string()) + "\n";
@@ -94,30 +96,14 @@ Status submit_lines(Context& context, const SubmitFlags& flags, std::istream& in
     options.wait = stage;
     options.timeout = std::chrono::milliseconds(flags.timeout_ms);
     options.connections = flags.connections;
+    options.ask_again = true;
+    LineFeed feed(input, source, flags.connections, !flags.any_order);
     SubmitTotals totals;
-    Status failure;
-    std::uint64_t number = 0;
     Progress progress(context, context.say("Submitting", "提交中"));
-    const auto next = [&]() -> std::optional<client::SubmitTask> {
-        std::string line;
-        while (failure && !(flags.stop_on_refusal && totals.refused + totals.failed > 0) &&
-               std::getline(input, line)) {
-            ++number;
-            if (line.empty()) {
-                continue;
-            }
-            auto transaction = source.sign_line(line);
-            if (!transaction) {
-                failure = fail(transaction.error().code, "line " + std::to_string(number) + ": " +
-                                                             transaction.error().context);
-                return std::nullopt;
-            }
-            return client::SubmitTask{number, std::move(*transaction)};
-        }
-        return std::nullopt;
-    };
     const auto done = [&](const client::SubmitResult& result) {
+        const std::uint64_t open_before = totals.open;
         const json::object line = result_line(result, totals);
+        feed.order().finish(result.number, totals.open > open_before);
         if (context.json) {
             std::cout << json::serialize(line) << '\n';
         } else {
@@ -125,9 +111,13 @@ Status submit_lines(Context& context, const SubmitFlags& flags, std::istream& in
         }
         progress.update(std::to_string(totals.sent));
     };
+    const auto next = [&] {
+        const bool stops = flags.stop_on_refusal && totals.refused + totals.failed > 0;
+        return stops ? std::nullopt : feed.next(done);
+    };
     SANQUAN_TRY(client::submit_all(nodes, options, next, done));
     std::cout.flush();
-    SANQUAN_TRY(failure);
+    SANQUAN_TRY(feed.failure());
     if (!context.json) {
         std::cerr << totals.sent << context.say(" sent, ", " 已发送，");
         if (totals.admitted > 0) {
@@ -137,6 +127,11 @@ Status submit_lines(Context& context, const SubmitFlags& flags, std::istream& in
         std::cerr << totals.accepted << context.say(" accepted, ", " 已接受，") << totals.refused
                   << context.say(" refused by rules, ", " 被规则拒绝，") << totals.failed
                   << context.say(" failed\n", " 失败\n");
+        if (totals.admitted > 0 && feed.order().saw_conflict()) {
+            std::cerr << context.say(
+                "warning: some lines depend on others; use --wait final to keep their order\n",
+                "警告：部分行相互依赖；如需保证顺序，请使用 --wait final\n");
+        }
     }
     if (totals.refused + totals.failed > 0) {
         context.exit = totals.open > 0 ? ExitCode::kFailed : ExitCode::kRefused;
@@ -168,6 +163,12 @@ Status submit_signed(Context& context, const SubmitFlags& flags, const std::stri
 }
 
 Status submit_one(Context& context, const SubmitFlags& flags) {
+    if (flags.file.ends_with(".csv") || flags.file.ends_with(".xlsx")) {
+        return fail(Code::kBadEncoding,
+                    context.say("submit reads JSON; for a spreadsheet, run sanquan import trades ",
+                                "submit 只读取 JSON；导入表格请执行 sanquan import trades ") +
+                        flags.file);
+    }
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(const std::string document, read_input(flags.file));
     if (is_transaction_text(document)) {
@@ -261,8 +262,9 @@ void add_submit(CLI::App& app, Context& context) {
     add_document_flags(command, context, flags->defaults, flags->file);
     command->add_option(
         "--jsonl", flags->lines,
-        context.say("One transaction per line, sent over many connections; - for standard input",
-                    "每行一笔提交，经多条连接发送；- 表示标准输入"));
+        context.say("One transaction per line; lines on the same asset or account keep their "
+                    "order; - for standard input",
+                    "每行一笔提交；涉及同一资产或账户的行保持先后顺序；- 表示标准输入"));
     command
         ->add_option(
             "--wait", flags->wait,
@@ -278,6 +280,9 @@ void add_submit(CLI::App& app, Context& context) {
         ->check(CLI::Range(1, 1'000));
     command->add_flag("--stop-on-refusal", flags->stop_on_refusal,
                       context.say("Stop sending after a refusal", "遇拒绝即停止发送"));
+    command->add_flag("--any-order", flags->any_order,
+                      context.say("Let lines overtake one another, which is faster",
+                                  "不保证各行的先后顺序，速度更快"));
     std::vector<std::string> operations;
     for (const auto& sample : operation_samples()) {
         operations.emplace_back(sample.operation);
