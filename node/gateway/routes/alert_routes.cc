@@ -1,0 +1,195 @@
+// Market alerts for supervisors: the report of a period, and the feed that `sanquan watch` follows (docs/ALERTS.md).
+#include <algorithm>
+#include <set>
+
+#include "ledger/model/state_keys.h"
+#include "node/gateway/routes/routes.h"
+#include "node/gateway/views/alert_index.h"
+#include "node/gateway/views/listing.h"
+#include "node/gateway/views/table_answer.h"
+
+namespace sanquan::node {
+namespace {
+
+using alerts::Alert;
+using alerts::AlertId;
+
+// BOUND: of one request. An alert may cite a thousand trades, so pages are limited in size too.
+constexpr std::size_t kAlertsPerPageMax = 1'000;
+constexpr std::size_t kCitedBytesPerPageMax = 256U << 10U;
+constexpr std::size_t kAlertsReadMax = 50'000;
+constexpr std::size_t kSupervisedSectorsMax = 1'000;
+constexpr double kAlertsPerToken = 1'000;
+
+struct AlertQuery {
+    std::set<std::string> supervised;  // empty: all sectors
+    std::optional<alerts::Rule> rule;
+    std::optional<std::string> sector;
+    std::optional<std::string> party;
+    std::optional<std::string> asset;
+    std::size_t limit = kAlertsPerPageMax;
+
+    [[nodiscard]] bool matches(const Alert& alert) const {
+        return (supervised.empty() || supervised.contains(alert.sector)) &&
+               (!rule || alert.rule == *rule) && (!sector || alert.sector == *sector) &&
+               (!asset || alert.asset == *asset) && (!party || alert.names(*party));
+    }
+};
+
+struct AlertPage {
+    std::vector<Alert> found;
+    AlertId next;  // above the period's last block when nothing is left
+    std::size_t read = 0;
+};
+
+// SECURITY: an alert reveals other parties' prices, and would warn its suspects.
+Result<std::set<std::string>> supervised_sectors(const LedgerService& ledger,
+                                                 const Viewer& viewer) {
+    const Bytes prefix = keys::role(viewer.organisation, wire::SECTOR_AUTHORITY) + '/';
+    const StateRange roles = read_range(ledger, prefix, {}, kSupervisedSectorsMax);
+    std::set<std::string> sectors;
+    for (const auto& role : roles.records) {
+        const std::string sector = role.first.substr(prefix.size());
+        if (has_role(roles.state, viewer.organisation, wire::SECTOR_AUTHORITY, sector)) {
+            sectors.insert(sector);
+        }
+    }
+    if (sectors.empty()) {
+        return fail(
+            Code::kForbidden,
+            "only auditors, the informatisation authority and sector authorities see alerts");
+    }
+    return sectors;
+}
+
+Result<AlertQuery> read_alert_query(const LedgerService& ledger, const Call& call,
+                                    const Viewer& viewer) {
+    AlertQuery query;
+    if (!viewer.sees_everything) {
+        SANQUAN_TRY_ASSIGN(query.supervised, supervised_sectors(ledger, viewer));
+    }
+    if (const auto rule = call.parameter("rule")) {
+        SANQUAN_TRY_ASSIGN(query.rule, alerts::rule_named(*rule));
+    }
+    if (const auto limit = call.parameter("limit")) {
+        const auto number = parse_height(*limit);
+        if (!number || number->value == 0) {
+            return fail(Code::kBadRequest, "limit must be a positive number");
+        }
+        query.limit = std::min<std::size_t>(number->value, kAlertsPerPageMax);
+    }
+    query.sector = call.parameter("sector");
+    query.party = call.parameter("party");
+    query.asset = call.parameter("asset");
+    return query;
+}
+
+Result<AlertId> read_alert_cursor(std::string_view text) {
+    const auto id = alerts::parse_alert_id(text);
+    return id ? Result<AlertId>(*id) : tl::unexpected(bad_cursor());
+}
+
+// SECURITY: a page ends at an alert that it shows or between blocks, so a cursor never names a hidden alert.
+Result<AlertPage> load_alert_page(const AlertIndex& index, const AlertQuery& query,
+                                  const Period& period, AlertId after) {
+    after = std::max(after, AlertId{{period.from}});
+    AlertPage page{{}, std::max(after, AlertId{{period.to.height.next()}})};
+    Height block = after.place.height;
+    std::size_t cited_bytes = 0;
+    SANQUAN_TRY(index.walk(after, period.to.height, [&](Alert& alert) {
+        if (++page.read > kAlertsReadMax && alert.id.place.height > block) {
+            page.next = AlertId{{block.next()}};
+            return false;
+        }
+        block = alert.id.place.height;
+        if (!query.matches(alert)) {
+            return true;
+        }
+        if (page.found.size() == query.limit || cited_bytes > kCitedBytesPerPageMax) {
+            page.next = page.found.back().id;
+            return false;
+        }
+        cited_bytes += alert.rows.size() + alert.transactions.size() + alert.parties.size();
+        page.found.push_back(std::move(alert));
+        return true;
+    }));
+    return page;
+}
+
+Answer alert_answer(const LedgerService& ledger, const Call& call, const Period& period,
+                    const AlertPage& page, const std::string& cursor) {
+    Answer answer = table_answer(call, *ledger.state().view,
+                                 {"alerts", period, {alerts::alert_table(page.found)}, cursor});
+    answer.work = static_cast<double>(page.read) / kAlertsPerToken;
+    return answer;
+}
+
+Status require_alerts(AlertIndex& index, Height height) {
+    SANQUAN_TRY_ASSIGN(const Height reached, index.reach(height));
+    if (reached < height) {
+        return fail(Code::kTimeout, "alerts have reached block " + std::to_string(reached.value) +
+                                        " of " + std::to_string(height.value) + "; retry shortly");
+    }
+    return {};
+}
+
+// The cursor is "HEIGHT_ID", so that all pages come from one height.
+Result<Answer> alert_report(const LedgerService& ledger, AlertIndex& index, const Call& call,
+                            const Viewer& viewer) {
+    SANQUAN_TRY_ASSIGN(const AlertQuery query, read_alert_query(ledger, call, viewer));
+    SANQUAN_TRY_ASSIGN(Period period, period_of(ledger, call));
+    AlertId after;
+    if (const auto cursor = call.parameter("cursor")) {
+        const auto split = cursor->find('_');
+        const auto height = parse_height(cursor->substr(0, split));
+        if (!height) {
+            return tl::unexpected(bad_cursor());
+        }
+        SANQUAN_TRY_ASSIGN(after, read_alert_cursor(cursor->substr(split + 1)));
+        SANQUAN_TRY_ASSIGN(period.to, load_stamp(ledger, *height));
+    }
+    const Height to = period.to.height;
+    SANQUAN_TRY(require_alerts(index, to));
+    SANQUAN_TRY_ASSIGN(const AlertPage page, load_alert_page(index, query, period, after));
+    return alert_answer(ledger, call, period, page,
+                        page.next.place.height > to
+                            ? ""
+                            : std::to_string(to.value) + '_' + alerts::text_of(page.next));
+}
+
+// The cursor is an alert's id. Every answer has one, and any node accepts it.
+Result<Answer> alert_feed(const LedgerService& ledger, AlertIndex& index, const Call& call,
+                          const Viewer& viewer) {
+    SANQUAN_TRY_ASSIGN(const AlertQuery query, read_alert_query(ledger, call, viewer));
+    SANQUAN_TRY_ASSIGN(const Period period, period_of(ledger, call));
+    AlertId after;
+    if (const auto cursor = call.parameter("cursor")) {
+        SANQUAN_TRY_ASSIGN(after, read_alert_cursor(*cursor));
+    }
+    SANQUAN_TRY(require_alerts(index, period.to.height));
+    SANQUAN_TRY_ASSIGN(const AlertPage page, load_alert_page(index, query, period, after));
+    return alert_answer(ledger, call, period, page, alerts::text_of(page.next));
+}
+
+}  // namespace
+
+void add_alert_routes(Router& router, const RouteContextPtr& context,
+                      const std::filesystem::path& index_dir) {
+    const auto index = std::make_shared<AlertIndex>(
+        context->ledger, context->history, index_dir.empty() ? index_dir : index_dir / "alerts");
+    const auto handler = [&](auto answer) {
+        return member_read(context,
+                           [context, index, answer](const Call& call, const Viewer& viewer) {
+                               return answer(context->ledger, *index, call, viewer);
+                           });
+    };
+    router.add("GET", "/v1/reports/alerts",
+               {"day", "from", "to", "at", "zone", "format", "lang", "rule", "sector", "party",
+                "asset", "limit", "cursor"},
+               handler(alert_report));
+    router.add("GET", "/v1/alerts",
+               {"from", "zone", "lang", "rule", "sector", "party", "asset", "limit", "cursor"},
+               handler(alert_feed));
+}
+
+}  // namespace sanquan::node

@@ -1,0 +1,145 @@
+#include "node/gateway/views/alert_index.h"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+#include "ledger/store/memory_kv_store.h"
+
+namespace sanquan::node {
+namespace {
+
+constexpr auto kAlertWait = std::chrono::seconds(2);
+constexpr auto kAlertPoll = std::chrono::seconds(1);
+constexpr std::size_t kTradesPerAdvance = 10'000;
+constexpr std::size_t kAlertsPerScan = 256;
+
+Bytes alert_key(const alerts::AlertId& id) {
+    Bytes key = "a";
+    const auto append = [&key](auto number) {
+        for (std::size_t byte = sizeof number; byte-- > 0;) {
+            key.push_back(static_cast<char>(number >> (8 * byte)));
+        }
+    };
+    append(id.place.height.value);
+    append(id.place.transaction);
+    append(id.place.operation);
+    append(id.place.step);
+    append(id.number);
+    return key;
+}
+
+Result<std::unique_ptr<KvStore>> open_empty_store(const std::filesystem::path& directory) {
+    if (directory.empty()) {
+        return std::make_unique<MemoryKvStore>();
+    }
+    std::error_code error;
+    std::filesystem::remove_all(directory, error);
+    if (error) {
+        return fail(Code::kIo, "cannot clear the stored alerts: " + error.message());
+    }
+    return open_leveldb(directory.string());
+}
+
+}  // namespace
+
+AlertIndex::AlertIndex(const LedgerService& ledger, std::shared_ptr<const HistoryIndex> history,
+                       std::filesystem::path directory)
+    : ledger_(ledger), history_(std::move(history)), directory_(std::move(directory)) {}
+
+Result<Height> AlertIndex::reach(Height wanted) {
+    std::unique_lock lock(mutex_);
+    if (!store_) {
+        SANQUAN_TRY_ASSIGN(store_, open_empty_store(directory_));
+        thread_ = std::jthread([this](const std::stop_token& stop) { follow(stop); });
+    }
+    wanted_ = std::max(wanted_, wanted);
+    changed_.notify_all();
+    changed_.wait_for(lock, kAlertWait, [&] { return complete_ >= wanted || failure_; });
+    if (complete_ < wanted && failure_) {
+        return fail(failure_->code, "alerts need the whole journal: " + failure_->context);
+    }
+    return std::min(complete_, wanted);
+}
+
+Status AlertIndex::walk(const alerts::AlertId& after, Height to,
+                        const std::function<bool(alerts::Alert&)>& visit) const {
+    KvRange range{"a", alert_key(after), kAlertsPerScan};
+    while (true) {
+        SANQUAN_TRY_ASSIGN(const auto records, store_->scan(range));
+        for (const auto& record : records) {
+            SANQUAN_TRY_ASSIGN(auto alert, alerts::decode_alert(record.second));
+            if (alert.id.place.height > to || !visit(alert)) {
+                return {};
+            }
+        }
+        if (records.size() < range.limit) {
+            return {};
+        }
+        range.after = records.back().first;
+    }
+}
+
+void AlertIndex::follow(const std::stop_token& stop) {
+    std::unique_lock lock(mutex_);
+    while (!stop.stop_requested()) {
+        const Height from = complete_.next();
+        // Work through what the journal has before waiting for the rest.
+        const Height indexed = history_->indexed();
+        const Height to = indexed >= from ? indexed : wanted_;
+        if (to < from) {
+            changed_.wait_for(lock, stop, kAlertPoll, [&] { return wanted_ > complete_; });
+            continue;
+        }
+        lock.unlock();
+        const auto reached = advance(from, to);
+        lock.lock();
+        complete_ = reached.value_or(complete_);
+        const bool has_failed = !reached && reached.error().code != Code::kTimeout;
+        failure_ = has_failed ? std::optional(reached.error()) : std::nullopt;
+        changed_.notify_all();
+        if (!reached) {
+            changed_.wait_for(lock, stop, kAlertPoll, [] { return false; });
+        }
+    }
+}
+
+// Inspects a bounded number of rows, and returns the last block that is complete.
+Result<Height> AlertIndex::advance(Height from, Height to) {
+    using enum journal::Kind;
+    journal::Filter filter{.from = from, .to = to, .kinds = {kSale, kSettlement, kPaidUse, kVote}};
+    if (inspected_ && inspected_->height >= from) {
+        filter.after = inspected_;
+    }
+    Status status;
+    std::size_t rows = 0;
+    SANQUAN_TRY(history_->walk(filter, [&](const journal::Row& row) {
+        status = inspect(row);
+        return status && ++rows < kTradesPerAdvance;
+    }));
+    SANQUAN_TRY(status);
+    if (!unwritten_.empty()) {
+        SANQUAN_TRY(store_->write(unwritten_, /*sync=*/false));
+        unwritten_ = {};
+    }
+    return rows < kTradesPerAdvance ? to : Height{inspected_->height.value - 1};
+}
+
+Status AlertIndex::inspect(const journal::Row& row) {
+    const Height height = row.place.height;
+    // Only a vote enacts a parameter, and its value takes effect in a later block.
+    if (!thresholds_ || row.kind == journal::Kind::kVote || height >= thresholds_->next_change) {
+        SANQUAN_TRY_ASSIGN(const auto past, ledger_.state_at(height));
+        const auto loaded =
+            alerts::load_thresholds(*past.state.view, ledger_.chain().profile, height);
+        SANQUAN_TRY(past.complete());
+        thresholds_ = loaded;
+    }
+    for (const alerts::Alert& alert : detector_.inspect(row, *thresholds_)) {
+        unwritten_.put(alert_key(alert.id), alerts::encode_alert(alert));
+    }
+    inspected_ = row.place;
+    return {};
+}
+
+}  // namespace sanquan::node

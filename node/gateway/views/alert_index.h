@@ -1,0 +1,58 @@
+// The alerts that the journal has raised so far, for the alert routes. Thread-safe.
+//
+// The first request starts a thread that reads all trades and then follows the journal, so a node that nobody asks
+// pays nothing. The detector's memory is not saved, and each run of the node therefore begins with an empty store.
+#pragma once
+
+#include <condition_variable>
+#include <filesystem>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <stop_token>
+#include <thread>
+
+#include "contracts/alerts/detector.h"
+#include "node/gateway/views/history_index.h"
+
+namespace sanquan::node {
+
+class AlertIndex {
+  public:
+    // An empty `directory` keeps the alerts in memory.
+    AlertIndex(const LedgerService& ledger, std::shared_ptr<const HistoryIndex> history,
+               std::filesystem::path directory);
+
+    // Waits briefly for the alerts up to `wanted`, and returns the height up to which they are complete.
+    // kHistoryPruned, kIo, kCorrupt.
+    Result<Height> reach(Height wanted);
+    // Visits the alerts after `after` until `visit` returns false. `to` must have been reached. kIo, kCorrupt.
+    Status walk(const alerts::AlertId& after, Height to,
+                const std::function<bool(alerts::Alert&)>& visit) const;
+
+  private:
+    void follow(const std::stop_token& stop);
+    Result<Height> advance(Height from, Height to);
+    Status inspect(const journal::Row& row);
+
+    const LedgerService& ledger_;
+    const std::shared_ptr<const HistoryIndex> history_;
+    const std::filesystem::path directory_;
+    std::unique_ptr<KvStore> store_;  // set before the thread starts
+
+    // Only the thread uses these. They outlast a failure, so that it resumes at the same row.
+    alerts::Detector detector_;
+    std::optional<alerts::Thresholds> thresholds_;
+    std::optional<journal::Place> inspected_;
+    KvBatch unwritten_;
+
+    std::mutex mutex_;  // guards what follows
+    std::condition_variable_any changed_;
+    Height wanted_;
+    Height complete_;
+    std::optional<Error> failure_;
+    std::jthread thread_;  // last, so that it ends first
+};
+
+}  // namespace sanquan::node
