@@ -1,0 +1,102 @@
+// Events about nodes: one when a node's condition changes, including its recovery.
+#include <algorithm>
+
+#include "client/cli/shell/record_json.h"
+#include "client/cli/watch/sources.h"
+
+namespace sanquan::cli {
+namespace {
+
+constexpr std::uint64_t kStalledAfterMs = 30'000;
+
+struct Condition {
+    const char* word;
+    const char* english;
+    const char* chinese;
+    std::string detail = {};
+};
+
+// Whether the node's root lacks a majority among the nodes at its height.
+bool is_outvoted(const NodeState& node, const std::vector<NodeState>& nodes) {
+    int lead = 0;
+    for (const NodeState& other : nodes) {
+        if (other.answered && other.height == node.height) {
+            lead += other.state_root == node.state_root ? 1 : -1;
+        }
+    }
+    return lead <= 0;
+}
+
+Condition condition_of(const NodeState& node, const std::vector<NodeState>& nodes,
+                       bool is_stalled) {
+    if (!node.answered) {
+        return {"down", " does not answer.", " 未响应。", node.failure};
+    }
+    if (node.diverged || is_outvoted(node, nodes)) {
+        return {"diverged", " disagrees with other nodes.", " 与其他节点不一致。", node.divergence};
+    }
+    if (!node.halted.empty()) {
+        return {"halted", " has stopped signing.", " 已停止签名。", node.halted};
+    }
+    if (is_stalled) {
+        return {"stalled", " has work but adds no blocks.", " 有待处理的内容，但高度不再增长。"};
+    }
+    if (!node.abstaining.empty()) {
+        return {"abstaining", " may not vote for now.", " 暂时不能投票。", node.abstaining};
+    }
+    return {"well", " is well again.", " 已恢复正常。"};
+}
+
+boost::json::object health_event(const Context& context, const NodeState& node,
+                                 const Condition& condition, TimeMs now) {
+    const std::string& name = node.address.name;
+    const std::string time = std::to_string(now.value);
+    std::string text = context.say("Node ", "节点 ") + visible(name) +
+                       context.say(condition.english, condition.chinese);
+    text.append(condition.detail.empty() ? "" : "\n  ").append(visible(condition.detail));
+    text.append(context.say("\n  next: sanquan status", "\n  下一步：sanquan status"));
+    return {{"id", "node-health/" + name + '/' + time},
+            {"type", "node-health"},
+            {"text", text},
+            {"data",
+             {{"node", name},
+              {"condition", condition.word},
+              {"detail", condition.detail},
+              {"time", time}}}};
+}
+
+}  // namespace
+
+void note_health(const Context& context, const std::vector<NodeState>& nodes, TimeMs now,
+                 WatchState& state) {
+    for (const NodeState& node : nodes) {
+        auto& entry = state.nodes[node.address.name];
+        if (!entry.is_object()) {
+            entry = boost::json::object{{"condition", "well"}};
+        }
+        auto& known = entry.get_object();
+        // An idle ledger makes no blocks, so only time with work counts.
+        const bool has_work =
+            node.answered && (node.pool > 0 || std::ranges::any_of(nodes, [&](const auto& other) {
+                                  return other.height > node.height;
+                              }));
+        const bool has_moved = member_number(known, "height") != node.height;
+        known["height"] = std::to_string(node.height);
+        if (!has_work) {
+            known.erase("since_ms");
+        } else if (has_moved || !known.contains("since_ms")) {
+            known["since_ms"] = std::to_string(now.value);
+        }
+        // Waiting transactions expire, so only a new block ends a stall.
+        const bool is_stalled =
+            (!has_moved && member_text(known, "condition") == "stalled") ||
+            (has_work && now.value >= member_number(known, "since_ms") + kStalledAfterMs);
+        const Condition condition = condition_of(node, nodes, is_stalled);
+        if (member_text(known, "condition") != condition.word) {
+            known["condition"] = condition.word;
+            state.outbox.push_back(health_event(context, node, condition, now));
+        }
+    }
+}
+
+}  // namespace sanquan::cli

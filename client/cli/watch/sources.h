@@ -1,0 +1,22 @@
+// Turns answers of the nodes into events. Each function adds to the outbox and moves its own cursor.
+#pragma once
+
+#include <vector>
+
+#include "client/cli/queries/node_status.h"
+#include "client/cli/watch/watch_state.h"
+
+namespace sanquan::cli {
+
+// `answer` is a page of /v1/alerts. Returns whether more pages are ready; kBadAnswer.
+Result<bool> note_alerts(const Context& context, const boost::json::object& answer,
+                         WatchState& state);
+
+// `answer` is /v1/waiting. An item is announced when it appears, and again when it becomes late; kBadAnswer.
+Status note_waiting(const Context& context, const boost::json::object& answer, WatchState& state);
+
+// Announces each node whose condition has changed.
+void note_health(const Context& context, const std::vector<NodeState>& nodes, TimeMs now,
+                 WatchState& state);
+
+}  // namespace sanquan::cli

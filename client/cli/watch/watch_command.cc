@@ -1,0 +1,51 @@
+// The flags and help of `sanquan watch`.
+#include <CLI/CLI.hpp>
+
+#include "client/cli/watch/watcher.h"
+
+namespace sanquan::cli {
+
+void add_watch_command(CLI::App& app, Context& context) {
+    const auto flags = std::make_shared<WatchFlags>();
+    auto* watch = app.add_subcommand(
+        "watch", context.say("Send alerts, tasks and node failures to a webhook or a command",
+                             "将交易预警、待办事项和节点故障推送到回调地址或命令"));
+    const auto flag = [&](const char* name, bool& value, const char* english, const char* chinese) {
+        return watch->add_flag(name, value, context.say(english, chinese));
+    };
+    const auto option = [&](const char* name, auto& value, const char* english,
+                            const char* chinese) {
+        return watch->add_option(name, value, context.say(english, chinese));
+    };
+    auto* as = option("--as", flags->as, "Watch as this organisation", "以该机构的身份监测");
+    flag("--alerts", flags->alerts, "Suspicious trades (for supervisors)", "可疑交易（限监管方）")
+        ->needs(as);
+    flag("--waiting", flags->waiting, "Tasks that wait for you", "本机构的待办事项")->needs(as);
+    flag("--node-health", flags->node_health, "Nodes that fail or recover", "节点故障与恢复");
+    auto* webhook = option("--webhook", flags->webhook, "POST each event to this URL",
+                           "将每个事件 POST 到该地址");
+    webhook->needs(option("--secret-file", flags->secret_file,
+                          "File with the secret that signs each POST", "存放回调签名密钥的文件")
+                       ->needs(webhook));
+    option("--exec", flags->exec, "Run this command with each event as JSON input",
+           "对每个事件运行该命令，事件以 JSON 从标准输入传入")
+        ->excludes(webhook);
+    option("--state", flags->state, "File that saves progress (default: in the profile)",
+           "保存进度的文件（默认位于配置目录）");
+    flag("--once", flags->once, "Deliver what is new, then exit", "推送完新事件后退出");
+    flag("--skip-past", flags->skip_past, "On the first run, skip earlier alerts",
+         "首次运行时跳过已有的预警");
+    const CLI::Range seconds(1U, 86'400U);
+    option("--interval", flags->interval_seconds, "Seconds between polls", "轮询间隔（秒）")
+        ->check(seconds);
+    option("--timeout", flags->timeout_seconds, "Seconds that one delivery may take",
+           "单次推送的时限（秒）")
+        ->check(seconds);
+    watch->footer(example_footer(
+        context,
+        "sanquan watch --as regulator --alerts --waiting --node-health --once\n"
+        "sanquan watch --as regulator --alerts --exec 'cat >> alerts.jsonl' --once"));
+    on_call(watch, context, [&context, flags] { return run_watcher(context, *flags); });
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,72 @@
+#include "client/cli/watch/watch_state.h"
+
+#include <sys/file.h>
+
+#include <algorithm>
+#include <boost/json/parse.hpp>
+#include <boost/json/serialize.hpp>
+
+#include "client/cli/shell/reader.h"
+#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/write_file.h"
+
+namespace sanquan::cli {
+
+Result<OpenFile> lock_watch_state(const std::filesystem::path& file) {
+    const std::string name = file.string() + ".lock";
+    OpenFile lock(std::fopen(name.c_str(), "ae"), &std::fclose);
+    if (!lock) {
+        return fail(Code::kIo, "cannot create " + name + "; choose another --state");
+    }
+    if (::flock(::fileno(lock.get()), LOCK_EX | LOCK_NB) != 0) {
+        return fail(Code::kDirectoryLocked, "another watcher uses " + file.string() +
+                                                "; stop it, or choose another --state");
+    }
+    return lock;
+}
+
+Result<WatchState> load_watch_state(const std::filesystem::path& file, const std::string& reader) {
+    constexpr std::size_t kStateBytesMax = 256U << 20U;
+    WatchState state;
+    state.reader = reader;
+    if (std::error_code error; !std::filesystem::exists(file, error) && !error) {
+        return state;
+    }
+    SANQUAN_TRY_ASSIGN(const Bytes text, read_whole_file(file, kStateBytesMax));
+    boost::json::error_code error;
+    auto document = boost::json::parse(text, error);
+    auto& saved = document.is_object() ? document.get_object() : document.emplace_object();
+    if (member_text(saved, "reader") != reader || !saved["waiting"].is_object() ||
+        !saved["nodes"].is_object() || !saved["outbox"].is_array() ||
+        !std::ranges::all_of(saved["outbox"].get_array(), &boost::json::value::is_object)) {
+        return fail(
+            Code::kBadConfig,
+            file.string() +
+                " is not a watch state of this network and organisation; choose another --state");
+    }
+    state.alerts_cursor = member_text(saved, "alerts_cursor");
+    state.waiting_height = member_number(saved, "waiting_height");
+    state.waiting = std::move(saved["waiting"].get_object());
+    state.nodes = std::move(saved["nodes"].get_object());
+    state.outbox = std::move(saved["outbox"].get_array());
+    return state;
+}
+
+Status save_watch_state(const std::filesystem::path& file, const WatchState& state) {
+    const boost::json::object saved{{"reader", state.reader},
+                                    {"alerts_cursor", state.alerts_cursor},
+                                    {"waiting_height", std::to_string(state.waiting_height)},
+                                    {"waiting", state.waiting},
+                                    {"nodes", state.nodes},
+                                    {"outbox", state.outbox}};
+    // replace_file would let everybody read the new file for a moment.
+    const std::filesystem::path beside = file.string() + ".tmp";
+    std::error_code error;
+    std::filesystem::remove(beside, error);
+    SANQUAN_TRY(write_file(beside, boost::json::serialize(saved) + '\n', /*owner_only=*/true));
+    std::filesystem::rename(beside, file, error);
+    return error ? fail(Code::kIo, "cannot replace " + file.string() + ": " + error.message())
+                 : Status();
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,37 @@
+// What `sanquan watch` remembers between polls and between runs.
+#pragma once
+
+#include <boost/json/array.hpp>
+#include <boost/json/object.hpp>
+#include <cstdint>
+#include <cstdio>
+#include <filesystem>
+#include <memory>
+#include <string>
+
+#include "ledger/base/result.h"
+
+namespace sanquan::cli {
+
+// New events are saved together with the cursors that passed them, so a crash loses none and changes no id.
+struct WatchState {
+    std::string reader;  // chain and organisation: the cursors mean nothing for another
+    std::string alerts_cursor;
+    std::uint64_t waiting_height = 0;
+    boost::json::object waiting;  // the ids that were announced
+    boost::json::object nodes;    // by name: {condition, height, since_ms}
+    boost::json::array outbox;    // events that are not delivered yet
+
+    bool operator==(const WatchState&) const = default;
+};
+
+using OpenFile = std::unique_ptr<std::FILE, int (*)(std::FILE*)>;
+
+// Keeps other watchers away from `file` while the result lives; kDirectoryLocked, kIo.
+Result<OpenFile> lock_watch_state(const std::filesystem::path& file);
+// A missing file is an empty state; kBadConfig when it is damaged or belongs to another reader, kIo.
+Result<WatchState> load_watch_state(const std::filesystem::path& file, const std::string& reader);
+// Only the owner can read the file, since events hold prices; kIo.
+Status save_watch_state(const std::filesystem::path& file, const WatchState& state);
+
+}  // namespace sanquan::cli

@@ -1,0 +1,187 @@
+#include "client/cli/watch/watcher.h"
+
+#include <algorithm>
+#include <iostream>
+#include <thread>
+#include <utility>
+
+#include "client/cli/shell/reader.h"
+#include "client/cli/shell/record_json.h"
+#include "client/cli/watch/destination.h"
+#include "client/cli/watch/sources.h"
+#include "ledger/crypto/digest.h"
+
+namespace sanquan::cli {
+namespace {
+
+constexpr auto kFirstBackOff = std::chrono::seconds(1);
+constexpr auto kLongestBackOff = std::chrono::seconds(300);
+constexpr unsigned kAttemptsOnce = 3;
+
+// Whether the nodes may answer later without anybody changing the command.
+bool is_temporary(const Error& error) {
+    return error.code == Code::kRateLimited ||
+           (info(error.code).group == CodeGroup::kOperating && error.code != Code::kHistoryPruned);
+}
+
+class Watcher {
+  public:
+    Watcher(Context& context, WatchFlags flags, Destination destination, WatchState state)
+        : context_(context),
+          flags_(std::move(flags)),
+          destination_(std::move(destination)),
+          state_(std::move(state)),
+          saved_(state_) {}
+
+    Status run() {
+        SANQUAN_TRY_ASSIGN(const auto nodes, context_.all_nodes());
+        SANQUAN_TRY_ASSIGN(ledger_, open_ledger(context_, flags_.as));
+        for (unsigned failures = 0;;) {
+            SANQUAN_TRY(deliver_outbox());
+            if (flags_.node_health) {
+                const auto now = std::chrono::system_clock::now().time_since_epoch() /
+                                 std::chrono::milliseconds(1);
+                note_health(context_, ask_nodes(nodes, client::kConnectTimeout),
+                            TimeMs{static_cast<std::uint64_t>(now)}, state_);
+                SANQUAN_TRY(deliver_outbox());
+            }
+            const auto has_more = poll_ledger();
+            SANQUAN_TRY(deliver_outbox());
+            failures = has_more ? 0 : failures + 1;
+            if (!has_more && (!is_temporary(has_more.error()) || is_last_attempt(failures))) {
+                return tl::unexpected(has_more.error());
+            }
+            if (!has_more) {
+                pause_after(has_more.error(), std::chrono::seconds(flags_.interval_seconds));
+            } else if (!*has_more && flags_.once) {
+                return {};
+            } else if (!*has_more) {
+                std::this_thread::sleep_for(std::chrono::seconds(flags_.interval_seconds));
+            }
+        }
+    }
+
+  private:
+    [[nodiscard]] bool is_last_attempt(unsigned attempt) const {
+        return flags_.once && attempt >= kAttemptsOnce;
+    }
+
+    void pause_after(const Error& error, std::chrono::seconds pause) const {
+        std::cerr << visible(error.context) << context_.say("; retrying in ", "；") << pause.count()
+                  << context_.say(" s\n", " 秒后重试\n");
+        std::this_thread::sleep_for(pause);
+    }
+
+    // Returns whether more alerts are ready.
+    Result<bool> poll_ledger() {
+        const std::string language = context_.say("?lang=en", "?lang=zh");
+        if (flags_.waiting) {
+            SANQUAN_TRY_ASSIGN(const auto answer, ledger_->get("/v1/waiting" + language));
+            SANQUAN_TRY(note_waiting(context_, answer, state_));
+        }
+        if (!flags_.alerts) {
+            return false;
+        }
+        std::string target = "/v1/alerts" + language;
+        if (!state_.alerts_cursor.empty()) {
+            target.append("&cursor=").append(client::percent_encode(state_.alerts_cursor));
+        } else if (flags_.skip_past) {
+            SANQUAN_TRY_ASSIGN(const auto status, ledger_->get("/v1/status"));
+            state_.alerts_cursor = std::to_string(member_number(status, "height") + 1) + ".0.0.0-0";
+            return true;
+        }
+        SANQUAN_TRY_ASSIGN(const auto answer, ledger_->get(target));
+        return note_alerts(context_, answer, state_);
+    }
+
+    Status save() {
+        if (state_ != saved_) {
+            SANQUAN_TRY(save_watch_state(flags_.state, state_));
+            saved_ = state_;
+        }
+        saved_at_ = std::chrono::steady_clock::now();
+        return {};
+    }
+
+    Status deliver(const boost::json::object& event) {
+        auto pause = kFirstBackOff;
+        for (unsigned attempt = 1; destination_; ++attempt) {
+            const Status delivered = destination_(event);
+            if (delivered) {
+                break;
+            }
+            SANQUAN_TRY(save());
+            if (is_last_attempt(attempt)) {
+                return fail(Code::kIo, delivered.error().context +
+                                           "; the event is saved, so run this command again");
+            }
+            pause_after(delivered.error(), pause);
+            pause = std::min(2 * pause, kLongestBackOff);
+        }
+        show(context_, event,
+             paint(context_, 'b', visible(member_text(event, "id")))
+                 .append("  ")
+                 .append(member_text(event, "text")));
+        return std::cout.flush() ? Status() : fail(Code::kIo, "cannot write to standard output");
+    }
+
+    Status deliver_outbox() {
+        SANQUAN_TRY(save());
+        while (!state_.outbox.empty()) {
+            SANQUAN_TRY(deliver(state_.outbox.front().get_object()));
+            state_.outbox.erase(state_.outbox.begin());
+            // Saving after each event would rewrite a long outbox over and over.
+            if (std::chrono::steady_clock::now() - saved_at_ >= std::chrono::seconds(1)) {
+                SANQUAN_TRY(save());
+            }
+        }
+        return save();
+    }
+
+    Context& context_;
+    WatchFlags flags_;
+    Destination destination_;  // none: events are only printed
+    std::optional<client::LedgerClient> ledger_;
+    WatchState state_;
+    WatchState saved_;
+    std::chrono::steady_clock::time_point saved_at_;
+};
+
+Result<Destination> open_destination(const WatchFlags& flags) {
+    const std::chrono::seconds timeout(flags.timeout_seconds);
+    if (!flags.webhook.empty()) {
+        return open_webhook(flags.webhook, flags.secret_file, timeout);
+    }
+    return flags.exec.empty() ? Destination() : make_command_destination(flags.exec, timeout);
+}
+
+}  // namespace
+
+Status run_watcher(Context& context, const WatchFlags& flags) {
+    if (!flags.alerts && !flags.waiting && !flags.node_health) {
+        return fail(Code::kBadRequest,
+                    context.say("choose what to watch: --alerts, --waiting or --node-health",
+                                "请指定关注内容：--alerts、--waiting 或 --node-health"));
+    }
+    SANQUAN_TRY_ASSIGN(auto destination, open_destination(flags));
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    const std::string reader = profile->chain.id.hex() + '/' + profile->organisation_id(flags.as);
+    WatchFlags chosen = flags;
+    if (chosen.state.empty()) {
+        // Each destination has its own file, so a trial on the terminal takes no events away from a webhook.
+        const Digest name =
+            hash(HashAlgorithm::kSha256, {reader, "\n", flags.webhook, "\n", flags.exec});
+        chosen.state =
+            context.profile_dir / std::string("watch-").append(name.hex(), 0, 12).append(".json");
+    }
+    SANQUAN_TRY_ASSIGN(const auto lock, lock_watch_state(chosen.state));
+    SANQUAN_TRY_ASSIGN(auto state, load_watch_state(chosen.state, reader));
+    if (!flags.once) {
+        std::cerr << context.say("Watching; press Ctrl-C to stop. Progress is saved in ",
+                                 "正在监测，按 Ctrl-C 停止。进度保存在 ")
+                  << chosen.state << '\n';
+    }
+    return Watcher(context, std::move(chosen), std::move(destination), std::move(state)).run();
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,28 @@
+// The loop of `sanquan watch`: poll, save, deliver.
+#pragma once
+
+#include <string>
+
+#include "client/cli/shell/command.h"
+
+namespace sanquan::cli {
+
+struct WatchFlags {
+    std::string as;
+    bool alerts = false;
+    bool waiting = false;
+    bool node_health = false;
+    std::string webhook;
+    std::string secret_file;
+    std::string exec;
+    std::string state;
+    bool once = false;
+    bool skip_past = false;
+    unsigned interval_seconds = 5;
+    unsigned timeout_seconds = 30;
+};
+
+// Returns only with --once, or after a failure that waiting cannot mend.
+Status run_watcher(Context& context, const WatchFlags& flags);
+
+}  // namespace sanquan::cli
