@@ -57,9 +57,10 @@ Status propose(Context& context, const ProposalFlags& flags, const std::string& 
     proposal.set_reason(flags.reason);
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     const bool demo = profile->chain.profile == ChainProfile::kDemo;
-    SANQUAN_TRY_ASSIGN(const auto ends, parse_time_ms(!flags.voting_ends.empty() ? flags.voting_ends
-                                                      : demo                     ? "+30m"
-                                                                                 : "+7d"));
+    SANQUAN_TRY_ASSIGN(const auto ends,
+                       parse_time_ms(context, !flags.voting_ends.empty() ? flags.voting_ends
+                                              : demo                     ? "+30m"
+                                                                         : "+7d"));
     proposal.set_voting_ends_ms(ends);
     wire::Operation operation;
     *operation.mutable_submit_proposal() = std::move(proposal);

@@ -29,15 +29,14 @@ struct MandateLimit {
 };
 
 constexpr auto kMandateLimits = std::to_array<MandateLimit>({
-    {"total", "may_buy", "Total of all purchases, as MINOR_UNITS:CURRENCY",
-     "买入总额上限，格式为 最小单位数:币种",
+    {"total", "may_buy", "Total of all purchases, such as 125.00:CNY",
+     "买入总额上限，如 125.00:CNY",
      "warning: without --total (rules version 2), the broker can spend your whole balance",
      "警告：未指定 --total（需规则版本 2），受托方可动用本方全部余额"},
     {"assets", "may_buy", "Codes of the assets, separated by spaces", "资产编码，以空格分隔",
      "warning: without --asset, the broker can buy you any asset, even a worthless one",
      "警告：未指定 --asset，受托方可代为买入任何资产，包括毫无价值的资产"},
-    {"price_min", "may_sell", "Lowest selling price, as MINOR_UNITS:CURRENCY",
-     "卖出底价，格式为 最小单位数:币种",
+    {"price_min", "may_sell", "Lowest selling price, such as 125.00:CNY", "卖出底价，如 125.00:CNY",
      "warning: without --price-min, the broker can sell your assets for next to nothing",
      "警告：未指定 --price-min，受托方可以极低价格卖出本方资产"},
 });
@@ -80,6 +79,9 @@ void ask_mandate_limits(Context& context, TypedFields& typed) {
         std::istringstream words(line);
         for (std::string word; words >> word;) {
             values.push_back(word);
+        }
+        if (limit.field != "assets" && values.size() == 2) {
+            values = {values[0] + ' ' + values[1]};  // "125.00 CNY"
         }
         std::ranges::sort(values);
     }

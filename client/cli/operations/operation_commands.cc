@@ -4,6 +4,7 @@
 // A table says which flag fills which field of which operation; the ledger's own strict JSON
 // mapping checks the rest.
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <boost/json/array.hpp>
 
 #include "client/cli/operations/file_digest.h"
@@ -14,6 +15,7 @@
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/queries/node_register.h"
 #include "client/cli/shell/command.h"
+#include "client/cli/shell/record_text.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::cli {
@@ -61,7 +63,7 @@ Status run_operation(Context& context, Typed typed) {
         ask_mandate_limits(context, typed.fields);
     }
     SANQUAN_TRY_ASSIGN(auto fields,
-                       build_fields(*profile, registrations_in(*profile, *keys), typed.fields));
+                       build_fields(context, registrations_in(*profile, *keys), typed.fields));
     wire::Operation operation;
     SANQUAN_TRY(
         from_json(json::object{{typed.fields.command->operation, std::move(fields)}}, operation));
@@ -104,8 +106,33 @@ void add_field(CLI::App* app, const Context& context, const std::shared_ptr<Type
             ->each([option](const std::string& /*path*/) { option->required(false); });
     }
     if (const auto choices = choices_of(command, field); !choices.empty()) {
-        option->check(CLI::IsMember(choices));
+        option->check(CLI::IsMember(choices))->transform([choices](const std::string& word) {
+            const auto found = std::ranges::find(choices, std::string_view(word), chinese_word);
+            return found == choices.end() || word.empty() ? word : *found;
+        });
     }
+}
+
+// How to write the money and the times that the command takes.
+std::string notation_help(const Context& context, const OperationCommand& command) {
+    const auto takes = [&](FieldKind kind) {
+        return std::ranges::count(command.fields, kind, &FieldFlag::kind) > 0;
+    };
+    std::string text;
+    if (takes(FieldKind::kMoney)) {
+        text += context.say(
+            "Money: 125.00:CNY or \"125.00 CNY\". Without a decimal point, 12500:CNY counts minor "
+            "units (fen).\n",
+            "金额：125.00:CNY 或 \"125.00 CNY\"。不带小数点时以最小货币单位（分）计，如 "
+            "12500:CNY。\n");
+    }
+    if (takes(FieldKind::kTime)) {
+        text += context.say(
+            "Times: 2027-01-31 (includes that whole day in --zone, by default +08:00), RFC 3339 or "
+            "+30d.\n",
+            "时间：2027-01-31（含当天全天；时区见 --zone，默认北京时间）、RFC 3339 或 +30d。\n");
+    }
+    return text;
 }
 
 // The example, after a word about what in it is the reader's to fill in.
@@ -128,7 +155,7 @@ void add_one(CLI::App& group, Context& context, const OperationCommand& command)
         add_field(app, context, typed, i);
     }
     add_send_flags(app, context, typed->sending);
-    app->footer(footer_of(context, command));
+    app->footer(notation_help(context, command) + footer_of(context, command));
     on_call(app, context, [&context, typed] { return run_operation(context, *typed); });
 }
 

@@ -9,6 +9,8 @@
 #include <sstream>
 
 #include "client/cli/operations/operation_fields.h"
+#include "client/cli/shell/money_text.h"
+#include "client/cli/shell/time_text.h"
 #include "ledger/base/assert.h"
 
 namespace sanquan::cli {
@@ -72,13 +74,17 @@ std::string typed_value(FieldKind kind, const json::value& value, const json::ob
     switch (kind) {
         case FieldKind::kText:
         case FieldKind::kContent:
+        case FieldKind::kSector:
+        case FieldKind::kRegion:
         case FieldKind::kTime:
+        case FieldKind::kDuration:
         case FieldKind::kFlag:
             return quoted(plain(value));
         case FieldKind::kOrganisation:
             return founder_alias(plain(value));
         case FieldKind::kMoney:
-            return plain(value.at("amount")) + ":" + plain(value.at("currency"));
+            SANQUAN_ASSERT(value.at("currency") == "CNY");
+            return decimal_text(plain(value.at("amount")), /*exponent=*/2) + ":CNY";
         case FieldKind::kKeys:
             return plain(fields.at("id"));
         case FieldKind::kOperations:
@@ -100,18 +106,19 @@ std::string typed_value(FieldKind kind, const json::value& value, const json::ob
 }
 
 // Relative times as milliseconds since the epoch.
-Status fix_times(json::value& value) {
+Status fix_times(json::value& value, TimeMs now) {
     if (auto* object = value.if_object()) {
         for (auto& member : *object) {
-            SANQUAN_TRY(fix_times(member.value()));
+            SANQUAN_TRY(fix_times(member.value(), now));
         }
     } else if (auto* array = value.if_array()) {
         for (auto& item : *array) {
-            SANQUAN_TRY(fix_times(item));
+            SANQUAN_TRY(fix_times(item, now));
         }
     } else if (const auto* text = value.if_string(); text != nullptr && text->starts_with('+')) {
-        SANQUAN_TRY_ASSIGN(const auto time, parse_time_ms(std::string(*text)));
-        value = std::to_string(time);
+        SANQUAN_TRY_ASSIGN(const auto time,
+                           parse_time(*text, {}, DayEdge::kEnd, [now] { return now; }));
+        value = std::to_string(time.value);
     }
     return {};
 }
@@ -156,13 +163,13 @@ std::string example_of(const OperationCommand& command) {
     return text + line;
 }
 
-Result<json::object> example_document(std::string_view operation) {
+Result<json::object> example_document(std::string_view operation, TimeMs now) {
     const OperationSample* sample = find_sample(operation);
     if (sample == nullptr) {
         return fail(Code::kBadRequest, "unknown operation '" + std::string(operation) + "'");
     }
     json::value fields = fields_of(*sample);
-    SANQUAN_TRY(fix_times(fields));
+    SANQUAN_TRY(fix_times(fields, now));
     json::object document{{"as", sample->sender}};
     json::array also;
     for (const auto& organisation : words_of(sample->also)) {

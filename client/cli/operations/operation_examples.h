@@ -7,17 +7,19 @@
 #include <string>
 
 #include "client/cli/operations/operation_table.h"
+#include "client/lib/transaction_builder.h"
 #include "ledger/base/result.h"
 
 namespace sanquan::cli {
 
-// "sanquan org issue-money --to … --money 12500:CNY --as settlement-bank": every flag that the
+// "sanquan org issue-money --to … --money 125.00:CNY --as settlement-bank": every flag that the
 // sample has a value for, in the order of the table. Asserts that there is a sample.
 std::string example_of(const OperationCommand& command);
 
-// {"as", "also", "operations": [{OPERATION: {…}}]} with times from now on; kBadRequest for an
+// {"as", "also", "operations": [{OPERATION: {…}}]} with times from `now` on; kBadRequest for an
 // unknown operation.
-Result<boost::json::object> example_document(std::string_view operation);
+Result<boost::json::object> example_document(std::string_view operation,
+                                             TimeMs now = client::now_ms());
 
 // The placeholders that the text of an example holds, in order and once each; empty when there are none.
 std::string placeholders_in(const std::string& example);

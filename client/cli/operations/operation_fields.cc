@@ -2,27 +2,41 @@
 
 #include <algorithm>
 #include <boost/json/array.hpp>
-#include <charconv>
-#include <limits>
 
 #include "client/cli/operations/operation_file.h"
+#include "client/cli/shell/directory.h"
 #include "client/cli/shell/reader.h"
-#include "client/lib/transaction_builder.h"
+#include "ledger/base/rfc3339.h"
 
 namespace sanquan::cli {
 namespace {
 
 namespace json = boost::json;
 
-// "12500:CNY": minor units and currency.
-Result<json::value> parse_money(const std::string& text) {
-    const auto colon = text.find(':');
-    if (colon == std::string::npos) {
-        return fail(Code::kBadAmount,
-                    "'" + text + "': write MINOR_UNITS:CURRENCY, such as 12500:CNY");
-    }
+Result<json::value> parse_money(const Context& context, const std::string& text) {
+    SANQUAN_TRY_ASSIGN(const auto money, context.directory().parse_money(text));
     return json::value(
-        json::object{{"amount", text.substr(0, colon)}, {"currency", text.substr(colon + 1)}});
+        json::object{{"amount", money.amount.to_string()}, {"currency", money.currency}});
+}
+
+// One right operand as the ledger takes it. What is not understood stays as it is, for the ledger to judge.
+std::string ledger_operand(Context& context, const client::Profile& profile,
+                           const std::string& operand, const std::string& relation,
+                           const std::string& text) {
+    if (operand == "recipient") {
+        return profile.organisation_id(text);
+    }
+    if (operand == "spatial" && text != "CN") {
+        return context.directory().region_code(text).value_or(text);
+    }
+    // No single moment equals a whole day, and a bare number such as 20261231 is hardly meant as milliseconds.
+    if (operand != "dateTime" || relation == "eq" || relation == "neq" || parse_rfc3339(text) ||
+        Amount::parse(text)) {
+        return text;
+    }
+    const auto time = parse_time_ms(
+        context, text, relation == "lt" || relation == "gteq" ? DayEdge::kStart : DayEdge::kEnd);
+    return time ? rfc3339_text({*time}, context.zone) : text;
 }
 
 // "X-ORG:2500" as {organisation, basis_points}; "TAX:X-ORG:300" with its part.
@@ -44,20 +58,25 @@ Result<json::value> parse_share(const client::Profile& profile, const std::strin
     return json::value(std::move(share));
 }
 
-// "count:lteq:5", "purpose:isAnyOf:research,health", "payAmount:lteq:100:CNY"; a time may hold colons.
-Result<json::value> parse_constraint(const std::string& text) {
+// "count:lteq:5", "purpose:isAnyOf:research,health", "payAmount:lteq:5.00:CNY"; a time may hold colons.
+Result<json::value> parse_constraint(Context& context, const client::Profile& profile,
+                                     const std::string& text) {
     const auto first = text.find(':');
     const auto second = first == std::string::npos ? first : text.find(':', first + 1);
     if (second == std::string::npos) {
         return fail(Code::kBadRequest, "'" + text +
                                            "': write OPERAND:OPERATOR:VALUE, such as count:lteq:5, "
                                            "purpose:isAnyOf:research,health or "
-                                           "payAmount:lteq:100:CNY");
+                                           "payAmount:lteq:5.00:CNY");
     }
     const std::string operand = text.substr(0, first);
     std::string rest = text.substr(second + 1);
-    json::object constraint{{"left_operand", operand},
-                            {"operator", text.substr(first + 1, second - first - 1)}};
+    const std::string relation = text.substr(first + 1, second - first - 1);
+    json::object constraint{{"left_operand", operand}, {"operator", relation}};
+    if (operand == "payAmount" && rest.find_first_of("., ") != std::string::npos) {
+        SANQUAN_TRY_ASSIGN(const auto money, context.directory().parse_money(rest));
+        rest = money.amount.to_string() + ':' + money.currency;
+    }
     if (const auto unit = rest.rfind(':'); operand == "payAmount" && unit != std::string::npos) {
         constraint["unit"] = rest.substr(unit + 1);
         rest.resize(unit);
@@ -65,16 +84,18 @@ Result<json::value> parse_constraint(const std::string& text) {
     json::array values;
     for (std::size_t start = 0; start <= rest.size();) {
         const auto end = std::min(rest.find(',', start), rest.size());
-        values.emplace_back(rest.substr(start, end - start));
+        values.emplace_back(
+            ledger_operand(context, profile, operand, relation, rest.substr(start, end - start)));
         start = end + 1;
     }
     constraint["right_operand"] = std::move(values);
     return json::value(std::move(constraint));
 }
 
-Result<json::value> parse_value(const client::Profile& profile, FieldKind kind,
-                                const std::string& text) {
-    switch (kind) {
+Result<json::value> parse_value(Context& context, const client::Profile& profile,
+                                const FieldFlag& field, const std::string& text) {
+    const auto as_json = [](const std::string& code) { return json::value(json::string(code)); };
+    switch (field.kind) {
         case FieldKind::kText:
         case FieldKind::kContent:
         case FieldKind::kTexts:
@@ -85,16 +106,24 @@ Result<json::value> parse_value(const client::Profile& profile, FieldKind kind,
         case FieldKind::kOrganisation:
         case FieldKind::kSigners:
             return json::value(json::string(profile.organisation_id(text)));
+        case FieldKind::kSector:
+            return context.directory().sector_code(text).map(as_json);
+        case FieldKind::kRegion:
+            return context.directory().region_code(text).map(as_json);
+        case FieldKind::kDuration: {
+            const auto duration_ms = parse_duration_ms(text);
+            return as_json(duration_ms ? std::to_string(*duration_ms) : text);
+        }
         case FieldKind::kMoney:
-            return parse_money(text);
+            return parse_money(context, text);
         case FieldKind::kTime: {
-            SANQUAN_TRY_ASSIGN(const auto time, parse_time_ms(text));
+            SANQUAN_TRY_ASSIGN(const auto time, parse_time_ms(context, text, day_edge_of(field)));
             return json::value(json::string(std::to_string(time)));
         }
         case FieldKind::kShares:
             return parse_share(profile, text);
         case FieldKind::kConstraints:
-            return parse_constraint(text);
+            return parse_constraint(context, profile, text);
     }
     return fail(Code::kInternal);
 }
@@ -113,7 +142,7 @@ void set_path(json::object& object, std::string_view path, json::value value) {
     set_path(inner.get_object(), path.substr(dot + 1), std::move(value));
 }
 
-Result<json::array> parse_values(const client::Profile& profile,
+Result<json::array> parse_values(Context& context, const client::Profile& profile,
                                  const RegistrationsOf& registrations, const FieldFlag& field,
                                  const std::vector<std::string>& texts) {
     json::array list;
@@ -129,7 +158,7 @@ Result<json::array> parse_values(const client::Profile& profile,
             list.insert(list.end(), operations.begin(), operations.end());
             continue;
         }
-        SANQUAN_TRY_ASSIGN(auto value, parse_value(profile, field.kind, text));
+        SANQUAN_TRY_ASSIGN(auto value, parse_value(context, profile, field, text));
         list.push_back(std::move(value));
     }
     if (field.kind == FieldKind::kSigners) {
@@ -148,29 +177,19 @@ bool is_list(FieldKind kind) {
            kind == FieldKind::kOperations;
 }
 
-Result<std::uint64_t> parse_time_ms(const std::string& text) {
-    std::uint64_t number = 0;
-    const bool relative = text.starts_with('+');
-    const char* begin = text.data() + (relative ? 1 : 0);
-    const auto [stop, error] = std::from_chars(begin, text.data() + text.size(), number);
-    const std::string unit(stop, text.data() + text.size());
-    const std::uint64_t factor = unit == "s"   ? 1'000
-                                 : unit == "m" ? 60'000
-                                 : unit == "h" ? 3'600'000
-                                 : unit == "d" ? 86'400'000
-                                               : 0;
-    if (error != std::errc() || (relative ? factor == 0 : !unit.empty())) {
-        return fail(Code::kBadRequest,
-                    "'" + text + "': write +90s, +15m, +12h, +30d, or milliseconds since 1970");
+Result<std::uint64_t> parse_time_ms(Context& context, const std::string& text, DayEdge edge) {
+    const auto time = parse_time(text, context.zone, edge, [&] { return context.ledger_time(); });
+    if (!time && context.chinese) {
+        return fail(
+            Code::kBadRequest,
+            "'" + text + "' 不是有效时间；请写作 2027-01-31、'2027-01-31 18:00'、+12h 或 +30d");
     }
-    if (!relative) {
-        return number;
-    }
-    const std::uint64_t now = client::now_ms().value;
-    if (number > (std::numeric_limits<std::uint64_t>::max() - now) / factor) {
-        return fail(Code::kBadRequest, "'" + text + "': too far in the future");
-    }
-    return now + number * factor;
+    return time.map([](TimeMs moment) { return moment.value; });
+}
+
+DayEdge day_edge_of(const FieldFlag& field) {
+    return field.path.ends_with("from_ms") || field.path.ends_with("open_ms") ? DayEdge::kStart
+                                                                              : DayEdge::kEnd;
 }
 
 TypedFields no_fields(const OperationCommand& command) {
@@ -181,8 +200,9 @@ TypedFields no_fields(const OperationCommand& command) {
     return typed;
 }
 
-Result<json::object> build_fields(const client::Profile& profile,
-                                  const RegistrationsOf& registrations, const TypedFields& typed) {
+Result<json::object> build_fields(Context& context, const RegistrationsOf& registrations,
+                                  const TypedFields& typed) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     json::object fields;
     for (std::size_t i = 0; i < typed.command->fields.size(); ++i) {
         const FieldFlag& field = typed.command->fields[i];
@@ -196,7 +216,7 @@ Result<json::object> build_fields(const client::Profile& profile,
         if (texts.empty() && !field.otherwise.empty()) {
             texts.emplace_back(field.otherwise);
         }
-        SANQUAN_TRY_ASSIGN(auto list, parse_values(profile, registrations, field, texts));
+        SANQUAN_TRY_ASSIGN(auto list, parse_values(context, *profile, registrations, field, texts));
         if (!list.empty()) {
             set_path(fields, field.path,
                      is_list(field.kind) ? json::value(std::move(list)) : list[0]);

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "client/cli/operations/operation_table.h"
-#include "client/lib/profile.h"
+#include "client/cli/shell/command.h"
 #include "ledger/base/result.h"
 
 namespace sanquan::cli {
@@ -26,12 +26,15 @@ using RegistrationsOf = std::function<Result<boost::json::array>(const std::stri
 
 // The operation's fields; kBadAmount, kBadShares, kBadRequest (a time) and what `registrations`
 // refuses.
-Result<boost::json::object> build_fields(const client::Profile& profile,
-                                         const RegistrationsOf& registrations,
+Result<boost::json::object> build_fields(Context& context, const RegistrationsOf& registrations,
                                          const TypedFields& typed);
 
-// Milliseconds since the epoch: "+90s", "+15m", "+12h", "+30d" from now, or a number; kBadRequest.
-Result<std::uint64_t> parse_time_ms(const std::string& text);
+// Milliseconds since the epoch, as parse_time reads them. Relative times count from ledger time; kBadRequest.
+Result<std::uint64_t> parse_time_ms(Context& context, const std::string& text,
+                                    DayEdge edge = DayEdge::kEnd);
+
+// A date means the start of its day where a period begins, and the end of its day everywhere else.
+DayEdge day_edge_of(const FieldFlag& field);
 
 // True for kinds that take several values.
 bool is_list(FieldKind kind);

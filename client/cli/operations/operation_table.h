@@ -16,8 +16,11 @@ enum class FieldKind {
     kFlag,          // present: true
     kOrganisation,  // alias or id
     kSigners,       // one or more of these, in the order that the ledger asks for
-    kMoney,         // MINOR_UNITS:CURRENCY
-    kTime,          // +30d, or milliseconds since the epoch
+    kSector,        // code or name
+    kRegion,        // code or name
+    kMoney,         // 125.00:CNY, or 12500:CNY in minor units
+    kTime,          // a date, RFC 3339, +30d, or milliseconds since the epoch
+    kDuration,      // 30d, or milliseconds
     kShares,        // ORG:BASIS_POINTS, or PART:ORG:BASIS_POINTS
     kConstraints,   // OPERAND:OPERATOR:VALUE[,VALUE], payAmount with :CURRENCY (ODRL)
     kKeys,          // an organisation whose keys in the profile's folder are registered

@@ -89,6 +89,10 @@ Status cosign(Context& context, const CosignFlags& flags) {
     SANQUAN_TRY_ASSIGN(const Bytes text,
                        read_whole_file(flags.file, 2 * limits::kTransactionBytesMax + 2));
     SANQUAN_TRY_ASSIGN(auto transaction, parse_transaction_text(text, profile->chain));
+    if (!context.json) {
+        const std::string terms = SigningTerms(context, transaction.body).text();
+        std::cout << transaction_text(context, transaction) << terms << std::flush;
+    }
     if (!flags.as.empty()) {
         SANQUAN_TRY_ASSIGN(transaction, cosign_file(context, flags, profile->chain, transaction,
                                                     profile->organisation_id(flags.as)));
@@ -96,8 +100,7 @@ Status cosign(Context& context, const CosignFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto states, signer_states(context, transaction));
     const std::string missing = missing_signers(states);
     show(context, transaction_json(transaction, states),
-         transaction_text(context, transaction, states) +
-             (context.json ? "" : SigningTerms(context, transaction.body).text()) +
+         signatures_text(context, states) +
              (missing.empty()
                   ? context.say("Next:\n  sanquan submit ", "下一步：\n  sanquan submit ") +
                         flags.file + '\n'

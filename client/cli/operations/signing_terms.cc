@@ -1,5 +1,6 @@
 #include "client/cli/operations/signing_terms.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <iostream>
 #include <string_view>
@@ -7,8 +8,11 @@
 
 #include "client/cli/operations/mandate_prompt.h"
 #include "client/cli/operations/transaction_file.h"
+#include "client/cli/shell/directory.h"
+#include "client/cli/shell/money_text.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
+#include "client/cli/shell/record_text.h"
 #include "ledger/base/amount.h"
 #include "ledger/base/assert.h"
 #include "ledger/codec/canonical.h"
@@ -20,6 +24,8 @@ namespace {
 
 // BOUND: one request per asset, within a node's rate limit.
 constexpr std::size_t kSaleLookUpsMax = 32;
+// A longer batch would only scroll past.
+constexpr int kOperationsShownMax = 20;
 // The least that admission.validity_window_ms can be.
 constexpr std::uint64_t kShortestWindowMs = 600'000;
 
@@ -36,13 +42,37 @@ std::string term_line(std::string_view label, std::string_view value = {}) {
     return std::string("      ").append(label).append(value).append("\n");
 }
 
-std::string total_line(const Context& context, const wire::Money& money) {
+std::string total_line(const Context& context, const wire::Money& money,
+                       const char* english = "total: ", const char* chinese = "总额：") {
     const auto amount = Amount::decode(money.amount());
     if (!amount || money.currency().empty()) {
         return {};
     }
-    return term_line(context.say("total, in minor units: ", "总额（最小货币单位）："),
-                     amount->to_string() + ' ' + visible(money.currency()));
+    std::string text = context.directory().money(amount->to_string(), money.currency());
+    if (const auto exponent = context.directory().exponent(money.currency())) {
+        text.append(" (")
+            .append(amount_in_words(*amount, money.currency(), *exponent, context.chinese))
+            .append(")");
+    }
+    return term_line(context.say(english, chinese), paint(context, 'b', text));
+}
+
+std::string price_lines(const Context& context, const wire::Operation& operation) {
+    std::string text = total_line(context, operation.issue_money().money()) +
+                       total_line(context, operation.redeem_money().money());
+    for (const wire::Money* price :
+         {&operation.create_listing().price(), &operation.negotiate().price(),
+          &operation.reveal_bid().price()}) {
+        text += total_line(context, *price, "price: ", "价格：");
+    }
+    return text +
+           total_line(context, operation.grant_right().price_min(), "least price: ", "最低价：");
+}
+
+// The owners receive a share of whatever price the holder sets, however low.
+bool leaves_price_open(const wire::GrantRight& grant, const std::string& sender) {
+    return grant.right() == wire::OPERATION_MANAGEMENT && grant.parent().empty() &&
+           grant.holder() != sender && !grant.has_price_min();
 }
 
 std::string burden_lines(const Context& context, const boost::json::object& sale) {
@@ -50,7 +80,8 @@ std::string burden_lines(const Context& context, const boost::json::object& sale
     std::string text;
     const auto add = [&](const char* name, const char* english, const char* chinese) {
         if (const std::uint64_t until = member_number(sale, name); until != 0) {
-            text += term_line(label, context.say(english, chinese) + utc_text(until));
+            text +=
+                term_line(label, context.say(english, chinese) + time_text({until}, context.zone));
         }
     };
     add("operation_until_ms", "operation rights until ", "经营管理权，至 ");
@@ -78,17 +109,24 @@ SigningTerms::SigningTerms(Context& context, const client::UnsignedTransaction& 
     SANQUAN_ASSERT(body_.ParseFromString(built.body));
 }
 
-const boost::json::object* SigningTerms::look_up(const std::string& target) {
-    if (asking_ && !answers_.contains(target) && answers_.size() < kSaleLookUpsMax) {
-        asking_ = false;
+client::LedgerClient* SigningTerms::ledger() {
+    if (asking_ && !ledger_) {
         for (const std::string& signer : signers_of(body_)) {
-            if (auto ledger = open_ledger(context_, signer)) {
-                const auto answer = ledger->get(target);
-                asking_ = answer || info(answer.error().code).group != CodeGroup::kOperating;
-                answers_[target] = answer ? *answer : boost::json::object();
-                break;
+            if (auto opened = open_ledger(context_, signer)) {
+                return &ledger_.emplace(std::move(*opened));
             }
         }
+        asking_ = false;
+    }
+    return asking_ ? &*ledger_ : nullptr;
+}
+
+const boost::json::object* SigningTerms::look_up(const std::string& target) {
+    if (auto* client = ledger();
+        client != nullptr && !answers_.contains(target) && answers_.size() < kSaleLookUpsMax) {
+        const auto answer = client->get(target);
+        asking_ = answer || info(answer.error().code).group != CodeGroup::kOperating;
+        answers_[target] = answer ? *answer : boost::json::object();
     }
     const auto found = answers_.find(target);
     return found == answers_.end() || found->second.empty() ? nullptr : &found->second;
@@ -177,7 +215,39 @@ std::string SigningTerms::text_of(const wire::SignDraft& signature) {
                                       "未核对待签文件；请执行 sanquan draft show "),
                          visible(signature.draft()));
     }
-    return text_of(drafted);
+    return record_text(context_, to_json(drafted.submit_draft()), 6) + text_of(drafted);
+}
+
+std::string SigningTerms::text_of(const wire::PlaceOrder& order) {
+    std::string text;
+    if (const auto* answer =
+            look_up("/v1/market/listings/" + client::percent_encode(order.listing()))) {
+        const auto& listing = member_object(*answer, "listing");
+        boost::json::object bought{{"seller", member_text(listing, "seller")}};
+        for (const char* name : {"asset", "exclusive", "licence_term_ms", "constraints"}) {
+            if (const auto* value = member_object(listing, "terms").if_contains(name)) {
+                bought[name] = *value;
+            }
+        }
+        text = record_text(context_, bought, 6);
+    }
+    return text + total_line(context_, order.price());
+}
+
+std::string SigningTerms::text_of(const wire::LiftFreeze& lifting) {
+    if (const auto* answer =
+            look_up("/v1/records?key=" + client::percent_encode("freeze/" + lifting.subject()))) {
+        const auto found = member_objects(*answer, "records");
+        if (!found.empty() && member_is_true(member_object(found.front(), "record"), "ratified")) {
+            return {};
+        }
+    }
+    return term_line(
+        paint(context_, 'y',
+              context_.say(
+                  "warning: once you lift an unratified freeze, you can freeze this subject again "
+                  "only with new evidence and after a pause as long as the ratification period",
+                  "警告：解除未经追认的冻结后，须有新证据且间隔满一个追认期，方可再次冻结该对象")));
 }
 
 std::string SigningTerms::text_of(const wire::Operation& operation) {
@@ -188,9 +258,20 @@ std::string SigningTerms::text_of(const wire::Operation& operation) {
         return text_of(operation.trade_ownership());
     }
     if (operation.has_place_order()) {
-        return total_line(context_, operation.place_order().price());
+        return text_of(operation.place_order());
     }
-    std::string text;
+    if (operation.has_lift_freeze()) {
+        return text_of(operation.lift_freeze());
+    }
+    std::string text = price_lines(context_, operation);
+    if (leaves_price_open(operation.grant_right(), body_.sender())) {
+        text += term_line(
+            paint(context_, 'y',
+                  context_.say("warning: without --price-min (rules version 2), the holder can "
+                               "sell licences and products of your data for next to nothing",
+                               "警告：未指定 --price-min（需规则版本 "
+                               "2），获得方可以极低价格出售本方数据的许可及衍生产品")));
+    }
     if (operation.has_grant_mandate()) {
         text = total_line(context_, operation.grant_mandate().total());
         for (const std::string& warning : mandate_warnings(context_, operation.grant_mandate())) {
@@ -210,6 +291,7 @@ std::string SigningTerms::text_of(const wire::Operation& operation) {
 }
 
 std::string SigningTerms::text() {
+    ledger();  // so that the directory asks for titles as a signer
     std::string text;
     for (int i = 0; i < body_.operations_size(); ++i) {
         if (const std::string terms = text_of(body_.operations(i)); !terms.empty()) {
@@ -221,9 +303,21 @@ std::string SigningTerms::text() {
 }
 
 void SigningTerms::print() {
-    if (!context_.json) {
-        std::cerr << text();
+    if (context_.json) {
+        return;
     }
+    const std::string terms = text();
+    const int shown = std::min(body_.operations_size(), kOperationsShownMax);
+    std::cerr << context_.say("signing as ", "签名方 ")
+              << context_.directory().organisation(body_.sender()) << '\n';
+    for (int i = 0; i < shown; ++i) {
+        std::cerr << operation_text(context_, body_.operations(i), i);
+    }
+    if (shown < body_.operations_size()) {
+        std::cerr << context_.say("  further operations: ", "  其余操作数：")
+                  << body_.operations_size() - shown << '\n';
+    }
+    std::cerr << terms;
 }
 
 }  // namespace sanquan::cli

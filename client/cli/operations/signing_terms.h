@@ -4,9 +4,11 @@
 
 #include <boost/json/object.hpp>
 #include <map>
+#include <optional>
 #include <string>
 
 #include "client/cli/shell/command.h"
+#include "client/lib/ledger_client.h"
 #include "client/lib/transaction_builder.h"
 
 namespace sanquan::cli {
@@ -22,21 +24,25 @@ class SigningTerms {
 
     // The terms in words; empty if no operation binds money or ownership.
     std::string text();
-    // Prints them to standard error, because standard output may carry signed bytes. Silent with --json.
+    // Prints the operations and their terms to standard error, because standard output may carry signed bytes. Silent with --json.
     void print();
 
   private:
     using Operations = google::protobuf::RepeatedPtrField<wire::Operation>;
 
+    client::LedgerClient* ledger();
     const boost::json::object* look_up(const std::string& target);
     void name_sales(Operations& operations, bool in_draft);
     std::string text_of(const wire::Operation& operation);
     std::string text_of(const wire::TradeOwnership& sale);
+    std::string text_of(const wire::PlaceOrder& order);
+    std::string text_of(const wire::LiftFreeze& lifting);
     std::string text_of(const wire::SignDraft& signature);
 
     Context& context_;
     wire::TransactionBody body_;
     std::map<std::string, boost::json::object> answers_;  // by target; empty if the node refused
+    std::optional<client::LedgerClient> ledger_;
     bool asking_ = true;
 };
 

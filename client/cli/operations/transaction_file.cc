@@ -2,12 +2,13 @@
 
 #include <algorithm>
 #include <boost/json/array.hpp>
-#include <ctime>
 #include <iostream>
 
 #include "client/cli/operations/operation_table.h"
+#include "client/cli/shell/directory.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
+#include "client/cli/shell/record_text.h"
 #include "client/lib/ledger_client.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/crypto/signature.h"
@@ -106,14 +107,16 @@ std::string about(const Context& context, std::string_view operation) {
 
 }  // namespace
 
-std::string utc_text(std::uint64_t time_ms) {
-    const auto seconds = static_cast<std::time_t>(time_ms / 1'000);
-    std::tm parts{};
-    char text[32];
-    return ::gmtime_r(&seconds, &parts) != nullptr &&
-                   std::strftime(text, sizeof text, "%Y-%m-%dT%H:%M:%SZ", &parts) > 0
-               ? text
-               : std::to_string(time_ms);
+std::string operation_text(const Context& context, const wire::Operation& operation, int number) {
+    std::string text;
+    for (const auto& member : to_json(operation)) {
+        text.append("  [").append(std::to_string(number)).append("] ");
+        text.append(paint(context, 'b', field_label(context, member.key()))).append("  ");
+        text.append(about(context, member.key()))
+            .append("\n")
+            .append(record_text(context, member.value(), 6));
+    }
+    return text;
 }
 
 Result<Transaction> parse_transaction_text(std::string_view text, const Chain& chain) {
@@ -179,29 +182,29 @@ json::object transaction_json(const Transaction& transaction,
     return object;
 }
 
-std::string transaction_text(const Context& context, const Transaction& transaction,
-                             const std::vector<SignerState>& states) {
+std::string transaction_text(const Context& context, const Transaction& transaction) {
     const auto& body = transaction.body;
     std::string text = context.say("transaction ", "提交编号 ") + transaction.id.hex() +
-                       context.say("\n  sender ", "\n  发送方 ") + visible(body.sender()) +
+                       context.say("\n  sender ", "\n  发送方 ") +
+                       context.directory().organisation(body.sender()) +
                        context.say("\n  valid until ", "\n  有效期至 ") +
-                       utc_text(body.valid_until_ms()) + '\n';
+                       time_text({body.valid_until_ms()}, context.zone) + '\n';
     if (body.operations_size() > 1) {
         text +=
             body.mode() == wire::ATOMIC
                 ? context.say("  all operations or none\n", "  全部操作成功或全不执行\n")
                 : context.say("  each operation is applied independently\n", "  各操作相互独立\n");
     }
-    std::size_t number = 0;
-    for (const auto& operation : body.operations()) {
-        const auto fields = to_json(operation);
-        const auto& [name, value] = *fields.begin();
-        text += "  [" + std::to_string(number++) + "] " + paint(context, 'b', std::string(name)) +
-                "  " + about(context, name) + '\n' + pretty_json(value, 6);
+    for (int i = 0; i < body.operations_size(); ++i) {
+        text += operation_text(context, body.operations(i), i);
     }
-    text += context.say("signatures\n", "签名\n");
+    return text;
+}
+
+std::string signatures_text(const Context& context, const std::vector<SignerState>& states) {
+    std::string text = context.say("signatures\n", "签名\n");
     for (const auto& state : states) {
-        text += "  " + visible(state.organisation) + "  " +
+        text += "  " + context.directory().organisation(state.organisation) + "  " +
                 paint(context, state.complete() ? 'g' : 'y',
                       std::to_string(state.signatures) + "/" + std::to_string(state.needed)) +
                 '\n';

@@ -16,8 +16,8 @@
 
 namespace sanquan::cli {
 
-// "2030-01-31T08:00:00Z".
-std::string utc_text(std::uint64_t time_ms);
+// One operation for its signer: what it does, and its fields with titles, names, amounts and local times.
+std::string operation_text(const Context& context, const wire::Operation& operation, int number);
 
 // kBadHex, kWrongChain, and what decode_transaction refuses.
 Result<Transaction> parse_transaction_text(std::string_view text, const Chain& chain);
@@ -42,9 +42,9 @@ std::string missing_signers(const std::vector<SignerState>& states);
 // {"id", "sender", "valid_until_ms", "operations", "signers", "complete"}.
 boost::json::object transaction_json(const Transaction& transaction,
                                      const std::vector<SignerState>& states);
-// The same to read, with what the signer agrees to in full.
-std::string transaction_text(const Context& context, const Transaction& transaction,
-                             const std::vector<SignerState>& states);
+// What the transaction says, and who has signed it, for people.
+std::string transaction_text(const Context& context, const Transaction& transaction);
+std::string signatures_text(const Context& context, const std::vector<SignerState>& states);
 
 // The transaction with the signatures of these keys besides those that it has; kMissingField (none at all).
 Result<client::SignedTransaction> add_signatures(const client::UnsignedTransaction& transaction,

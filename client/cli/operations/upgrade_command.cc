@@ -40,8 +40,9 @@ Error name_old_nodes(const client::Profile& profile, Error refusal) {
 Status propose_upgrade(Context& context, const UpgradeFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     const char* usual_end = profile->chain.profile == ChainProfile::kDemo ? "+30m" : "+7d";
-    SANQUAN_TRY_ASSIGN(const auto ends_ms,
-                       parse_time_ms(flags.voting_ends.empty() ? usual_end : flags.voting_ends));
+    SANQUAN_TRY_ASSIGN(
+        const auto ends_ms,
+        parse_time_ms(context, flags.voting_ends.empty() ? usual_end : flags.voting_ends));
     const std::string version = std::to_string(flags.rules);
     wire::Operation operation;
     auto& proposal = *operation.mutable_submit_proposal();

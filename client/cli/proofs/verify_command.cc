@@ -5,9 +5,12 @@
 #include <boost/json/array.hpp>
 #include <charconv>
 
+#include "client/cli/network/code_lists.h"
 #include "client/cli/shell/command.h"
+#include "client/cli/shell/directory.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
+#include "client/cli/shell/record_text.h"
 #include "ledger/base/rfc3339.h"
 #include "ledger/proof/trust.h"
 #include "ledger/proof/voucher.h"
@@ -185,17 +188,21 @@ std::string headline(const Context& context, const VerifiedFact& fact) {
 }
 
 std::string fact_text(Context& context, const VerifiedFact& fact) {
+    wire::Genesis standard_lists;
+    SANQUAN_ASSERT(load_code_lists({}, standard_lists).has_value());
+    context.directory().stay_offline(fact.chain.id, standard_lists);
     std::string text =
         paint(context, 'g', context.say("VERIFIED", "验证通过")) + headline(context, fact) + '\n' +
-        pretty_json(fact_json(context, fact), 2) + context.say("\nThis assumes:\n", "\n前提：\n") +
+        record_text(context, fact_json(context, fact), 2) +
+        context.say("\nThis assumes:\n", "\n前提：\n") +
         (fact.anchor_height.value == 0
              ? context.say("  the anchor is the genesis digest that you trust; network ",
                            "  锚点为您所信任的创世摘要；网络 ")
              : context.say("  the anchor is the checkpoint that you gave; network ",
                            "  锚点为您给出的检查点；网络 ")) +
         fact.network + '\n' + context.say("  the anchor was made at ", "  锚点时间：") +
-        format_rfc3339(static_cast<std::int64_t>(fact.anchor_time.value / 1'000)) +
-        context.say(", ", "，") + age_text(context, fact) + '\n' +
+        time_text(fact.anchor_time, context.zone) + context.say(", ", "，") +
+        age_text(context, fact) + '\n' +
         context.say("  validator set changes in between: ", "  其间验证节点集合变更次数：") +
         std::to_string(fact.set_changes) + '\n' +
         context.say("  fewer than a quorum of the keys of each of these sets were stolen\n",

@@ -1,33 +1,41 @@
 // `sanquan explain CODE | TXID`: what a code means, or why a transaction was refused, in English
-// and 中文.
+// or 中文.
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <boost/json/array.hpp>
+#include <cctype>
 
 #include "client/cli/shell/command.h"
+#include "client/cli/shell/fact_text.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/receipt_text.h"
+#include "ledger/model/asset_code.h"
+#include "ledger/model/organisation_id.h"
 
 namespace sanquan::cli {
 namespace {
 
 namespace json = boost::json;
 
-constexpr std::uint32_t kCodesEnd = 10'000;
 constexpr std::size_t kTransactionIdDigits = 64;
 
-std::optional<Code> find_code(const std::string& text) {
-    std::uint32_t number = 0;
-    const bool is_number = text.find_first_not_of("0123456789") == std::string::npos;
-    if (is_number && text.size() <= 4) {
-        return code_from_number(static_cast<std::uint32_t>(std::stoul(text)));
+// "key-revoked" as KEY_REVOKED, and "0042" as 42.
+std::string code_spelling(std::string text) {
+    for (char& letter : text) {
+        letter = letter == '-'
+                     ? '_'
+                     : static_cast<char>(std::toupper(static_cast<unsigned char>(letter)));
     }
-    for (; number < kCodesEnd; ++number) {
-        const auto code = code_from_number(number);
-        if (code && info(*code).text == text) {
-            return code;
-        }
+    return text.erase(0, std::min(text.find_first_not_of('0'), text.size() - 1));
+}
+
+// The command that takes an id which `explain` does not.
+std::string command_for_id(const std::string& id) {
+    if (parse_asset_code(id)) {
+        return "sanquan asset show " + id;
     }
-    return std::nullopt;
+    return check_organisation_id(id) ? "sanquan org show " + id
+                                     : "sanquan journal --as ORGANISATION";
 }
 
 const char* group_name(const Context& context, CodeGroup group) {
@@ -64,33 +72,31 @@ void explain_code(const Context& context, Code code) {
           {"zh", entry.chinese}},
          paint(context, 'b', std::string(entry.text)) + "  " +
              std::to_string(static_cast<std::uint32_t>(code)) + "\n  " +
-             std::string(entry.english) + "\n  " + std::string(entry.chinese) + "\n  " +
-             group_name(context, entry.group) + '\n');
+             std::string(context.chinese ? entry.chinese : entry.english) + "\n  " +
+             group_name(context, entry.group) + '\n' + refusal_advice(context, code, {}));
 }
 
 Status explain(Context& context, const std::string& what, const std::string& as) {
-    if (const auto code = find_code(what)) {
+    if (const auto code = find_code(code_spelling(what))) {
         explain_code(context, *code);
         return {};
     }
     if (what.size() != kTransactionIdDigits) {
-        return fail(Code::kBadRequest, "'" + what +
-                                           "' is neither a code (sanquan explain SIG_INVALID) "
-                                           "nor a transaction id of 64 digits");
+        return fail(Code::kBadRequest,
+                    "'" + what +
+                        context.say("' is neither a code nor a transaction id of 64 digits; try ",
+                                    "' 既不是结果代码，也不是 64 位的提交编号；请尝试 ") +
+                        command_for_id(what));
     }
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, as));
     const auto found = ledger.get("/v1/transactions/" + what);
     if (!found && found.error().code == Code::kNotFound) {
-        return fail(Code::kNotFound, "transaction " + what + " is not in any block yet");
+        return fail(Code::kNotFound,
+                    context.say("transaction ", "提交 ") + what +
+                        context.say(" is not in any block yet", " 尚未写入任何区块"));
     }
     SANQUAN_TRY_ASSIGN(const auto answer, found);
-    const bool chosen = context.chinese;
-    context.chinese = false;
-    const std::string english = receipt_text(context, answer);
-    context.chinese = true;
-    const std::string chinese = receipt_text(context, answer);
-    context.chinese = chosen;
-    show(context, answer, english + '\n' + chinese);
+    show(context, answer, receipt_text(context, answer));
     return {};
 }
 

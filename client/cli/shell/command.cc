@@ -9,6 +9,7 @@
 #include <iostream>
 #include <iterator>
 
+#include "client/cli/shell/directory.h"
 #include "client/cli/shell/record_json.h"
 #include "client/lib/ledger_client.h"
 
@@ -69,15 +70,16 @@ constexpr Advice kAdvice[] = {
      "docs/openapi.yaml lists all paths; `sanquan --help` lists all commands",
      "docs/openapi.yaml 列出全部路径，`sanquan --help` 列出全部命令"},
     {Code::kExpired, "sanquan explain TXID   (what became of the transaction)",
-     "sanquan explain 交易编号   （查询交易结果）"},
+     "sanquan explain 提交编号   （查询提交结果）"},
     {Code::kTimeout, "sanquan explain TXID   (what became of the transaction)",
-     "sanquan explain 交易编号   （查询交易结果）"},
+     "sanquan explain 提交编号   （查询提交结果）"},
     // Not to remove it: a validator without its votes may vote a second time.
     {Code::kDirectoryExists, "choose another --dir", "请用 --dir 指定其他目录"},
     {Code::kDirectoryMissing, "sanquan network create --dir DIR   (or check --dir)",
      "sanquan network create --dir 目录   （或检查 --dir）"},
-    {Code::kBadAmount, "write MINOR_UNITS:CURRENCY, such as 12500:CNY for 125 yuan",
-     "请写作 最小单位数:币种，如 12500:CNY 表示 125 元"},
+    {Code::kBadAmount,
+     "write 125.00:CNY for 125 yuan; without a decimal point, 12500:CNY counts fen",
+     "125 元请写作 125.00:CNY；不带小数点时以分计，即 12500:CNY"},
     {Code::kBadShares, "write ORG:BASIS_POINTS; all shares sum to 10000",
      "请写作 机构:万分比；各份额合计须为 10000"},
 };
@@ -89,6 +91,10 @@ const char* advice(const Context& context, Code code) {
 }
 
 }  // namespace
+
+Context::Context() : directory_(std::make_unique<Directory>(*this)) {}
+
+Context::~Context() = default;
 
 Result<client::Profile*> Context::profile() {
     if (!profile_) {
@@ -153,8 +159,13 @@ void report(Context& context, const Error& error) {
                   << std::endl;
         return;
     }
-    std::cerr << paint(context, 'r', std::string(code.text)) << ": " << visible_lines(error.context)
-              << "\n  " << (context.chinese ? code.chinese : code.english) << '\n';
+    std::cerr << paint(context, 'r', std::string(code.text)) << ": ";
+    if (context.chinese) {  // the detail may come from a node, in English
+        std::cerr << code.chinese << (error.context.empty() ? "" : "\n  详情：")
+                  << visible_lines(error.context) << '\n';
+    } else {
+        std::cerr << visible_lines(error.context) << "\n  " << code.english << '\n';
+    }
     if (const char* next = advice(context, error.code)) {
         std::cerr << context.say("  next: ", "  下一步：") << next << '\n';
     }
@@ -181,40 +192,6 @@ std::string paint(const Context& context, char colour, const std::string& text) 
                         : colour == 'y' ? "\x1b[33m"
                                         : "\x1b[1m";
     return start + text + "\x1b[0m";
-}
-
-std::size_t display_width(const std::string& text) {
-    std::size_t width = 0;
-    for (std::size_t i = 0; i < text.size();) {
-        const auto lead = static_cast<unsigned char>(text[i]);
-        const std::size_t length = lead < 0x80 ? 1 : lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4;
-        width += length >= 3 ? 2 : 1;
-        i += length;
-    }
-    return width;
-}
-
-std::string table(const Context& context, const std::vector<std::vector<std::string>>& rows) {
-    std::vector<std::size_t> widths;
-    for (const auto& row : rows) {
-        widths.resize(std::max(widths.size(), row.size()));
-        for (std::size_t i = 0; i < row.size(); ++i) {
-            widths[i] = std::max(widths[i], display_width(row[i]));
-        }
-    }
-    std::string text;
-    for (std::size_t number = 0; number < rows.size(); ++number) {
-        std::string line;
-        for (std::size_t i = 0; i < rows[number].size(); ++i) {
-            const auto& cell = rows[number][i];
-            line += cell;
-            if (i + 1 < rows[number].size()) {
-                line.append(widths[i] - display_width(cell) + 2, ' ');
-            }
-        }
-        text += (number == 0 ? paint(context, 'b', line) : line) + '\n';
-    }
-    return text;
 }
 
 std::string example_footer(const Context& context, const std::string& lines) {

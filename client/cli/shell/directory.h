@@ -11,6 +11,10 @@
 #include "client/cli/shell/command.h"
 #include "ledger/base/amount.h"
 
+namespace sanquan::wire {
+class Genesis;
+}
+
 namespace sanquan::cli {
 
 struct TypedMoney {
@@ -24,6 +28,12 @@ class Directory {
     ~Directory();
     Directory(const Directory&) = delete;
     Directory& operator=(const Directory&) = delete;
+
+    // Signs later requests with `key`, so that the titles of restricted assets appear. open_ledger calls it.
+    void ask_with(const SigningKey* key);
+
+    // Never asks a node from now on. Without a profile for `chain`, it uses the codes of `standard_lists`.
+    void stay_offline(const ChainId& chain, const wire::Genesis& standard_lists);
 
     // Takes `names` and `currencies` from a table answer, which saves asking for each.
     void learn(const boost::json::object& answer);

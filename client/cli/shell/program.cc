@@ -1,5 +1,6 @@
 #include "client/cli/shell/program.h"
 
+#include <sys/ioctl.h>
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
@@ -27,7 +28,7 @@ constexpr const char* kExamples =
     "  sanquan network start --dir net\n"
     "  export SANQUAN_PROFILE=net\n"
     "  sanquan status\n"
-    "  sanquan org issue-money --as settlement-bank --to data-exchange --money 12500:CNY "
+    "  sanquan org issue-money --as settlement-bank --to data-exchange --money 125.00:CNY "
     "--reference b-1\n"
     "  sanquan submit --example register_asset > ops.json\n"
     "  sanquan submit ops.json\n"
@@ -68,6 +69,18 @@ void add_global_flags(CLI::App& app, Context& context) {
                     "client.toml 所在目录（默认 $SANQUAN_PROFILE 或当前目录）"));
     app.add_option("--node", context.node,
                    context.say("Use only this node from the profile", "仅使用配置中的该节点"));
+    app.add_option_function<std::string>(
+           "--zone",
+           [&context](const std::string& value) {
+               const auto zone = parse_zone(value);
+               if (!zone) {
+                   throw CLI::ValidationError("--zone", zone.error().context);
+               }
+               context.zone = *zone;
+           },
+           context.say("Time zone: an offset, UTC or local (default: $SANQUAN_ZONE or +08:00)",
+                       "时区：时差、UTC 或 local（默认 $SANQUAN_ZONE 或北京时间 +08:00）"))
+        ->envname("SANQUAN_ZONE");
     app.add_flag_callback(
         "--version", [&context] { throw CLI::CallForVersion(version_text(context), 0); },
         context.say("Version, build and protocol", "版本、构建与协议"));
@@ -276,6 +289,9 @@ int run_program(int argc, const char* const* argv) {
         context.say("sanquan 三权: a ledger for exchanging data", "sanquan 三权：数据交换账本"),
         "sanquan");
     context.colour = ::isatty(STDOUT_FILENO) == 1 && std::getenv("NO_COLOR") == nullptr;
+    if (winsize size{}; ::ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0) {
+        context.columns = size.ws_col;
+    }
     try {
         add_commands(app, context);
         if (argc <= 1) {

@@ -5,6 +5,7 @@
 #include <fstream>
 #include <iostream>
 
+#include "client/cli/shell/directory.h"
 #include "client/cli/shell/signing_keys.h"
 
 namespace sanquan::cli {
@@ -16,6 +17,7 @@ Result<client::LedgerClient> open_ledger(Context& context, const std::string& as
     if (!as.empty()) {
         SANQUAN_TRY_ASSIGN(const auto signers, signing_keys(context)(profile->organisation_id(as)));
         ledger.authenticate_with(signers.front());
+        context.directory().ask_with(signers.front());
     }
     return ledger;
 }

@@ -1,14 +1,19 @@
 #include "client/cli/shell/receipt_text.h"
 
-#include <boost/json/array.hpp>
+#include <algorithm>
 #include <boost/json/serialize.hpp>
+#include <vector>
 
+#include "client/cli/shell/fact_text.h"
 #include "client/cli/shell/record_json.h"
 
 namespace sanquan::cli {
 namespace {
 
 namespace json = boost::json;
+
+constexpr std::size_t kFactIndent = 6;
+constexpr std::uint32_t kCodesEnd = 10'000;
 
 std::string shown_text(const json::object& object, std::string_view name) {
     const auto* value = object.if_contains(name);
@@ -18,52 +23,68 @@ std::string shown_text(const json::object& object, std::string_view name) {
     return value->is_string() ? visible(value->get_string()) : json::serialize(*value);
 }
 
-const json::array* list_of(const json::object& object, std::string_view name) {
-    const auto* value = object.if_contains(name);
-    return value == nullptr ? nullptr : value->if_array();
-}
-
-std::string facts_text(const Context& context, const json::object& result, std::string_view name) {
-    std::string text;
-    if (const auto* facts = list_of(result, name)) {
-        for (const auto& fact : *facts) {
-            const std::string chinese =
-                context.chinese ? shown_text(fact.as_object(), "zh") : std::string();
-            text += "      " + (chinese.empty() ? shown_text(fact.as_object(), "name") : chinese) +
-                    " = " + shown_text(fact.as_object(), "value") + '\n';
-        }
+std::string outcome_word(const Context& context, const json::object& result, bool is_undone) {
+    if (const std::string code = shown_text(result, "code"); code != "OK") {
+        return paint(context, 'r', code);
     }
-    return text;
+    return is_undone ? paint(context, 'y', context.say("not done", "未执行"))
+                     : paint(context, 'g', context.say("OK", "通过"));
 }
 
-std::string result_text(const Context& context, const json::object& result, std::size_t number) {
+// `is_undone`: another operation of an ATOMIC transaction was refused, so the facts of this one never came true.
+std::string result_text(const Context& context, const json::object& result, std::size_t number,
+                        bool is_undone) {
     const std::string code = shown_text(result, "code");
-    const bool accepted = code == "OK";
     std::string text = "  [" + std::to_string(number) + "] " +
-                       paint(context, accepted ? 'g' : 'r', code) + "  " +
-                       shown_text(result, "rule");
+                       outcome_word(context, result, is_undone) + "  " + shown_text(result, "rule");
     if (const std::string version = shown_text(result, "rule_version"); !version.empty()) {
         text += " v" + version;  // a stranger is not told
     }
-    if (const std::string subject = shown_text(result, "subject"); !subject.empty()) {
+    if (const std::string subject = shown_text(result, "subject"); !subject.empty() && !is_undone) {
         text += "  " + subject;
     }
     text += '\n';
-    if (accepted) {
-        return text + facts_text(context, result, "facts");
+    if (code == "OK") {
+        return is_undone ? text : text + fact_lines(context, result, "facts", kFactIndent);
     }
-    text += "      " + shown_text(result, context.chinese ? "zh" : "en") + '\n';
-    if (const std::string facts = facts_text(context, result, "facts"); !facts.empty()) {
-        text += std::string(context.say("    facts read:\n", "    判定依据：\n")) + facts;
-    }
-    if (const std::string passing = facts_text(context, result, "would_pass"); !passing.empty()) {
-        text += std::string(context.say("    what would pass:\n", "    满足以下条件即可通过：\n")) +
-                passing;
+    const auto known = find_code(code);
+    text.append(kFactIndent, ' ');
+    text += known ? std::string(context.chinese ? info(*known).chinese : info(*known).english)
+                  : shown_text(result, context.say("en", "zh"));
+    text += '\n';
+    const auto add = [&](const char* english, const char* chinese, const std::string& lines) {
+        text.append(lines.empty() ? "" : context.say(english, chinese)).append(lines);
+    };
+    add("    facts read:\n", "    判定依据：\n", fact_lines(context, result, "facts", kFactIndent));
+    add("    what would pass:\n", "    满足以下条件即可通过：\n",
+        fact_lines(context, result, "would_pass", kFactIndent));
+    add("    next:\n", "    下一步：\n", known ? refusal_advice(context, *known, result) : "");
+    if (!result.contains("facts")) {
+        text +=
+            context.say("    A party sees the facts with sanquan explain TXID --as ORGANISATION.\n",
+                        "    当事方可查看判定依据：sanquan explain 提交编号 --as 机构\n");
     }
     return text;
 }
 
-// How far the transaction is; in Chinese with the word that --wait takes beside it.
+// It counts the results itself, because older nodes do not send the counts.
+std::string tally_line(const Context& context, const std::vector<json::object>& results,
+                       bool is_undone) {
+    const auto refused = static_cast<std::size_t>(std::ranges::count_if(
+        results, [](const json::object& result) { return member_text(result, "code") != "OK"; }));
+    if (is_undone || refused == results.size()) {
+        return paint(
+            context, 'r',
+            context.say("  not done: no operation took effect\n", "  未执行：所有操作均未生效\n"));
+    }
+    return results.size() == 1
+               ? std::string()
+               : context.say("  ", "  已执行 ") + std::to_string(results.size() - refused) +
+                     context.say(" done, ", " 项，被拒绝 ") + std::to_string(refused) +
+                     context.say(" refused\n", " 项\n");
+}
+
+// How far the transaction is.
 std::string stage_text(const Context& context, const json::object& answer) {
     std::string stage = shown_text(answer, "stage");
     if (!context.chinese || stage.empty()) {
@@ -73,10 +94,21 @@ std::string stage_text(const Context& context, const json::object& answer) {
                           : stage == "final"  ? "已确定"
                           : stage == "sealed" ? "已最终确认，可出具证明"
                                               : "";
-    return *chinese == '\0' ? stage : chinese + ("（" + stage + "）");
+    return *chinese == '\0' ? stage : chinese;
 }
 
 }  // namespace
+
+std::optional<Code> find_code(std::string_view name_or_number) {
+    for (std::uint32_t number = 0; number < kCodesEnd; ++number) {
+        const auto code = code_from_number(number);
+        if (code &&
+            (info(*code).text == name_or_number || std::to_string(number) == name_or_number)) {
+            return code;
+        }
+    }
+    return std::nullopt;
+}
 
 std::string receipt_text(const Context& context, const json::object& answer) {
     std::string text;
@@ -95,33 +127,32 @@ std::string receipt_text(const Context& context, const json::object& answer) {
         }
         text += '\n';
     }
-    const auto* receipt = answer.if_contains("receipt");
-    if (receipt == nullptr || !receipt->is_object()) {
+    const auto& receipt = member_object(answer, "receipt");
+    if (receipt.empty()) {
         return text;
     }
-    const std::string code = shown_text(receipt->get_object(), "code");
-    if (code != "OK") {
-        text += "  " + paint(context, 'r', code) + '\n';
+    const bool is_undone = member_text(receipt, "code") != "OK";
+    const auto results = member_objects(receipt, "results");
+    if (results.empty()) {
+        text.append("  ").append(outcome_word(context, receipt, is_undone)).append("\n");
     }
-    if (const auto* results = list_of(receipt->get_object(), "results")) {
-        std::size_t number = 0;
-        for (const auto& result : *results) {
-            text += result_text(context, result.as_object(), number++);
-        }
+    for (std::size_t i = 0; i < results.size(); ++i) {
+        text += result_text(context, results[i], i, is_undone);
     }
-    return text;
+    return text + (answer.contains("stage") ? tally_line(context, results, is_undone)
+                                            : context.say("  dry run: nothing was recorded\n",
+                                                          "  仅为试运行，未记入账本\n"));
 }
 
 std::string receipt_line(const Context& context, const json::object& answer) {
     std::string text = stage_text(context, answer);
-    if (const auto* receipt = answer.if_contains("receipt"); receipt && receipt->is_object()) {
-        if (const auto* results = list_of(receipt->get_object(), "results")) {
-            for (const auto& result : *results) {
-                const std::string code = shown_text(result.as_object(), "code");
-                text += ' ' + paint(context, code == "OK" ? 'g' : 'r', code);
-                const std::string subject = shown_text(result.as_object(), "subject");
-                text += subject.empty() ? "" : " " + subject;
-            }
+    const auto& receipt = member_object(answer, "receipt");
+    const bool is_undone = member_text(receipt, "code") != "OK";
+    for (const auto& result : member_objects(receipt, "results")) {
+        text.append(" ").append(outcome_word(context, result, is_undone));
+        if (const std::string subject = shown_text(result, "subject");
+            !subject.empty() && !is_undone) {
+            text.append(" ").append(subject);
         }
     }
     return text + '\n';

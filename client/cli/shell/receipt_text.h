@@ -2,11 +2,16 @@
 #pragma once
 
 #include <boost/json/object.hpp>
+#include <optional>
 #include <string>
+#include <string_view>
 
 #include "client/cli/shell/command.h"
 
 namespace sanquan::cli {
+
+// The code with this name or number.
+std::optional<Code> find_code(std::string_view name_or_number);
 
 // A paragraph per operation: what happened, or which rule refused it, what it read and what would
 // pass. `answer` is an answer of the API that holds "receipt".

@@ -70,6 +70,24 @@ std::uint64_t member_number(const json::object& object, std::string_view name) {
     return number;
 }
 
+const json::object& member_object(const json::object& object, std::string_view name) {
+    static const json::object none;
+    const auto* value = object.if_contains(name);
+    return value != nullptr && value->is_object() ? value->get_object() : none;
+}
+
+std::vector<json::object> member_objects(const json::object& object, std::string_view name) {
+    std::vector<json::object> objects;
+    if (const auto* list = object.if_contains(name); list != nullptr && list->is_array()) {
+        for (const auto& item : list->get_array()) {
+            if (item.is_object()) {
+                objects.push_back(item.get_object());
+            }
+        }
+    }
+    return objects;
+}
+
 std::string pretty_json(const json::value& value, std::size_t indent) {
     const std::string blanks(indent, ' ');
     if (value.is_object() && !value.get_object().empty()) {

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "ledger/base/bytes.h"
 
@@ -20,6 +21,11 @@ boost::json::value decoded_receipt(const Bytes& receipt);
 // A member of an API's answer: its text, or a 64-bit number, which the API writes as a text; empty and 0 without it.
 std::string member_text(const boost::json::object& object, std::string_view name);
 std::uint64_t member_number(const boost::json::object& object, std::string_view name);
+
+// A member that is an object, or the objects of a member that is a list; empty without it.
+const boost::json::object& member_object(const boost::json::object& object, std::string_view name);
+std::vector<boost::json::object> member_objects(const boost::json::object& object,
+                                                std::string_view name);
 
 // One member per line, indented by `indent` blanks.
 std::string pretty_json(const boost::json::value& value, std::size_t indent);

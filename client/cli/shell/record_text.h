@@ -16,6 +16,9 @@ std::string field_label(const Context& context, std::string_view field);
 // An enum's value, a role, or an operation's name in the reader's language: "LISTED" is "已挂牌".
 std::string word_text(const Context& context, std::string_view word);
 
+// The Chinese for such a word; empty if words.def lacks it.
+std::string_view chinese_word(std::string_view word);
+
 // One value on one line. The field's name and the value's shape say what it is.
 std::string value_text(const Context& context, std::string_view field,
                        const boost::json::value& value);

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -30,6 +31,15 @@ std::string clock_text(TimeMs time, Zone zone);
 
 // "2027-01-31 23:59:59 +08:00"
 std::string time_text(TimeMs time, Zone zone);
+
+// As above for a time in RFC 3339; nothing for any other text.
+std::optional<std::string> local_time_text(std::string_view rfc3339, Zone zone);
+
+// "2027-01-31T23:59:59.999+08:00"
+std::string rfc3339_text(TimeMs time, Zone zone);
+
+// Reads "30d", "12h", "15m", "90s" or "250ms".
+std::optional<std::uint64_t> parse_duration_ms(std::string_view text);
 
 // "3 d 12 h", "3 天 12 小时"; exact.
 std::string duration_text(std::uint64_t duration_ms, bool chinese);

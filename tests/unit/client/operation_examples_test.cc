@@ -248,14 +248,15 @@ TEST_CASE("examples name what the reader must fill in", "[cli][examples]") {
 }
 
 TEST_CASE("a moment beyond 64 bits is refused", "[cli]") {
+    Context context;
     for (const char* text : {"+300000000000d", "+213503982335d", "+18446744073709551615s",
                              "+18446744073709551s", "18446744073709551616"}) {
         INFO(text);
-        REQUIRE_FALSE(parse_time_ms(text));
-        CHECK(parse_time_ms(text).error().code == Code::kBadRequest);
+        REQUIRE_FALSE(parse_time_ms(context, text));
+        CHECK(parse_time_ms(context, text).error().code == Code::kBadRequest);
     }
-    CHECK(parse_time_ms("18446744073709551615").value() == 18446744073709551615U);
-    CHECK(parse_time_ms("+100000d").value() >= 100000ULL * 86'400'000);
+    CHECK(parse_time_ms(context, "18446744073709551615").value() == 18446744073709551615U);
+    CHECK(parse_time_ms(context, "+100000d").value() >= 100000ULL * 86'400'000);
 }
 
 TEST_CASE("only registered keys sign", "[cli][keys]") {
@@ -287,6 +288,8 @@ TEST_CASE("only registered keys sign", "[cli][keys]") {
 
 TEST_CASE("the command line of each example fills the fields of its document", "[cli][examples]") {
     const NewNetwork network;
+    Context context;
+    context.profile_dir = network.folder.path / "net";
     for (const auto& command : operation_commands()) {
         const std::string line = example_of(command);
         INFO(line);
@@ -305,7 +308,7 @@ TEST_CASE("the command line of each example fills the fields of its document", "
             }
         }
         const auto fields = build_fields(
-            network.profile,
+            context,
             [&](const std::string& organisation) -> Result<json::array> {
                 CHECK(organisation == expected.at("id").as_string());
                 return expected.at("keys").as_array();

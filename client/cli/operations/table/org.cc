@@ -20,8 +20,9 @@ OperationEntry register_organisation() {
                    {"name-zh", "name.zh", K::kText, kMay, "Name in Chinese", "中文名称"},
                    {"name-en", "name.en", K::kText, kMay, "Name in English", "英文名称"},
                    {"kind", "kind", K::kText, kMust, "Kind of organisation", "机构类型"},
-                   {"region", "region", K::kText, kMust, "GB/T 2260, such as 530000",
-                    "行政区划代码（GB/T 2260），如 530000"},
+                   {"region", "region", K::kRegion, kMust,
+                    "GB/T 2260 code or name, such as 530000 or 云南省",
+                    "行政区划代码（GB/T 2260）或名称，如 530000 或 云南省"},
                    {"keys-of", "keys", K::kKeys, kMay,
                     "Use this organisation's keys from the profile folder (see sanquan key new)",
                     "配置目录中该机构的密钥，见 sanquan key new"},
@@ -135,7 +136,7 @@ OperationEntry grant_role() {
             .fields = {{"organisation", "organisation", K::kOrganisation, kMust,
                         "Receiving organisation", "获得方"},
                        {"role", "role", K::kText, kMust, "Role", "角色"},
-                       {"sector", "sector", K::kText, kMay, "For SECTOR_AUTHORITY",
+                       {"sector", "sector", K::kSector, kMay, "For SECTOR_AUTHORITY",
                         "行业（角色为 SECTOR_AUTHORITY 时）"},
                        {"provider-kind", "provider_kind", K::kText, kMay, "For SERVICE_PROVIDER",
                         "服务类别（角色为 SERVICE_PROVIDER 时）"},
@@ -156,7 +157,7 @@ OperationEntry revoke_role() {
             .fields = {{"organisation", "organisation", K::kOrganisation, kMust,
                         "Organisation that loses the role", "被撤销方"},
                        {"role", "role", K::kText, kMust, "Role", "角色"},
-                       {"sector", "sector", K::kText, kMay, "For SECTOR_AUTHORITY",
+                       {"sector", "sector", K::kSector, kMay, "For SECTOR_AUTHORITY",
                         "行业（角色为 SECTOR_AUTHORITY 时）"},
                        {"provider-kind", "provider_kind", K::kText, kMay, "For SERVICE_PROVIDER",
                         "服务类别（角色为 SERVICE_PROVIDER 时）"},
@@ -172,8 +173,7 @@ OperationEntry issue_money() {
             .about = "Settlement bank: credit a balance",
             .about_zh = "结算银行：记入余额",
             .fields = {{"to", "to", K::kOrganisation, kMust, "Account holder", "入账方"},
-                       {"money", "money", K::kMoney, kMust,
-                        "MINOR_UNITS:CURRENCY, such as 12500:CNY", "最小单位数:币种，如 12500:CNY"},
+                       {"money", "money", K::kMoney, kMust, "Amount", "金额"},
                        {"reference", "reference", K::kText, kMust,
                         "The bank's unique booking reference", "银行记账编号，唯一"}}};
 }
@@ -182,15 +182,14 @@ OperationEntry redeem_money() {
     constexpr auto kExample = R"({
         "from": "X-INFORMATISATION-AUTHORITY",
         "money": {"currency": "CNY", "amount": "12500"}, "reference": "booking-2"})";
-    return {
-        .sample = {"redeem_money", kBank, "X-INFORMATISATION-AUTHORITY", kExample},
-        .command = "redeem-money",
-        .about = "Settlement bank: debit a balance (its owner signs too)",
-        .about_zh = "结算银行：扣减余额（须余额所有方共同签名）",
-        .fields = {{"from", "from", K::kOrganisation, kMust, "Account holder", "扣款方"},
-                   {"money", "money", K::kMoney, kMust, "MINOR_UNITS:CURRENCY", "最小单位数:币种"},
-                   {"reference", "reference", K::kText, kMust,
-                    "The bank's unique booking reference", "银行记账编号，唯一"}}};
+    return {.sample = {"redeem_money", kBank, "X-INFORMATISATION-AUTHORITY", kExample},
+            .command = "redeem-money",
+            .about = "Settlement bank: debit a balance (its owner signs too)",
+            .about_zh = "结算银行：扣减余额（须余额所有方共同签名）",
+            .fields = {{"from", "from", K::kOrganisation, kMust, "Account holder", "扣款方"},
+                       {"money", "money", K::kMoney, kMust, "Amount", "金额"},
+                       {"reference", "reference", K::kText, kMust,
+                        "The bank's unique booking reference", "银行记账编号，唯一"}}};
 }
 
 OperationEntry grant_mandate() {

@@ -28,19 +28,19 @@ OperationEntry grant_right() {
                  "截止时间，如 +365d"},
                 {"constraint", "constraints", K::kConstraints, kMay,
                  "ODRL constraint as OPERAND:OPERATOR:VALUE, such as count:lteq:5, "
-                 "purpose:isAnyOf:research,health, dateTime:lt:2027-01-01T00:00:00Z, "
-                 "payAmount:lteq:100:CNY; also recipient and spatial",
+                 "purpose:isAnyOf:research,health, dateTime:lteq:2027-12-31, "
+                 "payAmount:lteq:5.00:CNY; also recipient and spatial",
                  "限制条件（ODRL）：操作数:运算符:值，如 "
-                 "count:lteq:5、purpose:isAnyOf:research,health、dateTime:lt:2027-01-01T00:00:"
-                 "00Z、payAmount:lteq:100:CNY；另有 recipient、spatial"},
+                 "count:lteq:5、purpose:isAnyOf:research,health、dateTime:lteq:2027-12-"
+                 "31、payAmount:lteq:5.00:CNY；另有 recipient、spatial"},
                 {"owners-share", "owners_basis_points", K::kText, kMay,
                  "The owners' share of every price, in basis points (default: the network's least "
                  "share)",
                  "所有权人在每笔价款中的分成，万分比（默认为全网最低分成）"},
                 {"price-min", "price_min", K::kMoney, kMay,
-                 "Least price of a licence or product, as MINOR_UNITS:CURRENCY; without it, the "
+                 "Least price of a licence or product; without it, the "
                  "holder sets any price",
-                 "许可或衍生产品的最低价，格式为 最小单位数:币种；不填则由获得方任意定价"},
+                 "许可或衍生产品的最低价；不填则由获得方任意定价"},
                 {"parent", "parent", K::kText, kMay, "Parent grant, when delegating",
                  "转授权所依据的上级授权"},
                 {"depth", "delegation_depth", K::kText, kMay,
@@ -71,8 +71,7 @@ OperationEntry record_use() {
                  "接收方（ODRL recipient）"},
                 {"spatial", "spatial", K::kText, kMay, "ODRL spatial", "地域（ODRL spatial）"},
                 {"count", "count", K::kText, kMust, "How many uses", "使用次数"},
-                {"paid", "paid", K::kMoney, kMay, "Total for all grantors, as MINOR_UNITS:CURRENCY",
-                 "付给各授权方的总额，格式为 最小单位数:币种"}}};
+                {"paid", "paid", K::kMoney, kMay, "Total for all grantors", "付给各授权方的总额"}}};
 }
 
 }  // namespace

@@ -20,8 +20,8 @@ OperationEntry place_order() {
             {"listing", "listing", K::kText, kMust, "Listing id", "挂牌编号"},
             {"negotiation", "negotiation", K::kText, kMay, "Id of a finalized negotiation",
              "已达成的协商编号"},
-            {"price", "price", K::kMoney, kMay, "MINOR_UNITS:CURRENCY; none in AUTHORISE_MODE",
-             "最小单位数:币种；AUTHORISE_MODE 下省略"},
+            {"price", "price", K::kMoney, kMay, "Price; none in AUTHORISE_MODE",
+             "价格；AUTHORISE_MODE 下省略"},
             {"deliver-by", "delivery_deadline_ms", K::kTime, kMust,
              "Delivery deadline, such as +1d", "交付期限，如 +1d"},
             {"accept-by", "acceptance_deadline_ms", K::kTime, kMust,
@@ -168,7 +168,7 @@ OperationEntry trade_ownership() {
                 {"grants", "grants", K::kText, kMay,
                  "Digest of the grants that the buyer saw there (default: as they are now)",
                  "买方所见的授权状况指纹（默认以当前为准）"},
-                {"price", "price", K::kMoney, kMust, "MINOR_UNITS:CURRENCY", "最小单位数:币种"},
+                {"price", "price", K::kMoney, kMust, "Price", "价格"},
                 {"reference", "client_reference", K::kText, kMust,
                  "Your own reference, unique per sender", "业务编号，同一发送方不得重复"}}};
 }

@@ -1,0 +1,150 @@
+#include "client/cli/shell/fact_text.h"
+
+#include <algorithm>
+#include <array>
+
+#include "client/cli/shell/directory.h"
+#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/record_text.h"
+#include "ledger/model/fact_names.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace json = boost::json;
+
+// How the names of facts about money begin.
+constexpr auto kMoneyFacts =
+    std::to_array<std::string_view>({"amount", "balance", "escrow", "issued", "paid", "payAmount",
+                                     "payee ", "price", "refund", "total"});
+// These facts repeat what a user wrote, or name something that the user must type.
+constexpr auto kVerbatimFacts = std::to_array<std::string_view>(
+    {"catalogue", "field", "identifier", "name", "purpose", "reason", "reference"});
+
+struct Reviewer {
+    std::string_view kind;
+    const char* english;
+    const char* chinese;
+};
+
+constexpr auto kReviewers = std::to_array<Reviewer>({
+    {"SECRECY", "The secrecy authority reviews secrecy", "保密审查由保密主管部门办理"},
+    {"SECURITY_REVIEW", "The cyber-security authority reviews security",
+     "安全审查由网络安全主管部门办理"},
+    {"ETHICS", "The sector's authority or the informatisation authority reviews ethics",
+     "伦理审查由行业主管部门或信息化主管部门办理"},
+    {"SECTOR_REVIEW", "The authority of the source's sector reviews its use in another sector",
+     "行业审查由来源数据所属行业的主管部门办理"},
+});
+
+std::string fact_named(const json::object& result, std::string_view list, std::string_view name) {
+    for (const auto& fact : member_objects(result, list)) {
+        if (member_text(fact, "name") == name) {
+            return member_text(fact, "value");
+        }
+    }
+    return {};
+}
+
+std::string fact_value(const Context& context, const std::string& name, const std::string& value,
+                       const std::string& currency) {
+    if (std::ranges::find(kVerbatimFacts, name) != kVerbatimFacts.end()) {
+        return visible(value);
+    }
+    if ((name == "at_least" && !currency.empty()) ||
+        std::ranges::any_of(kMoneyFacts,
+                            [&](std::string_view start) { return name.starts_with(start); })) {
+        if (Amount::parse(value)) {
+            return context.directory().money(value, currency);
+        }
+        if (value.find(' ') == 3 && Amount::parse(value.substr(4))) {
+            return context.directory().money(value.substr(4), value.substr(0, 3));
+        }
+    }
+    if (const auto time = local_time_text(value, context.zone)) {
+        return *time;
+    }
+    if (name == "evidence" && value == "new") {
+        return context.say("different from the last freeze's", "与上次冻结的证据不同");
+    }
+    if (const auto version = value.find(" (version ");
+        context.chinese && version != std::string::npos) {
+        return visible(value.substr(0, version) + " (版本" + value.substr(value.rfind(' ')));
+    }
+    return chinese_word(value).empty() ? value_text(context, name, json::string(value))
+                                       : word_text(context, value);
+}
+
+std::string fact_label(const Context& context, const std::string& name) {
+    if (name.starts_with("payee ")) {
+        return context.say("payee ", "收款方 ") +
+               context.directory().organisation(name.substr(name.find(' ') + 1));
+    }
+    if (name == "now_at_earliest") {
+        return context.say("wait until", "须等到");
+    }
+    if (name.ends_with("_ms") && name.find('.') == std::string::npos) {
+        return field_label(context, name);
+    }
+    return visible(context.chinese ? chinese_fact_name(name) : name);
+}
+
+std::string review_advice(const Context& context, const json::object& result) {
+    const std::string kind = fact_named(result, "facts", "review");
+    const std::string asset = fact_named(result, "facts", "asset");
+    const std::string sector = fact_named(result, "facts", "sector");
+    std::string text;
+    for (const Reviewer& reviewer : kReviewers) {
+        if (kind.empty() || kind == reviewer.kind) {
+            text.append("      ")
+                .append(context.say(reviewer.english, reviewer.chinese))
+                .append(context.say(".\n", "。\n"));
+        }
+    }
+    text.append("      sanquan asset review --asset ")
+        .append(asset.empty() ? "ASSET" : visible(asset));
+    text.append(" --kind ").append(kind.empty() ? "KIND" : visible(kind));
+    text.append(sector.empty() ? "" : " --sector ").append(visible(sector));
+    return text + " --passed --evidence SHA256 --until DATE --as AUTHORITY\n";
+}
+
+}  // namespace
+
+std::string fact_lines(const Context& context, const json::object& result, std::string_view list,
+                       std::size_t indent) {
+    std::string currency = fact_named(result, list, "currency");
+    if (currency.empty()) {
+        currency = fact_named(result, "facts", "currency");
+    }
+    std::string text;
+    for (const auto& fact : member_objects(result, list)) {
+        const std::string name = member_text(fact, "name");
+        text.append(indent, ' ').append(fact_label(context, name)).append(" = ");
+        text.append(fact_value(context, name, member_text(fact, "value"), currency)).append("\n");
+    }
+    return text;
+}
+
+std::string refusal_advice(const Context& context, Code code, const json::object& result) {
+    if (code == Code::kReviewMissing || code == Code::kReviewExpired ||
+        code == Code::kNotReviewAuthority) {
+        return review_advice(context, result);
+    }
+    if (code == Code::kFreezeRenewed) {
+        return context.say(
+            "      Another freeze needs both new evidence and a pause as long as the ratification "
+            "period.\n",
+            "      再次冻结须同时满足两个条件：有新证据，且距上次冻结结束已满一个追认期。\n");
+    }
+    if (code == Code::kConstraintMalformed || code == Code::kConstraintUnsupported) {
+        return std::string(context.say("      Write constraints like these:\n",
+                                       "      限制条件的写法如下：\n")) +
+               "      dateTime:lteq:2026-12-31T23:59:59+08:00  count:lteq:5  "
+               "payAmount:eq:5.00:CNY\n"
+               "      purpose:isAnyOf:research,health  spatial:isPartOf:530000  "
+               "recipient:eq:X-BUYER\n";
+    }
+    return {};
+}
+
+}  // namespace sanquan::cli

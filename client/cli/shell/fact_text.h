@@ -1,0 +1,20 @@
+// The facts of a receipt as people read them. Receipts are hashed, so their wording can only be improved on display.
+#pragma once
+
+#include <boost/json/object.hpp>
+#include <cstddef>
+#include <string>
+#include <string_view>
+
+#include "client/cli/shell/command.h"
+
+namespace sanquan::cli {
+
+// One line for each entry of the result's `list`, which is "facts" or "would_pass".
+std::string fact_lines(const Context& context, const boost::json::object& result,
+                       std::string_view list, std::size_t indent);
+
+// What to do about a refusal whose facts do not say so; otherwise empty. `result` may lack its facts.
+std::string refusal_advice(const Context& context, Code code, const boost::json::object& result);
+
+}  // namespace sanquan::cli

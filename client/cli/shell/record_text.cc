@@ -1,0 +1,265 @@
+#include "client/cli/shell/record_text.h"
+
+#include <algorithm>
+#include <array>
+#include <boost/json/array.hpp>
+#include <boost/json/serialize.hpp>
+#include <charconv>
+
+#include "client/cli/shell/directory.h"
+#include "client/cli/shell/fact_text.h"
+#include "client/cli/shell/money_text.h"
+#include "client/cli/shell/record_json.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace json = boost::json;
+
+// A value is interpreted only under one of these names, so what users wrote stays as they wrote it.
+constexpr auto kPartyFields = std::to_array<std::string_view>({"appealed_by",
+                                                               "approvals",
+                                                               "approved_by",
+                                                               "bidder",
+                                                               "broker",
+                                                               "buyer",
+                                                               "by",
+                                                               "consumer",
+                                                               "cosigners",
+                                                               "decided_by",
+                                                               "declared_by",
+                                                               "entered_by",
+                                                               "exchange",
+                                                               "from",
+                                                               "frozen_by",
+                                                               "granted_by",
+                                                               "grantor",
+                                                               "holder",
+                                                               "informatisation_authority",
+                                                               "lead",
+                                                               "member",
+                                                               "members",
+                                                               "missing_signature_of",
+                                                               "objector",
+                                                               "organisation",
+                                                               "organiser",
+                                                               "owner",
+                                                               "owners",
+                                                               "party",
+                                                               "payee",
+                                                               "payer",
+                                                               "platform",
+                                                               "proposer",
+                                                               "provider",
+                                                               "recipient",
+                                                               "registered_by",
+                                                               "rejections",
+                                                               "resolved_by",
+                                                               "responsible_officer",
+                                                               "reviewer",
+                                                               "revoked_by",
+                                                               "sector_authority",
+                                                               "seller",
+                                                               "sender",
+                                                               "signature_of",
+                                                               "signed",
+                                                               "signers",
+                                                               "submitter",
+                                                               "to",
+                                                               "winner"});
+constexpr auto kWordFields = std::to_array<std::string_view>(
+    {"access",    "action", "actions",        "change",        "effective_status",
+     "kind",      "level",  "message",        "mode",          "not_needed",
+     "operation", "part",   "profile",        "provider_kind", "right",
+     "role",      "roles",  "security_level", "source_class",  "sources_level",
+     "stage",     "state",  "status",         "status_before"});
+constexpr auto kDurationFields =
+    std::to_array<std::string_view>({"acceptance_ms", "acceptance_ms_max", "anchor_age_ms",
+                                     "at_most_ms", "franchise_term_ms", "licence_term_ms"});
+
+bool is_listed(const auto& fields, std::string_view field) {
+    return std::ranges::find(fields, field) != fields.end();
+}
+
+std::string scalar_text(const Context& context, std::string_view field, const std::string& text) {
+    std::uint64_t number = 0;
+    const char* end = text.data() + text.size();
+    if (const auto read = std::from_chars(text.data(), end, number);
+        read.ec == std::errc() && read.ptr == end) {
+        if (field.ends_with("_ms") || is_listed(kDurationFields, field)) {
+            return number == 0                         ? "-"
+                   : is_listed(kDurationFields, field) ? duration_text(number, context.chinese)
+                                                       : time_text({number}, context.zone);
+        }
+        if (field.ends_with("basis_points") && number > 0) {
+            return text + " (" + decimal_text(text, 2) + "%)";
+        }
+    }
+    if (is_listed(kPartyFields, field)) {
+        return context.directory().organisation(text);
+    }
+    if (field == "asset" || field == "assets") {
+        return context.directory().asset(text);
+    }
+    if (field == "sector" || field == "foreign_sectors") {
+        return context.directory().sector(text);
+    }
+    if (field == "region" || field == "spatial") {
+        return context.directory().region(text);
+    }
+    return is_listed(kWordFields, field) ? word_text(context, text) : visible(text);
+}
+
+bool is_pair_of(const json::object& object, std::string_view first, std::string_view second) {
+    return object.size() == 2 && object.contains(first) && object.contains(second);
+}
+
+std::string operand_text(const Context& context, const json::object& constraint,
+                         const std::string& operand) {
+    const std::string left = member_text(constraint, "left_operand");
+    if (left == "payAmount") {
+        return context.directory().money(operand, member_text(constraint, "unit"));
+    }
+    return left == "dateTime" ? local_time_text(operand, context.zone).value_or(visible(operand))
+                              : scalar_text(context, left, operand);
+}
+
+std::string constraint_line(const Context& context, const json::object& constraint) {
+    std::string text = field_label(context, member_text(constraint, "left_operand")) + ' ' +
+                       field_label(context, member_text(constraint, "operator"));
+    const auto* operands = constraint.if_contains("right_operand");
+    if (operands != nullptr && operands->is_array()) {
+        const char* separator = " ";
+        for (const auto& operand : operands->get_array()) {
+            text.append(separator).append(
+                operand_text(context, constraint, value_text(context, "", operand)));
+            separator = ", ";
+        }
+    }
+    return text;
+}
+
+bool fits_one_line(const json::value& value) {
+    const auto* object = value.if_object();
+    return object == nullptr
+               ? !value.is_array()
+               : is_pair_of(*object, "currency", "amount") || object->contains("left_operand");
+}
+
+// An absent end date matters to a reader; the other empty fields do not.
+bool says_nothing(std::string_view field, const json::value& value) {
+    if (const auto* text = value.if_string()) {
+        return text->empty() ||
+               (is_listed(kWordFields, field) && text->ends_with("_UNSPECIFIED")) ||
+               (*text == "0" && field.ends_with("_ms") && field != "valid_until_ms");
+    }
+    return (value.is_array() && value.get_array().empty()) ||
+           (value.is_object() && value.get_object().empty());
+}
+
+// Balances and supplies keep their currency beside the amount, or at the end of their key.
+std::string currency_within(const json::object& object, const std::string& outer) {
+    const std::string key = member_text(object, "key");
+    if (key.starts_with("balance/") || key.starts_with("supply/") || key.starts_with("escrow/")) {
+        return key.substr(key.rfind('/') + 1);
+    }
+    return object.contains("currency") ? member_text(object, "currency") : outer;
+}
+
+std::string field_text(const Context& context, std::string_view field, const json::value& value,
+                       const std::string& currency) {
+    const bool is_amount =
+        field == "amount" || (!currency.empty() && (field == "issued" || field == "redeemed" ||
+                                                    field == "escrow" || field == "balance"));
+    return is_amount && value.is_string()
+               ? context.directory().money(std::string(value.get_string()), currency)
+               : value_text(context, field, value);
+}
+
+std::string object_line(const Context& context, const json::object& object) {
+    if (is_pair_of(object, "currency", "amount")) {
+        return field_text(context, "amount", object.at("amount"), member_text(object, "currency"));
+    }
+    if (is_pair_of(object, "zh", "en")) {
+        const std::string own = member_text(object, context.say("en", "zh"));
+        return visible(own.empty() ? member_text(object, context.say("zh", "en")) : own);
+    }
+    if (object.contains("left_operand")) {
+        return constraint_line(context, object);
+    }
+    std::string text;
+    for (const auto& member : object) {
+        if (!says_nothing(member.key(), member.value())) {
+            text.append(text.empty() ? "" : "; ")
+                .append(field_label(context, member.key()))
+                .append(": ");
+            text += field_text(context, member.key(), member.value(), currency_within(object, ""));
+        }
+    }
+    return text;
+}
+
+std::string record_lines(const Context& context, std::string_view field, const json::value& value,
+                         std::size_t indent, const std::string& outer_currency) {
+    if (fits_one_line(value)) {
+        return std::string(indent, ' ') + value_text(context, field, value) + '\n';
+    }
+    std::string text;
+    if (const auto* items = value.if_array()) {
+        for (const auto& item : *items) {
+            if (std::string lines = record_lines(context, field, item, indent + 2, outer_currency);
+                !lines.empty()) {
+                lines[indent] = '-';
+                text += lines;
+            }
+        }
+        return text;
+    }
+    const std::string currency = currency_within(value.get_object(), outer_currency);
+    for (const auto& member : value.get_object()) {
+        if (says_nothing(member.key(), member.value())) {
+            continue;
+        }
+        text.append(indent, ' ').append(field_label(context, member.key()));
+        if (member.key() == "facts" || member.key() == "would_pass") {
+            text.append(":\n").append(
+                fact_lines(context, value.get_object(), member.key(), indent + 2));
+        } else if (fits_one_line(member.value())) {
+            text.append(": ")
+                .append(field_text(context, member.key(), member.value(), currency))
+                .append("\n");
+        } else {
+            text.append(":\n").append(
+                record_lines(context, member.key(), member.value(), indent + 2, currency));
+        }
+    }
+    return text;
+}
+
+}  // namespace
+
+std::string value_text(const Context& context, std::string_view field, const json::value& value) {
+    if (const auto* object = value.if_object()) {
+        return object_line(context, *object);
+    }
+    if (const auto* items = value.if_array()) {
+        std::string text;
+        for (const auto& item : *items) {
+            text.append(text.empty() ? "" : ", ").append(value_text(context, field, item));
+        }
+        return text;
+    }
+    if (value.is_bool()) {
+        return word_text(context, value.get_bool() ? "yes" : "no");
+    }
+    return value.is_null() ? "-"
+                           : scalar_text(context, field,
+                                         value.is_string() ? std::string(value.get_string())
+                                                           : json::serialize(value));
+}
+
+std::string record_text(const Context& context, const json::value& record, std::size_t indent) {
+    return record_lines(context, "", record, indent, "");
+}
+
+}  // namespace sanquan::cli
