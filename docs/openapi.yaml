@@ -49,6 +49,13 @@ paths:
         The same bytes may be sent again after a time-out: within the window the first receipt comes back with
         `duplicate: true`. When the time is over before the wished seal, what is final is answered with `stage: final`.
         A transaction that a rule refuses is on the ledger all the same: HTTP 200, `accepted: false`.
+        Read `done`, not `code`, to learn what took effect. With two operations:
+
+        | case | accepted | operations_done | operations_refused | receipt.code | results' code | results' done |
+        |---|---|---|---|---|---|---|
+        | both pass | true | 2 | 0 | OK | OK, OK | true, true |
+        | INDEPENDENT, second refused | false | 1 | 1 | OK | OK, the refusal | true, false |
+        | ATOMIC, second refused | false | 0 | 1 | the refusal | OK, the refusal | false, false |
       security: [{}]
       parameters:
         - {name: wait, in: query, schema: {enum: [admitted, final, sealed], default: admitted}}
@@ -118,6 +125,8 @@ paths:
                 properties:
                   receipt: {$ref: "#/components/schemas/Receipt"}
                   accepted: {type: boolean}
+                  operations_done: {type: integer, description: "operations that took effect, or would in a dry run"}
+                  operations_refused: {type: integer, description: an ATOMIC transaction stops at its first refusal}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -938,6 +947,7 @@ components:
       type: object
       required: [transaction_id, height, index, code, results]
       properties:
+        done: {type: boolean, description: every operation took effect}
         transaction_id: {$ref: "#/components/schemas/Hex32"}
         height: {$ref: "#/components/schemas/Number64"}
         index: {type: integer}
@@ -949,6 +959,7 @@ components:
             type: object
             required: [code, rule, subject]
             properties:
+              done: {type: boolean, description: "whether it took effect; false with code OK means rolled back"}
               code: {type: string}
               number: {type: integer}
               rule: {type: string}
@@ -963,6 +974,7 @@ components:
       description: what everybody may see of a receipt
       required: [id, code, results]
       properties:
+        done: {type: boolean, description: every operation took effect}
         id: {$ref: "#/components/schemas/Hex32"}
         code: {type: string}
         results:
@@ -971,6 +983,7 @@ components:
             type: object
             required: [code, rule, subject]
             properties:
+              done: {type: boolean, description: "whether it took effect; false with code OK means rolled back"}
               code: {type: string}
               rule: {type: string}
               subject: {type: string}
@@ -984,6 +997,8 @@ components:
         height: {$ref: "#/components/schemas/Number64"}
         index: {type: integer}
         accepted: {type: boolean}
+        operations_done: {type: integer, description: "operations that took effect, or would in a dry run"}
+        operations_refused: {type: integer, description: an ATOMIC transaction stops at its first refusal}
         receipt: {oneOf: [{$ref: "#/components/schemas/Receipt"}, {$ref: "#/components/schemas/ReceiptSummary"}]}
         transaction: {type: object}
         voucher: {$ref: "#/components/schemas/Hex"}

@@ -52,9 +52,17 @@ Verdict check_renewal(const wire::Freeze& operation, const wire::FreezeRecord& l
     if (is_open && last.evidence() != operation.evidence()) {
         return kPass;
     }
+    const bool lists_both = !context.has(Change::kFreezeNamesWhatIsMissing);
+    std::vector<Fact> missing;
+    if (lists_both || !is_open) {
+        missing.push_back(fact("now_at_earliest", open));
+    }
+    if (lists_both || last.evidence() == operation.evidence()) {
+        missing.push_back(fact("evidence", "new"));
+    }
     return refuse(Code::kFreezeRenewed,
                   {fact("ended", freeze_end(last)), hex_fact("evidence", operation.evidence())},
-                  {fact("now_at_earliest", open), fact("evidence", "new")});
+                  std::move(missing));
 }
 
 }  // namespace

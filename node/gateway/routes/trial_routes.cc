@@ -167,7 +167,7 @@ Result<Answer> dry_run(const RouteContext& context, const Call& call, const View
     SANQUAN_TRY_ASSIGN(const auto receipt, decode<wire::Receipt>(bytes, kReceiptBytesMax));
     json::object answer;
     answer["receipt"] = receipt_json(receipt);
-    answer["accepted"] = is_accepted(receipt);
+    add_verdict(receipt, answer);
     Answer shown = json_answer(stamp_of(state), std::move(answer));
     shown.work = static_cast<double>(trial.weight()) / kWeightPerToken;
     return shown;

@@ -31,10 +31,16 @@ json::array facts_json(const google::protobuf::RepeatedPtrField<wire::Fact>& fac
     return list;
 }
 
-json::object result_json(const wire::OperationResult& result) {
+// An operation that passed is still rolled back when its ATOMIC transaction is refused.
+bool took_effect(const wire::Receipt& receipt, const wire::OperationResult& result) {
+    return receipt.code() == 0 && result.code() == 0;
+}
+
+json::object result_json(const wire::Receipt& receipt, const wire::OperationResult& result) {
     json::object object;
     object["code"] = code_text(result.code());
     object["number"] = result.code();
+    object["done"] = took_effect(receipt, result);
     object["rule"] = result.rule();
     object["rule_version"] = result.rule_version();
     object["subject"] = result.subject();
@@ -57,6 +63,14 @@ bool is_accepted(const wire::Receipt& receipt) {
                        [](const auto& result) { return result.code() == 0; });
 }
 
+void add_verdict(const wire::Receipt& receipt, json::object& answer) {
+    const auto refused = std::count_if(receipt.results().begin(), receipt.results().end(),
+                                       [](const auto& result) { return result.code() != 0; });
+    answer["accepted"] = is_accepted(receipt);
+    answer["operations_done"] = receipt.code() == 0 ? receipt.results_size() - refused : 0;
+    answer["operations_refused"] = refused;
+}
+
 json::object receipt_json(const wire::Receipt& receipt) {
     json::object object;
     object["transaction_id"] = to_hex(receipt.transaction_id());
@@ -64,10 +78,11 @@ json::object receipt_json(const wire::Receipt& receipt) {
     object["index"] = receipt.index();
     object["code"] = code_text(receipt.code());
     object["number"] = receipt.code();
+    object["done"] = is_accepted(receipt);
     json::array results;
     results.reserve(static_cast<std::size_t>(receipt.results_size()));
     for (const auto& result : receipt.results()) {
-        results.push_back(result_json(result));
+        results.push_back(result_json(receipt, result));
     }
     object["results"] = std::move(results);
     return object;
@@ -77,9 +92,11 @@ json::object receipt_summary(const wire::Receipt& receipt) {
     json::object summary;
     summary["id"] = to_hex(receipt.transaction_id());
     summary["code"] = code_text(receipt.code());
+    summary["done"] = is_accepted(receipt);
     json::array results;
     for (const auto& result : receipt.results()) {
         results.push_back({{"code", code_text(result.code())},
+                           {"done", took_effect(receipt, result)},
                            {"rule", result.rule()},
                            {"subject", result.subject()}});
     }
@@ -100,7 +117,7 @@ Result<json::object> outcome_json(const TransactionOutcome& outcome, bool in_ful
     object["stage"] = outcome.sealed ? "sealed" : "final";
     object["height"] = std::to_string(outcome.height.value);
     object["index"] = outcome.index;
-    object["accepted"] = is_accepted(receipt);
+    add_verdict(receipt, object);
     object["receipt"] = in_full ? receipt_json(receipt) : receipt_summary(receipt);
     return object;
 }

@@ -14,6 +14,9 @@ constexpr std::size_t kReceiptBytesMax = 16U << 20U;
 // Whether the transaction and every one of its operations was accepted.
 bool is_accepted(const wire::Receipt& receipt);
 
+// Adds {accepted, operations_done, operations_refused} to `answer`.
+void add_verdict(const wire::Receipt& receipt, boost::json::object& answer);
+
 // Everything that the receipt says.
 boost::json::object receipt_json(const wire::Receipt& receipt);
 
@@ -21,7 +24,7 @@ boost::json::object receipt_json(const wire::Receipt& receipt);
 // receipt holds codes, rules and subjects only. kCorrupt.
 Result<boost::json::object> outcome_json(const TransactionOutcome& outcome, bool in_full);
 
-// {id, code, results: [{code, rule, subject}]}: what everybody may see.
+// {id, code, done, results: [{code, done, rule, subject}]}: what everybody may see.
 boost::json::object receipt_summary(const wire::Receipt& receipt);
 
 }  // namespace sanquan::node
