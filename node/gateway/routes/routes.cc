@@ -15,13 +15,14 @@ constexpr double kTextBytesPerByteRead = 2;
 // BOUND: how deep into the past one request may look; about 10 µs a step.
 constexpr std::uint64_t kAnonymousStepsMax = 2'000;
 constexpr std::uint64_t kMemberStepsMax = 200'000;
+constexpr std::uint64_t kWholeStateStepsMax = 2'000'000;
 
 }  // namespace
 
 std::function<Answer(const Call&)> public_read(
     const RouteContextPtr& context,
-    std::function<Result<Answer>(const Call&, const MaybeViewer&)> handler) {
-    return [context, handler = std::move(handler)](const Call& call) {
+    std::function<Result<Answer>(const Call&, const MaybeViewer&)> handler, Reach reach) {
+    return [context, reach, handler = std::move(handler)](const Call& call) {
         const auto viewer = identify(call, context->ledger.chain(), context->ledger.state());
         if (!viewer) {
             return problem(viewer.error(), call.language);
@@ -40,11 +41,13 @@ std::function<Answer(const Call&)> public_read(
         }
         // BOUND: one thread of the gateway, so that the other stays with those who submit.
         std::unique_lock far_look(*context->far_look, std::defer_lock);
-        const bool asks_past = *viewer && call.parameter("at");
-        const bool may_look_far = asks_past && far_look.try_lock();
-        const ReadAllowance allowance(may_look_far ? kMemberStepsMax : kAnonymousStepsMax);
+        const bool is_whole = reach == Reach::kWholeState;
+        const bool asks_far = *viewer && (is_whole || call.parameter("at"));
+        const bool may_look_far = asks_far && far_look.try_lock();
+        const std::uint64_t far_steps = is_whole ? kWholeStateStepsMax : kMemberStepsMax;
+        const ReadAllowance allowance(may_look_far ? far_steps : kAnonymousStepsMax);
         auto answer = handler(call, *viewer);
-        if (asks_past && !may_look_far && !answer && answer.error().code == Code::kTooLong) {
+        if (asks_far && !may_look_far && !answer && answer.error().code == Code::kTooLong) {
             answer = fail(Code::kRateLimited, "another history query is running; retry shortly");
         }
         // A refusal may have read as much as an answer.
@@ -66,15 +69,17 @@ std::function<Answer(const Call&)> public_read(
 
 std::function<Answer(const Call&)> member_read(
     const RouteContextPtr& context,
-    std::function<Result<Answer>(const Call&, const Viewer&)> handler) {
-    return public_read(context,
-                       [handler = std::move(handler)](const Call& call,
-                                                      const MaybeViewer& viewer) -> Result<Answer> {
-                           if (!viewer) {
-                               return fail(Code::kAuthenticationRequired, call.path);
-                           }
-                           return handler(call, *viewer);
-                       });
+    std::function<Result<Answer>(const Call&, const Viewer&)> handler, Reach reach) {
+    return public_read(
+        context,
+        [handler = std::move(handler)](const Call& call,
+                                       const MaybeViewer& viewer) -> Result<Answer> {
+            if (!viewer) {
+                return fail(Code::kAuthenticationRequired, call.path);
+            }
+            return handler(call, *viewer);
+        },
+        reach);
 }
 
 Result<Height> parse_height(const std::string& text) {
@@ -117,6 +122,7 @@ Result<std::unique_ptr<Router>> make_router(LedgerService& ledger, AdmissionGate
     add_membership_routes(*router, context);
     add_journal_routes(*router, context);
     add_record_routes(*router, context);
+    add_report_routes(*router, context);
     add_change_routes(*router, context);
     add_alert_routes(*router, context, config.index_dir);
     SANQUAN_TRY(add_console_routes(*router, context, config.console_dir));

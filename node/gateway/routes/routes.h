@@ -42,6 +42,7 @@ void add_party_routes(Router& router, const RouteContextPtr& context);
 void add_membership_routes(Router& router, const RouteContextPtr& context);
 void add_journal_routes(Router& router, const RouteContextPtr& context);
 void add_record_routes(Router& router, const RouteContextPtr& context);
+void add_report_routes(Router& router, const RouteContextPtr& context);
 void add_change_routes(Router& router, const RouteContextPtr& context);
 void add_alert_routes(Router& router, const RouteContextPtr& context,
                       const std::filesystem::path& index_dir);
@@ -49,17 +50,22 @@ void add_alert_routes(Router& router, const RouteContextPtr& context,
 Status add_console_routes(Router& router, const RouteContextPtr& context,
                           const std::filesystem::path& console_dir);
 
+// How much of the state a handler may have to read.
+enum class Reach : std::uint8_t { kRecords, kWholeState };
+
 // Wraps a handler of a public read: it costs the address one token of its anonymous budget, unless
 // the caller proves who it is. The work of an answer (Answer::work, its size, and what the handler's thread has read:
 // blocks and log entries) is charged to the address or to the organisation.
 std::function<Answer(const Call&)> public_read(
     const RouteContextPtr& context,
-    std::function<Result<Answer>(const Call&, const MaybeViewer&)> handler);
+    std::function<Result<Answer>(const Call&, const MaybeViewer&)> handler,
+    Reach reach = Reach::kRecords);
 
 // Wraps a handler that only a known organisation may use.
 std::function<Answer(const Call&)> member_read(
     const RouteContextPtr& context,
-    std::function<Result<Answer>(const Call&, const Viewer&)> handler);
+    std::function<Result<Answer>(const Call&, const Viewer&)> handler,
+    Reach reach = Reach::kRecords);
 
 // A height given as decimal digits; kBadRequest.
 Result<Height> parse_height(const std::string& text);

@@ -4,6 +4,8 @@
 #include <charconv>
 
 #include "ledger/base/bytes.h"
+#include "ledger/state/read_cache.h"
+#include "node/gateway/views/period.h"
 
 namespace sanquan::node {
 namespace {
@@ -14,6 +16,42 @@ constexpr std::size_t kScanStep = 500;
 constexpr std::size_t kGivenIdDigits = 24;
 constexpr std::size_t kScannedMax = 5'000;  // BOUND: per request
 constexpr double kRecordsPerToken = 100;
+
+// The present state supplies the keys, and history their values.
+Result<Page> read_past_page(const LedgerService& ledger, const Call& call,
+                            const std::string& prefix, std::size_t limit, const ShowRecord& show) {
+    SANQUAN_TRY_ASSIGN(const auto zone, zone_of(call));
+    SANQUAN_TRY_ASSIGN(const Height at, last_height_of(ledger, *call.parameter("at"), zone));
+    SANQUAN_TRY_ASSIGN(const PastState past, ledger.state_at(at));
+    StateSnapshot state = past.state;
+    state.view = std::make_shared<ReadCache>(*past.state.view);
+    Page page{stamp_of(state), {}, call.parameter("cursor").value_or("")};
+    const StateRecords records =
+        read_range(ledger, prefix, prefix + page.next_cursor, kScanStep).records;
+    for (const auto& record : records) {
+        const std::string rest = record.first.substr(prefix.size());
+        const auto value = state.view->get(record.first);
+        auto answer = value ? show(state, rest, *value) : std::optional<boost::json::value>();
+        const Status complete = past.complete();
+        if (!complete && complete.error().code == Code::kTooLong && page.scanned > 0) {
+            return page;  // the next request has a new allowance
+        }
+        SANQUAN_TRY(past.complete());
+        SANQUAN_TRY_ASSIGN(auto shown, std::move(answer));
+        page.next_cursor = rest;
+        ++page.scanned;
+        if (shown) {
+            page.items.push_back(*std::move(shown));
+        }
+        if (page.items.size() == limit) {
+            return page;
+        }
+    }
+    if (records.size() < kScanStep) {
+        page.next_cursor.clear();
+    }
+    return page;
+}
 
 }  // namespace
 
@@ -57,6 +95,9 @@ Result<Page> read_page(const LedgerService& ledger, const Call& call, const std:
     SANQUAN_TRY_ASSIGN(const std::size_t limit, read_limit(call));
     if (const auto given = call.parameter("cursor"); given && !shape(*given)) {
         return tl::unexpected(bad_cursor());
+    }
+    if (call.parameter("at")) {
+        return read_past_page(ledger, call, prefix, limit, show);
     }
     Page page;
     std::string cursor = call.parameter("cursor").value_or("");

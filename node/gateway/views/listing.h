@@ -59,6 +59,7 @@ CursorShape given_id(char letter);
 // Up to ?limit= records with `prefix` after ?cursor=. A request reads a bounded number of records, so that a filter that
 // fits little gives short pages rather than long waits; a page is short, too, when the ledger outran the state that it is
 // read from. kBadRequest (limit, a cursor without the shape), and what `show` refuses.
+// With ?at=, the records and the state are those of that time. Only a route whose records are never erased may offer it.
 Result<Page> read_page(const LedgerService& ledger, const Call& call, const std::string& prefix,
                        const CursorShape& shape, const ShowRecord& show);
 

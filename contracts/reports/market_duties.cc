@@ -1,0 +1,104 @@
+// Whose turn it is in listings, negotiations and orders.
+#include <algorithm>
+
+#include "contracts/core/checks.h"
+#include "contracts/market/market_rules.h"
+#include "contracts/market/stranded_orders.h"
+#include "contracts/reports/agenda.h"
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::reports {
+namespace {
+
+bool is_on_offer(const Agenda& agenda, const wire::ListingRecord& listing) {
+    return listing.status() != wire::DELISTED && listing.status() != wire::LISTING_REVOKED &&
+           agenda.now_ms < listing.terms().valid_until_ms();
+}
+
+void add_listing(Agenda& agenda, const std::string& id, const wire::ListingRecord& listing) {
+    if (!is_on_offer(agenda, listing)) {
+        return;
+    }
+    const auto& terms = listing.terms();
+    const Item item{keys::listing(id),      id, terms.asset(),
+                    terms.valid_until_ms(), {}, terms.price()};
+    if (listing.status() == wire::COMPLIANCE_CHECK) {
+        agenda.add(Duty::kApprove, terms.exchange(), item);
+    } else if (agenda.ends_soon(terms.valid_until_ms())) {
+        agenda.add(Duty::kListingEnds, listing.seller(), item);
+    }
+}
+
+void add_negotiation(Agenda& agenda, const std::string& id,
+                     const wire::NegotiationRecord& negotiation) {
+    struct Turn {
+        wire::NegotiationState state;
+        bool is_providers;
+        const char* message;
+    };
+    static constexpr Turn kTurns[] = {{wire::REQUESTED, true, "AGREE"},
+                                      {wire::OFFERED, false, "ACCEPT"},
+                                      {wire::ACCEPTED, true, "AGREE"},
+                                      {wire::AGREED, false, "VERIFY"},
+                                      {wire::VERIFIED, true, "CONCLUDE"}};
+    const auto* turn = std::ranges::find(kTurns, negotiation.state(), &Turn::state);
+    if (turn == std::end(kTurns)) {
+        return;
+    }
+    const auto listing = contracts::find_listing(agenda.state, negotiation.listing()).record;
+    if (is_on_offer(agenda, listing)) {
+        agenda.add(
+            Duty::kNegotiate, turn->is_providers ? negotiation.provider() : negotiation.consumer(),
+            {keys::negotiation(id), id, listing.terms().asset(), listing.terms().valid_until_ms(),
+             "--listing " + listing.id() + " --message " + turn->message, negotiation.price()});
+    }
+}
+
+void add_order(Agenda& agenda, const std::string& id, const wire::OrderRecord& order) {
+    if (order.status() == wire::SETTLED || order.status() == wire::REFUNDED) {
+        return;
+    }
+    const auto add = [&](Duty duty, const std::set<std::string>& parties,
+                         std::uint64_t deadline_ms) {
+        for (const std::string& party : parties) {
+            agenda.add(duty, party,
+                       {keys::order(id), id, order.asset(), deadline_ms, {}, order.price()});
+        }
+    };
+    const contracts::Context& now = agenda.source.context;
+    const auto refundable = refundable_after(agenda.state, now, order);
+    const bool is_stranded = refundable && now.time > *refundable;
+    if (is_stranded) {
+        add(Duty::kRefund, {order.buyer()}, refundable->value);
+    }
+    if (order.status() == wire::COMPLAINED) {
+        for (const std::string& party :
+             std::set{order.exchange(), agenda.governance.informatisation_authority()}) {
+            if (require_arbiter(agenda.state, agenda.as(party), order).passed()) {
+                add(Duty::kComplaint, {party}, refundable.value_or(TimeMs{}).value);
+            }
+        }
+    } else if (is_stranded) {
+        return;
+    } else if (order.status() == wire::FUNDED && agenda.now_ms <= order.delivery_deadline_ms()) {
+        add(Duty::kDeliver, {order.seller()}, order.delivery_deadline_ms());
+    } else if (order.status() == wire::FUNDED) {
+        add(Duty::kRefund, {order.buyer(), order.seller()}, order.delivery_deadline_ms());
+    } else if (order.status() == wire::DELIVERED &&
+               agenda.now_ms <= order.acceptance_deadline_ms()) {
+        add(Duty::kAccept, {order.buyer()}, order.acceptance_deadline_ms());
+    } else if (require_usable(agenda.state, now, order).passed() &&
+               !active_freeze(agenda.state, now, keys::asset(order.asset()))) {
+        add(Duty::kSettle, {order.buyer(), order.seller(), order.exchange()}, 0);
+    }
+}
+
+}  // namespace
+
+Status add_market_duties(Agenda& agenda) {
+    SANQUAN_TRY(add_each(agenda, "listing/", add_listing));
+    SANQUAN_TRY(add_each(agenda, "negotiation/", add_negotiation));
+    return add_each(agenda, "order/", add_order);
+}
+
+}  // namespace sanquan::reports

@@ -1,0 +1,117 @@
+// The reports of docs/REPORTS.md, and what waits for the caller.
+#include <charconv>
+
+#include "contracts/core/records.h"
+#include "contracts/reports/reports.h"
+#include "contracts/rights/rights_query.h"
+#include "ledger/model/state_keys.h"
+#include "ledger/state/read_cache.h"
+#include "node/gateway/routes/routes.h"
+#include "node/gateway/views/report_source.h"
+#include "node/gateway/views/table_answer.h"
+#include "node/gateway/views/visible_journal.h"
+
+namespace sanquan::node {
+namespace {
+
+using Report = Result<journal::Tables> (*)(const reports::Source&, const reports::Options&);
+
+constexpr std::uint64_t kReportRowsMax = 10'000;
+constexpr std::uint64_t kWithinDaysMax = 36'500;
+
+Result<std::optional<std::uint64_t>> read_bounded(const Call& call, const std::string& name,
+                                                  std::uint64_t most) {
+    const auto text = call.parameter(name);
+    if (!text) {
+        return std::optional<std::uint64_t>();
+    }
+    std::uint64_t number = 0;
+    const char* end = text->data() + text->size();
+    const auto [stop, error] = std::from_chars(text->data(), end, number);
+    if (error != std::errc() || stop != end || number > most) {
+        return fail(Code::kBadRequest,
+                    name + " must be a number from 0 to " + std::to_string(most));
+    }
+    return std::optional(number);
+}
+
+// A mistyped sector or party must not look like a quiet day.
+Result<reports::Options> report_options(const Call& call, const ReadView& state) {
+    reports::Options options{call.parameter("sector").value_or(""),
+                             call.parameter("asset").value_or(""),
+                             call.parameter("party").value_or("")};
+    if (!options.sector.empty() && !contracts::exists(state, keys::sector(options.sector))) {
+        return fail(Code::kNotFound,
+                    "sector " + options.sector + "; `sanquan report catalogue` lists the sectors");
+    }
+    if (!options.party.empty() && !contracts::exists(state, keys::organisation(options.party))) {
+        return fail(Code::kNotFound,
+                    "organisation " + options.party + "; `sanquan org list` lists them");
+    }
+    SANQUAN_TRY_ASSIGN(options.top, read_bounded(call, "top", kReportRowsMax));
+    SANQUAN_TRY_ASSIGN(options.within_days, read_bounded(call, "within", kWithinDaysMax));
+    return options;
+}
+
+Result<Answer> show_report(const RouteContext& context, const Call& call, const Viewer& viewer,
+                           Report report) {
+    const LedgerService& ledger = context.ledger;
+    SANQUAN_TRY_ASSIGN(Period period, period_of(ledger, call));
+    const StateSnapshot now = ledger.state();
+    SANQUAN_TRY_ASSIGN(const auto options, report_options(call, *now.view));
+    PastState past{now, [] { return Status(); }};
+    const bool has_end = call.parameter("at") || call.parameter("to") || call.parameter("day");
+    if (period.to.height != now.height && has_end) {
+        SANQUAN_TRY_ASSIGN(past, ledger.state_at(period.to.height));
+    } else if (period.to.height != now.height) {
+        // A block has just arrived. Taking it in spares a search through the past.
+        SANQUAN_TRY_ASSIGN(period.to, load_stamp(ledger, now.height));
+    }
+
+    const ReadCache state(*past.state.view);
+    const auto block =
+        contracts::block_on(state, ledger.chain(), past.state.height, past.state.time);
+    const VisibleJournal rows(*context.history, now, viewer);
+    const auto scan = [&](ByteView prefix, const reports::RecordVisitor& visit) {
+        return scan_records(ledger, *context.history, past, prefix, visit);
+    };
+    auto tables = report({state, scan, contracts::question_context(block), rows, period.from,
+                          make_reader(now, viewer)},
+                         options);
+    if (const Status complete = past.complete(); !complete) {
+        tables = tl::unexpected(complete.error());
+    }
+    if (!tables && tables.error().code == Code::kTooLong) {
+        return fail(Code::kTooLong,
+                    "this report reads more than one request may; choose a later day, or use "
+                    "`sanquan mirror`");
+    }
+    SANQUAN_TRY_ASSIGN(auto made, std::move(tables));
+    Answer answer = table_answer(
+        call, *now.view, {call.path.substr(call.path.rfind('/') + 1), period, std::move(made)});
+    answer.work = rows.work();
+    return answer;
+}
+
+}  // namespace
+
+void add_report_routes(Router& router, const RouteContextPtr& context) {
+    const auto route = [&](const char* path, Report report, std::vector<std::string> parameters) {
+        parameters.insert(parameters.end(), {"from", "to", "day", "at", "zone", "format", "lang"});
+        const auto show = [context, report](const Call& call, const Viewer& viewer) {
+            return show_report(*context, call, viewer, report);
+        };
+        router.add("GET", path, std::move(parameters),
+                   member_read(context, show, Reach::kWholeState));
+    };
+    route("/v1/reports/market-day", reports::market_day, {"sector", "top"});
+    route("/v1/reports/catalogue", reports::catalogue, {});
+    route("/v1/reports/platforms", reports::platforms, {});
+    route("/v1/reports/scorecard", reports::scorecard, {});
+    route("/v1/reports/due", reports::due, {"party", "within", "top"});
+    route("/v1/reports/descendants", reports::descendants, {"asset", "top"});
+    route("/v1/reports/money", reports::money, {});
+    route("/v1/waiting", reports::waiting, {"within", "top"});
+}
+
+}  // namespace sanquan::node
