@@ -323,6 +323,90 @@ paths:
         "413": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
         "503": {$ref: "#/components/responses/Problem"}
+  /v1/journal:
+    get:
+      summary: What happened on the ledger, as far as you may see it (docs/JOURNAL.md)
+      security: [{challenge: []}, {certificate: []}]
+      parameters:
+        - {$ref: "#/components/parameters/From"}
+        - {$ref: "#/components/parameters/To"}
+        - {$ref: "#/components/parameters/Day"}
+        - {$ref: "#/components/parameters/At"}
+        - {$ref: "#/components/parameters/Zone"}
+        - {$ref: "#/components/parameters/Format"}
+        - {$ref: "#/components/parameters/Lang"}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {name: limit, in: query, description: "Rows per page; more than 5,000 counts as 5,000", schema: {type: integer, minimum: 1, default: 1000}}
+        - {name: party, in: query, description: "An organisation that the row names or pays", schema: {type: string}}
+        - {name: asset, in: query, description: "The asset of the row, or one of its sources", schema: {type: string}}
+        - {name: sector, in: query, description: "A sector code", schema: {type: string}}
+        - {name: kind, in: query, description: "Kinds of rows, separated by commas; `trade` stands for sale, settlement and paid-use", schema: {type: string}}
+        - {name: code, in: query, description: "OK, or the name of a refusal", schema: {type: string}}
+        - {name: reference, in: query, description: "The sender's own reference", schema: {type: string}}
+        - {name: order, in: query, description: "`desc` puts the newest row first", schema: {type: string, enum: [asc, desc]}}
+      responses:
+        "200": {$ref: "#/components/responses/Tables"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
+  /v1/statement:
+    get:
+      summary: Opening balance, movements and closing balance in each currency
+      security: [{challenge: []}, {certificate: []}]
+      parameters:
+        - {$ref: "#/components/parameters/From"}
+        - {$ref: "#/components/parameters/To"}
+        - {$ref: "#/components/parameters/Day"}
+        - {$ref: "#/components/parameters/At"}
+        - {$ref: "#/components/parameters/Zone"}
+        - {$ref: "#/components/parameters/Format"}
+        - {$ref: "#/components/parameters/Lang"}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {name: limit, in: query, description: "Rows per page; more than 5,000 counts as 5,000", schema: {type: integer, minimum: 1, default: 1000}}
+        - {name: party, in: query, description: "Your own organisation by default", schema: {type: string}}
+        - {name: currency, in: query, description: "Only this currency", schema: {type: string}}
+      responses:
+        "200": {$ref: "#/components/responses/Tables"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
+  /v1/time/{when}:
+    get:
+      summary: The last block at or before a time, or the last block of a date
+      security: [{}, {challenge: []}, {certificate: []}]
+      parameters:
+        - {name: when, in: path, required: true, description: "A date, an RFC 3339 time or a height", schema: {type: string}}
+        - {$ref: "#/components/parameters/Zone"}
+      responses:
+        "200":
+          description: The block and the state after it; height 0 before the first block
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [height, time_ms, state_root, header_digest, stamp]
+                properties:
+                  height: {$ref: "#/components/schemas/Number64"}
+                  time_ms: {$ref: "#/components/schemas/Number64"}
+                  state_root: {type: string}
+                  header_digest: {type: string}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
   /v1/market/listings:
     get:
       summary: What is for sale
@@ -874,6 +958,13 @@ components:
   parameters:
     Cursor: {name: cursor, in: query, schema: {type: string}}
     Limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 500, default: 100}}
+    From: {name: from, in: query, description: "The first height, date or RFC 3339 time to include", schema: {type: string}}
+    To: {name: to, in: query, description: "The last height, date or RFC 3339 time to include", schema: {type: string}}
+    Day: {name: day, in: query, description: "One date, instead of from and to", schema: {type: string}}
+    At: {name: at, in: query, description: "Answer as of this height, date or RFC 3339 time", schema: {type: string}}
+    Zone: {name: zone, in: query, description: "The zone of dates and local times: Z, or an offset. The default is +08:00", schema: {type: string}}
+    Format: {name: format, in: query, description: "Overrides Accept", schema: {type: string, enum: [json, csv]}}
+    Lang: {name: lang, in: query, description: "Overrides Accept-Language", schema: {type: string, enum: [en, zh]}}
     AssetCode: {name: code, in: path, required: true, schema: {type: string, pattern: "^[0-9]{6}[A-Z][0-9]{2}[0-9]{8}[0-9A-Z]$"}}
     Height: {name: height, in: path, required: true, schema: {$ref: "#/components/schemas/Number64"}}
   responses:
@@ -881,6 +972,11 @@ components:
       description: Refused; `code` is stable
       content:
         application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}
+    Tables:
+      description: Tables as of one block. The header X-Sanquan-Next-Cursor repeats next_cursor; later CSV pages hold rows only
+      content:
+        application/json: {schema: {$ref: "#/components/schemas/Tables"}}
+        text/csv: {schema: {type: string}}
     Voucher:
       description: A self-contained file that `sanquan verify` checks offline
       content: {application/vnd.sanquan.voucher: {schema: {type: string, format: binary}}}
@@ -900,6 +996,41 @@ components:
               next_cursor: {type: string}
               stamp: {$ref: "#/components/schemas/Stamp"}
   schemas:
+    Tables:
+      type: object
+      required: [name, from_height, height, time_ms, state_root, header_digest, zone, tables, names, currencies, stamp]
+      properties:
+        name: {type: string}
+        from_height: {$ref: "#/components/schemas/Number64"}
+        height: {$ref: "#/components/schemas/Number64"}
+        time_ms: {$ref: "#/components/schemas/Number64"}
+        state_root: {type: string}
+        header_digest: {type: string}
+        zone: {type: string}
+        tables: {type: array, items: {$ref: "#/components/schemas/Table"}}
+        names: {type: object, additionalProperties: {type: object, properties: {zh: {type: string}, en: {type: string}}}}
+        currencies: {type: object, description: Decimal places by currency, additionalProperties: {type: integer}}
+        next_cursor: {type: string}
+        stamp: {$ref: "#/components/schemas/Stamp"}
+    Table:
+      type: object
+      required: [name, zh, columns, rows]
+      properties:
+        name: {type: string}
+        zh: {type: string}
+        columns:
+          type: array
+          items:
+            type: object
+            required: [name, zh, type]
+            properties:
+              name: {type: string}
+              zh: {type: string}
+              type: {type: string, enum: [text, number, money, time, party, list, movements]}
+        rows:
+          type: array
+          description: Cells by column name. Empty cells are left out, and `hidden` lists those that you may not see in full
+          items: {type: object, additionalProperties: {oneOf: [{type: string}, {type: array}]}}
     Hex: {type: string, pattern: "^([0-9a-f]{2})*$"}
     Hex32: {type: string, pattern: "^[0-9a-f]{64}$"}
     Number64: {type: string, pattern: "^(0|[1-9][0-9]{0,19})$"}

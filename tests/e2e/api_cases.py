@@ -206,6 +206,7 @@ def read_everything(api, market):
             f"/v1/proofs/receipt/{market.transaction}", "/v1/proofs/state?key=network",
             f"/v1/proofs/state?key=right/{asset}/X-STRANGER&at={height - 1}", "/v1/proofs/checkpoint",
             f"/v1/proofs/checkpoint?at={height - 1}", "/v1/proofs/trust", f"/v1/proofs/consistency?from=1&to={height}",
+            "/v1/journal", "/v1/journal?format=csv", f"/v1/statement?party={cast.BUYER}", "/v1/time/2026-01-01",
             "/v1/status", "/v1/checkpoints", "/v1/genesis", "/v1/genesis?format=binary", "/healthz", "/metrics"):
         api.good("GET", target, **auditor)
     # What strangers may read has the same shape.

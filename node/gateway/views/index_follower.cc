@@ -42,7 +42,7 @@ void IndexFollower::run() {
             continue;
         }
         if (const Status status = index_->follow(yields ? 10ms : 100ms); !status) {
-            log(LogLevel::kWarning, "journal_behind", {{"why", to_string(status.error())}});
+            log(LogLevel::kWarn, "journal_behind", {{"why", to_string(status.error())}});
             pause = 1min;
         } else if (yields) {
             next_turn = start + (Clock::now() - start) * kRestPerWork;

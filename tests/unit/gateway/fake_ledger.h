@@ -247,6 +247,14 @@ class FakeLedger final : public LedgerService {
         then.view = view;
         return PastState{std::move(then), [view] { return view->complete(); }};
     }
+    // The journal has rows from now on. It replays most operations, and the rules would refuse those of most tests.
+    void keep_journal() { keeps_journal_ = true; }
+    [[nodiscard]] StateReplay replay() const override {
+        if (!keeps_journal_) {
+            return LedgerService::replay();
+        }
+        return [this](Height) { return state().view; };
+    }
     // Called with every block that is to be read, before it is.
     void before_reading(std::function<void(Height)> call) { before_reading_ = std::move(call); }
     [[nodiscard]] Result<StoredBlock> block(Height height) const override {
@@ -377,6 +385,7 @@ class FakeLedger final : public LedgerService {
     std::uint64_t held_states_ = 0;
     std::function<void(MapView&, Height)> change_;
     Code refusal_ = Code::kOk;
+    bool keeps_journal_ = false;
     Code past_failure_ = Code::kOk;
     std::atomic<Code> result_ = Code::kOk;
     std::atomic<Code> last_result_ = Code::kOk;

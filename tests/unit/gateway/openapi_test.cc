@@ -94,6 +94,7 @@ constexpr const char* kAsset = "530000S0100000001S";
 
 void fill(FakeLedger& ledger, const std::string& auditor, const SigningKey& key) {
     ledger.begin_with(testing::decoded_sample());
+    ledger.keep_journal();
     ledger.add_member(auditor, key, wire::AUDITOR);
     auto& entries = ledger.view().entries;
     wire::OrganisationRecord organisation;
@@ -139,6 +140,7 @@ Asked target_of(const std::string& path, const std::string& id) {
         {"/v1/market/orders/{id}", {"/v1/market/orders/order-1", "/v1/market/orders/order-2"}},
         {"/v1/organisations/{id}", {"/v1/organisations/X-AUDITOR", "/v1/organisations/X-NOBODY"}},
         {"/v1/balances/{organisation}", {"/v1/balances/X-AUDITOR", "/v1/balances/nobody"}},
+        {"/v1/time/{when}", {"/v1/time/2026-12-01", "/v1/time/soon"}},
         {"/v1/blocks/{height}", {"/v1/blocks/1", "/v1/blocks/0"}},
         {"/v1/headers/{height}", {"/v1/headers/1", "/v1/headers/2"}},
         {"/v1/proofs/receipt/{id}", {"/v1/proofs/receipt/" + id, "/v1/proofs/receipt/12"}},
@@ -178,7 +180,7 @@ struct Documented {
                                 spki_hash(server_key).value().hex(), "", false});
         client::TransactionBuilder builder(ledger.chain(), "X-AUDITOR");
         wire::Operation operation;
-        operation.mutable_issue_money()->set_to("X-BUYER");
+        operation.mutable_set_threshold()->set_threshold(1);
         builder.add(operation);
         const auto transaction = client::sign_transaction(*builder.build(), {&auditor}).value();
         ledger.submit(transaction.raw, WaitFor::kSealed, std::chrono::seconds(1),
