@@ -141,7 +141,30 @@ void LedgerClient::sign(HttpRequest& request) const {
                                                       ", signature=" + to_hex(signature));
 }
 
+void LedgerClient::read_first_from(NodeAddress node, std::function<void()> on_fallback) {
+    first_reader_.emplace(std::move(node));
+    on_fallback_ = std::move(on_fallback);
+}
+
 Result<HttpResponse> LedgerClient::send(HttpRequest request, std::chrono::milliseconds timeout) {
+    if (!first_reader_ || request.method != "GET") {
+        return send_to_any(std::move(request), timeout);
+    }
+    HttpRequest copy = request;
+    sign(copy);
+    auto first = first_reader_->request(copy, timeout, kConnectTimeout);
+    if (first && first->status != 404 && first->status != 503) {
+        return first;
+    }
+    auto other = send_to_any(std::move(request), timeout);
+    if (other && other->status == 200 && on_fallback_) {
+        on_fallback_();
+    }
+    return other || !first ? std::move(other) : std::move(first);
+}
+
+Result<HttpResponse> LedgerClient::send_to_any(HttpRequest request,
+                                               std::chrono::milliseconds timeout) {
     if (nodes_.empty()) {
         return fail(Code::kBadProfile, "the profile lists no nodes");
     }

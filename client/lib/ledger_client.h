@@ -48,6 +48,9 @@ class LedgerClient {
     // The key must outlive the client.
     void authenticate_with(const SigningKey* key) { key_ = key; }
 
+    // Every GET asks `node` first. When it is away or lacks the record and another node answers, `on_fallback` is called.
+    void read_first_from(NodeAddress node, std::function<void()> on_fallback);
+
     // kTimeout and kUnreachable leave the outcome open: ask again, or send the same bytes again.
     // Admission refusals come as their own codes.
     Result<SubmitAnswer> submit(const SignedTransaction& transaction, Stage wait,
@@ -71,10 +74,13 @@ class LedgerClient {
 
   private:
     Result<HttpResponse> send(HttpRequest request, std::chrono::milliseconds timeout);
+    Result<HttpResponse> send_to_any(HttpRequest request, std::chrono::milliseconds timeout);
     void sign(HttpRequest& request) const;
 
     Chain chain_;
     std::vector<HttpClient> nodes_;
+    std::optional<HttpClient> first_reader_;
+    std::function<void()> on_fallback_;
     std::size_t current_ = 0;
     const SigningKey* key_ = nullptr;
 };

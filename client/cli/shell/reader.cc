@@ -4,16 +4,48 @@
 #include <charconv>
 #include <fstream>
 #include <iostream>
+#include <mutex>
 
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/signing_keys.h"
 
 namespace sanquan::cli {
 
+std::optional<client::NodeAddress> own_audit_node(Context& context) {
+    const auto nodes = context.all_nodes();
+    if (!nodes || !context.node.empty()) {
+        return std::nullopt;
+    }
+    std::error_code ignored;
+    const auto folder = std::filesystem::is_directory(context.profile_dir, ignored)
+                            ? context.profile_dir
+                            : context.profile_dir.parent_path();
+    const auto is_here = [&](const client::NodeAddress& node) {
+        return std::filesystem::exists(folder / "nodes" / node.name / "node.toml", ignored);
+    };
+    const auto own =
+        std::ranges::find_if(*nodes, [&](const auto& node) { return node.audit && is_here(node); });
+    const bool runs_all =
+        std::ranges::all_of(*nodes, [&](const auto& node) { return node.audit || is_here(node); });
+    return own == nodes->end() || runs_all ? std::nullopt : std::optional(*own);
+}
+
 Result<client::LedgerClient> open_ledger(Context& context, const std::string& as) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(auto nodes, context.nodes());
     client::LedgerClient ledger(profile->chain, std::move(nodes));
+    if (const auto own = own_audit_node(context)) {
+        ledger.read_first_from(*own, [&context] {
+            static std::once_flag warned;
+            std::call_once(warned, [&] {
+                std::cerr << context.say(
+                    "warning: a validator answered because your audit node could not; run `sanquan "
+                    "audit status`\n",
+                    "警告：本方审计节点未能作答，以下结果来自验证节点；请运行 `sanquan audit "
+                    "status`\n");
+            });
+        });
+    }
     if (!as.empty()) {
         SANQUAN_TRY_ASSIGN(const auto signers, signing_keys(context)(profile->organisation_id(as)));
         ledger.authenticate_with(signers.front());

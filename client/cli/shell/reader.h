@@ -2,12 +2,17 @@
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <string>
 
 #include "client/cli/shell/command.h"
 #include "client/lib/ledger_client.h"
 
 namespace sanquan::cli {
+
+// The audit node that runs from the profile's folder, unless --node names a node or all validators run there too.
+// open_ledger reads from it first, because its owner runs it in order not to depend on a validator's word.
+std::optional<client::NodeAddress> own_audit_node(Context& context);
 
 // A client over the profile's nodes; with `as` (alias or id) its requests carry that organisation's
 // challenge.
