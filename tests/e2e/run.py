@@ -18,6 +18,7 @@ import epoch_cases
 import fault_cases
 import guarantee
 import hostile_cases
+import notation_cases
 import parts_cases
 import process_cases
 import refusal_cases
@@ -25,6 +26,7 @@ import upgrade_cases
 from network import Failure
 
 CASES = [*process_cases.CASES, *refusal_cases.CASES, *fault_cases.CASES, *hostile_cases.CASES, *api_cases.CASES,
+         *notation_cases.CASES,
          *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES, guarantee.guarantees]
 
 

@@ -4,6 +4,7 @@
 #include <iostream>
 
 #include "client/cli/shell/command.h"
+#include "client/cli/shell/directory.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/write_file.h"
 #include "client/lib/ledger_client.h"
@@ -88,11 +89,14 @@ Status get(Context& context, const GetFlags& flags) {
 Status commit_bid(Context& context, const BidFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     const std::string salt = flags.salt.empty() ? to_hex(random_bytes(kDigestBytes)) : flags.salt;
+    SANQUAN_TRY_ASSIGN(const auto price,
+                       context.directory().parse_money(flags.amount + ':' + flags.currency));
     wire::RevealBid reveal;
-    const json::object opening{{"tender", flags.tender},
-                               {"price", {{"currency", flags.currency}, {"amount", flags.amount}}},
-                               {"proposal", flags.proposal},
-                               {"salt", salt}};
+    const json::object opening{
+        {"tender", flags.tender},
+        {"price", {{"currency", flags.currency}, {"amount", price.amount.to_string()}}},
+        {"proposal", flags.proposal},
+        {"salt", salt}};
     SANQUAN_TRY(from_json(opening, reveal));
     const Digest commitment =
         bid_commitment(profile->chain, profile->organisation_id(flags.bidder), reveal);
@@ -142,7 +146,8 @@ void add_raw_commands(CLI::App& app, Context& context) {
                         context.say("ISO 4217 (default CNY)", "币种（ISO 4217，默认 CNY）"));
     command
         ->add_option("--amount", flags->amount,
-                     context.say("Price in minor units", "价格，最小货币单位"))
+                     context.say("Price, such as 125.00; without a decimal point, minor units",
+                                 "价格，如 125.00；不带小数点时以最小货币单位计"))
         ->required();
     command
         ->add_option("--proposal", flags->proposal,
