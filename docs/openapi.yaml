@@ -693,6 +693,43 @@ paths:
         "403": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
+  /v1/changes:
+    get:
+      summary: The records that each block wrote or deleted
+      description: |
+        For auditors and the informatisation authority. Applying the blocks in order from 0 (genesis) gives the state at every
+        height. A page holds whole blocks without a gap, and may be shorter than `limit`. Continue with the height after its
+        last block. The page is empty when the node has not reached `from`. A node that lacks the block answers HISTORY_PRUNED.
+      security: [{challenge: []}, {certificate: []}]
+      parameters:
+        - {name: from, in: query, schema: {type: integer, minimum: 0, default: 0}}
+        - {name: types, in: query, description: First words of the keys; all by default, schema: {type: string, examples: ["asset,balance"]}}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: A change without `record` is a deletion
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [blocks, stamp]
+                properties:
+                  blocks:
+                    type: array
+                    items:
+                      type: object
+                      required: [height, time_ms, state_root, header_digest, changes]
+                      properties:
+                        height: {type: string}
+                        time_ms: {type: string}
+                        state_root: {type: string}
+                        header_digest: {type: string}
+                        changes: {type: array, items: {type: object, required: [key]}}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
   /v1/blocks/{height}:
     get:
       summary: A block with its transactions, each as far as the caller may see it

@@ -207,6 +207,7 @@ def read_everything(api, market):
             f"/v1/proofs/state?key=right/{asset}/X-STRANGER&at={height - 1}", "/v1/proofs/checkpoint",
             f"/v1/proofs/checkpoint?at={height - 1}", "/v1/proofs/trust", f"/v1/proofs/consistency?from=1&to={height}",
             "/v1/journal", "/v1/journal?format=csv", f"/v1/statement?party={cast.BUYER}", "/v1/time/2026-01-01",
+            "/v1/changes?limit=3", f"/v1/changes?from={height}&types=asset,balance",
             "/v1/status", "/v1/checkpoints", "/v1/genesis", "/v1/genesis?format=binary", "/healthz", "/metrics"):
         api.good("GET", target, **auditor)
     # What strangers may read has the same shape.
@@ -308,6 +309,7 @@ def bad_requests(api, market):
             (400, "BAD_REQUEST", "/v1/market/orders?status=SOLD", cast.REGULATOR), (400, "BAD_REQUEST", "/v1/records", ""),
             (401, "AUTHENTICATION_REQUIRED", "/v1/records?key=order/", ""), (401, "AUTHENTICATION_REQUIRED", "/v1/drafts", ""),
             (403, "FORBIDDEN", f"/v1/records?key=order/{market.order}", cast.BANK),
+            (403, "FORBIDDEN", "/v1/changes", cast.BANK), (400, "BAD_REQUEST", "/v1/changes?types=assets", cast.REGULATOR),
             (404, "NOT_FOUND", "/v1/market/orders/O-1", cast.REGULATOR),
             (400, "BAD_ORGANISATION_ID", "/v1/organisations/nobody", ""),
             (404, "NOT_FOUND", "/v1/organisations/X-NOBODY", ""),

@@ -18,16 +18,6 @@ constexpr std::array kTextColumns{"transaction", "operation", "kind",      "code
                                   "currency",    "amount",    "reference", "detail"};
 constexpr std::array kJsonColumns{"sources", "others", "movements"};
 
-std::string jsonb_text(const json::value& value) {
-    std::string text = json::serialize(value);
-    for (auto at = text.find('\\'); at != std::string::npos; at = text.find('\\', at + 2)) {
-        if (text.compare(at + 1, 5, "u0000") == 0) {
-            text.replace(at + 1, 5, "ufffd");
-        }
-    }
-    return text;
-}
-
 std::string timestamp_text(std::string_view milliseconds) {
     const auto time = parse_number(milliseconds);
     if (!time || *time >= kYear10000Ms) {
@@ -63,6 +53,16 @@ void add_field(std::string& line, std::string_view text) {
 }
 
 }  // namespace
+
+std::string jsonb_text(const json::value& value) {
+    std::string text = json::serialize(value);
+    for (auto at = text.find('\\'); at != std::string::npos; at = text.find('\\', at + 2)) {
+        if (text.compare(at + 1, 5, "u0000") == 0) {
+            text.replace(at + 1, 5, "ufffd");
+        }
+    }
+    return text;
+}
 
 std::string_view text_at(const json::value& object, std::string_view name) {
     const auto* member = object.is_object() ? object.get_object().if_contains(name) : nullptr;

@@ -27,6 +27,8 @@ Result<BlockCopy> make_block_copy(const boost::json::value& block, Zone zone);
 // Adds a row of /v1/journal; kBadAnswer.
 Status add_row(BlockCopy& block, const boost::json::value& row);
 std::string copy_statement();
+// JSON that PostgreSQL accepts.
+std::string jsonb_text(const boost::json::value& value);
 
 // A string member of an object, or empty text.
 std::string_view text_at(const boost::json::value& object, std::string_view name);

@@ -13,10 +13,9 @@ namespace json = boost::json;
 
 // The records that people ask about, without the indexes and counters that only the rules need.
 constexpr const char* kRecordTypes =
-    "acceptance,application,asset,balance,bid,currency,dataset,derivation,digest-verdicts,"
-    "dismissals,draft,escrow,franchise,freeze,governance,grant,key,listing,"
-    "mandate,negotiation,network,objection,order,organisation,parameter,processing,proposal,region,"
-    "revenue,review,role,sector,stops,supply,tender,unconfirmed,use,voucher";
+    "application,asset,balance,bid,currency,dataset,derivation,draft,escrow,franchise,freeze,"
+    "governance,grant,key,listing,mandate,negotiation,network,objection,order,organisation,"
+    "parameter,processing,proposal,region,revenue,review,role,sector,supply,tender,use,voucher";
 
 Result<const json::array*> array_at(const json::value& answer, std::string_view pointer) {
     json::error_code error;
@@ -41,7 +40,18 @@ Result<std::deque<BlockCopy>> blocks_of(const json::value& answer, std::int64_t 
     return blocks;
 }
 
+Result<std::int64_t> head_of(const json::value& answer) {
+    const auto* stamp = answer.get_object().if_contains("stamp");
+    return parse_number(stamp == nullptr ? "" : text_at(*stamp, "height"));
+}
+
 }  // namespace
+
+Result<std::int64_t> Feed::head() const {
+    SANQUAN_TRY_ASSIGN(const json::value answer,
+                       get("/v1/changes?from=" + std::to_string(INT64_MAX)));
+    return head_of(answer);
+}
 
 Result<std::int64_t> Feed::read(std::int64_t from,
                                 const std::function<Status(const BlockCopy&)>& take) const {
@@ -55,10 +65,9 @@ Result<std::int64_t> Feed::read(std::int64_t from,
         }
         return {};
     };
-    // With `at`, a node that lags says so instead of answering a shorter range.
     const std::string query =
         "/v1/journal?limit=5000&from=" + std::to_string(std::max<std::int64_t>(from, 1)) +
-        "&at=" + std::to_string(last);
+        "&to=" + std::to_string(last);
     for (std::string target = last > 0 ? query : ""; !target.empty();) {
         SANQUAN_TRY_ASSIGN(const json::value page, get(target));
         if (text_at(page, "header_digest") != blocks.back().header_digest) {
@@ -78,7 +87,7 @@ Result<std::int64_t> Feed::read(std::int64_t from,
         target = cursor.empty() ? "" : query + "&cursor=" + client::percent_encode(cursor);
     }
     SANQUAN_TRY(take_below(last + 1));
-    return parse_number(text_at(changes, "height"));
+    return head_of(changes);
 }
 
 }  // namespace sanquan::cli::mirror

@@ -11,7 +11,10 @@ namespace sanquan::cli::mirror {
 
 struct Feed {
     std::function<Result<boost::json::object>(const std::string& target)> get;
-    Zone zone;
+    Zone zone = {};
+
+    // The ledger's height; kForbidden when the reader may not follow the changes.
+    [[nodiscard]] Result<std::int64_t> head() const;
 
     // Hands some blocks to `take`, from `from` on and without a gap, and returns the ledger's height.
     // kBadAnswer, and the errors of `get` and `take`.

@@ -5,7 +5,6 @@
 #include <chrono>
 #include <iostream>
 #include <memory>
-#include <optional>
 #include <thread>
 #include <utility>
 
@@ -23,6 +22,11 @@ constexpr std::chrono::milliseconds kMirrorRetryMax{10'000};
 constexpr std::chrono::seconds kMirrorProgressEvery{2};
 constexpr std::chrono::seconds kMirrorLineEvery{60};
 
+// The reports that only the ledger's rules can answer. Each reads the whole state, so the node gets a long rest.
+constexpr std::array kKeptReports{"catalogue", "platforms", "scorecard", "due"};
+constexpr std::chrono::seconds kReportsRestMin{10};
+constexpr int kReportsRestFactor = 50;
+
 struct MirrorFlags {
     std::string as;
     std::string postgres;
@@ -39,11 +43,10 @@ class Follower {
     Status run() {
         while (true) {
             Status ended = copy();
-            if (ended || !should_retry(ended.error().code)) {
+            if (ended || !should_retry(ended.error())) {
                 return ended;
             }
-            std::cerr << text(ended.error().code) << ": " << visible(ended.error().context)
-                      << context_.say(" (retrying)\n", "（正在重试）\n");
+            warn(ended.error());
             std::this_thread::sleep_for(pause_);
             pause_ = std::min(2 * pause_, kMirrorRetryMax);
         }
@@ -53,19 +56,18 @@ class Follower {
     using Clock = std::chrono::steady_clock;
 
     // A failure at the start is more likely a mistyped address than an outage.
-    [[nodiscard]] bool should_retry(Code code) const {
+    [[nodiscard]] bool should_retry(const Error& error) const {
         constexpr std::array kOutages{Code::kIo, Code::kUnreachable, Code::kStopping,
-                                      Code::kNotFound};
-        return code == Code::kRateLimited || (has_started_ && code == Code::kTimeout) ||
-               (has_started_ && !flags_.once && std::ranges::count(kOutages, code) > 0);
+                                      Code::kNotFound, Code::kTimeout};
+        const bool is_indexing = error.context.find("the journal has reached") != std::string::npos;
+        return error.code == Code::kRateLimited || is_indexing ||
+               (has_started_ && !flags_.once && std::ranges::count(kOutages, error.code) > 0);
     }
 
     Status copy() {
+        mirror::Feed feed{[this](const std::string& target) { return ledger_.get(target); }};
         // Asking first leaves the databases untouched when the reader is refused.
-        SANQUAN_TRY_ASSIGN(const boost::json::value probe,
-                           ledger_.get("/v1/changes?from=" + std::to_string(INT64_MAX)));
-        SANQUAN_TRY_ASSIGN(const std::int64_t goal,
-                           mirror::parse_number(mirror::text_at(probe, "height")));
+        SANQUAN_TRY_ASSIGN(const std::int64_t goal, feed.head());
         std::vector uris{flags_.postgres};
         uris.insert(uris.end(), flags_.shards.begin(), flags_.shards.end());
         SANQUAN_TRY_ASSIGN(auto store, mirror::Store::open(uris, chain_, context_.zone));
@@ -77,8 +79,7 @@ class Follower {
                              "某个分片缺少数据，补齐前视图不完整。需补齐至区块 ")
                       << store.cursor() << '\n';
         }
-        const mirror::Feed feed{[this](const std::string& target) { return ledger_.get(target); },
-                                store.zone()};
+        feed.zone = store.zone();
         const auto take = [&](const mirror::BlockCopy& block) -> Status {
             SANQUAN_TRY_ASSIGN(const auto written, store.write(block));
             rows_ += written;
@@ -92,6 +93,7 @@ class Follower {
                 continue;
             }
             SANQUAN_TRY(store.flush());
+            SANQUAN_TRY(refresh_reports(store));
             tell(store, head,
                  std::exchange(was_level, true) ? kMirrorLineEvery : std::chrono::seconds(0));
             if (flags_.once) {
@@ -99,6 +101,37 @@ class Follower {
             }
             std::this_thread::sleep_for(kMirrorPoll);
         }
+    }
+
+    Status refresh_reports(mirror::Store& store) {
+        const auto began = Clock::now();
+        if (!flags_.once && (began < reports_due_ || reports_height_ == store.cursor())) {
+            return {};
+        }
+        reports_height_ = store.cursor();
+        for (const std::string name : kKeptReports) {
+            auto answer =
+                ledger_.get("/v1/reports/" + name + "?at=" + std::to_string(store.cursor()));
+            if (!answer && answer.error().code == Code::kTooLong) {
+                // The ledger has moved on, and a large state can be read whole only at its newest block.
+                answer = ledger_.get("/v1/reports/" + name);
+            }
+            const Status kept = answer ? store.keep_report(name, *std::move(answer))
+                                       : Status(tl::unexpected(answer.error()));
+            if (flags_.once) {
+                SANQUAN_TRY(kept);
+            } else if (!kept) {
+                warn(kept.error());
+                reports_height_ = -1;
+            }
+        }
+        reports_due_ = began + kReportsRestMin + (Clock::now() - began) * kReportsRestFactor;
+        return {};
+    }
+
+    void warn(const Error& error) const {
+        std::cerr << text(error.code) << ": " << visible(error.context)
+                  << context_.say(" (retrying)\n", "（正在重试）\n");
     }
 
     // Prints whole lines, since the output of a service goes to a log.
@@ -128,6 +161,8 @@ class Follower {
     std::uint64_t rows_ = 0;
     std::chrono::milliseconds pause_ = kMirrorPoll;
     Clock::time_point told_ = Clock::now();
+    Clock::time_point reports_due_;
+    std::int64_t reports_height_ = -1;
 };
 
 }  // namespace

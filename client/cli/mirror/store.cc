@@ -54,9 +54,10 @@ Result<Store> Store::open(const std::vector<std::string>& uris, const std::strin
 
 Status Store::add_main(const std::string& uri, const std::string& chain, std::size_t shards) {
     SANQUAN_TRY_ASSIGN(Postgres server, open_server(uri, "--postgres"));
-    SANQUAN_TRY_ASSIGN(const auto mirror,
-                       server.run("SELECT id, height, zone_minutes FROM open_main($1, $2, $3)",
-                                  {chain, std::to_string(zone_.minutes), std::to_string(shards)}));
+    SANQUAN_TRY_ASSIGN(
+        const auto mirror,
+        server.run("SELECT id, height, zone_minutes FROM open_main($1, $2, $3)",
+                   {chain, std::to_string(zone_.minutes_east), std::to_string(shards)}));
     SANQUAN_TRY(server.run("COMMIT"));
     SANQUAN_TRY_ASSIGN(const auto height, parse_number(mirror.at(0).at(1)));
     SANQUAN_TRY_ASSIGN(const auto minutes, parse_number(mirror.at(0).at(2)));
@@ -130,6 +131,12 @@ Result<std::uint64_t> Store::write(const BlockCopy& block) {
     }
     next_ = block.height + 1;
     return rows;
+}
+
+Status Store::keep_report(const std::string& name, const boost::json::value& answer) {
+    SANQUAN_TRY(
+        servers_.front().connection.run("CALL keep_report($1, $2)", {name, jsonb_text(answer)}));
+    return {};
 }
 
 Status Store::flush() {

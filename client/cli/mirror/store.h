@@ -25,6 +25,8 @@ class Store {
     [[nodiscard]] Zone zone() const { return zone_; }
     // Writes block next() wherever it is missing, and returns the number of journal rows that it wrote.
     Result<std::uint64_t> write(const BlockCopy& block);
+    // Replaces the stored answer of /v1/reports/NAME.
+    Status keep_report(const std::string& name, const boost::json::value& answer);
     // Makes the cursor durable. It fails when any server has gone away, which an idle mirror must notice.
     Status flush();
 

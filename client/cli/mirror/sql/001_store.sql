@@ -26,10 +26,12 @@ CREATE TABLE sanquan_store.journal (
 CREATE INDEX ON sanquan_store.journal USING brin (day, time) WITH (autosummarize = on);
 CREATE INDEX ON sanquan_store.journal (asset);
 
--- The present state. Free space in each page lets an update skip the index.
+-- The present state. An update skips the index if its page has room and no index reads `record`, so derivations live apart.
 CREATE TABLE sanquan_store.records (
     type text, id text, height bigint NOT NULL, record jsonb NOT NULL, PRIMARY KEY (type, id)
-) WITH (fillfactor = 70);
+) PARTITION BY LIST (type);
+CREATE TABLE sanquan_store.derivations PARTITION OF sanquan_store.records FOR VALUES IN ('derivation');
+CREATE TABLE sanquan_store.other_records PARTITION OF sanquan_store.records DEFAULT WITH (fillfactor = 70);
 
 -- Views that run their query on every server and concatenate the answers. %s stands for the server's journal.
 -- postgres_fdw cannot split an aggregate over a table that spans servers, but it ships each of these queries whole.
@@ -138,7 +140,7 @@ DECLARE
     server text := 'sanquan_shard_' || shard;
     one spread_views;
 BEGIN
-    INSERT INTO shards SELECT shard, height + 1 FROM mirror ON CONFLICT DO NOTHING;
+    INSERT INTO shards SELECT link_shard.shard, height + 1 FROM mirror ON CONFLICT DO NOTHING;
     IF FOUND THEN
         CREATE EXTENSION IF NOT EXISTS postgres_fdw SCHEMA sanquan_store;
         EXECUTE format($sql$

@@ -1,0 +1,177 @@
+"""`sanquan mirror` against three real PostgreSQL servers. The node's own journal, records and reports are the reference."""
+
+import contextlib
+import datetime
+import json
+import subprocess
+
+from guarantees.play import AUDITOR, BANK, EX, Play, cny, digest
+from guarantees.sales import sale
+from guarantees.shares import product_of
+from network import Network, expect, wait_for
+from postgres import Postgres
+
+AWKWARD = "\\N \\u0000 ');-- \"三权\" %s"
+NOT_IN_SQL = {("market_day_refusals", "reason"), ("descendants_totals", "shown")}
+
+
+def command(main, *shards, reader=AUDITOR):
+    return ["mirror", "--as", reader, "--postgres", main, *(word for shard in shards for word in ("--shard", shard))]
+
+
+@contextlib.contextmanager
+def following(network, words):
+    """Runs the mirror in the background, yields its log, and ends it with SIGKILL."""
+    log = network.directory / "mirror.log"
+    with open(log, "wb") as output:
+        process = subprocess.Popen([network.bin_dir / "sanquan", "--profile", network.root, *words], stdout=output, stderr=output)
+    try:
+        wait_for(lambda: f"the mirror starts: {log.read_text()}", lambda: "Mirrored" in log.read_text())
+        yield log
+    finally:
+        process.kill()
+        process.wait()
+
+
+def cursor(main):
+    return int(main.run("SELECT height FROM sanquan.cursor"))
+
+
+def trade(play):
+    """Sales beyond 64 bits, a product's settled and open orders, an emptied balance and a refusal. Returns the source."""
+    owner, maker, buyer = play.member("owner"), play.member("maker"), play.member("buyer", 10**25)
+    source, sold = (play.do(owner, "register_asset", **play.registration(owner, name, sector=sector))
+                    for name, sector in ((AWKWARD, "S01"), ("sold", "S09")))
+    product, grant = product_of(play, maker, {play.certify(source): play.operate(owner, source, maker)})
+    play.certify(sold)
+    for seller, payer, fen in ((owner, buyer, 10**24 + 1), (buyer, owner, 7), (owner, buyer, 300)):
+        play.do([payer, seller], "trade_ownership", **sale(play, sold, seller, payer, fen))
+    listing = play.listing(owner, product, maker, grant)
+    order = play.order(buyer, listing)
+    play.do(maker, "deliver", order=order, delivered=digest(source))
+    play.do(buyer, "accept_delivery", order=order, received=digest(source))
+    play.do(EX, "settle_order", order=order)
+    play.order(play.member("spender", 10_000), listing)
+    play.attempt(BANK, "issue_money", to=buyer, money=cny(1), reference=AWKWARD)
+    play.attempt(buyer, "issue_money", to=buyer, money=cny(1), reference="refused")
+    return source
+
+
+def same_table(view, table, found):
+    def cell(row, column):
+        value = row[column["name"]]
+        if value and column["type"] == "time":
+            return str(round(datetime.datetime.fromisoformat(value).timestamp() * 1000))
+        return value
+    columns = [one for one in table["columns"] if (view, one["name"]) not in NOT_IN_SQL]
+    ours = sorted(json.dumps([cell(row, one) for one in columns], sort_keys=True) for row in found)
+    theirs = sorted(json.dumps([row.get(one["name"]) for one in columns], sort_keys=True) for row in table["rows"])
+    expect(f"{view} has {len(ours)} of {len(theirs)} rows, and these differ: {set(ours) ^ set(theirs)}", ours == theirs)
+
+
+def same_journal(play, main):
+    table = play.get(f"/v1/journal?limit=5000&at={cursor(main)}")["tables"][0]
+    same_table("journal", table, main.rows("TABLE sanquan.journal"))
+    expect("the movements add up to the balances", not main.rows(
+        "SELECT party FROM (SELECT party, currency, amount FROM sanquan.movements UNION ALL "
+        "SELECT party, currency, -amount FROM sanquan.balances) sides GROUP BY party, currency HAVING sum(amount) <> 0"))
+
+
+def same_records(play, main):
+    for kind in ("asset", "organisation", "grant", "order", "balance"):
+        records = play.get(f"/v1/records?key={kind}/&limit=500")["records"]
+        expect(f"the {kind} records are equal", records and records == main.rows(
+            f"SELECT type || '/' || id AS key, record FROM sanquan.records WHERE type = '{kind}' ORDER BY id"))
+        expect(f"the view shows every {kind}", len(main.rows(f"TABLE sanquan.{kind}s")) == len(records))
+
+
+def same_reports(play, main, source, **login):
+    height = main.run("SELECT height FROM sanquan.cursor", **login)
+    day = main.run("SELECT max(day) FROM sanquan.trades", **login)
+    for name, flags, condition in (("market-day", ["--day", day], f"day = '{day}'"), ("money", [], "true"),
+                                   ("descendants", ["--asset", source], f"source = '{source}'"),
+                                   *((name, [], f"height = {height}") for name in ("catalogue", "platforms", "scorecard", "due"))):
+        report = json.loads(play.cli("--json", "report", name, "--as", AUDITOR, "--at", height, *flags).stdout)
+        expect(f"{name} has rows", report["tables"][0]["rows"])
+        for table in report["tables"]:
+            view = name if table["name"] == name else f"{name}_{table['name']}".replace("-", "_")
+            same_table(view, table, main.rows(f"SELECT * FROM sanquan.{view} WHERE {condition}", **login))
+
+
+def outages(play, main, shard, words):
+    network = play.network
+    with following(network, words) as log:
+        for server in (shard, main):
+            load = network.load(30, connections=2)
+            server.kill()
+            expect("a view fails instead of leaving rows out", main.attempt("TABLE sanquan.market_day_totals").returncode != 0)
+            load.finish()
+            server.start()
+            wait_for(lambda: f"the mirror catches up: {log.read_text()}", lambda: cursor(main) == network.height())
+        expect("a second writer is refused", "another `sanquan mirror`" in play.cli(*words, "--once", check=False).stderr)
+    same_journal(play, main)
+
+
+def unconfirmed_rows(play, main, shards, words):
+    """The mirror stops between a shard's commit and the main database's."""
+    main.run("ALTER TABLE sanquan_store.blocks ADD CONSTRAINT stop CHECK (shard = 0) NOT VALID")
+    play.network.submit(3)
+    expect("the mirror stops", play.cli(*words, "--once", check=False).returncode == 1)
+    expect("a shard is ahead", any(one.run(f"SELECT id FROM sanquan_store.journal WHERE height > {cursor(main)}") for one in shards))
+    same_journal(play, main)
+    main.run("ALTER TABLE sanquan_store.blocks DROP CONSTRAINT stop")
+
+
+def mistakes(play, main, first, second):
+    def refused(text, words):
+        done = play.cli(*words, "--once", check=False)
+        expect(f"{words} says {text}: {done.stderr}", done.returncode != 0 and text in done.stderr and "s3cret" not in done.stderr)
+    refused("FORBIDDEN", command(main.uri(), reader=EX))
+    refused("not a connection URI", command("postgresql://admin:s3cret@[/"))
+    refused("does not exist", command(main.uri("missing", "admin:s3cret")))
+    refused("has 2 shard", command(main.uri()))
+    refused("original order", command(main.uri(), second, first))
+    refused("pass it with --shard", command(first))
+    refused("another mirror", command(main.uri("plain"), first))
+    main.run("UPDATE sanquan_store.mirror SET chain = 'other'")
+    refused("another ledger", command(main.uri()))
+    main.run("INSERT INTO sanquan_store.migrations SELECT max(version) + 1 FROM sanquan_store.migrations")
+    refused("newer release", command(main.uri()))
+
+
+def mirror(bin_dir):
+    """The SQL views equal the node's answers, on one server and on three, after crashes and the loss of a shard."""
+    with Postgres() as main, Postgres() as first, Postgres() as second, Network(bin_dir, validators=1, kind="demo") as network:
+        network.start()
+        for server in (main, first, second):
+            server.start()
+        play = Play(network)
+        for shards in ((), (first.uri(),)):
+            network.submit(2)
+            play.cli(*command(main.uri(), *shards), "--once")
+        words = command(main.uri(), first.uri(), second.uri())
+        with following(network, words):
+            source = trade(play)
+        outages(play, main, first, words)
+        unconfirmed_rows(play, main, (first, second), words)
+
+        second.run("CREATE DATABASE replacement")
+        shards = first.uri(), second.uri("replacement")
+        second.run("DROP SCHEMA sanquan, sanquan_store CASCADE")
+        expect("the mirror refills a lost shard", "lost rows" in play.cli(*command(main.uri(), *shards), "--once").stderr)
+        same_journal(play, main)
+        same_records(play, main)
+        main.run("CREATE USER analyst; GRANT USAGE ON SCHEMA sanquan TO analyst; GRANT SELECT ON ALL TABLES IN SCHEMA sanquan TO analyst")
+        same_reports(play, main, source, user="analyst")
+        for view in ("totals", "sectors", "sellers", "buyers", "refusals"):
+            plan = main.run(f"EXPLAIN VERBOSE SELECT * FROM sanquan.market_day_{view} WHERE day = '2027-01-31'")
+            expect(f"both shards filter and aggregate:\n{plan}",
+                   sum(all(word in line for word in ("Remote SQL", "2027", "GROUP BY")) for line in plan.splitlines()) == 2)
+
+        main.run("CREATE DATABASE plain OWNER analyst")
+        play.cli(*command(main.uri("plain", "analyst")), "--once")
+        same_reports(play, main, source, database="plain")
+        mistakes(play, main, *shards)
+
+
+CASES = [mirror]
