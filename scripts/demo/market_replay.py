@@ -1,9 +1,9 @@
 """Chapter 5: registers parties and assets, issues the money, sends the sales in order."""
 
-from . import amounts, cast, replay
+from . import amounts, cast, replay, surveillance
 from .network import digest, facts_of, results_of
 from .waiting import wait_for_block_time
-from .yunnan_sales import PATTERNS
+from .yunnan_sales import BURST, PATTERNS
 
 CHUNK = 200
 NOTICE_MS = 2_000
@@ -94,14 +94,22 @@ def signed_by_both(transaction, outcome):
                if {sale["seller"], sale["buyer"]} <= signers and not result["code"].startswith(NO_CONSENT))
 
 
-def send_sales(network, sales, codes, currency):
-    """One transaction after the other, so that the ledger's order is the source's; answers (results, signed by both)."""
-    planned = list(replay.transactions(sales, codes, currency, cast.EXCHANGE))
+def send_sales(network, sales, codes, currency, burst):
+    """Sends the sales in order, the last `burst` after a pause. Returns (results, signed by both, last height)."""
+    early = len(sales) - burst
+    planned = list(replay.transactions(sales[:early], codes, currency, cast.EXCHANGE))
     outcomes = network.submit_many(planned, connections=1, what="sending sales")
+    if burst:
+        wait_for_block_time(network, network.now_ms() + surveillance.DORMANT_MS, "a company to become dormant")
+        planned.append(replay.mandated([replay.trade_operation(at, sales[at], codes, currency)
+                                        for at in range(early, len(sales))], cast.EXCHANGE))
+        outcomes += network.submit_many(planned[-1:])
+        surveillance.set_dormancy(network, surveillance.USUAL_DORMANT_MS)
     results = [result for outcome in outcomes for result in results_of(outcome)]
     if len(results) != len(sales):
         raise AssertionError(f"{len(results)} answers to {len(sales)} sales: {str(outcomes[0])[:500]}")
-    return results, sum(signed_by_both(transaction, outcome) for transaction, outcome in zip(planned, outcomes))
+    signed = sum(signed_by_both(transaction, outcome) for transaction, outcome in zip(planned, outcomes))
+    return results, signed, int(outcomes[-1]["height"])
 
 
 def settlements(results):
@@ -139,6 +147,9 @@ def play(network, market, step):
     done = Replayed()
     sales, currency = market.sales, market.currency
     parties = replay.parties_of(sales)
+    burst = BURST if sales[-1].pattern == "dormant" else 0
+    if burst:
+        surveillance.set_dormancy(network, surveillance.DORMANT_MS)
     register_parties(network, parties, market.companies)
     codes = register_assets(network, replay.first_owners(sales))
     notice_ends = network.now_ms() + NOTICE_MS
@@ -147,7 +158,7 @@ def play(network, market, step):
     wait_for_block_time(network, notice_ends, "the assets' notice period")
     certify_assets(network, list(codes.values()))
     step.note(f"{len(parties)} parties trade {len(codes):,} certified assets in {len(sales):,} {market.kind} sales.")
-    results, signed = send_sales(network, sales, codes, currency)
+    results, signed, height = send_sales(network, sales, codes, currency, burst)
     step.note(f"Buyer and seller both signed {signed} of them. The exchange sent the later ones under mandates.")
     count, value = settlements(results)
     step.note(f"{count:,} settled, worth {amounts.shown(currency, value)}")
@@ -158,4 +169,7 @@ def play(network, market, step):
     done.figures = {"replay_settled": count, "replay_refused": len(sales) - count, "replay_value": str(value),
                     "replay_currency": currency, "replay_signed_by_both": signed,
                     "planted_trades": show_planted(step, settled, codes, currency)}
+    done.figures |= surveillance.check(network, height, list(settled.values()), codes)
+    step.note("The regulator's alerts 交易预警: "
+              + ", ".join(f"{count} {rule}" for rule, count in done.figures["alerts"].items()))
     return done

@@ -90,5 +90,8 @@ def read_market(directory: Path, salt: bytes) -> Market:
             "replay_settled": 2189,
             "replay_refused": 1064,
             "replay_value": "823815404262026330926",
+            "alerts_return": 2,
+            "alerts_mutual": 15,
+            "alerts_price_jump": 7,
         },
     )
