@@ -322,7 +322,7 @@ Status import_catalogue(Context& context, ImportFlags& flags) {
 void add_import_commands(CLI::App& app, Context& context) {
     auto* importer = app.add_subcommand(
         "import",
-        context.say("Import published catalogues into the ledger", "将已发布的目录导入账本"));
+        context.say("Import catalogues and trades into the ledger", "将目录或交易表格导入账本"));
     importer->require_subcommand(1);
     importer->footer(example_footer(context, "sanquan import catalogue --help"));
     const auto flags = std::make_shared<ImportFlags>();
@@ -371,6 +371,7 @@ void add_import_commands(CLI::App& app, Context& context) {
                        "    --mapping network-config/mapping/us-energy.json --as "
                        "informatisation-authority --report r.jsonl"));
     on_call(command, context, [&context, flags] { return import_catalogue(context, *flags); });
+    add_import_trades_command(*importer, context);
 }
 
 }  // namespace sanquan::cli

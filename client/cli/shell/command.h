@@ -127,6 +127,7 @@ void add_operation_commands(CLI::App& app, Context& context);
 void add_prove_command(CLI::App& app, Context& context);
 void add_verify_command(CLI::App& app, Context& context);
 void add_import_commands(CLI::App& app, Context& context);
+void add_import_trades_command(CLI::App& importer, Context& context);
 void add_bench_command(CLI::App& app, Context& context);
 void add_mirror_command(CLI::App& app, Context& context);
 void add_completion_command(CLI::App& app, Context& context);

@@ -1,0 +1,191 @@
+#include "client/cli/trades/price_column.h"
+
+#include <algorithm>
+#include <optional>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "client/cli/sheets/cell_values.h"
+
+namespace sanquan::cli {
+namespace {
+
+struct UnitWord {
+    std::string_view word;
+    std::string_view currencies;  // those that it can mean; empty for any
+    std::optional<int> power;     // of ten
+};
+
+// A word stands before those that it contains.
+constexpr UnitWord kUnitWords[] = {
+    {"亿", "", 8},        {"千万", "", 7},       {"百万", "", 6},
+    {"万", "", 4},        {"千", "", 3},         {"分", "CNY", -2},
+    {"FEN", "CNY", -2},   {"人民币", "CNY", {}}, {"RMB", "CNY", {}},
+    {"YUAN", "CNY", 0},   {"美元", "USD", 0},    {"US$", "USD", {}},
+    {"港元", "HKD", 0},   {"港币", "HKD", {}},   {"HK$", "HKD", {}},
+    {"欧元", "EUR", 0},   {"€", "EUR", {}},      {"英镑", "GBP", 0},
+    {"£", "GBP", {}},     {"日元", "JPY", 0},    {"元", "", 0},
+    {"¥", "CNY JPY", {}}, {"￥", "CNY JPY", {}}, {"$", "USD HKD SGD AUD CAD NZD TWD", {}},
+    {"不含税", "", {}},   {"含税", "", {}}};
+
+// What all the words around a number say together.
+struct PriceUnit {
+    std::vector<std::string> currencies;
+    std::optional<int> power;
+
+    // False if a word is unknown or contradicts an earlier one.
+    bool add(std::string text) {
+        std::erase_if(text, [](char c) { return c == ' ' || c == ','; });
+        std::optional<int> stated;
+        for (const UnitWord& unit : kUnitWords) {
+            if (const auto at = text.find(unit.word); at != std::string::npos) {
+                text.erase(at, unit.word.size());
+                if (unit.power) {
+                    stated = stated.value_or(0) + *unit.power;
+                }
+                if (!unit.currencies.empty()) {
+                    currencies.emplace_back(unit.currencies);
+                }
+            }
+        }
+        if (!text.empty()) {
+            currencies.push_back(text);
+        }
+        power = power ? power : stated;
+        return (!stated || stated == power) &&
+               std::all_of(text.begin(), text.end(), [](char c) { return c >= 'A' && c <= 'Z'; });
+    }
+
+    // The currency that fits every word; empty if there is none.
+    [[nodiscard]] std::string currency(std::string chosen) const {
+        for (const std::string& names : currencies) {
+            if (names.find(' ') == std::string::npos) {
+                chosen = names;
+            }
+        }
+        const auto fits = [&](const std::string& names) {
+            return (names + ' ').find(chosen + ' ') != std::string::npos;
+        };
+        return std::all_of(currencies.begin(), currencies.end(), fits) ? chosen : "";
+    }
+};
+
+// The number of "¥ 12,500.00元", and the words around it.
+std::pair<std::string, std::string> split_price(const SheetCell& cell) {
+    const std::string text = upper_cell(cell.text);
+    const std::size_t last = text.find_last_of(kCellDigits);
+    if (last == std::string::npos) {
+        return {"", text};
+    }
+    const std::size_t first = text.find_first_of("0123456789.,");
+    const std::size_t sign = text.starts_with('+') ? 1 : 0;
+    return {text.substr(first, last + 1 - first),
+            text.substr(sign, first - sign) + text.substr(last + 1)};
+}
+
+// 万元 in "成交价(万元)", "成交价/万元" or "单位:万元".
+std::string column_unit(const SheetTable& table) {
+    std::string heading = upper_cell(table.cell(table.header, "price").text);
+    std::size_t start = heading.find_first_of("([/");
+    for (const char* word : {"亿", "千", "百万", "万", "美元", "港元", "欧元", "日元"}) {
+        start = std::min(start, heading.find(word));
+    }
+    heading.erase(0, start);
+    std::erase_if(heading, [](char c) {
+        return std::string_view("()[]/*").find(c) != std::string_view::npos;
+    });
+    const std::string_view label = "单位:";
+    heading.erase(0, heading.starts_with(label) ? label.size() : 0);
+    if (PriceUnit unit; !unit.add(heading) || unit.power) {
+        return heading;
+    }
+    for (const SheetRow& title : table.titles) {
+        std::string text;
+        for (const SheetCell& cell : title.cells) {
+            text.append(cell.text).append(" ");
+        }
+        text = upper_cell(text);
+        // 单位 also means an organisation, as in 填报单位.
+        for (auto at = text.find(label); at != std::string::npos; at = text.find(label, at + 1)) {
+            std::string words = plain_cell(text.substr(at + label.size(), 64));
+            words.resize(
+                std::min(words.find_first_of(" ),;"), std::min(words.find("、"), words.size())));
+            if (PriceUnit unit; unit.add(words) && unit.power) {
+                return heading + words;
+            }
+        }
+    }
+    return heading;
+}
+
+Result<Amount> minor_units_of(const CellNumber& number, int places, SheetLanguage say) {
+    const std::size_t kept = number.whole.size() + static_cast<std::size_t>(std::max(places, 0));
+    std::string digits = number.whole + number.fraction;
+    if (places < 0 || digits.find_first_not_of('0', kept) != std::string::npos) {
+        return fail(Code::kBadAmount,
+                    say("more decimals than the currency has; round it in the file",
+                        "小数位数超过该币种的精度；请在文件中取整"));
+    }
+    digits.resize(kept, '0');
+    digits.erase(0, digits.find_first_not_of('0'));
+    const auto amount = Amount::parse(digits.empty() ? "0" : digits);
+    return amount ? amount : fail(Code::kBadAmount, say("too large", "金额过大"));
+}
+
+}  // namespace
+
+PriceColumn::PriceColumn(const SheetTable& table, PriceRules rules, SheetLanguage say)
+    : table_(table), rules_(std::move(rules)), say_(say), unit_(column_unit(table)) {
+    int lead_of_points = 0;
+    for (const SheetRow& row : table.rows) {
+        const SheetCell& cell = table.cell(row, "price");
+        if (const char sign = decimal_sign_of(split_price(cell).first);
+            sign != 0 && !cell.is_number) {
+            lead_of_points += sign == '.' ? 1 : -1;
+        }
+    }
+    if (rules_.decimal_sign == 0 && lead_of_points != 0) {
+        rules_.decimal_sign = lead_of_points > 0 ? '.' : ',';
+    }
+}
+
+Result<RowPrice> PriceColumn::read(const SheetRow& row) const {
+    const SheetCell& cell = table_.cell(row, "price");
+    const auto [digits, words] = split_price(cell);
+    char sign = rules_.decimal_sign;
+    for (const char* chinese : {"¥", "￥", "元", "万"}) {  // Chinese has no decimal comma
+        if (cell.is_number || (sign == 0 && (words + unit_).find(chinese) != std::string::npos)) {
+            sign = '.';
+        }
+    }
+    SANQUAN_TRY_ASSIGN(const auto number, read_cell_number(digits, sign, say_));
+    if (words.find_first_of("-(") != std::string::npos) {
+        return fail(Code::kBadAmount,
+                    say_("a price cannot be negative or in brackets", "价格不能为负数或带括号"));
+    }
+    const std::string named = upper_cell(table_.cell(row, "currency").text);
+    const std::string all_words = plain_cell(words + " " + named + " " + unit_);
+    PriceUnit unit;
+    if (!unit.add(unit_) || !unit.add(words) || !unit.add(named)) {
+        return fail(Code::kBadAmount, say_("unknown or conflicting units in cell and heading: ",
+                                           "单元格与表头中的单位无法识别或相互矛盾：") +
+                                          all_words);
+    }
+    const std::string currency =
+        unit.currency(rules_.currency.empty() ? "CNY" : upper_cell(rules_.currency));
+    const bool is_left_out =
+        table_.columns.contains("currency") && unit.currencies.empty() && rules_.currency.empty();
+    if (currency.empty() || is_left_out) {
+        return fail(Code::kBadAmount,
+                    say_("the currency is unclear; name one in the row, or give --currency",
+                         "币种不明确；请在该行写明一种币种，或指定 --currency"));
+    }
+    SANQUAN_TRY_ASSIGN(const unsigned exponent, rules_.exponent_of(currency));
+    SANQUAN_TRY_ASSIGN(
+        const Amount amount,
+        minor_units_of(number, static_cast<int>(exponent) + unit.power.value_or(0), say_));
+    return RowPrice{amount, currency};
+}
+
+}  // namespace sanquan::cli

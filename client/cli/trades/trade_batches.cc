@@ -1,0 +1,237 @@
+#include "client/cli/trades/trade_batches.h"
+
+#include <map>
+#include <set>
+
+#include "client/cli/shell/record_json.h"
+#include "client/cli/trades/node_answers.h"
+#include "ledger/base/limits.h"
+
+namespace sanquan::cli {
+namespace {
+
+template <typename Chosen>
+std::vector<TradeBatches::Batch> batches_of(std::vector<TradeRow>& trades, const Chosen& chosen) {
+    std::vector<TradeBatches::Batch> batches;
+    for (TradeRow& trade : trades) {
+        if (chosen(trade)) {
+            if (batches.empty() || batches.back().size() == limits::kOperationsPerTransactionMax) {
+                batches.emplace_back();
+            }
+            batches.back().push_back(&trade);
+        }
+    }
+    return batches;
+}
+
+std::string rows_reached(const TradeBatches::Batch& batch, const std::vector<TradeRow>& trades) {
+    return std::to_string(batch.front()->number) + " / " + std::to_string(trades.back().number);
+}
+
+// The ledger's sentence. Of its facts, only those that name an organisation or an asset add to what the row says.
+std::string refusal_sentence(const Context& context, const boost::json::object& result) {
+    std::string sentence = member_text(result, context.say("en", "zh"));
+    for (const char* list : {"/facts", "/would_pass"}) {
+        for (const auto& fact : objects_at(result, list)) {
+            const std::string name =
+                std::string(list).append("/").append(member_text(fact, "name"));
+            const char* label = nullptr;
+            if (name == "/would_pass/seller") {
+                label = context.say(" Owner: ", "所有权人：");
+            } else if (name.ends_with("signature_of")) {
+                label = context.say(" To sign for it, add --also ", "如需由其签名，请加 --also ");
+            } else if (name == "/facts/used_by") {
+                label = context.say(" It sold the asset ", "该编号已用于资产 ");
+            }
+            if (label != nullptr) {
+                return sentence.append(label).append(member_text(fact, "value"));
+            }
+        }
+    }
+    return sentence;
+}
+
+bool was_booked_before(const boost::json::object& result, const TradeRow& trade) {
+    for (const auto& fact : objects_at(result, "/facts")) {
+        if (member_text(fact, "name") == "used_by") {
+            return member_text(fact, "value") == trade.asset;
+        }
+    }
+    return false;
+}
+
+}  // namespace
+
+Result<client::UnsignedTransaction> TradeBatches::build(const Batch& batch) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context_.profile());
+    client::TransactionBuilder builder(profile->chain, signers_.front());
+    builder.ledger_time(context_.ledger_time());
+    for (const std::string& signer : signers_) {
+        builder.cosigner(signer);
+    }
+    for (const TradeRow* trade : batch) {
+        wire::Operation operation;
+        wire::TradeOwnership& sale = *operation.mutable_trade_ownership();
+        sale.set_asset(trade->asset);
+        sale.set_seller(trade->seller);
+        sale.set_buyer(trade->buyer);
+        sale.mutable_price()->set_currency(trade->price.currency);
+        sale.mutable_price()->set_amount(trade->price.amount.encode());
+        sale.set_client_reference(trade->reference);
+        builder.add(std::move(operation));
+    }
+    return builder.build();
+}
+
+Result<SigningKeys> TradeBatches::keys(bool with_sender) {
+    SigningKeys all;
+    for (const std::string& signer : std::set(signers_.begin(), signers_.end())) {
+        if (with_sender || signer != signers_.front()) {
+            SANQUAN_TRY_ASSIGN(const auto held, keys_of_(signer));
+            all.insert(all.end(), held.begin(), held.end());
+        }
+    }
+    return all;
+}
+
+Status TradeBatches::read_receipt(const boost::json::object& answer, const Batch& batch,
+                                  TradeStatus accepted) {
+    const auto results = objects_at(answer, "/receipt/results");
+    if (results.size() != batch.size()) {
+        return fail(Code::kBadAnswer, "the receipt does not have one result per row");
+    }
+    for (std::size_t i = 0; i < batch.size(); ++i) {
+        const std::string code = member_text(results[i], "code");
+        if (code == "OK") {
+            batch[i]->mark(accepted);
+        } else if (code == text(Code::kReferenceUsed) && was_booked_before(results[i], *batch[i])) {
+            batch[i]->mark(
+                TradeStatus::kAlreadyDone,
+                context_.say(
+                    "this reference already sold this asset; parties and price were not compared",
+                    "该编号已用于出售此资产；未核对买卖双方及价格"));
+            batch[i]->transaction.clear();
+        } else {
+            batch[i]->mark(TradeStatus::kRefused, refusal_sentence(context_, results[i]), code);
+        }
+    }
+    return {};
+}
+
+Status TradeBatches::dry_run(const Batch& batch) {
+    SANQUAN_TRY_ASSIGN(const auto transaction, build(batch));
+    // SECURITY: without the sender's signature, the node cannot submit what was only tried.
+    SANQUAN_TRY_ASSIGN(const auto cosigning, keys(/*with_sender=*/false));
+    boost::json::array signatures;
+    for (const SigningKey* key : cosigning) {
+        signatures.push_back(
+            {{"key_id", key->id().hex()}, {"signature", to_hex(key->sign(transaction.message))}});
+    }
+    const boost::json::object request{{"body", to_hex(transaction.body)},
+                                      {"signatures", std::move(signatures)}};
+    const auto ask = [&] { return ledger_.post("/v1/transactions:dry-run", request); };
+    SANQUAN_TRY_ASSIGN(const auto answer, ask_patiently(ask));
+    return read_receipt(answer, batch, TradeStatus::kReady);
+}
+
+Status TradeBatches::check(std::vector<TradeRow>& trades) {
+    Progress progress(context_, context_.say("Checking rows", "逐行检查"));
+    // A dry run sees the rows of its own batch, but not these sales of earlier ones.
+    std::set<std::string> unseen;
+    for (const Batch& batch : batches_of(
+             trades, [](const TradeRow& trade) { return trade.status == TradeStatus::kNotSent; })) {
+        progress.update(rows_reached(batch, trades));
+        SANQUAN_TRY(dry_run(batch));
+        for (TradeRow* trade : batch) {
+            const bool is_settled = trade->status == TradeStatus::kAlreadyDone ||
+                                    trade->code == text(Code::kReferenceUsed);
+            const bool may_be_paid =
+                !unseen.empty() && trade->code == text(Code::kInsufficientFunds);
+            if (!is_settled && (may_be_paid || unseen.contains(trade->asset))) {
+                trade->mark(
+                    TradeStatus::kDepends,
+                    context_.say(
+                        "it depends on an earlier batch, so the ledger decides when it is sent",
+                        "取决于之前批次的结果，发送时由账本判定"));
+                unseen.insert(trade->asset);
+            }
+        }
+        for (const TradeRow* trade : batch) {
+            if (trade->is_to_send()) {
+                unseen.insert(trade->asset);
+            }
+        }
+    }
+    return {};
+}
+
+Status TradeBatches::hold_overtaken(std::vector<TradeRow>& trades) {
+    std::map<std::string, std::size_t> last_booked;  // the row, by asset
+    for (const TradeRow& trade : trades) {
+        if (trade.status == TradeStatus::kAlreadyDone) {
+            last_booked[trade.asset] = trade.number;
+        }
+    }
+    bool held_any = false;
+    for (TradeRow& trade : trades) {
+        const std::size_t booked = last_booked[trade.asset];
+        if (booked > trade.number && trade.is_to_send()) {
+            trade.mark(TradeStatus::kHeld,
+                       context_.say("a later sale of this asset is already booked (row ",
+                                    "该资产排在其后的交易（第 ") +
+                           std::to_string(booked) +
+                           context_.say("); to send this one anyway, give --out-of-order",
+                                        " 行）已入账；如仍要发送本行，请加 --out-of-order"));
+            held_any = true;
+        } else if (booked < trade.number && held_any &&
+                   (trade.is_to_send() || trade.status == TradeStatus::kRefused)) {
+            trade.mark(TradeStatus::kNotSent);
+        }
+    }
+    for (TradeRow& trade : trades) {
+        if (held_any && trade.is_to_send()) {  // the rows below need these in their dry run
+            trade.mark(TradeStatus::kNotSent);
+        }
+    }
+    return check(trades);
+}
+
+Status TradeBatches::submit(const Batch& batch) {
+    SANQUAN_TRY_ASSIGN(const auto built, build(batch));
+    SANQUAN_TRY_ASSIGN(const auto signing, keys(/*with_sender=*/true));
+    SANQUAN_TRY_ASSIGN(const auto transaction, client::sign_transaction(built, signing));
+    const auto answer =
+        ask_patiently([&] { return ledger_.submit(transaction, client::Stage::kFinal); });
+    if (answer || info(answer.error().code).group == CodeGroup::kOperating) {
+        for (TradeRow* trade : batch) {
+            trade->mark(TradeStatus::kUnknown,
+                        context_.say("no receipt arrived; run the same command again",
+                                     "未收到回执；请重新执行同一命令"));
+            trade->transaction = transaction.id.hex();
+        }
+    }
+    if (!answer) {
+        return tl::unexpected(answer.error());
+    }
+    SANQUAN_TRY(read_receipt(answer->body, batch, TradeStatus::kDone));
+    const auto* index = answer->body.if_contains("index");
+    for (std::size_t i = 0; i < batch.size() && index != nullptr && index->is_int64(); ++i) {
+        if (batch[i]->status == TradeStatus::kDone) {
+            batch[i]->id = std::to_string(answer->height) + "." +
+                           std::to_string(index->get_int64()) + "." + std::to_string(i) + ".0";
+        }
+    }
+    return {};
+}
+
+Status TradeBatches::send(std::vector<TradeRow>& trades) {
+    Progress progress(context_, context_.say("Sending rows", "发送中"));
+    for (const Batch& batch :
+         batches_of(trades, [](const TradeRow& trade) { return trade.is_to_send(); })) {
+        progress.update(rows_reached(batch, trades));
+        SANQUAN_TRY(submit(batch));
+    }
+    return {};
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,47 @@
+// Checks and sends the sales of a file, a thousand to a transaction and one transaction after the other.
+#pragma once
+
+#include <boost/json/object.hpp>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "client/cli/shell/signing_keys.h"
+#include "client/cli/trades/trade_rows.h"
+#include "client/lib/ledger_client.h"
+
+namespace sanquan::cli {
+
+class TradeBatches {
+  public:
+    using Batch = std::vector<TradeRow*>;
+
+    // `signers` are ids, the sender first.
+    TradeBatches(Context& context, client::LedgerClient& ledger, std::vector<std::string> signers)
+        : context_(context),
+          ledger_(ledger),
+          signers_(std::move(signers)),
+          keys_of_(signing_keys(context)) {}
+
+    // Dry-runs every kNotSent row.
+    Status check(std::vector<TradeRow>& trades);
+    // Holds back rows that stand above an already booked sale of their asset, and checks the rest without them.
+    Status hold_overtaken(std::vector<TradeRow>& trades);
+    // Stops at the first batch without a receipt, since a later one could overtake it.
+    Status send(std::vector<TradeRow>& trades);
+
+  private:
+    Result<client::UnsignedTransaction> build(const Batch& batch);
+    Result<SigningKeys> keys(bool with_sender);
+    Status dry_run(const Batch& batch);
+    Status submit(const Batch& batch);
+    Status read_receipt(const boost::json::object& answer, const Batch& batch,
+                        TradeStatus accepted);
+
+    Context& context_;
+    client::LedgerClient& ledger_;
+    std::vector<std::string> signers_;
+    SigningKeysOf keys_of_;
+};
+
+}  // namespace sanquan::cli
