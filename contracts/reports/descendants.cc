@@ -68,8 +68,8 @@ struct Earnings {
                 received[{movement.party, row.currency}].add(movement.amount);
             }
         }
-        const auto if_known = [&](bool is_known, const Cell& cell) {
-            return row.is_partial && !is_known ? Cell::hidden() : cell;
+        const auto if_known = [&](const std::string& party) {
+            return row.is_partial && party.empty() ? Cell::hidden() : Cell(party);
         };
         ++trades;
         newest[row.place] = {
@@ -77,11 +77,11 @@ struct Earnings {
             row.time,
             Cell(std::string(word_of(row.kind)), std::string(chinese_of(row.kind))),
             row.asset,
-            if_known(!row.seller.empty(), row.seller),
-            if_known(!row.buyer.empty(), row.buyer),
+            if_known(row.seller),
+            if_known(row.buyer),
             row.currency,
-            if_known(row.amount.has_value(), row.amount.value_or(Amount())),
-            if_known(paid.count > 0, paid.value.to_string())};
+            row.is_partial ? Cell::hidden() : Cell(row.amount.value_or(Amount())),
+            row.hides_split && paid.count == 0 ? Cell::hidden() : Cell(paid.value.to_string())};
         if (newest.size() > rows_max) {
             newest.erase(newest.begin());
         }

@@ -49,8 +49,8 @@ Cell sector_name(const ReadView& state, const std::string& sector) {
 
 Table scope_note() {
     Table table{"scope", "统计范围", {{"note", "说明"}}};
-    table.rows.push_back({Cell("These figures cover only the trades that you may see.",
-                               "本报表仅统计贵机构有权查看的交易。")});
+    table.rows.push_back({Cell("These figures cover only the trades and payments that you may see.",
+                               "本报表仅统计贵机构有权查看的交易和款项。")});
     return table;
 }
 

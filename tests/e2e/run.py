@@ -23,11 +23,12 @@ import mirror_cases
 import parts_cases
 import process_cases
 import refusal_cases
+import report_cases
 import upgrade_cases
 from network import Failure
 
 CASES = [*process_cases.CASES, *refusal_cases.CASES, *fault_cases.CASES, *hostile_cases.CASES, *api_cases.CASES, *mirror_cases.CASES,
-         *notation_cases.CASES,
+         *notation_cases.CASES, *report_cases.CASES,
          *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES, guarantee.guarantees]
 
 

@@ -14,6 +14,7 @@ sanquan_test(unit_party_contracts SOURCES party_table_test.cc record_size_test.c
 sanquan_test(unit_market_contracts SOURCES market_invariants_test.cc market_table_test.cc strangers_test.cc
                      whole_state_test.cc
              DEPENDS sanquan_contract_script LABELS unit)
+sanquan_test(unit_reports SOURCES reports_test.cc DEPENDS sanquan_contract_script LABELS unit)
 sanquan_test(unit_guarantees SOURCES guarantees_test.cc DEPENDS sanquan_contract_script LABELS unit)
 # gcc 12 reports an impossible copy inside std::string's operator+ at -O2 (GCC bug 105651).
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")

@@ -1,0 +1,107 @@
+"""Reports on a running network: members follow the commands that wait for them, and every node tells the same past."""
+
+import json
+import pathlib
+import re
+
+from api_cases import Api
+from guarantees.play import AUDITOR, BANK, DAY, EX, KA, LEADERS, SA, Play, cny, digest, later
+from network import Network, expect
+from openapi import Document
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+
+
+def table(api, who, path, name):
+    answer = api.ask("GET", path, who=who)
+    expect(f"{path}: {answer.body}", answer.status == 200)
+    return next(one["rows"] for one in answer.json()["tables"] if one["name"] == name)
+
+
+def follow(play, api, who, kind):
+    """Runs the command of the one item that waits for `who`."""
+    play.network.agreed()
+    items = table(api, who, "/v1/waiting?within=0", "waiting")
+    expect(f"{kind} waits for {who}: {items}", [item["kind"] for item in items] == [kind])
+    command = items[0]["command"].replace("DIGEST", digest("weather")).replace("TIME", "+5m")
+    play.command(*command.split()[1:], "--as", who)
+
+
+def commands_exist(network):
+    for command in set(re.findall(r'"sanquan ([^"]+)"', (ROOT / "contracts/reports/duties.def").read_text(encoding="utf-8"))):
+        words = command.split()
+        page = network.cli(*words[:2], "--help").stdout
+        expect(f"the help knows `{command}`", f"sanquan {words[0]} {words[1]}" in page
+               and all(word in page.split() for word in words if word.startswith("--")))
+
+
+def present_answers(api, asset):
+    paths = [f"/v1/reports/{name}?" for name in ("market-day", "catalogue", "platforms", "scorecard", "due", "money")]
+    paths += [f"/v1/reports/descendants?asset={asset}&"]
+    paths += [f"{path}format=csv&lang=zh&" for path in paths]
+    paths += ["/v1/assets?", "/v1/market/listings?", "/v1/organisations?"]
+    return {path: api.good("GET", path.rstrip("?&"), who=AUDITOR) for path in paths}
+
+
+def strangers_learn_nothing(api, stranger, asset, height):
+    expect("no trades", not table(api, stranger, "/v1/reports/market-day", "totals")
+           and not table(api, stranger, f"/v1/reports/descendants?asset={asset}", "trades"))
+    expect("no orders, drafts or offers", not table(api, stranger, f"/v1/reports/due?at={height}", "counts"))
+    expect("no balances", table(api, stranger, "/v1/reports/money", "money")[0]["hidden"] == ["held", "escrow", "holders"])
+    api.refused(401, "AUTHENTICATION_REQUIRED", "GET", "/v1/waiting")
+    for query in ("descendants", "due?within=-1", "market-day?top=10001", "money?day=soon"):
+        api.refused(400, "BAD_REQUEST", "GET", f"/v1/reports/{query}", who=stranger)
+    for query in ("descendants?asset=A", "due?party=X-NOBODY", "market-day?sector=S99"):
+        api.refused(404, "NOT_FOUND", "GET", f"/v1/reports/{query}", who=stranger)
+
+
+def reports(bin_dir):
+    """What waits can be done by its command; a past report equals the one of that time, on every node."""
+    with Network(bin_dir, validators=1, kind="demo") as network:
+        network.start()
+        commands_exist(network)
+        play, api = Play(network), Api(network, Document((ROOT / "docs/openapi.yaml").read_text(encoding="utf-8")))
+        owner, seller, buyer = play.member("owner"), play.member("seller"), play.member("buyer", 10_500)
+        asset = play.asset(owner, identifier="weather")
+        listing = play.do(seller, "create_listing", **play.offer(owner, asset, seller, play.operate(owner, asset, seller)))
+        follow(play, api, EX, "approve")
+        play.order(buyer, listing)
+        follow(play, api, seller, "deliver")
+        follow(play, api, buyer, "accept")
+        follow(play, api, seller, "settle")
+        play.do(buyer, "negotiate", listing=listing, message="REQUEST", reference="n", price=cny(400))
+        play.do(BANK, "submit_draft", reference="d", signers=[buyer], expires_ms=later(DAY),
+                operations=[{"redeem_money": {"from": buyer, "money": cny(500), "reference": "r"}}])
+        network.agreed()
+        then, height = present_answers(api, asset), network.height()
+
+        follow(play, api, buyer, "sign")  # erases the buyer's balance
+        follow(play, api, seller, "negotiate")
+        play.do(KA, "freeze", subject=f"asset/{asset}", reason="leak", evidence=digest("leak"), expires_ms=later(600_000))
+        follow(play, api, LEADERS[0], "ratify")
+        stranger = play.member("stranger")
+        network.agreed()
+        for node in network.nodes:
+            api.host, api.port = node.address("client")
+            for path, first in then.items():
+                again = api.good("GET", f"{path}at={first.headers['X-Sanquan-Height']}", who=AUDITOR)
+                expect(f"{path} is as it was:\n{first.body}\n{again.body}", again.body == first.body)
+        [paid] = table(api, owner, f"/v1/reports/descendants?asset={asset}", "received")
+        expect(f"the owner sees her half: {paid}", (paid["party"], paid["amount"]) == (owner, "5000"))
+        [total] = table(api, AUDITOR, "/v1/reports/market-day", "totals")
+        expect(f"one trade: {total}", (total["trades"], total["value"]) == ("1", "10000"))
+        strangers_learn_nothing(api, stranger, asset, height)
+        lost_rights_stay_lost(play, api, height)
+        expect("\n".join(api.problems), not api.problems)
+
+
+def lost_rights_stay_lost(play, api, height):
+    def split():
+        play.network.agreed()
+        return api.good("GET", f"/v1/market/listings?at={height}", who=SA).json()["listings"][0]["terms"].get("split")
+    expect("the sector's authority sees the split", split())
+    play.enact(revoke_role={"organisation": SA, "role": "SECTOR_AUTHORITY", "sector": "S01", "reason": "replaced"})
+    expect("a former authority does not, even at an earlier height", not split())
+
+
+CASES = [reports]

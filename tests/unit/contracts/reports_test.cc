@@ -1,0 +1,195 @@
+// Reports give the figures that docs/REPORTS.md defines. reports.table runs real operations and asks after each step;
+// the cases here supply journal rows.
+#include "contracts/reports/reports.h"
+
+#include <algorithm>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "contracts/core/records.h"
+#include "ledger/codec/state_asset.pb.h"
+#include "ledger/model/state_keys.h"
+#include "tests/support/catch.h"
+#include "tests/unit/contracts/words.h"
+
+namespace sanquan::contracts::testing {
+namespace {
+
+using journal::Kind;
+using journal::Row;
+using journal::Tables;
+using Words = std::vector<std::string>;
+
+// The reader is an auditor, or a stranger who may read nothing.
+Tables report_of(decltype(&reports::due) report, const World& world,
+                 const reports::Options& options = {}, std::vector<Row> rows = {},
+                 bool is_auditor = true) {
+    const auto scan = [&](ByteView prefix, const reports::RecordVisitor& visit) {
+        for (const auto& [key, value] : scan_of(world.state())(prefix, "", 10'000)) {
+            visit(key, value);
+        }
+        return Status();
+    };
+    const auto may = [&](const std::string&) { return is_auditor; };
+    const auto tables = report({world.state(),
+                                scan,
+                                world.context(),
+                                journal::RowList(std::move(rows)),
+                                Height{1},
+                                {"READER", is_auditor, is_auditor, may, may}},
+                               options);
+    REQUIRE(tables.has_value());
+    return *tables;
+}
+
+// Each row's cells in `columns`, joined by colons. A hidden cell is "?".
+Words cells(const Tables& tables, const std::string& name, const Words& columns) {
+    const auto table = std::ranges::find(tables, name, &journal::Table::name);
+    REQUIRE(table != tables.end());
+    Words lines;
+    for (const auto& row : table->rows) {
+        REQUIRE(row.size() == table->columns.size());
+        std::string line;
+        for (const std::string& column : columns) {
+            const auto found = std::ranges::find(table->columns, column, &journal::Column::name);
+            const auto& cell = row.at(static_cast<std::size_t>(found - table->columns.begin()));
+            line.append(":").append(cell.is_hidden ? "?" : cell.text);
+        }
+        lines.push_back(line.substr(1));
+    }
+    return lines;
+}
+
+std::string sorted_list(Words lines) {
+    std::ranges::sort(lines);
+    std::string list;
+    for (const std::string& line : lines) {
+        list.append(",").append(line);
+    }
+    return list.empty() ? "none" : list.substr(1);
+}
+
+Row deal(const char* seller, const char* price, Kind kind = Kind::kSale,
+         const char* sector = "S01") {
+    Row row;
+    row.place.height = Height{1};
+    row.kind = kind;
+    row.sector = sector;
+    row.seller = seller;
+    row.buyer = "US";
+    row.currency = "CNY";
+    row.amount = *Amount::parse(price);
+    return row;
+}
+
+}  // namespace
+
+TEST_CASE("Reports follow the ledger step by step", "[reports]") {
+    Vocabulary words = party_words();
+    // ask due DAYS [PARTY]
+    words.questions["due"] = [](const World& world, const Words& given) {
+        const reports::Options options{.party = given.size() > 1 ? given[1] : "",
+                                       .within_days = std::stoull(given[0])};
+        CHECK(report_of(reports::due, world, options, {}, false)[1].rows.empty());
+        return sorted_list(
+            cells(report_of(reports::due, world, options), "due", {"party", "kind"}));
+    };
+    // ask capped TABLE COLUMN…
+    words.questions["capped"] = [](const World& world, const Words& given) {
+        return sorted_list(cells(report_of(reports::due, world, {.party = "SA1", .top = 1}),
+                                 given[0], Words(given.begin() + 1, given.end())));
+    };
+    // ask REPORT TABLE COLUMN…
+    for (const auto& named : {std::pair("catalogue", &reports::catalogue),
+                              {"platforms", &reports::platforms},
+                              {"scorecard", &reports::scorecard},
+                              {"money", &reports::money}}) {
+        words.questions[named.first] = [named](const World& world, const Words& given) {
+            return sorted_list(cells(report_of(named.second, world), given[0],
+                                     Words(given.begin() + 1, given.end())));
+        };
+    }
+    CHECK_FALSE(
+        run_script(SANQUAN_SOURCE_DIR "/tests/unit/contracts/reports.table", words).empty());
+}
+
+TEST_CASE("The market report counts each completed trade of its period once", "[reports]") {
+    std::vector<Row> rows{deal("A", "7"),
+                          deal("A", "1"),
+                          deal("A", "1"),
+                          deal("A", "1", Kind::kRefusal),
+                          deal("A", "1", Kind::kOrder),
+                          deal("C", "30"),
+                          deal("B", "10", Kind::kSettlement),
+                          deal("B", "20", Kind::kPaidUse),
+                          deal("D", "90", Kind::kSale, "S02")};
+    rows[0].currency = "XTS";
+    rows[1].place.height = Height{2};
+    rows[2].is_partial = true;
+    rows[3].code = Code::kSelfDeal;
+    const World world;
+    const Tables day = report_of(reports::market_day, world, {.top = 2}, rows);
+    CHECK(cells(day, "totals",
+                {"currency", "trades", "sales", "value", "lowest", "median", "highest"}) ==
+          Words{"CNY:4:2:150:10:20:90", "XTS:1:1:7:7:7:7"});
+    CHECK(cells(day, "sectors", {"sector", "value"}) == Words{"S01:60", "S02:90", "S01:7"});
+    CHECK(cells(day, "sellers", {"rank", "party", "value"}) == Words{"1:D:90", "2:B:30", "1:A:7"});
+    CHECK(cells(day, "buyers", {"party", "trades"}) == Words{"US:4", "US:1"});
+    CHECK(cells(day, "refusals", {"code", "refusals"}) == Words{"SELF_DEAL:1"});
+    CHECK(cells(report_of(reports::market_day, world, {.sector = "S02"}, rows), "totals",
+                {"value"}) == Words{"90"});
+}
+
+TEST_CASE("Turnover stays exact beyond the largest amount", "[reports]") {
+    const std::vector<Row> rows(10, deal("A", "170141183460469231731687303715884105727"));
+    CHECK(cells(report_of(reports::market_day, World(), {}, rows), "totals", {"value"}) ==
+          Words{"1701411834604692317316873037158841057270"});
+}
+
+TEST_CASE("A platform's score follows the formula, and strangers do not see it", "[reports]") {
+    World world;
+    world.franchise("S01", "PC", kStart + 1'000);
+    std::vector<Row> rows(4, deal("PC", "1", Kind::kDelivery));
+    for (const Kind kind :
+         {Kind::kSettlement, Kind::kSettlement, Kind::kRefund, Kind::kComplaint}) {
+        rows.push_back(deal("PC", "1", kind));
+    }
+    rows.back().operation = "complain";
+    rows.push_back(deal("PC", "1", Kind::kRefund, "S02"));
+    // 40 × 2/3 + 30 × 3/4
+    CHECK(cells(report_of(reports::scorecard, world, {}, rows), "platforms", {"score"}) ==
+          Words{"49.16"});
+    CHECK(cells(report_of(reports::scorecard, world, {}, rows, false), "platforms",
+                {"platform", "score", "settled"}) == Words{"PC:?:?"});
+}
+
+TEST_CASE("A product that two paths lead to is counted once", "[reports]") {
+    World world;
+    wire::AssetRecord asset;
+    asset.add_owners()->set_organisation("OW1");
+    asset.mutable_owners(0)->set_basis_points(10'000);
+    store(world.state(), keys::asset("A"), asset);
+    std::vector<Row> rows;
+    for (const auto& [code, inputs] : std::map<std::string, Words>{
+             {"B", {"A"}}, {"C", {"A"}}, {"D", {"B", "C"}}, {"E", {"X"}}}) {
+        wire::DerivationRecord made;
+        for (const std::string& input : inputs) {
+            made.add_inputs()->set_asset(input);
+        }
+        store(world.state(), keys::derivation(code), made);
+        store(world.state(), keys::dataset(code), wire::DatasetRecord());
+        Row& row = rows.emplace_back(deal("PC", "100"));
+        row.place.transaction = static_cast<std::uint32_t>(rows.size());
+        row.asset = code;
+        row.movements = {{"OW1", Amount(25)}, {"PC", Amount(75)}, {"US", Amount(100), true}};
+    }
+    rows[2].is_partial = true;
+    const Tables found = report_of(reports::descendants, world, {.asset = "A", .top = 2}, rows);
+    CHECK(cells(found, "products", {"asset", "depth"}) == Words{"B:1", "C:1", "D:2"});
+    CHECK(cells(found, "trades", {"asset", "amount", "received"}) == Words{"C:100:25", "D:?:25"});
+    CHECK(cells(found, "received", {"party", "payments", "amount"}) == Words{"OW1:3:75"});
+}
+
+}  // namespace sanquan::contracts::testing
