@@ -356,6 +356,58 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
         "503": {$ref: "#/components/responses/Problem"}
         "504": {$ref: "#/components/responses/Problem"}
+  /v1/reports/alerts:
+    get:
+      summary: The suspicious trades of a period, for supervisors (docs/ALERTS.md)
+      security: [{challenge: []}, {certificate: []}]
+      parameters:
+        - {$ref: "#/components/parameters/From"}
+        - {$ref: "#/components/parameters/To"}
+        - {$ref: "#/components/parameters/Day"}
+        - {$ref: "#/components/parameters/At"}
+        - {$ref: "#/components/parameters/Zone"}
+        - {$ref: "#/components/parameters/Format"}
+        - {$ref: "#/components/parameters/Lang"}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {name: limit, in: query, description: "Alerts per page; more than 1,000 counts as 1,000", schema: {type: integer, minimum: 1, default: 1000}}
+        - {name: rule, in: query, description: "The rule that raised the alert", schema: {type: string, enum: [return, to-and-fro, mutual, circle, price-jump, price-outlier, concentration, dormant]}}
+        - {name: sector, in: query, description: "The sector that its trades share", schema: {type: string}}
+        - {name: party, in: query, description: "A buyer or seller in its trades", schema: {type: string}}
+        - {name: asset, in: query, description: "The asset that its trades share", schema: {type: string}}
+      responses:
+        "200": {$ref: "#/components/responses/Tables"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
+  /v1/alerts:
+    get:
+      summary: Alerts as a feed; every answer has a cursor to poll with
+      security: [{challenge: []}, {certificate: []}]
+      parameters:
+        - {$ref: "#/components/parameters/From"}
+        - {$ref: "#/components/parameters/Zone"}
+        - {$ref: "#/components/parameters/Lang"}
+        - {name: cursor, in: query, description: "The last next_cursor, or the id of the last alert handled", schema: {type: string}}
+        - {name: limit, in: query, description: "Alerts per page; more than 1,000 counts as 1,000", schema: {type: integer, minimum: 1, default: 1000}}
+        - {name: rule, in: query, description: "The rule that raised the alert", schema: {type: string, enum: [return, to-and-fro, mutual, circle, price-jump, price-outlier, concentration, dormant]}}
+        - {name: sector, in: query, description: "The sector that its trades share", schema: {type: string}}
+        - {name: party, in: query, description: "A buyer or seller in its trades", schema: {type: string}}
+        - {name: asset, in: query, description: "The asset that its trades share", schema: {type: string}}
+      responses:
+        "200": {$ref: "#/components/responses/Tables"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
   /v1/statement:
     get:
       summary: Opening balance, movements and closing balance in each currency

@@ -210,6 +210,7 @@ def read_everything(api, market):
             f"/v1/proofs/checkpoint?at={height - 1}", "/v1/proofs/trust", f"/v1/proofs/consistency?from=1&to={height}",
             "/v1/journal", "/v1/journal?format=csv", f"/v1/statement?party={cast.BUYER}", "/v1/time/2026-01-01",
             "/v1/changes?limit=3", f"/v1/changes?from={height}&types=asset,balance",
+            "/v1/reports/alerts", "/v1/alerts",
             "/v1/status", "/v1/checkpoints", "/v1/genesis", "/v1/genesis?format=binary", "/healthz", "/metrics"):
         api.good("GET", target, **auditor)
     # What strangers may read has the same shape.

@@ -12,6 +12,7 @@ import sys
 import tempfile
 import time
 
+import alert_cases
 import api_cases
 import cli_cases
 import epoch_cases
@@ -28,7 +29,7 @@ import upgrade_cases
 from network import Failure
 
 CASES = [*process_cases.CASES, *refusal_cases.CASES, *fault_cases.CASES, *hostile_cases.CASES, *api_cases.CASES, *mirror_cases.CASES,
-         *notation_cases.CASES, *report_cases.CASES,
+         *notation_cases.CASES, *alert_cases.CASES, *report_cases.CASES,
          *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES, guarantee.guarantees]
 
 

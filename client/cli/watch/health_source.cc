@@ -1,6 +1,7 @@
 // Events about nodes: one when a node's condition changes, including its recovery.
 #include <algorithm>
 
+#include "client/cli/queries/root_comparison.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/watch/sources.h"
 
@@ -16,23 +17,11 @@ struct Condition {
     std::string detail = {};
 };
 
-// Whether the node's root lacks a majority among the nodes at its height.
-bool is_outvoted(const NodeState& node, const std::vector<NodeState>& nodes) {
-    int lead = 0;
-    for (const NodeState& other : nodes) {
-        if (other.answered && other.height == node.height) {
-            lead += other.state_root == node.state_root ? 1 : -1;
-        }
-    }
-    return lead <= 0;
-}
-
-Condition condition_of(const NodeState& node, const std::vector<NodeState>& nodes,
-                       bool is_stalled) {
+Condition condition_of(const NodeState& node, bool is_stalled) {
     if (!node.answered) {
         return {"down", " does not answer.", " 未响应。", node.failure};
     }
-    if (node.diverged || is_outvoted(node, nodes)) {
+    if (node.diverged) {
         return {"diverged", " disagrees with other nodes.", " 与其他节点不一致。", node.divergence};
     }
     if (!node.halted.empty()) {
@@ -67,6 +56,17 @@ boost::json::object health_event(const Context& context, const NodeState& node,
 
 }  // namespace
 
+std::vector<NodeState> load_health(const std::vector<client::NodeAddress>& addresses) {
+    auto nodes = ask_nodes(addresses, client::kConnectTimeout);
+    for (const Disagreement& disagreement : find_disagreements(nodes)) {
+        const auto dissenters = disagreement.dissenters();
+        for (NodeState& node : nodes) {
+            node.diverged = node.diverged || std::ranges::count(dissenters, node.address.name) > 0;
+        }
+    }
+    return nodes;
+}
+
 void note_health(const Context& context, const std::vector<NodeState>& nodes, TimeMs now,
                  WatchState& state) {
     for (const NodeState& node : nodes) {
@@ -91,7 +91,7 @@ void note_health(const Context& context, const std::vector<NodeState>& nodes, Ti
         const bool is_stalled =
             (!has_moved && member_text(known, "condition") == "stalled") ||
             (has_work && now.value >= member_number(known, "since_ms") + kStalledAfterMs);
-        const Condition condition = condition_of(node, nodes, is_stalled);
+        const Condition condition = condition_of(node, is_stalled);
         if (member_text(known, "condition") != condition.word) {
             known["condition"] = condition.word;
             state.outbox.push_back(health_event(context, node, condition, now));

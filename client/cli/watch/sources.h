@@ -1,4 +1,4 @@
-// Turns answers of the nodes into events. Each function adds to the outbox and moves its own cursor.
+// Turns answers of the nodes into events. Each note_ function adds to the outbox and moves its own cursor.
 #pragma once
 
 #include <vector>
@@ -14,6 +14,9 @@ Result<bool> note_alerts(const Context& context, const boost::json::object& answ
 
 // `answer` is /v1/waiting. An item is announced when it appears, and again when it becomes late; kBadAnswer.
 Status note_waiting(const Context& context, const boost::json::object& answer, WatchState& state);
+
+// Asks the nodes. One whose state root differs from the others' counts as diverged, whatever it says.
+std::vector<NodeState> load_health(const std::vector<client::NodeAddress>& addresses);
 
 // Announces each node whose condition has changed.
 void note_health(const Context& context, const std::vector<NodeState>& nodes, TimeMs now,

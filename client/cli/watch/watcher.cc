@@ -41,8 +41,8 @@ class Watcher {
             if (flags_.node_health) {
                 const auto now = std::chrono::system_clock::now().time_since_epoch() /
                                  std::chrono::milliseconds(1);
-                note_health(context_, ask_nodes(nodes, client::kConnectTimeout),
-                            TimeMs{static_cast<std::uint64_t>(now)}, state_);
+                note_health(context_, load_health(nodes), TimeMs{static_cast<std::uint64_t>(now)},
+                            state_);
                 SANQUAN_TRY(deliver_outbox());
             }
             const auto has_more = poll_ledger();

@@ -176,7 +176,7 @@ Result<Answer> alert_feed(const LedgerService& ledger, AlertIndex& index, const 
 void add_alert_routes(Router& router, const RouteContextPtr& context,
                       const std::filesystem::path& index_dir) {
     const auto index = std::make_shared<AlertIndex>(
-        context->ledger, context->history, index_dir.empty() ? index_dir : index_dir / "alerts");
+        context->ledger, context->history, index_dir.empty() ? "" : index_dir.string() + "-alerts");
     const auto handler = [&](auto answer) {
         return member_read(context,
                            [context, index, answer](const Call& call, const Viewer& viewer) {

@@ -2,6 +2,7 @@ sanquan_test(unit_apply_block SOURCES admission_test.cc appeal_test.cc apply_blo
                      registry_test.cc signed_transaction.cc versions_test.cc weight_test.cc
              DEPENDS sanquan_contracts sanquan_sample_genesis LABELS unit)
 sanquan_test(unit_rights SOURCES odrl_test.cc portions_test.cc rights_table_test.cc DEPENDS sanquan_contracts LABELS unit)
+sanquan_test(unit_alerts SOURCES alerts_test.cc DEPENDS sanquan_contracts LABELS unit)
 add_library(sanquan_contract_world STATIC world.cc)
 target_link_libraries(sanquan_contract_world PUBLIC sanquan_contracts sanquan_sample_genesis)
 add_library(sanquan_contract_script STATIC asset_words.cc market_words.cc node_words.cc party_words.cc script.cc world_run.cc)
