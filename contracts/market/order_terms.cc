@@ -8,7 +8,6 @@
 #include "contracts/rights/asset_records.h"
 
 namespace sanquan::contracts {
-namespace {
 
 std::uint64_t longest_acceptance_ms(const ReadView& view, const Context& context,
                                     const std::string& listing) {
@@ -16,8 +15,6 @@ std::uint64_t longest_acceptance_ms(const ReadView& view, const Context& context
     const auto by_seller = load<wire::AcceptanceRecord>(view, keys::acceptance(listing));
     return by_seller ? std::min(by_rule, by_seller->acceptance_ms_max()) : by_rule;
 }
-
-}  // namespace
 
 void store_acceptance_limit(Overlay& overlay, wire::ListingRecord& listing) {
     if (listing.terms().acceptance_ms_max() == 0) {

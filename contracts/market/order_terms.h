@@ -3,12 +3,17 @@
 // The market's contracts call these. Under a rules version without the rule, each passes or does nothing. Pure.
 #pragma once
 
+#include <cstdint>
 #include <string>
 
 #include "contracts/core/contract.h"
 #include "ledger/codec/state_market.pb.h"
 
 namespace sanquan::contracts {
+
+// The longest time from delivery to acceptance that both the listing and the rules allow. Needs kAcceptanceBounded.
+std::uint64_t longest_acceptance_ms(const ReadView& view, const Context& context,
+                                    const std::string& listing);
 
 // Moves the listing's limit into a record of its own, so that old clients can still decode the listing.
 void store_acceptance_limit(Overlay& overlay, wire::ListingRecord& listing);

@@ -261,19 +261,29 @@ bool is_over(const ReadView& view, const Context& context, const std::string& id
     return running_term(view, context, id).until <= context.time.value;
 }
 
+// A licence from an order is always used by citing it, so no rule needs it in the holder's list.
+bool needs_no_place(const ReadView& view, const Context& context, const std::string& id) {
+    return context.has(Change::kLicencesUnlimited) && !load_term(view, id).order().empty();
+}
+
 // Holders are not asked, so those who pass rights on leave room for what an owner grants, and an owner for what a buyer pays
 // for: nobody is kept from the latter by a heap of the former.
 Verdict check_holder_room(const GrantRequest& request, const Context& context,
                           const ReadView& view) {
     const wire::GrantRight& terms = request.terms;
+    if (!request.order.empty() && context.has(Change::kLicencesUnlimited)) {
+        return kPass;
+    }
     const int quarters = !request.order.empty() ? 4 : terms.parent().empty() ? 3 : 2;
     const int most = static_cast<int>(limits::kHolderGrantsMax) * quarters / 4;
     const auto held = load<wire::HolderRecord>(view, keys::right(terms.asset(), terms.holder()));
     if (!held || held->grants_size() < most) {
         return kPass;
     }
-    const auto live = std::count_if(held->grants().begin(), held->grants().end(),
-                                    [&](const auto& id) { return !is_over(view, context, id); });
+    const auto live =
+        std::count_if(held->grants().begin(), held->grants().end(), [&](const auto& id) {
+            return !needs_no_place(view, context, id) && !is_over(view, context, id);
+        });
     return live < most ? kPass
                        : refuse(Code::kHolderGrantLimit, {fact("holder", terms.holder())},
                                 {fact("live_grants_below", static_cast<std::uint64_t>(most))});
@@ -292,6 +302,14 @@ void add_to_holder(const wire::GrantRight& terms, const std::string& id, const C
     auto held = load<wire::HolderRecord>(overlay, key).value_or(wire::HolderRecord());
     if (held.grants_size() >= static_cast<int>(limits::kHolderGrantsMax)) {
         remove_over(*held.mutable_grants(), context, overlay);
+    }
+    if (held.grants_size() >= static_cast<int>(limits::kHolderGrantsMax)) {
+        const auto oldest = std::find_if(
+            held.grants().begin(), held.grants().end(),
+            [&](const std::string& one) { return needs_no_place(overlay, context, one); });
+        if (oldest != held.grants().end()) {
+            held.mutable_grants()->erase(oldest);
+        }
     }
     // A buyer that filled its list between a delivery and the settlement finds the licence in the order and among the
     // asset's grants: else it would keep the seller from the money.

@@ -1,5 +1,9 @@
 #include "contracts/rights/rights_query.h"
 
+#include <algorithm>
+#include <iterator>
+#include <set>
+
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"
@@ -10,6 +14,10 @@
 namespace sanquan::contracts {
 
 namespace {
+
+// BOUND: a holder's page ends with the page of the index on which it reaches one of these.
+constexpr std::size_t kHolderScanMax = 2'048;
+constexpr std::size_t kHolderPageMax = 480;
 
 const std::string kNobody;
 const std::set<std::string> kNoSigners;
@@ -81,11 +89,43 @@ std::optional<AssetRights> rights_on_asset(const ReadView& view, const BlockCont
     return rights;
 }
 
-std::vector<HeldGrant> grants_of_holder(const ReadView& view, const BlockContext& block,
-                                        std::string_view asset, std::string_view holder) {
+HeldGrant describe_grant(const ReadView& view, const BlockContext& block, const std::string& id) {
+    return describe(view, question_context(block), id);
+}
+
+std::optional<HolderPage> grants_of_holder(const ReadView& view, std::string_view asset,
+                                           std::string_view holder,
+                                           std::optional<std::uint32_t> page) {
     const auto held = load<wire::HolderRecord>(view, holder_proof_key(asset, holder));
-    return held ? describe_all(view, question_context(block), held->grants())
-                : std::vector<HeldGrant>();
+    auto index =
+        load<wire::GrantIndexRecord>(view, page ? keys::grants(asset, *page) : keys::grants(asset));
+    if (!held || !index) {
+        return page ? std::nullopt : std::optional(HolderPage());
+    }
+    std::set<std::string> listed(held->grants().begin(), held->grants().end());
+    HolderPage found;
+    for (std::uint32_t older = page ? *page - 1 : index->full_pages();; --older) {
+        for (auto id = index->grants().rbegin(); id != index->grants().rend(); ++id) {
+            ++found.scanned;
+            if (listed.erase(*id) != 0 ? !page : load_term(view, *id).holder() == holder) {
+                found.grants.push_back(*id);
+            }
+        }
+        if (older == 0) {
+            break;
+        }
+        if (found.scanned >= kHolderScanMax || found.grants.size() >= kHolderPageMax) {
+            found.next_page = older;
+            break;
+        }
+        index = load_existing<wire::GrantIndexRecord>(view, keys::grants(asset, older));
+    }
+    if (!page) {
+        std::copy_if(held->grants().rbegin(), held->grants().rend(),
+                     std::back_inserter(found.grants),
+                     [&](const std::string& id) { return listed.contains(id); });
+    }
+    return found;
 }
 
 Bytes holder_proof_key(std::string_view asset, std::string_view holder) {

@@ -47,11 +47,22 @@ std::optional<AssetRights> rights_on_asset(const ReadView& view, const BlockCont
                                            std::string_view asset,
                                            std::optional<std::uint32_t> page = std::nullopt);
 
-// What one organisation was granted on the asset, newest first; empty when nothing ever was.
-std::vector<HeldGrant> grants_of_holder(const ReadView& view, const BlockContext& block,
-                                        std::string_view asset, std::string_view holder);
+// One grant, which exists, with its state.
+HeldGrant describe_grant(const ReadView& view, const BlockContext& block, const std::string& id);
 
-// The state key whose presence or absence proves the answer of grants_of_holder.
+struct HolderPage {
+    std::vector<std::string> grants;         // newest first
+    std::optional<std::uint32_t> next_page;  // pass it on for older grants
+    std::size_t scanned = 0;                 // grants read, of any holder
+};
+
+// All that one organisation was ever granted on the asset; nothing when there is no such page. The holder's record
+// has a limited size, so the asset's grants are searched too. The first page includes all that the record lists.
+std::optional<HolderPage> grants_of_holder(const ReadView& view, std::string_view asset,
+                                           std::string_view holder,
+                                           std::optional<std::uint32_t> page = std::nullopt);
+
+// The state key whose presence or absence proves whether the holder was ever granted anything.
 Bytes holder_proof_key(std::string_view asset, std::string_view holder);
 
 }  // namespace sanquan::contracts

@@ -115,7 +115,12 @@ bool EventStream::has_ended() {
 asio::awaitable<void> EventStream::run() {
     auto bell = std::make_shared<Bell>(stream_.get_executor());
     const Subscription subscription(*shared_, bell);
-    if (!co_await send(std::string(kHead))) {
+    std::string head(kHead);
+    if (sent_ > start_) {
+        head += ": waiting for blocks after " + std::to_string(sent_.value) +
+                "; this node is only at height " + std::to_string(start_.value) + "\n\n";
+    }
+    if (!co_await send(std::move(head))) {
         co_return;
     }
     std::string told;  // the last alarm

@@ -3,8 +3,6 @@
 #include <boost/json/object.hpp>
 
 #include "contracts/assets/provenance.h"
-#include "contracts/rights/asset_life_cycle.h"
-#include "contracts/rights/standing.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/block.pb.h"
 #include "ledger/codec/canonical.h"
@@ -13,7 +11,10 @@
 #include "ledger/model/state_keys.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/asset_access.h"
+#include "node/gateway/views/effective_status.h"
+#include "node/gateway/views/grant_terms.h"
 #include "node/gateway/views/history_entry.h"
+#include "node/gateway/views/lineage.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/payments.h"
 #include "node/gateway/views/receipt_json.h"
@@ -41,16 +42,18 @@ bool fits(const Call& call, const std::string& code, const wire::AssetRecord& as
     const auto sector = call.parameter("sector");
     const auto region = call.parameter("region");
     const auto owner = call.parameter("owner");
+    const auto content = call.parameter("content");
     const bool owned =
         !owner || std::any_of(asset.owners().begin(), asset.owners().end(),
                               [&](const auto& share) { return share.organisation() == *owner; });
-    return owned && (!sector || sector_of(code) == *sector) &&
-           (!region || region_of(code) == *region);
+    return owned && (!content || to_hex(asset.content()) == *content) &&
+           (!sector || sector_of(code) == *sector) && (!region || region_of(code) == *region);
 }
 
 Result<Answer> list_assets(const RouteContext& context, const Call& call,
                            const MaybeViewer& viewer) {
     SANQUAN_TRY_ASSIGN(const auto status, read_status<wire::AssetStatus>(call));
+    EffectiveStatus effective(context.ledger.chain(), viewer);
     SANQUAN_TRY_ASSIGN(
         auto page,
         read_page(
@@ -65,6 +68,7 @@ Result<Answer> list_assets(const RouteContext& context, const Call& call,
                     return std::optional<json::value>();
                 }
                 json::object entry{{"code", code}, {"asset", to_json(asset)}};
+                effective.add(state, code, asset, entry);
                 const auto dataset = load<wire::DatasetRecord>(state, keys::dataset(code));
                 if (dataset) {
                     entry["title"] = to_json(dataset->dataset().title());
@@ -73,7 +77,9 @@ Result<Answer> list_assets(const RouteContext& context, const Call& call,
                 }
                 return std::optional<json::value>(std::move(entry));
             }));
-    return page_answer("assets", std::move(page));
+    Answer answer = page_answer("assets", std::move(page));
+    answer.work += effective.work();
+    return answer;
 }
 
 // The asset, when the caller may read it at all.
@@ -86,15 +92,6 @@ Result<wire::AssetRecord> readable_asset(const StateSnapshot& state, const std::
     return asset;
 }
 
-// Suspensions lapse and certificates expire without a change to the record.
-std::string effective_status(const StateSnapshot& state, const std::string& code,
-                             wire::AssetRecord asset) {
-    if (contracts::has_lapsed(*state.view, state.time, code, asset)) {
-        contracts::resume(asset);
-    }
-    return wire::AssetStatus_Name(contracts::status_at(asset, state.time));
-}
-
 Result<Answer> show_asset(const RouteContext& context, const Call& call,
                           const MaybeViewer& viewer) {
     const std::string& code = call.value("code");
@@ -105,7 +102,9 @@ Result<Answer> show_asset(const RouteContext& context, const Call& call,
     body["sector"] = std::string(sector_of(code));
     body["region"] = std::string(region_of(code));
     body["asset"] = to_json(asset);
-    body["effective_status"] = effective_status(state, code, asset);
+    EffectiveStatus effective(context.ledger.chain(), viewer);
+    effective.add(state, code, asset, body);
+    effective.add_freeze(state, code, viewer, body);
     const auto dataset = load<wire::DatasetRecord>(state, keys::dataset(code));
     body["dataset"] = dataset ? json::value(to_json(*dataset)) : json::value(json::object());
     return json_answer(stamp_of(state), std::move(body));
@@ -199,7 +198,8 @@ Result<Answer> show_history(const RouteContext& context, const Call& call,
     return answer;
 }
 
-json::object node_json(const contracts::ProvenanceNode& node, bool in_full) {
+json::object node_json(const StateSnapshot& state, const contracts::ProvenanceNode& node,
+                       const MaybeViewer& viewer, bool in_full) {
     json::object object;
     object["code"] = node.asset;
     object["asset"] = to_json(node.record);
@@ -225,6 +225,7 @@ json::object node_json(const contracts::ProvenanceNode& node, bool in_full) {
         if (in_full) {
             entry["grant_record"] = to_json(source.grant_record);
         }
+        add_revenue_terms(state, source.grant, viewer, entry);
         sources.push_back(std::move(entry));
     }
     object["sources"] = std::move(sources);
@@ -235,6 +236,7 @@ json::object node_json(const contracts::ProvenanceNode& node, bool in_full) {
 struct Graph {
     Stamp stamp;
     json::array nodes;
+    double work = 0;
     std::vector<std::pair<std::string, bool>>
         open;  // code, and whether the viewer sees all of it; by node
 };
@@ -249,6 +251,7 @@ Result<Graph> graph_of(const RouteContext& context, const std::string& code,
         return fail(Code::kNotFound, "asset " + code);
     }
     Graph graph;
+    EffectiveStatus effective(context.ledger.chain(), viewer);
     graph.stamp = stamp_of(state);
     for (const auto& node : provenance->nodes) {
         if (!may_list(node.record, viewer)) {
@@ -257,9 +260,11 @@ Result<Graph> graph_of(const RouteContext& context, const std::string& code,
             continue;
         }
         const bool sees_all = sees_asset(state, node.asset, node.record, viewer);
-        graph.nodes.push_back(node_json(node, sees_all));
+        graph.nodes.push_back(node_json(state, node, viewer, sees_all));
+        effective.add(state, node.asset, node.record, graph.nodes.back().as_object());
         graph.open.emplace_back(node.asset, sees_all);
     }
+    graph.work = effective.work();
     return graph;
 }
 
@@ -278,9 +283,16 @@ Result<Answer> show_provenance(const RouteContext& context, const Call& call,
         shown["payments"] = std::move(payments.list);
         shown["payments_left_off"] = payments.left_off;
     }
+    Lineage lineage(context.ledger, *context.history, viewer, graph.stamp.height);
+    for (std::size_t i = 0; i < graph.open.size(); ++i) {
+        lineage.add_trades(graph.open[i].first, graph.nodes[i].as_object());
+    }
     json::object body;
     body["nodes"] = std::move(graph.nodes);
-    return json_answer(graph.stamp, std::move(body));
+    lineage.add_descendants(call.value("code"), body);
+    Answer answer = json_answer(graph.stamp, std::move(body));
+    answer.work = graph.work + lineage.work();
+    return answer;
 }
 
 Result<Answer> show_sale(const RouteContext& context, const std::string& code) {
@@ -301,7 +313,9 @@ void add_asset_routes(Router& router, const RouteContextPtr& context) {
                 return show(*context, call, viewer);
             }));
     };
-    route("/v1/assets", {"sector", "region", "owner", "status", "cursor", "limit"}, &list_assets);
+    route("/v1/assets",
+          {"sector", "region", "owner", "content", "status", "at", "zone", "cursor", "limit"},
+          &list_assets);
     route("/v1/assets/{code}", {}, &show_asset);
     route("/v1/assets/{code}/history", {"only", "cursor", "limit"}, &show_history);
     route("/v1/assets/{code}/provenance", {}, &show_provenance);

@@ -8,6 +8,7 @@
 #include "ledger/model/state_keys.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/asset_access.h"
+#include "node/gateway/views/effective_status.h"
 #include "node/gateway/views/listing.h"
 
 namespace sanquan::node {
@@ -26,7 +27,8 @@ bool sees(const StateSnapshot& state, const Record& record, const std::string& a
 }
 
 // Whoever may list an asset sees what it is offered for, but not how the revenue is split.
-Shown show(const StateSnapshot& state, wire::ListingRecord& listing, const MaybeViewer& viewer) {
+Shown show(const StateSnapshot& state, const wire::ListingRecord& listing,
+           const MaybeViewer& viewer, EffectiveStatus& effective) {
     const std::string& code = listing.terms().asset();
     if (!viewer) {
         const auto asset = load_asset(state, code);
@@ -34,13 +36,21 @@ Shown show(const StateSnapshot& state, wire::ListingRecord& listing, const Maybe
             return std::nullopt;
         }
     }
-    if (!sees(state, listing, code, viewer)) {
-        listing.mutable_terms()->clear_split();
+    json::object shown = to_json(listing);
+    effective.add(state, listing, shown);
+    if (listing.has_terms()) {
+        json::object& terms = shown["terms"].as_object();
+        terms.erase("acceptance_ms_max");  // always 0 in the record, which stores it elsewhere
+        if (!sees(state, listing, code, viewer)) {
+            terms["split"] = json::array();
+            shown["split_hidden"] = true;
+        }
     }
-    return to_json(listing);
+    return shown;
 }
 
-Shown show(const StateSnapshot& state, const wire::OrderRecord& order, const MaybeViewer& viewer) {
+Shown show(const StateSnapshot& state, const wire::OrderRecord& order, const MaybeViewer& viewer,
+           EffectiveStatus& /*effective*/) {
     return sees(state, order, order.asset(), viewer) ? Shown(to_json(order)) : std::nullopt;
 }
 
@@ -51,6 +61,7 @@ Result<Answer> list_records(const RouteContext& context, const Call& call,
                             const MaybeViewer& viewer, const std::string& name,
                             const std::string& prefix, char serial_of, const Fits& fits) {
     SANQUAN_TRY_ASSIGN(const auto status, read_status<decltype(Record().status())>(call));
+    EffectiveStatus effective(context.ledger.chain(), viewer);
     SANQUAN_TRY_ASSIGN(auto page,
                        read_page(context.ledger, call, prefix, given_id(serial_of),
                                  [&](const StateSnapshot& state, const std::string&,
@@ -59,10 +70,12 @@ Result<Answer> list_records(const RouteContext& context, const Call& call,
                                          auto record,
                                          decode<Record>(value, limits::kStateValueBytesMax));
                                      return (!status || record.status() == *status) && fits(record)
-                                                ? show(state, record, viewer)
+                                                ? show(state, record, viewer, effective)
                                                 : Shown();
                                  }));
-    return page_answer(name, std::move(page));
+    Answer answer = page_answer(name, std::move(page));
+    answer.work += effective.work();
+    return answer;
 }
 
 Result<Answer> list_listings(const RouteContext& context, const Call& call,
@@ -75,9 +88,12 @@ Result<Answer> list_listings(const RouteContext& context, const Call& call,
 
 Result<Answer> list_orders(const RouteContext& context, const Call& call, const Viewer& viewer) {
     const auto asset = call.parameter("asset");
+    const auto delivered = call.parameter("delivered");
     return list_records<wire::OrderRecord>(
-        context, call, viewer, "orders", "order/", 'O',
-        [&](const auto& order) { return !asset || order.asset() == *asset; });
+        context, call, viewer, "orders", "order/", 'O', [&](const auto& order) {
+            return (!asset || order.asset() == *asset) &&
+                   (!delivered || to_hex(order.delivered()) == *delivered);
+        });
 }
 
 // One record as {name: {...}}; `closed` is said to those who may not see it.
@@ -90,7 +106,8 @@ Result<Answer> show_record(const RouteContext& context, const Bytes& key, const 
         return fail(Code::kNotFound, key);
     }
     SANQUAN_TRY_ASSIGN(auto record, decode<Record>(*bytes, limits::kStateValueBytesMax));
-    auto shown = show(state, record, viewer);
+    EffectiveStatus effective(context.ledger.chain(), viewer);
+    auto shown = show(state, record, viewer, effective);
     if (!shown) {
         return tl::unexpected(closed);
     }
@@ -102,7 +119,7 @@ Result<Answer> show_record(const RouteContext& context, const Bytes& key, const 
 }  // namespace
 
 void add_market_routes(Router& router, const RouteContextPtr& context) {
-    router.add("GET", "/v1/market/listings", {"sector", "status", "cursor", "limit"},
+    router.add("GET", "/v1/market/listings", {"sector", "status", "at", "zone", "cursor", "limit"},
                public_read(context, [context](const Call& call, const MaybeViewer& viewer) {
                    return list_listings(*context, call, viewer);
                }));
@@ -112,7 +129,7 @@ void add_market_routes(Router& router, const RouteContextPtr& context) {
                        *context, keys::listing(call.value("id")), viewer, "listing",
                        {Code::kAuthenticationRequired, "the asset of this listing is not open"});
                }));
-    router.add("GET", "/v1/market/orders", {"asset", "status", "cursor", "limit"},
+    router.add("GET", "/v1/market/orders", {"asset", "delivered", "status", "cursor", "limit"},
                member_read(context, [context](const Call& call, const Viewer& viewer) {
                    return list_orders(*context, call, viewer);
                }));

@@ -16,6 +16,7 @@
 #include "ledger/state/read_cache.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/asset_access.h"
+#include "node/gateway/views/grant_terms.h"
 #include "node/gateway/views/listing.h"
 
 namespace sanquan::node {
@@ -25,6 +26,7 @@ namespace json = boost::json;
 
 constexpr std::size_t kRolesShownMax = 2'000;
 constexpr std::size_t kCurrenciesMax = 1'000;
+constexpr double kGrantsScannedPerToken = 500;
 
 std::string decimal(const Bytes& amount) {
     const auto value = Amount::decode(amount);
@@ -163,9 +165,11 @@ class NotingView final : public ReadView {
   public:
     explicit NotingView(const ReadView& below) : below_(below) {}
     [[nodiscard]] std::optional<Bytes> get(ByteView key) const override {
-        keys_.emplace(key);
+        note(key);
         return below_.get(key);
     }
+    void note(ByteView key) const { keys_.emplace(key); }
+    [[nodiscard]] const ReadView& unnoted() const { return below_; }
     [[nodiscard]] const std::set<Bytes>& keys() const { return keys_; }
 
   private:
@@ -175,6 +179,7 @@ class NotingView final : public ReadView {
 
 struct RightsQuestion {
     const Call& call;
+    const StateSnapshot& now;
     const Viewer& viewer;
     bool sees_all;
     std::string asset;
@@ -182,20 +187,38 @@ struct RightsQuestion {
 };
 
 // Fills `body` with the grants that the caller may see, in the state of `view` and `block`.
-Status answer_rights(const RightsQuestion& question, const ReadView& view,
-                     const contracts::BlockContext& block, json::object& body) {
+// Returns how many grants a search by holder has read.
+Result<std::size_t> answer_rights(const RightsQuestion& question, const NotingView& view,
+                                  const contracts::BlockContext& block, json::object& body) {
     json::array grants;
+    const auto add = [&](const contracts::HeldGrant& grant) {
+        json::object shown = grant_json(grant);
+        add_revenue_terms(question.now, grant.id, question.viewer, shown);
+        if (shown.contains("owners_basis_points")) {
+            view.note(keys::revenue(grant.id));
+        }
+        grants.push_back(std::move(shown));
+    };
+    std::size_t scanned = 0;
     SANQUAN_TRY_ASSIGN(const auto page, read_page_number(question.call));
     if (!question.holder.empty()) {
-        if (page) {
-            return tl::unexpected(bad_cursor());  // a holder's grants are one page
+        // SECURITY: the search reads other holders' grants, whose keys must stay out of the answer.
+        const auto held =
+            contracts::grants_of_holder(view.unnoted(), question.asset, question.holder, page);
+        if (!held) {
+            return tl::unexpected(bad_cursor());
         }
+        scanned = held->scanned;
         body["holder"] = question.holder;
-        for (const auto& grant :
-             contracts::grants_of_holder(view, block, question.asset, question.holder)) {
-            grants.push_back(grant_json(grant));
+        for (const std::string& id : held->grants) {
+            add(contracts::describe_grant(view, block, id));
         }
-        body["proof_key"] = contracts::holder_proof_key(question.asset, question.holder);
+        const Bytes key = contracts::holder_proof_key(question.asset, question.holder);
+        view.note(key);
+        body["proof_key"] = key;
+        if (held->next_page) {
+            body["next_cursor"] = std::to_string(*held->next_page);
+        }
     } else {
         const auto rights = contracts::rights_on_asset(view, block, question.asset, page);
         if (!rights) {
@@ -204,7 +227,7 @@ Status answer_rights(const RightsQuestion& question, const ReadView& view,
         }
         for (const auto& grant : rights->grants) {
             if (question.sees_all || names(grant.record, question.viewer.organisation)) {
-                grants.push_back(grant_json(grant));
+                add(grant);
             }
         }
         body["state"] = text(rights->state);
@@ -217,7 +240,7 @@ Status answer_rights(const RightsQuestion& question, const ReadView& view,
         }
     }
     body["grants"] = std::move(grants);
-    return {};
+    return scanned;
 }
 
 // The state that ?at= asks about, or `now`.
@@ -233,7 +256,11 @@ Result<PastState> read_state(const RouteContext& context, const Call& call,
 
 Result<Answer> show_rights(const RouteContext& context, const Call& call, const Viewer& viewer) {
     const StateSnapshot now = context.ledger.state();
-    RightsQuestion question{call, viewer, false, call.parameter("asset").value_or(""),
+    RightsQuestion question{call,
+                            now,
+                            viewer,
+                            false,
+                            call.parameter("asset").value_or(""),
                             call.parameter("holder").value_or("")};
     SANQUAN_TRY_ASSIGN(const auto asset, load_asset(now, question.asset));
     question.sees_all = sees_asset(now, question.asset, asset, viewer);
@@ -250,11 +277,11 @@ Result<Answer> show_rights(const RouteContext& context, const Call& call, const 
     json::object body;
     body["asset"] = question.asset;
     body["at"] = std::to_string(state.height.value);
-    const Status answered = answer_rights(
+    const auto scanned = answer_rights(
         question, view,
         contracts::block_on(*now.view, context.ledger.chain(), state.height, state.time), body);
     SANQUAN_TRY(past.complete());  // else what could not be read might pass for "no such asset"
-    SANQUAN_TRY(answered);
+    SANQUAN_TRY(scanned);
     json::array facts;
     if (question.sees_all || !question.holder.empty()) {  // else keys would name others' grants
         for (const auto& key : view.keys()) {
@@ -262,7 +289,9 @@ Result<Answer> show_rights(const RouteContext& context, const Call& call, const 
         }
     }
     body["proof_keys"] = std::move(facts);
-    return json_answer(stamp_of(state), std::move(body));
+    Answer answer = json_answer(stamp_of(state), std::move(body));
+    answer.work = static_cast<double>(*scanned) / kGrantsScannedPerToken;
+    return answer;
 }
 
 Result<Answer> list_organisations(const RouteContext& context, const Call& call,
@@ -298,7 +327,7 @@ void add_party_routes(Router& router, const RouteContextPtr& context) {
                        return show(*context, call, viewer);
                    }));
     };
-    open("/v1/organisations", {"cursor", "limit"}, &list_organisations);
+    open("/v1/organisations", {"at", "zone", "cursor", "limit"}, &list_organisations);
     open("/v1/organisations/{id}", {}, &show_organisation);
     open("/v1/supply", {}, &show_supply);
     members("/v1/balances/{organisation}", {}, &show_balances);

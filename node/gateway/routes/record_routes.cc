@@ -5,6 +5,7 @@
 #include "ledger/codec/json_format.h"
 #include "ledger/model/state_record.h"
 #include "node/gateway/routes/routes.h"
+#include "node/gateway/views/grant_terms.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/record_access.h"
 
@@ -13,12 +14,17 @@ namespace {
 
 namespace json = boost::json;
 
-Result<json::value> record_json(const Bytes& key, const Bytes& value) {
+Result<json::value> record_json(const StateSnapshot& state, const Bytes& key, const Bytes& value,
+                                const MaybeViewer& viewer) {
     const auto record = decode_record(key, value);
     if (record == nullptr) {
         return fail(Code::kCorrupt, "record " + key);
     }
-    return json::value(json::object{{"key", key}, {"record", to_json(*record)}});
+    json::object shown{{"key", key}, {"record", to_json(*record)}};
+    if (key.starts_with("grant/")) {
+        add_revenue_terms(state, shape_of(key).id, viewer, shown);
+    }
+    return json::value(std::move(shown));
 }
 
 Result<Answer> show_record(const RouteContext& context, const Bytes& key,
@@ -31,7 +37,7 @@ Result<Answer> show_record(const RouteContext& context, const Bytes& key,
     }
     Page page;
     page.stamp = stamp_of(state);
-    SANQUAN_TRY_ASSIGN(auto shown, record_json(key, *value));
+    SANQUAN_TRY_ASSIGN(auto shown, record_json(state, key, *value, viewer));
     page.items.push_back(std::move(shown));
     return page_answer("records", std::move(page));
 }
@@ -42,21 +48,21 @@ Result<Answer> list_records(const RouteContext& context, const Call& call, const
     if (!viewer) {  // a stranger is told that an account would help, instead of shown nothing
         SANQUAN_TRY(may_read(context.ledger.state(), prefix, viewer));
     }
-    SANQUAN_TRY_ASSIGN(auto page,
-                       read_page(
-                           context.ledger, call, prefix,
-                           [](const std::string& cursor) {
-                               return !cursor.empty() && cursor.size() <= limits::kStateKeyBytesMax;
-                           },
-                           [&](const StateSnapshot& state, const std::string& rest,
-                               const Bytes& value) -> Result<std::optional<json::value>> {
-                               const Bytes key = prefix + rest;
-                               if (!may_read(state, key, viewer)) {
-                                   return std::optional<json::value>();
-                               }
-                               SANQUAN_TRY_ASSIGN(auto shown, record_json(key, value));
-                               return std::optional(std::move(shown));
-                           }));
+    SANQUAN_TRY_ASSIGN(
+        auto page, read_page(
+                       context.ledger, call, prefix,
+                       [](const std::string& cursor) {
+                           return !cursor.empty() && cursor.size() <= limits::kStateKeyBytesMax;
+                       },
+                       [&](const StateSnapshot& state, const std::string& rest,
+                           const Bytes& value) -> Result<std::optional<json::value>> {
+                           const Bytes key = prefix + rest;
+                           if (!may_read(state, key, viewer)) {
+                               return std::optional<json::value>();
+                           }
+                           SANQUAN_TRY_ASSIGN(auto shown, record_json(state, key, value, viewer));
+                           return std::optional(std::move(shown));
+                       }));
     return page_answer("records", std::move(page));
 }
 

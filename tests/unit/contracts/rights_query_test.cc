@@ -5,6 +5,7 @@
 #include "contracts/assets/provenance.h"
 #include "contracts/core/records.h"
 #include "contracts/rights/asset_life_cycle.h"
+#include "contracts/rights/grants.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/state_keys.h"
 #include "tests/support/catch.h"
@@ -125,20 +126,48 @@ TEST_CASE("A stranger's missing key proves that nothing was ever granted",
     World world;
     const std::string asset = certified_asset(world, "d1");
     grant(world, asset, "PC");
-    CHECK(grants_of_holder(world.state(), block_of(world), asset, "PC").size() == 1);
+    CHECK(grants_of_holder(world.state(), asset, "PC")->grants.size() == 1);
     CHECK(exists(world.state(), holder_proof_key(asset, "PC")));
-    CHECK(grants_of_holder(world.state(), block_of(world), asset, "US").empty());
+    CHECK(grants_of_holder(world.state(), asset, "US")->grants.empty());
     CHECK_FALSE(exists(world.state(), holder_proof_key(asset, "US")));
 
     // A revoked grant leaves its key: "once had one" is not "never had one".
     wire::Operation revoke;
     revoke.mutable_revoke_right()->set_grant(
-        grants_of_holder(world.state(), block_of(world), asset, "PC")[0].id);
+        grants_of_holder(world.state(), asset, "PC")->grants[0]);
     revoke.mutable_revoke_right()->set_reason("over");
     run(world, "OW1", revoke);
-    const auto held = grants_of_holder(world.state(), block_of(world), asset, "PC");
+    const auto held = grants_of_holder(world.state(), asset, "PC")->grants;
     REQUIRE(held.size() == 1);
-    CHECK(held[0].state == Code::kGrantRevoked);
+    CHECK(describe_grant(world.state(), block_of(world), held[0]).state == Code::kGrantRevoked);
+}
+
+TEST_CASE("A holder's pages have each grant once, however many its record can list",
+          "[contracts][rights_query]") {
+    World world(GENERATE(kFirstRules, kNewestRules));
+    const std::string asset = certified_asset(world, "d1");
+    const std::string operation = grant(world, asset, "PC");
+    const std::string gift = grant(world, asset, "US", operation);
+    store(world.state(), keys::order("O-1"), wire::OrderRecord());
+    wire::GrantRight licence;
+    licence.set_asset(asset);
+    licence.set_holder("US");
+    licence.set_right(wire::USAGE);
+    licence.set_valid_until_ms(kStart + 50'000);
+    std::multiset<std::string> granted{gift};
+    for (std::uint32_t number = 1; number <= 600; ++number) {
+        granted.insert(write_grant({licence, "PC", number, "O-1"}, world.context(), world.state()));
+    }
+
+    const auto first = grants_of_holder(world.state(), asset, "US").value();
+    CHECK(first.grants.back() == gift);
+    REQUIRE(first.next_page.has_value());
+    const auto second = grants_of_holder(world.state(), asset, "US", first.next_page).value();
+    CHECK_FALSE(second.next_page.has_value());
+    std::multiset<std::string> told(first.grants.begin(), first.grants.end());
+    told.insert(second.grants.begin(), second.grants.end());
+    CHECK(told == granted);
+    CHECK_FALSE(grants_of_holder(world.state(), asset, "US", 0).has_value());
 }
 
 TEST_CASE("Many grants are read page by page, each once", "[contracts][rights_query]") {

@@ -1,0 +1,145 @@
+#include "node/gateway/views/effective_status.h"
+
+#include <optional>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/market/market_rules.h"
+#include "contracts/market/order_terms.h"
+#include "contracts/rights/asset_rules.h"
+#include "contracts/rights/grants.h"
+#include "contracts/rights/rights_query.h"
+#include "contracts/rights/sources.h"
+#include "contracts/rights/standing.h"
+#include "ledger/model/state_keys.h"
+#include "node/gateway/views/record_access.h"
+
+namespace sanquan::node {
+namespace {
+
+constexpr double kRuleReadsPerToken = 500;
+
+// A state that rules can be asked about, and that counts their reads.
+class AskedState final : public ReadView {
+  public:
+    AskedState(const StateSnapshot& state, const Chain& chain, std::size_t& reads)
+        : context(contracts::question_context(
+              contracts::block_on(*state.view, chain, state.height.next(), state.time))),
+          below_(*state.view),
+          reads_(reads) {}
+
+    [[nodiscard]] std::optional<Bytes> get(ByteView key) const override {
+        ++reads_;
+        return below_.get(key);
+    }
+
+    const contracts::Context context;
+
+  private:
+    const ReadView& below_;
+    std::size_t& reads_;
+};
+
+struct Standing {
+    std::string status;
+    Code blocked_by = Code::kOk;
+
+    void write(bool is_member, boost::json::object& shown) const {
+        shown["effective_status"] = status;
+        if (is_member && blocked_by != Code::kOk) {
+            shown["blocked_by"] = text(blocked_by);
+        }
+    }
+};
+
+contracts::Verdict check_usable(const AskedState& state, const std::string& code,
+                                wire::AssetStatus status) {
+    if (contracts::is_certified(status)) {
+        SANQUAN_TRY_PASS(contracts::certified(state, state.context, code));
+        return contracts::sources_granted(state, state.context, code);
+    }
+    return status == wire::ASSET_CANCELLED || status == wire::ASSET_REFUSED
+               ? contracts::kPass
+               : contracts::require_not_frozen(state, state.context, keys::asset(code));
+}
+
+Standing standing_of(const AskedState& state, const std::string& code, wire::AssetRecord asset) {
+    if (contracts::has_lapsed(state, state.context.time, code, asset)) {
+        contracts::resume(asset);
+    }
+    const wire::AssetStatus status = contracts::status_at(asset, state.context.time);
+    const contracts::Verdict verdict = check_usable(state, code, status);
+    if (verdict.passed()) {
+        return {wire::AssetStatus_Name(status)};
+    }
+    const Code reason = verdict.refusal().code;
+    return {reason == Code::kSubjectFrozen ? "ASSET_FROZEN" : "ASSET_BLOCKED", reason};
+}
+
+// The checks of PlaceOrder that no choice of the buyer can satisfy.
+contracts::Verdict check_orderable(const AskedState& state, const wire::ListingRecord& listing) {
+    const contracts::Context& context = state.context;
+    const wire::CreateListing& terms = listing.terms();
+    const std::string& seller = listing.seller();
+    SANQUAN_TRY_PASS(contracts::require_open(state, context, listing));
+    SANQUAN_TRY_PASS(
+        contracts::tradable(state, context, terms.asset(), contracts::purposes_of(terms, "")));
+    SANQUAN_TRY_PASS(contracts::require_impartial_exchange(state, terms, seller));
+    if (terms.split_size() != 0) {
+        SANQUAN_TRY_PASS(contracts::check_owners_paid(state, context, terms, seller));
+    }
+    SANQUAN_TRY_PASS(contracts::require_franchise(state, context, listing.sector(), seller));
+    SANQUAN_TRY_PASS(contracts::require_selling_right(state, context, terms, seller));
+    // The exchange stands in for the buyer, because it is registered and is never the seller.
+    const auto licence = contracts::usage_terms(listing, terms.exchange(), context.time);
+    return contracts::check_grant({licence, seller, 0, "any order"}, context, state);
+}
+
+Standing standing_of(const AskedState& state, const wire::ListingRecord& listing) {
+    const wire::ListingStatus status = listing.status();
+    const bool is_closed = status == wire::DELISTED || status == wire::LISTING_REVOKED;
+    if (!is_closed && state.context.time.value >= listing.terms().valid_until_ms()) {
+        return {"LISTING_EXPIRED"};
+    }
+    const contracts::Verdict verdict =
+        status == wire::LISTED ? check_orderable(state, listing) : contracts::kPass;
+    if (verdict.passed()) {
+        return {wire::ListingStatus_Name(status)};
+    }
+    const Code reason = verdict.refusal().code;
+    const bool is_frozen = reason == Code::kSubjectFrozen || reason == Code::kPartyFrozen;
+    return {is_frozen ? "LISTING_FROZEN" : "LISTING_BLOCKED", reason};
+}
+
+}  // namespace
+
+void EffectiveStatus::add(const StateSnapshot& state, const std::string& code,
+                          const wire::AssetRecord& asset, boost::json::object& shown) {
+    standing_of(AskedState(state, chain_, reads_), code, asset).write(is_member_, shown);
+}
+
+void EffectiveStatus::add(const StateSnapshot& state, const wire::ListingRecord& listing,
+                          boost::json::object& shown) {
+    const AskedState asked(state, chain_, reads_);
+    standing_of(asked, listing).write(is_member_, shown);
+    if (asked.context.has(contracts::Change::kAcceptanceBounded)) {
+        shown["acceptance_ms_max"] =
+            std::to_string(contracts::longest_acceptance_ms(asked, asked.context, listing.id()));
+    }
+}
+
+void EffectiveStatus::add_freeze(const StateSnapshot& state, const std::string& code,
+                                 const MaybeViewer& viewer, boost::json::object& shown) {
+    const AskedState asked(state, chain_, reads_);
+    const auto freeze = contracts::active_freeze(asked, asked.context, keys::asset(code));
+    if (freeze && may_read(state, keys::freeze(keys::asset(code)), viewer)) {
+        shown["freeze"] = {{"by", freeze->by()},
+                           {"reason", freeze->reason()},
+                           {"ratified", freeze->ratified()},
+                           {"until_ms", std::to_string(contracts::freeze_end(*freeze).value)}};
+    }
+}
+
+double EffectiveStatus::work() const { return static_cast<double>(reads_) / kRuleReadsPerToken; }
+
+}  // namespace sanquan::node

@@ -1,0 +1,24 @@
+#include "node/gateway/views/grant_terms.h"
+
+#include "contracts/core/records.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/codec/state_asset.pb.h"
+#include "ledger/model/state_keys.h"
+#include "node/gateway/views/record_access.h"
+
+namespace sanquan::node {
+
+void add_revenue_terms(const StateSnapshot& now, const std::string& grant,
+                       const MaybeViewer& viewer, boost::json::object& shown) {
+    const Bytes key = keys::revenue(grant);
+    const auto terms = contracts::load<wire::RevenueTermsRecord>(*now.view, key);
+    if (!terms || !may_read(now, key, viewer)) {
+        return;
+    }
+    shown["owners_basis_points"] = terms->owners_basis_points();
+    if (terms->has_price_min()) {
+        shown["price_min"] = to_json(terms->price_min());
+    }
+}
+
+}  // namespace sanquan::node

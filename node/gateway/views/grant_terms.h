@@ -1,0 +1,16 @@
+// The owners' share and least price of a grant, which the ledger stores beside the grant's own record.
+#pragma once
+
+#include <boost/json/object.hpp>
+#include <string>
+
+#include "node/gateway/views/viewer.h"
+
+namespace sanquan::node {
+
+// Adds `owners_basis_points` and `price_min` to `shown`, if the grant has them and the viewer may read them.
+// They never change, so the present state also serves questions about the past.
+void add_revenue_terms(const StateSnapshot& now, const std::string& grant,
+                       const MaybeViewer& viewer, boost::json::object& shown);
+
+}  // namespace sanquan::node

@@ -1,0 +1,45 @@
+// The part of a provenance answer that comes from the journal: what was made from an asset, and the trades of each
+// asset in the graph. One object serves one request.
+#pragma once
+
+#include <boost/json/object.hpp>
+#include <cstddef>
+#include <optional>
+#include <string>
+
+#include "contracts/journal/journal.h"
+#include "node/gateway/views/effective_status.h"
+#include "node/gateway/views/visible_journal.h"
+
+namespace sanquan::node {
+
+class Lineage {
+  public:
+    // `to` is the height of the answer's stamp.
+    Lineage(const LedgerService& ledger, const journal::Journal& all, MaybeViewer viewer,
+            Height to);
+
+    // Adds `descendants`, nearest first, and `descendants_left_off`.
+    void add_descendants(const std::string& code, boost::json::object& body);
+    // Adds `trades`, newest first, and `trades_left_off`. An anonymous caller gets neither.
+    void add_trades(const std::string& code, boost::json::object& shown);
+
+    // For Answer::work.
+    [[nodiscard]] double work() const;
+
+  private:
+    boost::json::object product_json(const std::string& code, const wire::AssetRecord& asset);
+
+    const journal::Journal& all_;
+    StateSnapshot now_;
+    MaybeViewer viewer_;
+    Height to_;
+    EffectiveStatus status_;
+    std::optional<VisibleJournal> visible_;
+    std::size_t derivations_ = 0;  // read so far
+    std::size_t trades_ = 0;       // shown so far
+    // The state answers for the sources even where the journal is pruned or still being built.
+    bool has_journal_ = true;
+};
+
+}  // namespace sanquan::node
