@@ -5,6 +5,7 @@
 
 #include "client/cli/network/doctor.h"
 #include "client/cli/network/node_process.h"
+#include "client/cli/queries/root_comparison.h"
 #include "client/cli/shell/program.h"
 #include "client/cli/shell/record_json.h"
 #include "client/lib/transaction_builder.h"
@@ -85,11 +86,10 @@ void check_builds(const States& up, Findings& findings) {
                         {"finish the upgrade", "请完成升级"}});
 }
 
-// Behind, alone, or with another state at the same height.
+// Behind or alone.
 void check_agreement(const States& up, Findings& findings) {
     const auto* newest = *std::max_element(up.begin(), up.end(),
                                            [](auto* a, auto* b) { return a->height < b->height; });
-    std::map<std::uint64_t, const NodeState*> first_at;
     for (const auto* state : up) {
         const std::string& name = state->address.name;
         if (newest->time_ms > state->time_ms + kQuietMs) {
@@ -108,16 +108,19 @@ void check_agreement(const States& up, Findings& findings) {
                                  "node.toml",
                                  "请向其他节点开放其节点间端口，并检查其 node.toml 的 [[peers]]"}});
         }
-        const auto [known, is_first] = first_at.emplace(state->height, state);
-        if (!is_first && known->second->state_root != state->state_root) {
-            const std::string both = known->second->address.name + ", " + name;
-            const std::string height = std::to_string(state->height);
-            findings.push_back(
-                {true,
-                 both,
-                 {"have different states at height " + height, "在高度 " + height + " 的状态不同"},
-                 {"stop each node in turn and run sanquan-node verify-data on it",
-                  "请依次停止两个节点并运行 sanquan-node verify-data"}});
+    }
+}
+
+void check_roots(const std::vector<NodeState>& states, Findings& findings) {
+    for (const Disagreement& disagreement : find_disagreements(states)) {
+        const std::string height = std::to_string(disagreement.height);
+        for (const std::string& name : disagreement.dissenters()) {
+            findings.push_back({true,
+                                name,
+                                {"disagrees with other nodes about the state at height " + height,
+                                 "在高度 " + height + " 的状态与其他节点不一致"},
+                                {"stop it and run sanquan-node verify-data on it",
+                                 "请停止该节点并运行 sanquan-node verify-data"}});
         }
     }
 }
@@ -193,6 +196,7 @@ Findings check_nodes(Context& context, const std::vector<NodeState>& states) {
     }
     check_builds(up, findings);
     check_agreement(up, findings);
+    check_roots(states, findings);
     check_time(up, findings);
     check_clocks(*up.front(), findings);
     return findings;

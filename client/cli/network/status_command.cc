@@ -6,10 +6,13 @@
 #include <charconv>
 #include <iostream>
 #include <mutex>
+#include <set>
 
 #include "client/cli/network/alarm_watch.h"
 #include "client/cli/queries/node_status.h"
+#include "client/cli/queries/root_comparison.h"
 #include "client/cli/shell/command.h"
+#include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
 #include "client/lib/ledger_client.h"
 
@@ -18,7 +21,7 @@ namespace {
 
 namespace json = boost::json;
 
-json::object state_json(const NodeState& state) {
+json::object state_json(const NodeState& state, bool disagrees) {
     return {{"name", state.address.name},
             {"answers", state.answered},
             {"failure", state.failure},
@@ -34,6 +37,7 @@ json::object state_json(const NodeState& state) {
             {"rules_known", state.rules_known},
             {"next_rules", state.next_rules},
             {"next_rules_height", std::to_string(state.next_rules_height)},
+            {"disagrees", disagrees},
             {"diverged", state.diverged},
             {"divergence", state.divergence},
             {"halted", state.halted},
@@ -67,33 +71,59 @@ std::string rules_text(const Context& context, const std::vector<NodeState>& sta
     return text;
 }
 
-// All nodes, or the audit nodes alone; the exit code says whether all are well.
+json::object disagreement_json(const Disagreement& disagreement) {
+    json::object roots;
+    for (const auto& [root, nodes] : disagreement.nodes_by_root) {
+        roots[root] = json::array(nodes.begin(), nodes.end());
+    }
+    return {{"height", std::to_string(disagreement.height)}, {"nodes_by_root", std::move(roots)}};
+}
+
+// Shows all nodes, or the audit nodes alone, but always compares all. The exit code says whether all are well.
 Status status(Context& context, bool audit_only) {
-    SANQUAN_TRY_ASSIGN(auto nodes, context.all_nodes());
+    SANQUAN_TRY_ASSIGN(const auto nodes, context.all_nodes());
+    auto states = ask_nodes(nodes, std::chrono::milliseconds(3'000));
+    json::array disagreements;
+    std::set<std::string> dissenters;
+    std::string comparison;
+    for (const Disagreement& found : find_disagreements(states)) {
+        const auto names = found.dissenters();
+        dissenters.insert(names.begin(), names.end());
+        disagreements.push_back(disagreement_json(found));
+        comparison += disagreement_text(context, found);
+    }
     if (audit_only) {
-        std::erase_if(nodes, [](const auto& node) { return !node.audit; });
+        if (std::ranges::count(states, true, &NodeState::answered) == 1) {
+            comparison = context.say("Only one node answered, so no roots were compared.\n",
+                                     "仅一个节点作答，未比对状态根。\n");
+        }
+        std::erase_if(states, [](const NodeState& state) { return !state.address.audit; });
     }
     json::array list;
     std::vector<std::vector<std::string>> rows = {
         {context.say("node", "节点"), context.say("role", "角色"), context.say("state", "状态"),
          context.say("height", "高度"), context.say("peers", "已连节点"),
          context.say("pool", "待处理"), context.say("state root", "状态根")}};
-    bool well = !nodes.empty();
-    const auto states = ask_nodes(nodes, std::chrono::milliseconds(3'000));
+    bool well = !states.empty() && disagreements.empty();
     for (const auto& state : states) {
         well = well && state.is_well();
-        list.push_back(state_json(state));
-        rows.push_back({state.address.name, state.role,
-                        state_word(context, state, context.say("well", "正常")),
-                        state.answered ? std::to_string(state.height) : "-",
-                        std::to_string(state.peers), std::to_string(state.pool),
-                        state.state_root.substr(0, 16)});
+        const bool disagrees = dissenters.contains(state.address.name);
+        list.push_back(state_json(state, disagrees));
+        rows.push_back(
+            {state.address.name, state.role,
+             disagrees && state.is_well() ? paint(context, 'r', context.say("disagrees", "不一致"))
+                                          : state_word(context, state, context.say("well", "正常")),
+             state.answered ? std::to_string(state.height) : "-", std::to_string(state.peers),
+             std::to_string(state.pool), state.state_root.substr(0, 16)});
     }
-    show(context, {{"nodes", std::move(list)}, {"all_well", well}},
-         nodes.empty()
-             ? context.say("the profile names no audit node: nothing was checked",
-                           "配置中没有审计节点：未作任何检查")
-             : table(context, rows) + rules_text(context, states) + reasons(context, states));
+    show(context,
+         {{"nodes", std::move(list)},
+          {"all_well", well},
+          {"disagreements", std::move(disagreements)}},
+         states.empty() ? context.say("the profile names no audit node: nothing was checked",
+                                      "配置中没有审计节点：未作任何检查")
+                        : table(context, rows) + rules_text(context, states) +
+                              reasons(context, states) + comparison);
     if (!well) {
         context.exit = ExitCode::kFailed;
     }
@@ -116,7 +146,7 @@ std::string event_text(const Context& context, const client::LedgerEvent& event)
     if (transactions != nullptr && transactions->is_array()) {
         for (const auto& transaction : transactions->get_array()) {
             const auto& one = transaction.as_object();
-            text += "\n  " + std::string(one.at("id").as_string()).substr(0, 16);
+            text += "\n  " + std::string(one.at("id").as_string());
             for (const auto& result : one.at("results").as_array()) {
                 const std::string code(result.at("code").as_string());
                 text += "  " + std::string(result.at("rule").as_string()) + " " +
@@ -127,10 +157,26 @@ std::string event_text(const Context& context, const client::LedgerEvent& event)
     return text;
 }
 
+// A position from another network would otherwise mean silence for ever.
+void warn_if_ahead(const Context& context, client::LedgerClient& ledger, std::uint64_t after) {
+    const auto node = ledger.get("/v1/status");
+    if (node && member_number(*node, "height") < after) {
+        std::cerr << context.say("warning: ", "警告：") << visible(member_text(*node, "name"))
+                  << context.say(" is only at height ", " 当前高度仅为 ")
+                  << member_number(*node, "height")
+                  << context.say("; waiting for blocks after ", "；正在等待其高度超过 ") << after
+                  << context.say(". If the network was recreated, use --after 0.\n",
+                                 "。若网络已重建，请使用 --after 0。\n");
+    }
+}
+
 // The blocks of one node, and the alarms of all.
 Status events(Context& context, const EventFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
-    SANQUAN_TRY_ASSIGN(const auto nodes, context.nodes());
+    SANQUAN_TRY_ASSIGN(auto nodes, context.nodes());
+    if (const auto own = own_audit_node(context)) {
+        nodes.insert(nodes.begin(), *own);
+    }
     SANQUAN_TRY_ASSIGN(auto others, context.all_nodes());
     std::erase_if(others, [&](const client::NodeAddress& other) {
         return std::any_of(nodes.begin(), nodes.end(),
@@ -147,6 +193,9 @@ Status events(Context& context, const EventFlags& flags) {
                                print({"alarm", "", {{"alarm", alarm}, {"node", node}}});
                            });
     client::LedgerClient ledger(profile->chain, nodes);
+    if (flags.after.value_or(0) > 0) {
+        warn_if_ahead(context, ledger, *flags.after);
+    }
     std::uint64_t seen = 0;
     return ledger.follow(flags.after, [&](const client::LedgerEvent& event) {
         print(event);

@@ -1,12 +1,18 @@
 // Reading: `sanquan org show | list | balance`, `asset show | list | history | provenance`, `right list`,
 // `market show | list`, `trade show | list`, `draft show | list`, `epoch list`, `record show`.
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <boost/json/array.hpp>
-#include <chrono>
+#include <cstdint>
 #include <iostream>
-#include <thread>
+#include <set>
+#include <vector>
 
+#include "client/cli/queries/answer_text.h"
+#include "client/cli/queries/pages.h"
+#include "client/cli/queries/provenance_command.h"
 #include "client/cli/shell/command.h"
+#include "client/cli/shell/directory.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
 #include "client/lib/ledger_client.h"
@@ -16,8 +22,8 @@ namespace {
 
 namespace json = boost::json;
 
-// While the node builds its index of the history for somebody else it answers at once, with nothing.
-constexpr auto kIndexPause = std::chrono::milliseconds(500);
+// BOUND: a longer list is printed as several tables.
+constexpr std::size_t kListRowsMax = 2'000;
 
 struct QueryFlags {
     std::string first;
@@ -27,6 +33,7 @@ struct QueryFlags {
     std::string as;
     std::string at;
     std::string cursor;
+    std::string format = "tree";
     unsigned limit = 100;
     bool all = false;
 };
@@ -34,50 +41,117 @@ struct QueryFlags {
 Status ask(Context& context, const std::string& as, const std::string& target) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, as));
     SANQUAN_TRY_ASSIGN(const auto answer, ledger.get(target));
-    show(context, answer, pretty_json(answer, 0));
+    show(context, answer, context.json ? "" : answer_text(context, answer));
     return {};
 }
 
-// Walks the pages of a list; each item is shown as one line or paragraph. `target` ends with ? or &.
+// Walks the pages of a list. `target` ends with ? or &.
 Status ask_pages(Context& context, const QueryFlags& flags, const std::string& target,
                  const std::string& list) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
-    std::string cursor = flags.cursor;
-    std::string missing_below;
-    std::size_t shown = 0;
-    do {
-        const std::string page =
-            target + "limit=" + std::to_string(flags.all ? 500 : flags.limit) +
-            (cursor.empty() ? "" : "&cursor=" + client::percent_encode(cursor));
-        SANQUAN_TRY_ASSIGN(const auto answer, ledger.get(page));
-        for (const auto& item : answer.at(list).as_array()) {
-            show(context, item.as_object(), pretty_json(item, 0) + "\n");
-            ++shown;
+    std::vector<json::object> items;
+    const auto print = [&] {
+        std::cout << (items.empty() ? "" : list_text(context, list, items));
+        items.clear();
+    };
+    PageWalk walk{target, list, flags.all ? SIZE_MAX : flags.limit, flags.cursor};
+    const Status walked = walk_pages(context, ledger, walk, [&](const json::object& item) {
+        context.json ? show(context, item, "") : items.push_back(item);
+        if (items.size() == kListRowsMax) {
+            print();
         }
-        cursor = member_text(answer, "next_cursor");
-        missing_below = member_text(answer, "indexed_from");
-        if (flags.all && !cursor.empty() && answer.contains("indexed_to") &&
-            answer.at(list).as_array().empty()) {
-            std::this_thread::sleep_for(kIndexPause);
-        }
-    } while (!cursor.empty() && flags.all);
-    if (!missing_below.empty()) {
+    });
+    print();
+    SANQUAN_TRY(walked);
+    if (!walk.indexed_from.empty()) {
         std::cerr << context.say("this node has no records from blocks below ",
                                  "该节点没有此高度之前的记录：")
-                  << missing_below
+                  << walk.indexed_from
                   << context.say("; ask another with --node\n", "；请用 --node 询问其他节点\n");
     }
-    if (!context.json && shown == 0 && cursor.empty()) {
+    if (!context.json && walk.found == 0) {
         std::cerr << context.say("nothing to show", "没有记录")
                   << (flags.as.empty() ? context.say(" without --as ORG", "（未指定 --as 机构）")
                                        : "")
                   << '\n';
     }
-    if (!cursor.empty()) {
-        std::cerr << context.say("more: --cursor ", "更多：--cursor ") << cursor
+    if (!walk.cursor.empty()) {
+        std::cerr << context.say("more: --cursor ", "更多：--cursor ") << walk.cursor
                   << context.say(", or --all\n", "，或 --all\n");
     }
     return {};
+}
+
+// "name=value&", or nothing for an empty value.
+std::string query_part(const char* name, const std::string& value) {
+    return value.empty() ? std::string() : name + client::percent_encode(value) + "&";
+}
+
+// --at as a height, so that all pages come from one state.
+Result<std::string> height_asked(Context& context, const QueryFlags& flags) {
+    if (flags.at.find_first_not_of("0123456789") == std::string::npos) {
+        return flags.at;
+    }
+    SANQUAN_TRY_ASSIGN(const TimeMs time, parse_time(flags.at, context.zone, DayEdge::kEnd,
+                                                     [&] { return context.ledger_time(); }));
+    std::string utc = clock_text(time, Zone{0}) + "." +
+                      std::to_string(1'000 + time.value % 1'000).substr(1) + "Z";
+    std::ranges::replace(utc, ' ', 'T');
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const auto answer, ledger.get("/v1/time/" + utc));
+    return member_text(answer, "height");
+}
+
+// A holder's grants are always complete. Of everybody's, people get the next page that is not empty.
+Status ask_rights(Context& context, const QueryFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(const std::string at, height_asked(context, flags));
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
+    const std::string question = query_part("holder=", profile->organisation_id(flags.holder)) +
+                                 query_part("at=", at) +
+                                 "asset=" + client::percent_encode(flags.first);
+    json::object whole;
+    json::array grants;
+    std::set<std::string> seen;
+    std::set<std::string> proof_keys;
+    std::string cursor = flags.cursor;
+    {
+        Progress progress(context, context.say("reading grants", "正在读取授权"));
+        do {
+            SANQUAN_TRY_ASSIGN(
+                const auto page,
+                get_page(ledger, "/v1/rights?" + query_part("cursor=", cursor) + question));
+            for (const json::object& grant : member_objects(page, "grants")) {
+                if (seen.insert(member_text(grant, "id")).second) {
+                    grants.push_back(grant);
+                }
+            }
+            for (const json::value& key : page.at("proof_keys").as_array()) {
+                proof_keys.emplace(key.as_string());
+            }
+            whole.insert(page.begin(), page.end());
+            cursor = member_text(page, "next_cursor");
+            progress.update(std::to_string(grants.size()));
+        } while (!cursor.empty() &&
+                 (flags.all || !flags.holder.empty() || (grants.empty() && !context.json)));
+    }
+    whole["grants"] = std::move(grants);
+    whole["proof_keys"] = json::array(proof_keys.begin(), proof_keys.end());
+    whole.stable_erase("next_cursor");
+    std::string text = context.json ? "" : rights_text(context, whole);
+    if (!cursor.empty()) {
+        whole["next_cursor"] = cursor;
+        text += context.say("more: --cursor ", "更多：--cursor ") + visible(cursor) +
+                context.say(", or --all\n", "，或 --all\n");
+    }
+    show(context, whole, text);
+    return {};
+}
+
+void add_at_flag(CLI::App* command, const Context& context, QueryFlags& flags) {
+    command->add_option("--at", flags.at,
+                        context.say("Height, time, or the end of a date (default: now)",
+                                    "高度、时间或某日日终（默认当前）"));
 }
 
 CLI::App* group_of(CLI::App& app, const char* name) { return app.get_subcommand(name); }
@@ -92,6 +166,7 @@ struct Query {
     const char* example;
     Target target;
     const char* list = nullptr;  // member of an answer that comes in pages
+    Status (*run)(Context&, const QueryFlags&) = nullptr;  // instead of showing `target`
 };
 
 void add_page_flags(CLI::App* command, const Context& context, QueryFlags& flags) {
@@ -124,6 +199,9 @@ CLI::App* add_query(CLI::App& app, Context& context, const Query& query,
         add_page_flags(command, context, *flags);
     }
     on_call(command, context, [&context, flags, query]() -> Status {
+        if (query.run != nullptr) {
+            return query.run(context, *flags);
+        }
         SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
         const std::string target = query.target(*flags, *profile);
         return query.list == nullptr ? ask(context, flags->as, target)
@@ -138,6 +216,7 @@ struct List {
     const char* path;    // with the question mark
     const char* member;  // of the answer
     const char* example;
+    bool has_past = false;
     bool by_sector = false;
     bool by_owner = false;
 };
@@ -145,8 +224,13 @@ struct List {
 void add_list(CLI::App& app, Context& context, const List& list) {
     const auto flags = std::make_shared<QueryFlags>();
     auto* command = group_of(app, list.group)->add_subcommand("list", list.about);
+    if (list.has_past) {
+        add_at_flag(command, context, *flags);
+    }
     if (list.by_sector) {
-        command->add_option("--sector", flags->sector, context.say("Only this sector", "仅该行业"));
+        command->add_option(
+            "--sector", flags->sector,
+            context.say("Only this sector (code or name)", "仅该行业（代码或名称）"));
     }
     if (list.by_owner) {
         command->add_option("--owner", flags->owner,
@@ -158,15 +242,13 @@ void add_list(CLI::App& app, Context& context, const List& list) {
         example_footer(context, std::string("sanquan ") + list.group + " list " + list.example));
     on_call(command, context, [&context, flags, list]() -> Status {
         SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
-        const auto filter = [](const char* name, const std::string& value) {
-            return value.empty() ? std::string() : name + client::percent_encode(value) + "&";
-        };
-        return ask_pages(
-            context, *flags,
-            list.path + filter("sector=", flags->sector) +
-                filter("owner=", flags->owner.empty() ? std::string()
-                                                      : profile->organisation_id(flags->owner)),
-            list.member);
+        SANQUAN_TRY_ASSIGN(const std::string sector,
+                           context.directory().sector_code(flags->sector));
+        SANQUAN_TRY_ASSIGN(const std::string at, height_asked(context, *flags));
+        return ask_pages(context, *flags,
+                         list.path + query_part("sector=", sector) + query_part("at=", at) +
+                             query_part("owner=", profile->organisation_id(flags->owner)),
+                         list.member);
     });
 }
 
@@ -205,17 +287,19 @@ void add_lists(CLI::App& app, Context& context) {
          "/v1/drafts?", "drafts", "--as data-exchange"});
     add_list(app, context,
              {"asset", context.say("List the assets in the catalogue", "资产目录"), "/v1/assets?",
-              "assets", "--sector S12 --all --json", true, true});
+              "assets", "--sector S12 --all --json", true, true, true});
     add_list(app, context,
              {"market", context.say("List what is for sale", "在售挂牌"), "/v1/market/listings?",
-              "listings", "--sector S12", true, false});
+              "listings", "--sector S12", true, true});
     add_list(app, context,
              {"org", context.say("List the registered organisations", "机构名册"),
-              "/v1/organisations?", "organisations", "--limit 20"});
-    add_list(app, context,
-             {"trade",
-              context.say("List your orders (auditors see all orders)", "本方订单；审计方可见全部"),
-              "/v1/market/orders?", "orders", "--as data-exchange"});
+              "/v1/organisations?", "organisations", "--limit 20", true});
+    add_list(
+        app, context,
+        {"trade",
+         context.say("List your orders (auditors see all); for sales too, see `sanquan trades`",
+                     "本方订单（审计方可见全部）；全部交易见 `sanquan trades`"),
+         "/v1/market/orders?", "orders", "--as data-exchange"});
 }
 
 // What is asked for by an id alone, at the end of `path`.
@@ -247,6 +331,28 @@ void add_record_queries(CLI::App& app, Context& context) {
                "records"});
 }
 
+void add_provenance_query(CLI::App& app, Context& context) {
+    const auto flags = std::make_shared<QueryFlags>();
+    auto* command =
+        add_query(app, context,
+                  {"asset", "provenance",
+                   context.say("Show an asset's sources, products and payments",
+                               "资产溯源：来源、衍生产品与付款"),
+                   "asset", "530000S0100000001S --as regulator", nullptr, nullptr,
+                   [](Context& caller, const QueryFlags& given) {
+                       return show_provenance(caller, given.first, given.as, given.format);
+                   }},
+                  flags);
+    command->get_option("asset")->description(
+        context.say("Asset code, order, voucher (number or file), or digest of the data",
+                    "资产编码、订单编号、凭证（编号或文件）或数据哈希值"));
+    command
+        ->add_option("--format", flags->format,
+                     context.say("tree, dot (Graphviz), svg or prov (W3C PROV-JSON)",
+                                 "tree（树形）、dot（Graphviz）、svg 或 prov（W3C PROV-JSON）"))
+        ->check(CLI::IsMember({"tree", "dot", "svg", "prov"}));
+}
+
 }  // namespace
 
 void add_query_commands(CLI::App& app, Context& context) {
@@ -263,9 +369,7 @@ void add_query_commands(CLI::App& app, Context& context) {
         app, context,
         {"asset", "history", context.say("List every operation on an asset", "资产的全部操作记录"),
          "asset", "530000S0100000001S --as regulator", asset_path("/history?"), "entries"});
-    add_query(app, context,
-              {"asset", "provenance", context.say("Show an asset's provenance", "资产溯源"),
-               "asset", "530000S0100000001S --json", asset_path("/provenance")});
+    add_provenance_query(app, context);
     add_query(app, context,
               {"asset", "sale",
                context.say("Show what a buyer of the asset would get",
@@ -294,19 +398,11 @@ void add_query_commands(CLI::App& app, Context& context) {
         {"right", "list",
          context.say("Show who may use an asset, now or at a past height",
                      "当前或过去某高度可使用资产的各方"),
-         "asset", "530000S0100000001S --at 120 --as regulator",
-         [](const QueryFlags& flags, const client::Profile& profile) {
-             const std::string holder =
-                 flags.holder.empty() ? "" : profile.organisation_id(flags.holder);
-             return "/v1/rights?asset=" + client::percent_encode(flags.first) +
-                    (holder.empty() ? "" : "&holder=" + client::percent_encode(holder)) +
-                    (flags.at.empty() ? "" : "&at=" + client::percent_encode(flags.at)) +
-                    (flags.cursor.empty() ? "" : "&cursor=" + client::percent_encode(flags.cursor));
-         }},
+         "asset", "530000S0100000001S --at 120 --as regulator", nullptr, nullptr, &ask_rights},
         rights);
     command->add_option("--holder", rights->holder, context.say("Only this holder", "仅该持有方"));
-    command->add_option("--at", rights->at,
-                        context.say("Height (default: now)", "高度（默认当前）"));
+    add_at_flag(command, context, *rights);
+    command->add_flag("--all", rights->all, context.say("Fetch all pages", "获取所有页"));
     command->add_option(
         "--cursor", rights->cursor,
         context.say("next_cursor from the previous response", "上次答复中的 next_cursor"));

@@ -1,0 +1,26 @@
+// Records and lists as people read them, with the states that the rules see instead of the stored ones.
+#pragma once
+
+#include <boost/json/object.hpp>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "client/cli/shell/command.h"
+
+namespace sanquan::cli {
+
+// The state of an asset or a listing, with the code that blocks it: "LISTING_BLOCKED (GRANT_REVOKED)".
+std::string status_text(const Context& context, const boost::json::object& item);
+
+// One record. Whatever blocks an asset or a listing comes first.
+std::string answer_text(const Context& context, boost::json::object answer);
+
+// The records of the API's list `name`: a table where the list has columns, otherwise a paragraph each.
+std::string list_text(const Context& context, std::string_view name,
+                      const std::vector<boost::json::object>& items);
+
+// An answer of /v1/rights.
+std::string rights_text(const Context& context, boost::json::object answer);
+
+}  // namespace sanquan::cli

@@ -1,0 +1,30 @@
+// Reads a list page by page. A node bounds its work per request, so a page may be empty although more records match.
+#pragma once
+
+#include <boost/json/object.hpp>
+#include <cstddef>
+#include <functional>
+#include <string>
+
+#include "client/cli/shell/command.h"
+#include "client/lib/ledger_client.h"
+
+namespace sanquan::cli {
+
+struct PageWalk {
+    std::string target;  // ends with ? or &
+    std::string list;    // the answer's member that holds the records
+    std::size_t wanted = 0;
+    std::string cursor = {};        // where to start; afterwards, where more records follow
+    std::string indexed_from = {};  // afterwards: the node lacks the blocks below this height
+    std::size_t found = 0;
+};
+
+// GET `target`, waiting for a while when the node's rate limit is reached.
+Result<boost::json::object> get_page(client::LedgerClient& ledger, const std::string& target);
+
+// Hands over records until there are `wanted` or the list ends.
+Status walk_pages(const Context& context, client::LedgerClient& ledger, PageWalk& walk,
+                  const std::function<void(const boost::json::object&)>& take);
+
+}  // namespace sanquan::cli
