@@ -10,6 +10,8 @@ namespace {
 
 constexpr double kJournalRowsPerToken = 4'096;
 constexpr double kAssetLookUpsPerToken = 256;
+// So many reads of asset records cost about as much as a walk over the reader's own rows.
+constexpr std::size_t kAssetLookUpsPerWalk = 20'000;
 
 void hide_origin(journal::Row& row) {
     row.hides_origin = true;
@@ -43,6 +45,22 @@ bool has_private_split(const journal::Row& row) {
 
 }  // namespace
 
+// An asset's record can name the reader only after a row of that asset has. If the walk fails, every record is read.
+void VisibleJournal::collect_own_assets() const {
+    std::unordered_set<std::string> assets;
+    const Status walked =
+        all_.walk({.to = now_.height, .party = viewer_.organisation}, [&](const journal::Row& row) {
+            ++rows_;
+            if (row.kind != journal::Kind::kRefusal) {
+                assets.insert(row.asset);
+            }
+            return true;
+        });
+    if (walked) {
+        own_assets_ = std::move(assets);
+    }
+}
+
 bool VisibleJournal::oversees(const std::string& asset) const {
     if (asset.size() != kAssetCodeBytes) {
         return false;
@@ -55,9 +73,15 @@ bool VisibleJournal::oversees(const std::string& asset) const {
     if (sector->second) {
         return true;
     }
+    if (own_assets_ && !own_assets_->contains(asset)) {
+        return false;
+    }
     const auto [known, is_new] = assets_.try_emplace(asset);
     if (is_new) {
         known->second = sees_any_asset(now_, {asset}, viewer_);
+        if (assets_.size() == kAssetLookUpsPerWalk) {
+            collect_own_assets();
+        }
     }
     return known->second;
 }

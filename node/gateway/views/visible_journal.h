@@ -1,8 +1,10 @@
 // The journal as one organisation may see it. One per request.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <unordered_map>
+#include <unordered_set>
 #include <utility>
 
 #include "contracts/journal/journal.h"
@@ -24,12 +26,14 @@ class VisibleJournal final : public journal::Journal {
 
   private:
     [[nodiscard]] bool oversees(const std::string& asset) const;
+    void collect_own_assets() const;
 
     const journal::Journal& all_;
     StateSnapshot now_;
     Viewer viewer_;
     mutable std::unordered_map<std::string, bool> assets_;
     mutable std::unordered_map<std::string, bool> sectors_;
+    mutable std::optional<std::unordered_set<std::string>> own_assets_;
     mutable std::size_t rows_ = 0;
 };
 
