@@ -6,3 +6,4 @@ sanquan_program(bench_consensus SOURCES consensus_bench.cc DEPENDS sanquan_simul
 sanquan_program(bench_ledger SOURCES ledger_bench.cc DEPENDS sanquan_store sanquan_model CLI11::CLI11)
 sanquan_program(bench_invariants SOURCES invariants_bench.cc DEPENDS sanquan_contracts sanquan_store CLI11::CLI11)
 sanquan_program(bench_voucher SOURCES voucher_bench.cc DEPENDS sanquan_voucher CLI11::CLI11)
+sanquan_program(bench_journal SOURCES journal_bench.cc DEPENDS sanquan_gateway)

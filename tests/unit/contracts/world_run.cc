@@ -9,6 +9,7 @@
 #include "ledger/model/fact_names.h"
 #include "ledger/model/state_record.h"
 #include "tests/support/catch.h"
+#include "tests/unit/contracts/journal_check.h"
 #include "tests/unit/contracts/world.h"
 
 namespace sanquan::contracts::testing {
@@ -75,8 +76,9 @@ Ran World::run(const std::string& sender, const std::set<std::string>& signers,
         return {spent.refusal().code, {}, spent.refusal().facts, spent.refusal().would_pass};
     }
     quota.save();
-    overlay_.commit();
     const auto& outcome = std::get<Outcome>(execution.result);
+    check_journal(operation, context, outcome.subject, overlay_);
+    overlay_.commit();
     return {Code::kOk, outcome.subject, outcome.facts, {}};
 }
 

@@ -4,3 +4,4 @@ sanquan_test(unit_gateway SOURCES access_test.cc admission_gate_test.cc certific
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(unit_gateway_test PRIVATE -Wno-mismatched-new-delete)
 endif()
+sanquan_test(unit_journal SOURCES journal_test.cc ../node/state_replay_test.cc DEPENDS sanquan_gateway sanquan_node sanquan_virtual_disk LABELS unit)

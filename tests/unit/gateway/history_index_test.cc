@@ -54,7 +54,7 @@ TEST_CASE("a history index of another chain or ahead of the ledger is built agai
     auto store = std::make_unique<MemoryKvStore>();
     KvBatch batch;
     SECTION("another chain") { batch.put("c", Bytes(32, 'x')); }
-    SECTION("ahead") { batch.put("c", ledger.chain().id.bytes() + "3"); }
+    SECTION("ahead") { batch.put("c", ledger.chain().id.bytes() + "5"); }
     SECTION("an older form") { batch.put("c", ledger.chain().id.bytes()); }
     batch.put("h", Bytes(7, '\0') + Bytes(1, '\x09'));
     batch.put("eX-BUYER" + Bytes(1, '\0') + Bytes(16, '\x05'), "");
@@ -75,7 +75,7 @@ TEST_CASE("a history index that outlived its blocks is built again", "[gateway]"
     ledger.repeat_block(6);
     auto store = std::make_unique<MemoryKvStore>();
     KvBatch batch;
-    batch.put("c", ledger.chain().id.bytes() + "3");
+    batch.put("c", ledger.chain().id.bytes() + "5");
     batch.put("h", Bytes(7, '\0') + Bytes(1, '\x03'));
     batch.put("eX-BUYER" + Bytes(1, '\0') + Bytes(7, '\0') + Bytes(1, '\x02') + Bytes(8, '\0'), "");
     REQUIRE(store->write(batch, /*sync=*/false));

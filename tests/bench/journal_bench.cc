@@ -1,0 +1,91 @@
+// Measures the journal over a million sales in LevelDB: indexing, a day's report, and a member's rows as CSV.
+//
+// Usage: bench_journal [--json] [--small]. The figures leave out HTTP and the look-up of names.
+#include <unistd.h>
+
+#include <chrono>
+#include <filesystem>
+#include <set>
+
+#include "contracts/reports/reports.h"
+#include "node/gateway/views/journal_page.h"
+#include "node/gateway/views/visible_journal.h"
+#include "tests/bench/bench_report.h"
+#include "tests/support/sales_ledger.h"
+
+namespace sanquan::node {
+namespace {
+
+template <typename Work>
+double seconds_of(const Work& work) {
+    const auto start = std::chrono::steady_clock::now();
+    work();
+    return std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
+}
+
+double report_seconds(const SalesLedger& ledger, const HistoryIndex& index) {
+    const StateSnapshot state = ledger.state();
+    const std::string auditor = "X-AUDITOR";
+    const std::set<std::string> signers;
+    const contracts::Context context{ledger.chain(), state.height, state.time,  {}, 0,
+                                     auditor,        signers,      kNewestRules};
+    const VisibleJournal rows(index, state, {auditor, true});
+    const reports::Source source{*state.view, {},        context,
+                                 rows,        Height{1}, {auditor, true, true, {}, {}}};
+    return seconds_of(
+        [&] { SANQUAN_ASSERT(!reports::market_day(source, {}).value().at(0).rows.empty()); });
+}
+
+double csv_rows_per_second(const SalesLedger& ledger, const HistoryIndex& index,
+                           const std::string& member) {
+    Call call;
+    call.query = {{"party", member}, {"format", "csv"}, {"limit", "5000"}};
+    std::size_t count = 0;
+    const double seconds = seconds_of([&] {
+        do {
+            const VisibleJournal rows(index, ledger.state(), {member, false});
+            const Sheet sheet = load_journal_page(ledger, rows, call).value();
+            SANQUAN_ASSERT(table_answer(call, *ledger.state().view, sheet).status == 200);
+            count += sheet.tables[0].rows.size();
+            call.query["cursor"] = sheet.next_cursor;
+        } while (!call.query["cursor"].empty());
+    });
+    return static_cast<double>(count) / seconds;
+}
+
+void measure(const std::filesystem::path& folder, int sales, bool json) {
+    constexpr int kSalesPerBlock = 500;
+    SalesLedger ledger;
+    for (int i = 0; i < sales; i += kSalesPerBlock) {
+        ledger.add_block(kSalesPerBlock, 200, 250'000);
+    }
+    HistoryIndex index(ledger, open_index(folder).value(), folder);
+    const double indexing = seconds_of([&] {
+        while (index.indexed() < ledger.state().height) {
+            SANQUAN_ASSERT(index.follow(std::chrono::milliseconds(100)).has_value());
+        }
+    });
+    bench::print_figure({"sales indexed", sales / indexing, "/s", 0, ""}, json);
+    bench::print_figure(
+        {"market-day over all sales", report_seconds(ledger, index), "s", 1, "target"}, json);
+    bench::print_figure(
+        {"CSV of the broker of all sales", csv_rows_per_second(ledger, index, SalesLedger::kBroker),
+         "rows/s", 100'000, "target"},
+        json);
+    bench::print_figure(
+        {"CSV of a party to 1 % of the sales",
+         csv_rows_per_second(ledger, index, SalesLedger::party(123)), "rows/s", 100'000, "target"},
+        json);
+}
+
+}  // namespace
+}  // namespace sanquan::node
+
+int main(int argc, char** argv) {
+    const std::set<std::string> flags(argv + 1, argv + argc);
+    const auto folder =
+        std::filesystem::temp_directory_path() / ("bench-journal-" + std::to_string(getpid()));
+    sanquan::node::measure(folder, flags.contains("--small") ? 10'000 : 1'000'000,
+                           flags.contains("--json"));
+    std::filesystem::remove_all(folder);
+}

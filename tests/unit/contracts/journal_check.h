@@ -1,0 +1,74 @@
+// Goal: the journal accounts for every operation of every table, to the minor unit, under each rules version.
+// Method: World::run derives the operation's rows, and compares their movements with the balances that really changed.
+#pragma once
+
+#include <set>
+#include <vector>
+
+#include "contracts/core/checks.h"
+#include "contracts/journal/derive.h"
+#include "contracts/journal/row_bytes.h"
+#include "contracts/money/balances.h"
+#include "tests/support/catch.h"
+
+namespace sanquan::contracts::testing {
+
+// The state at the overlay's innermost savepoint.
+class StateBefore final : public ReadView {
+  public:
+    explicit StateBefore(const Overlay& overlay) : overlay_(overlay) {}
+    [[nodiscard]] std::optional<Bytes> get(ByteView key) const override {
+        return overlay_.before(key);
+    }
+
+  private:
+    const Overlay& overlay_;
+};
+
+// `after` holds the writes of a done operation in its innermost savepoint.
+inline void check_journal(const wire::Operation& operation, const Context& context,
+                          const std::string& subject, const Overlay& after) {
+    journal::FinalBlock block{context.height, context.time};
+    journal::BlockTransaction& transaction = block.transactions.emplace_back();
+    transaction.id = context.transaction;
+    transaction.body.set_sender(context.sender);
+    transaction.body.mutable_cosigners()->Add(context.signers.begin(), context.signers.end());
+    *transaction.body.add_operations() = operation;
+    transaction.receipt.add_results()->set_subject(subject);
+    const StateBefore before(after);
+    const auto rows =
+        journal::derive_rows(context.chain, block, before, [](const std::string&) { return true; });
+    REQUIRE(rows);
+
+    Overlay booked(before);
+    std::vector<journal::Row> stored;
+    REQUIRE(journal::walk_encoded(journal::encode_rows(*rows), {.from = {}},
+                                  [&](const journal::Row& row) {
+                                      stored.push_back(row);
+                                      return true;
+                                  }));
+    CHECK((stored == *rows));
+    for (const journal::Row& row : stored) {
+        INFO(row.operation);
+        if (row.kind <= journal::Kind::kVoucher || row.kind == journal::Kind::kNegotiation ||
+            row.kind == journal::Kind::kGrant || row.kind == journal::Kind::kGrantEnd) {
+            CHECK_FALSE((row.asset.empty() || row.seller.empty() || row.buyer.empty()));
+        }
+        for (const journal::Movement& moved : row.movements) {
+            if (moved.is_debit) {
+                debit(booked, moved.party, make_money(row.currency, moved.amount));
+            } else {
+                credit(booked, moved.party, row.currency, moved.amount);
+            }
+        }
+    }
+    std::set<Bytes> touched = after.touched();
+    touched.merge(booked.touched());
+    for (const Bytes& key : touched) {
+        if (key.starts_with("balance/") && booked.get(key) != after.get(key)) {
+            FAIL_CHECK("the journal does not add up to " << key);
+        }
+    }
+}
+
+}  // namespace sanquan::contracts::testing
