@@ -6,6 +6,7 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 
 from epoch_cases import decide, operate
+from journal_cases import check_late_node
 from network import Network, expect, heights_of, on_ledger, wait_for
 
 PROPOSE = ("govern", "upgrade", "--rules", "2", "--as", "leading-group-1")
@@ -94,6 +95,7 @@ def rules_upgrade(bin_dir):
         after = network.submit(3, node=late)
         network.agreed(max(heights_of(answers + after)))
         on_ledger(network, after)
+        check_late_node(network, late, max(heights_of(after)))
         network.cli("verify", voucher)
         stop_and_verify([late, *network.audits])
 
