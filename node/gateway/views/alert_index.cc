@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <utility>
+#include <vector>
 
 #include "ledger/store/memory_kv_store.h"
 
@@ -10,8 +11,9 @@ namespace sanquan::node {
 namespace {
 
 constexpr auto kAlertWait = std::chrono::seconds(2);
-constexpr auto kAlertPoll = std::chrono::seconds(1);
-constexpr std::size_t kTradesPerAdvance = 10'000;
+constexpr auto kAlertPoll = std::chrono::milliseconds(1'000);
+constexpr auto kJournalRetry = std::chrono::milliseconds(50);
+constexpr std::size_t kTradesPerAdvance = 4'096;
 constexpr std::size_t kAlertsPerScan = 256;
 
 Bytes alert_key(const alerts::AlertId& id) {
@@ -99,7 +101,8 @@ void AlertIndex::follow(const std::stop_token& stop) {
         failure_ = has_failed ? std::optional(reached.error()) : std::nullopt;
         changed_.notify_all();
         if (!reached) {
-            changed_.wait_for(lock, stop, kAlertPoll, [] { return false; });
+            changed_.wait_for(lock, stop, has_failed ? kAlertPoll : kJournalRetry,
+                              [] { return false; });
         }
     }
 }
@@ -111,18 +114,20 @@ Result<Height> AlertIndex::advance(Height from, Height to) {
     if (inspected_ && inspected_->height >= from) {
         filter.after = inspected_;
     }
-    Status status;
-    std::size_t rows = 0;
+    // A walk that fails may have skipped rows, and the detector cannot take any back.
+    std::vector<journal::Row> rows;
     SANQUAN_TRY(history_->walk(filter, [&](const journal::Row& row) {
-        status = inspect(row);
-        return status && ++rows < kTradesPerAdvance;
+        rows.push_back(row);
+        return rows.size() < kTradesPerAdvance;
     }));
-    SANQUAN_TRY(status);
+    for (const journal::Row& row : rows) {
+        SANQUAN_TRY(inspect(row));
+    }
     if (!unwritten_.empty()) {
         SANQUAN_TRY(store_->write(unwritten_, /*sync=*/false));
         unwritten_ = {};
     }
-    return rows < kTradesPerAdvance ? to : Height{inspected_->height.value - 1};
+    return rows.size() < kTradesPerAdvance ? to : Height{inspected_->height.value - 1};
 }
 
 Status AlertIndex::inspect(const journal::Row& row) {
