@@ -164,6 +164,7 @@ paths:
         - {name: sector, in: query, schema: {type: string, examples: [S03]}}
         - {name: region, in: query, schema: {type: string}}
         - {name: owner, in: query, schema: {type: string}}
+        - {name: content, in: query, description: the registered digest, schema: {$ref: "#/components/schemas/Hex32"}}
         - {name: status, in: query, schema: {type: string, examples: [ASSET_CERTIFIED]}}
         - {$ref: "#/components/parameters/Cursor"}
         - {$ref: "#/components/parameters/Limit"}
@@ -190,7 +191,9 @@ paths:
                   sector: {type: string}
                   region: {type: string}
                   asset: {type: object, description: AssetRecord}
-                  effective_status: {type: string, description: The status after a lapsed suspension or an expired certificate}
+                  effective_status: {type: string, description: "The status as the rules see it now, which may be ASSET_FROZEN or ASSET_BLOCKED (docs/QUERIES.md)"}
+                  blocked_by: {type: string, description: "For members: the code that stops the asset"}
+                  freeze: {type: object, description: "`by`, `reason`, `ratified` and `until_ms`, for those who may read the freeze"}
                   dataset: {type: object, description: DatasetRecord}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -227,7 +230,7 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/assets/{code}/provenance:
     get:
-      summary: Sources, grants, processing steps and payments back to the first data
+      summary: Sources, products, grants, processing steps and payments
       security: [{}, {challenge: []}, {certificate: []}]
       parameters: [{$ref: "#/components/parameters/AssetCode"}]
       responses:
@@ -239,7 +242,9 @@ paths:
                 type: object
                 required: [nodes, stamp]
                 properties:
-                  nodes: {type: array, items: {type: object, required: [code], properties: {code: {type: string}, open: {type: boolean, description: "false, beside the code alone: the caller may not read this asset"}, asset: {type: object, description: AssetRecord}, title: {type: object}, publisher: {type: string}, derivation: {type: object}, processings: {type: array, items: {type: object}}, processings_left_off: {type: boolean}, not_needed: {type: array, items: {type: object}}, sources: {type: array, items: {type: object}}, sources_left_off: {type: boolean}, payments: {type: array, items: {type: object}}, payments_left_off: {type: boolean}}}}
+                  nodes: {type: array, items: {type: object, required: [code], properties: {code: {type: string}, open: {type: boolean, description: "false, beside the code alone: the caller may not read this asset"}, asset: {type: object, description: AssetRecord}, title: {type: object}, publisher: {type: string}, derivation: {type: object}, processings: {type: array, items: {type: object}}, processings_left_off: {type: boolean}, not_needed: {type: array, items: {type: object}}, sources: {type: array, items: {type: object}}, sources_left_off: {type: boolean}, payments: {type: array, items: {type: object}}, payments_left_off: {type: boolean}, effective_status: {type: string}, blocked_by: {type: string}, trades: {type: array, items: {type: object}, description: "For members: the newest 100 sales, settlements and paid uses, as far as the journal shows them to the caller. Each has `id`, `kind` and `time_ms`, and may have `subject`, `seller`, `buyer`, `price` and `paid`."}, trades_left_off: {type: boolean}}}}
+                  descendants: {type: array, items: {type: object}, description: "Up to 256 products made from the asset, nearest first, with `code`, `asset`, `title`, `derivation`, `effective_status` and `trades` as in `nodes`"}
+                  descendants_left_off: {type: boolean, description: "There are more, or this node's journal is pruned or still being built"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -285,6 +290,7 @@ paths:
       description: |
         The stamp is the state that was read. Every record that the answer rests on is named in `proof_keys`; each can be
         proven to a stranger by /v1/proofs/state?key=&at=, which also proves that a holder was never granted anything.
+        Follow `next_cursor` with `holder` too. docs/QUERIES.md lists how many grants a holder may have.
       parameters:
         - {name: asset, in: query, required: true, schema: {type: string}}
         - {name: holder, in: query, schema: {type: string}}
@@ -667,7 +673,7 @@ paths:
                 type: object
                 required: [listings, stamp]
                 properties:
-                  listings: {type: array, items: {type: object, description: ListingRecord}}
+                  listings: {type: array, items: {type: object, description: "ListingRecord with `effective_status`, `blocked_by` and `acceptance_ms_max` (docs/QUERIES.md), and `split_hidden` when the caller may not see the split"}}
                   next_cursor: {type: string}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -697,6 +703,7 @@ paths:
     get:
       summary: The orders that the caller is a party of, or whose asset it owns or regulates; all of them for auditors
       parameters:
+        - {name: delivered, in: query, description: the delivered digest, schema: {$ref: "#/components/schemas/Hex32"}}
         - {name: asset, in: query, schema: {type: string}}
         - {name: status, in: query, schema: {type: string, examples: [SETTLED]}}
         - {$ref: "#/components/parameters/Cursor"}
@@ -1112,7 +1119,7 @@ paths:
         - {name: Last-Event-ID, in: header, schema: {$ref: "#/components/schemas/Number64"}}
       responses:
         "200":
-          description: An endless stream; a comment line every 15 s keeps it open
+          description: An endless stream; a comment line every 15 s keeps it open. If the cursor is ahead of this node, a first comment names the node's height.
           content: {text/event-stream: {schema: {type: string}}}
           x-events:
             block: {$ref: "#/components/schemas/BlockEvent"}
@@ -1272,7 +1279,7 @@ components:
             type: object
             required: [assets, stamp]
             properties:
-              assets: {type: array, items: {type: object, required: [code, asset], properties: {code: {type: string}, asset: {type: object, description: AssetRecord}, title: {type: object}, catalogue: {type: string}, identifier: {type: string}}}}
+              assets: {type: array, items: {type: object, required: [code, asset], properties: {code: {type: string}, asset: {type: object, description: AssetRecord}, effective_status: {type: string}, blocked_by: {type: string}, title: {type: object}, catalogue: {type: string}, identifier: {type: string}}}}
               next_cursor: {type: string}
               stamp: {$ref: "#/components/schemas/Stamp"}
   schemas:
@@ -1443,6 +1450,8 @@ components:
         grant: {type: object, description: GrantRecord}
         state: {type: string, description: "OK, or the code that says why it cannot be used"}
         effective_until_ms: {type: string, description: "The end of a paid licence that gained time while its use was stopped. Absent otherwise, and while a stop has no end."}
+        owners_basis_points: {type: integer, description: "The owners' share of what is earned under the grant"}
+        price_min: {type: object, description: The least price that the owners have set}
         rests_on: {type: array, items: {type: string}, description: ids of the grants above it}
     Node:
       type: object
