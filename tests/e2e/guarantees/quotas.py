@@ -66,15 +66,19 @@ def nobody_reads_what_is_not_theirs(play):
     owner, asset, listing = offered(play)
     buyer, stranger = play.member("buyer", 50_000), play.member("stranger")
     order = play.order(buyer, listing)
+
+    def voucher():
+        return str(play.network.root / play.unique("voucher"))
+
     for key in (f"balance/{buyer}/CNY", f"balance/{buyer}/CNY/{stranger}", f"escrow/{order}/{stranger}",
                 f"right/{asset}/0/{stranger}", f"bid/T-0/0/{stranger}", f"quota/{buyer}"):
-        done = play.cli("get", f"/v1/proofs/state?key={key}", "--as", stranger, check=False)
+        done = play.cli("prove", "state", key, "-o", voucher(), "--as", stranger, check=False)
         expect(f"{key} is forbidden: {done.stdout}{done.stderr}", "FORBIDDEN" in done.stdout + done.stderr)
         if play.verbose:
             print("      FORBIDDEN")
     for reader, key in ((buyer, f"balance/{buyer}/CNY"), (owner, f"right/{asset}/{stranger}"),
                         (AUDITOR, f"balance/{stranger}/CNY")):
-        play.cli("get", f"/v1/proofs/state?key={key}", "--as", reader)
+        play.cli("prove", "state", key, "-o", voucher(), "--as", reader)
 
 
 def nobody_hides_your_payments(play):
