@@ -6,6 +6,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/rules.h"
 #include "contracts/rights/asset_records.h"
+#include "contracts/rights/content_verdicts.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -58,11 +59,14 @@ TimeMs acceptance_deadline(const ReadView& view, const Context& context,
 
 Verdict check_delivered(const ReadView& view, const Context& context, const std::string& code,
                         const Bytes& delivered) {
+    const Bytes registered = load_asset(view, code).content();
+    if (delivered != registered) {
+        SANQUAN_TRY_PASS(digest_not_banned(view, context, delivered));
+    }
     if (!context.has(Change::kDeliveryIsRegistered) ||
         parameter(view, context, Parameter::kRegisteredContentRequired) == 0) {
         return kPass;
     }
-    const Bytes registered = load_asset(view, code).content();
     const auto record = load<wire::CollectionRecord>(view, keys::collection(code))
                             .value_or(wire::CollectionRecord());
     const auto& batches = record.contents();

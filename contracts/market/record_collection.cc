@@ -31,10 +31,7 @@ Verdict RecordCollectionContract::check(const Preflighted<Operation>& stage, con
                       {fact("operation", "process_asset")});
     }
     // Otherwise a live asset would be another name for any banned or frozen data.
-    wire::AssetRecord batch;
-    batch.set_content(stage.operation.content());
-    SANQUAN_TRY_PASS(content_not_stopped(view, stage.context, kNewcomer, batch));
-    return no_inherited_ban(view, stage.context, kNewcomer, batch);
+    return digest_not_banned(view, stage.context, stage.operation.content());
 }
 
 Outcome RecordCollectionContract::apply(const Checked<Operation>& stage, Overlay& overlay) {

@@ -181,4 +181,11 @@ Verdict verdicts_allow_use(const ReadView& view, const Context& context,
                                    : kPass;
 }
 
+Verdict digest_not_banned(const ReadView& view, const Context& context, const Bytes& digest) {
+    wire::AssetRecord data;
+    data.set_content(digest);
+    SANQUAN_TRY_PASS(content_not_stopped(view, context, kNewcomer, data));
+    return no_inherited_ban(view, context, kNewcomer, data);
+}
+
 }  // namespace sanquan::contracts

@@ -46,4 +46,7 @@ Verdict may_reach(const ReadView& view, const Context& context, std::string_view
 Verdict verdicts_allow_use(const ReadView& view, const Context& context,
                            const wire::GrantRecord& licence);
 
+// Passes unless a verdict stops or bans data that travels without being an asset's registered content.
+Verdict digest_not_banned(const ReadView& view, const Context& context, const Bytes& digest);
+
 }  // namespace sanquan::contracts

@@ -67,6 +67,7 @@ const std::map<std::string, std::size_t> kBytes = {
     {"complaint", kDigest},
     {"consumer", kId},
     {"content", kDigest},
+    {"contents", kDigest},
     {"currency", 3},
     {"decided_by", kId},
     {"declared_by", kId},
@@ -195,6 +196,8 @@ const std::map<std::string, std::size_t> kCounts = {
     {"GrantMandate.assets", 256},
     {"FreezeRecord.ratifications", kVotes},
     {"ContentVerdictsRecord.assets", 16},  // record_verdicts.cc
+    {"CollectionRecord.contents", 32},
+    {"StopsRecord.stops", 64},
     {"AssetRecord.owners", limits::kOwnersMax},
     {"AssetRecord.reviews", 3 + kSectors},
     {"Dataset.keywords", 64},
