@@ -20,6 +20,12 @@ bool buyer_judges_asset(const ReadView& view, const Context& context,
                       sector_of(order.asset()));
 }
 
+TimeMs decision_deadline(const ReadView& view, const Context& context,
+                         const wire::OrderRecord& order) {
+    return add_periods(context.chain.profile, TimeMs{order.acceptance_deadline_ms()},
+                       parameter(view, context, Parameter::kComplaintPeriods));
+}
+
 }  // namespace
 
 Verdict require_usable(const ReadView& view, const Context& context,
@@ -31,6 +37,14 @@ Verdict require_usable(const ReadView& view, const Context& context,
     Verdict verdict = certified(view, context, order.asset());
     if (verdict.refused() && verdict.refusal().code == Code::kAssetEnded) {
         verdict.refusal().would_pass.push_back(fact("operation", "cancel_order"));
+    }
+    // An objection has no end of its own. The seller is paid at last, and the licence waits for the decision.
+    if (verdict.refused() && verdict.refusal().code == Code::kAssetObjected) {
+        const TimeMs deadline = decision_deadline(view, context, order);
+        if (context.time > deadline) {
+            return kPass;
+        }
+        verdict.refusal().would_pass.push_back(fact("block_time after", deadline));
     }
     return verdict;
 }
@@ -54,8 +68,7 @@ std::optional<TimeMs> refundable_after(const ReadView& view, const Context& cont
         return std::nullopt;
     }
     // The seller chose the exchange, so it bears the risk of the exchange's silence.
-    return add_periods(context.chain.profile, TimeMs{order.acceptance_deadline_ms()},
-                       parameter(view, context, Parameter::kComplaintPeriods));
+    return decision_deadline(view, context, order);
 }
 
 }  // namespace sanquan::contracts

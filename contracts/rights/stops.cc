@@ -28,6 +28,11 @@ std::uint64_t postponed(std::uint64_t end, std::uint64_t from, std::uint64_t unt
     return from < end && from < until ? end + std::min(until - from, kUntilDecided - end) : end;
 }
 
+// The term of a licence that was settled late began at the acceptance deadline.
+std::uint64_t term_start(const wire::GrantRecord& licence, const wire::OrderRecord& order) {
+    return std::min(licence.valid_from_ms(), order.acceptance_deadline_ms());
+}
+
 std::uint64_t frozen_until(const ReadView& view, const Context& context, ByteView subject) {
     const auto freeze = active_freeze(view, context, subject);
     return freeze ? freeze_end(*freeze).value : 0;
@@ -126,8 +131,8 @@ std::uint64_t paid_until(const ReadView& view, const Context& context,
     if (!order.has_price()) {
         return end;
     }
-    // The term of a licence that was settled late began at the acceptance deadline. Overlapping stops count once.
-    std::uint64_t counted = std::min(grant.valid_from_ms(), order.acceptance_deadline_ms());
+    // Overlapping stops count once.
+    std::uint64_t counted = term_start(grant, order);
     std::ranges::sort(stops);
     for (const auto& [from, until] : stops) {
         end = postponed(end, std::max(from, counted), until);
@@ -152,7 +157,19 @@ std::uint64_t sold_until(const ReadView& view, std::string_view code,
 void note_settlement(Overlay& overlay, const Context& context, std::string_view grant) {
     const wire::GrantRecord licence = load_term(overlay, grant);
     const std::uint64_t end = paid_until(overlay, context, licence);
-    if (end == licence.valid_until_ms() || end == kUntilDecided) {
+    if (end == licence.valid_until_ms()) {
+        return;
+    }
+    if (end == kUntilDecided) {
+        // At most the whole term remains when the asset's running stop ends.
+        const auto order = load_existing<wire::OrderRecord>(overlay, keys::order(licence.order()));
+        const std::uint64_t term = licence.valid_until_ms() - term_start(licence, order);
+        wire::StopsRecord record = stops_of(overlay, keys::asset(licence.asset()));
+        if (!record.stops().empty()) {
+            wire::UseStop& stop = *record.mutable_stops()->rbegin();
+            stop.set_sold_until_ms(std::max(stop.sold_until_ms(), stop.from_ms() + term));
+            store(overlay, keys::stops(keys::asset(licence.asset())), record);
+        }
         return;
     }
     const Bytes key = keys::grants(licence.asset());
