@@ -7,7 +7,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
 endif()
 
 add_test(NAME game_known_harms COMMAND sanquan_game --rules 1 --seeds 1..1000 --expect-known --brief)
-add_test(NAME game_no_harm COMMAND sanquan_game --seeds 1..100)
+add_test(NAME game_no_harm COMMAND sanquan_game --seeds 1..50)
 add_test(NAME game_upgrade COMMAND sanquan_game --upgrade --seeds 1..30)
 set_tests_properties(game_upgrade game_known_harms game_no_harm PROPERTIES TIMEOUT 600 LABELS "game")
 

@@ -86,13 +86,15 @@ class Shares {
 
     static std::string find_unmet(const Board& board, const Claims& claims) {
         const Payment& payment = claims.payment;
+        // The order has already paid the least price for its licence.
+        const bool is_extra = !board.grant(payment.grant).order().empty();
         // Nobody is rounded down to nothing, as long as the price has a fen for each owner.
         const std::uint64_t least = payment.price >= claims.of_owners.size() ? 1 : 0;
         for (const auto& [party, claim] : claims.of_owners) {
             if (!board.is_honest(party) || party == payment.payer) {
                 continue;
             }
-            if (payment.price < claim.least_price) {
+            if (payment.price < claim.least_price && !is_extra) {
                 return fill("% set a least price of % fen, and % was sold for %.",
                             {party, claim.least_price, payment.asset, payment.price});
             }

@@ -26,6 +26,39 @@ std::set<std::string> goods_of(const Board& board, const std::string& asset) {
     return goods;
 }
 
+// Remembers what each honest buyer saw when it signed its draft.
+class Purchases {
+  public:
+    std::string operator()(const Board& board, const Move& move) {
+        for (const auto& drafted : move.operation.submit_draft().operations()) {
+            if (const auto& sale = drafted.trade_ownership(); board.is_honest(move.sender)) {
+                seen_[{move.sender, sale.client_reference()}] = goods_of(board, sale.asset());
+            }
+        }
+        const auto& sale = move.operation.trade_ownership();
+        const auto seen = seen_.find({move.sender, sale.client_reference()});
+        if (seen != seen_.end() &&
+            !std::ranges::includes(seen->second, goods_of(board, sale.asset()))) {
+            return fill("% paid for %, whose content or grants changed after it signed.",
+                        {sale.buyer(), sale.asset()});
+        }
+        // A buyer cannot be harmed by a grant or a delivery that it signs itself, or by a grant that it holds.
+        const bool is_burden = move.operation.has_grant_right() || move.operation.has_deliver();
+        for (auto& [purchase, goods] : seen_) {
+            if (is_burden && (move.signers.contains(purchase.first) ||
+                              move.operation.grant_right().holder() == purchase.first)) {
+                const auto ids = board.changed(move.operation.has_deliver() ? "order" : "grant");
+                goods.insert(ids.begin(), ids.end());
+            }
+        }
+        return "";
+    }
+
+  private:
+    std::map<std::pair<std::string, std::string>, std::set<std::string>>
+        seen_;  // by buyer and reference
+};
+
 // The asset whose data the move hands to somebody new, if any.
 std::string asset_handed_over(const Board& board, const Move& move) {
     if (const auto order = order_entering(board, wire::DELIVERED)) {
@@ -115,26 +148,7 @@ class Verdicts {
 
 }  // namespace
 
-Check bought_something_else() {
-    return [seen = std::map<std::string, std::set<std::string>>()](
-               const Board& board, const Move& move) mutable -> std::string {
-        if (!board.is_honest(move.sender)) {
-            return "";
-        }
-        for (const auto& drafted : move.operation.submit_draft().operations()) {
-            seen[drafted.trade_ownership().client_reference()] =
-                goods_of(board, drafted.trade_ownership().asset());
-        }
-        const auto& sale = move.operation.trade_ownership();
-        const auto signed_for = seen.find(sale.client_reference());
-        if (signed_for == seen.end() ||
-            std::ranges::includes(signed_for->second, goods_of(board, sale.asset()))) {
-            return "";
-        }
-        return fill("% paid for %, whose content or grants changed after it signed.",
-                    {sale.buyer(), sale.asset()});
-    };
-}
+Check bought_something_else() { return Purchases(); }
 
 Check seller_keeps_right() {
     return [](Board& board, const Move& move) -> std::string {
@@ -170,7 +184,8 @@ Check name_held_hostage() {
             {});
         *claim.operation.mutable_register_asset()->mutable_dataset() =
             move.operation.register_asset().dataset();
-        return board.try_move(claim) != Code::kDuplicateDataset
+        return board.try_move(claim) != Code::kDuplicateDataset ||
+                       board.try_before(claim) != Code::kOk
                    ? ""
                    : fill(
                          "Nobody has certified %, and yet OW1 cannot register its dataset of that "

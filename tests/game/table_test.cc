@@ -10,7 +10,7 @@ namespace sanquan::game {
 
 TEST_CASE("A finding shrinks to a short table that passes", "[game]") {
     const std::string harm =
-        GENERATE("bought-something-else", "paid-time-lost", "company-impersonated");
+        GENERATE("bought-something-else", "voucher-withheld", "company-impersonated");
     Tally tally;
     Game game;
     for (std::uint64_t seed = 1; !game.findings.contains(harm); ++seed) {
