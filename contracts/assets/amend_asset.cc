@@ -22,6 +22,15 @@ wire::AssetRecord with_content(wire::AssetRecord asset, const wire::AmendAsset& 
     return asset;
 }
 
+// Processing number 0 dates the content. Otherwise an old, empty entry could pass for the original of any newer data.
+void date_content(Overlay& overlay, const Context& context, const std::string& code) {
+    if (context.has(Change::kVerdictsFollowContent)) {
+        wire::ProcessingRecord stated;
+        stated.set_time_ms(context.time.value);
+        store(overlay, keys::processing(code, 0), stated);
+    }
+}
+
 Verdict may_state_content(const wire::AmendAsset& operation, const wire::AssetRecord& asset) {
     // What is there changes by steps that say how (ProcessAsset), so that provenance has no gap.
     if (!asset.content().empty()) {
@@ -123,6 +132,7 @@ Outcome AmendAssetContract::apply(const Checked<Operation>& stage, Overlay& over
     }
     if (!operation.content().empty()) {
         asset.set_content(operation.content());
+        date_content(overlay, stage.context, operation.asset());
         inherit_verdicts(overlay, stage.context, kNewcomer, asset);
         asset.set_status(wire::ASSET_CHANGED);
         reopen_reviews(asset, stage.context.time);

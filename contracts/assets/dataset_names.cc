@@ -123,8 +123,9 @@ Verdict check_name_uncertified(const std::string& code, const Context& context,
         !lives_or_may_return(*holder, context)) {
         return kPass;
     }
-    // Owners who register again need not wait for an appeal that only they could make.
+    // Owners who register again need not wait for an appeal that only they could make. Nobody else may waive it for them.
     const bool starts_again = has_ended(holder->record.status()) &&
+                              share_of(holder->record, entry.registered_by()) > 0 &&
                               owner_lines(holder->record) == owner_lines(load_asset(view, code));
     return starts_again ? kPass : name_taken(entry.dataset(), *holder);
 }

@@ -8,9 +8,21 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/sources.h"
+#include "ledger/model/asset_code.h"
 
 namespace sanquan::contracts {
 namespace {
+
+// An authority can register a copy in anybody's name, and that must not take it beyond its sector.
+bool is_own_copy(const ReadView& view, std::string_view code, const wire::AssetRecord& asset,
+                 const wire::AssetVerdict& copy) {
+    if (share_of(asset, copy.owner()) == 0) {
+        return false;
+    }
+    return sector_of(code) == sector_of(copy.asset()) ||
+           share_of(asset, load_existing<wire::DatasetRecord>(view, keys::dataset(copy.asset()))
+                               .registered_by()) > 0;
+}
 
 // The verdicts on the asset's content, without its own and those that spare it.
 std::optional<wire::ContentVerdictsRecord> verdicts_reaching(const ReadView& view,
@@ -28,7 +40,7 @@ std::optional<wire::ContentVerdictsRecord> verdicts_reaching(const ReadView& vie
     const std::uint64_t since = content_since(view, code, asset);
     const auto spares = [&](const wire::AssetVerdict& other) {
         return other.asset() == code ||
-               (since <= other.since_ms() && share_of(asset, other.owner()) == 0);
+               (since <= other.since_ms() && !is_own_copy(view, code, asset, other));
     };
     auto& others = *verdicts->mutable_assets();
     others.erase(std::remove_if(others.begin(), others.end(), spares), others.end());
@@ -86,10 +98,9 @@ Verdict not_banned(std::string_view code, const wire::AssetRecord& asset) {
 
 std::uint64_t content_since(const ReadView& view, std::string_view code,
                             const wire::AssetRecord& asset) {
-    if (asset.processings() > 0) {
-        return load_existing<wire::ProcessingRecord>(view,
-                                                     keys::processing(code, asset.processings()))
-            .time_ms();
+    if (const auto last =
+            load<wire::ProcessingRecord>(view, keys::processing(code, asset.processings()))) {
+        return last->time_ms();
     }
     const auto dataset = load<wire::DatasetRecord>(view, keys::dataset(code));
     return dataset ? dataset->registered_ms() : std::numeric_limits<std::uint64_t>::max();

@@ -16,7 +16,7 @@ namespace sanquan::contracts {
 // Stands for the code of an asset that takes on its content only now, so that no verdict spares it.
 inline constexpr std::string_view kNewcomer = "new";
 
-// When the asset was last processed, or otherwise registered, in milliseconds.
+// When the asset took on its present content, in milliseconds.
 std::uint64_t content_since(const ReadView& view, std::string_view code,
                             const wire::AssetRecord& asset);
 
