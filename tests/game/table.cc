@@ -2,6 +2,7 @@
 
 #include <google/protobuf/text_format.h>
 
+#include <memory>
 #include <utility>
 
 namespace sanquan::game {
@@ -44,7 +45,7 @@ std::string row_of(const Move& move, const Names& names) {
     TextFormat::Printer printer;
     printer.SetSingleLineMode(true);
     printer.SetUseShortRepeatedPrimitives(true);
-    printer.SetDefaultFieldValuePrinter(new TableValues(names));  // the printer owns it
+    printer.SetDefaultFieldValuePrinter(std::make_unique<TableValues>(names).release());
     std::string operation;
     printer.PrintToString(move.operation, &operation);
     std::string parties = move.sender;
@@ -76,7 +77,7 @@ std::string make_table(const Setup& setup, const Finding& finding) {
     for (const std::string& party : setup.hostile) {
         table += ' ' + party;
     }
-    table += fill("\nrules %\n", {setup.rules});
+    table += fill("\nrules %\nparameter order.registered_content_required 1\n", {setup.rules});
     Board board(setup);
     Names names;
     std::uint64_t wait_ms = 0;
