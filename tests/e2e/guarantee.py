@@ -25,7 +25,7 @@ def find(names):
 def guarantees(bin_dir, names=()):
     """An honest party keeps its right, its data and its money."""
     chosen, broken = find(names), []
-    with Network(bin_dir, validators=1, kind="demo") as network:
+    with Network(bin_dir, validators=1, kind="demo", flags=("--strict",)) as network:
         network.start()
         play = Play(network, verbose=bool(names))
         for one in chosen:

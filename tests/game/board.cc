@@ -12,6 +12,7 @@
 namespace sanquan::game {
 
 Board::Board(Setup setup) : setup_(std::move(setup)), world_(setup_.rules) {
+    world_.parameter("order.registered_content_required", 1);
     // The world names a key for everybody without storing it, and invented operations on keys would look for it.
     for (const std::string& party : setup_.hostile) {
         wire::KeyRecord key;

@@ -239,6 +239,17 @@ Result<wire::Genesis> genesis_frame(const NetworkOptions& options, const Network
     genesis.add_key_algorithms(wire::SM2);
     genesis.add_key_algorithms(wire::ECDSA_P256);
     genesis.set_leading_group_quorum(plan.leading_group_quorum);
+    if (options.strict) {
+        if (options.rules == kFirstRules) {
+            return fail(Code::kGenesisInvalid,
+                        "--strict needs rules version 2; leave out --rules 1");
+        }
+        for (const std::string_view name : kStrictParameters) {
+            auto& duty = *genesis.add_parameters();
+            duty.set_name(std::string(name));
+            duty.set_value(1);
+        }
+    }
     if (options.rules != kFirstRules) {
         auto& rules = *genesis.add_parameters();
         rules.set_name(std::string(kRulesParameter));

@@ -14,6 +14,7 @@
 
 #include "client/cli/network/network_plan.h"
 #include "client/cli/network/node_toml.h"
+#include "client/cli/network/strict_rules.h"
 #include "client/lib/profile.h"
 #include "ledger/base/result.h"
 #include "ledger/codec/genesis.pb.h"
@@ -37,6 +38,7 @@ struct NetworkOptions {
     std::uint16_t base_port = 0;  // 0: free ports
     fs::path codes;               // folder of code lists; empty: the embedded ones
     RulesVersion rules = kNewestRules;
+    bool strict = false;
 };
 
 // The public part of one node's key material.

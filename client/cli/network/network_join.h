@@ -39,6 +39,7 @@ struct Joined {
     ChainProfile kind = ChainProfile::kProduction;
     std::size_t validators = 0;
     std::uint32_t leading_group_quorum = 0;
+    bool strict = false;
     RulesVersion rules = kFirstRules;   // of genesis
     std::optional<fs::path> signature;  // of an organisation of genesis, over the digest
     // The organisation's node in genesis whose part is not in the folder: then nothing is signed.

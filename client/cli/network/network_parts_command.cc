@@ -99,7 +99,7 @@ std::string next_steps(const Context& context, const JoinOptions& options, const
                     "；领导小组通过提案所需同意数：") +
         std::to_string(joined.leading_group_quorum) +
         context.say("\nRules version at genesis: ", "\n初始规则版本：") +
-        std::to_string(joined.rules) + '\n';
+        std::to_string(joined.rules) + (joined.strict ? " --strict" : "") + '\n';
     if (joined.signature) {
         text += joined.signature->string() +
                 context.say("  send it to the others\n", "  请交给其他各方\n");
@@ -190,6 +190,7 @@ Status join(Context& context, const JoinOptions& options) {
           {"kind", kind_text(joined.kind)},
           {"region", joined.region},
           {"rules", joined.rules},
+          {"strict", joined.strict},
           {"validators", joined.validators},
           {"leading_group_quorum", joined.leading_group_quorum},
           {"signature", joined.signature ? joined.signature->string() : std::string()},
@@ -289,6 +290,8 @@ void add_assemble(CLI::App& network, Context& context) {
         ->add_option("--rules", assembly->options.rules,
                      context.say("Rules version to start with", "初始规则版本"))
         ->check(CLI::Range(kFirstRules, kNewestRules));
+    assembler->add_flag("--strict", assembly->options.strict,
+                        context.say(kStrictHelp, kStrictHelpZh));
     assembler->add_option("--hash", assembly->hash, context.say("Hash algorithm", "哈希算法"))
         ->check(CLI::IsMember({"sha256", "sm3"}));
     assembler->add_option("--name", assembly->options.network_name,

@@ -35,6 +35,7 @@ Result<wire::Genesis> plan_genesis(const wire::Genesis& present, std::size_t val
     options.network_name = present.network();
     options.codes = codes;
     options.rules = rules_of(present);
+    options.strict = is_strict(present);
     SANQUAN_TRY_ASSIGN(wire::Genesis genesis, genesis_frame(options, plan));
     genesis.set_time_ms(present.time_ms());
     std::map<std::string, wire::PublicKey> keys;
@@ -87,6 +88,10 @@ RulesVersion rules_of(const wire::Genesis& genesis) {
         }
     }
     return kFirstRules;
+}
+
+bool is_strict(const wire::Genesis& genesis) {
+    return !genesis.parameters().empty() && genesis.parameters(0).name() == kStrictParameters[0];
 }
 
 Status check_planned(const Genesis& genesis, std::size_t validators,

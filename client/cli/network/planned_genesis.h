@@ -15,6 +15,8 @@ namespace sanquan::cli {
 
 // The rules version that the ledger starts with.
 RulesVersion rules_of(const wire::Genesis& genesis);
+// Whether it was made with --strict; check_planned() then demands all of those duties.
+bool is_strict(const wire::Genesis& genesis);
 
 // kGenesisInvalid names the first entry that differs, what stands there and what was expected. `codes`: the folder of
 // code lists that the members agreed on; empty: the embedded ones. kIo, kTooLong, kBadConfig of that folder.

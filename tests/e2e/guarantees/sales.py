@@ -64,8 +64,11 @@ def a_mandate_has_limits(play):
     asset = play.asset(seller)
     mandate = ("org", "grant-mandate", "--broker", EX, "--price-max", "2000:CNY", "--until", "+1d", "--may-buy",
                "--may-sell", "--reference", "mandate")
-    warned = play.cli(*mandate, "--as", seller, "--wait", "final").stderr
+    unlimited = play.cli(*mandate, "--as", seller, "--wait", "final", check=False)
+    expect("a strict network refuses a mandate without limits", unlimited.returncode == 1)
+    warned = unlimited.stderr
     expect(f"missing limits are named: {warned}", all(flag in warned for flag in ("--total", "--asset", "--price-min")))
+    play.command(*mandate, "--as", seller, "--total", "9000:CNY", "--asset", asset, "--price-min", "1:CNY")
     play.command(*mandate, "--as", client, "--total", "1500:CNY", "--asset", asset, "--price-min", "1000:CNY")
     poor = play.refused("INSUFFICIENT_FUNDS", EX, "trade_ownership", **sale(play, asset, seller, client, 1_500))
     expect(f"the balance is not told: {poor}", "1234" not in facts(poor).values())

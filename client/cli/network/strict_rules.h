@@ -1,0 +1,20 @@
+// The duties that `--strict` switches on. They are off by default, because programs of the first release do not meet them.
+#pragma once
+
+#include <array>
+#include <string_view>
+
+namespace sanquan::cli {
+
+// In ascending order, as genesis requires.
+inline constexpr auto kStrictParameters = std::to_array<std::string_view>(
+    {"asset.cancel_needs_evidence", "mandate.limits_required", "order.registered_content_required",
+     "party.first_claim_cosigned"});
+
+inline constexpr const char* kStrictHelp =
+    "Switch on every duty that the guarantees need (docs/GUARANTEES.md); recommended unless "
+    "members run old programs";
+inline constexpr const char* kStrictHelpZh =
+    "启用各项保障所需的全部义务（docs/GUARANTEES.md）；成员不再使用旧版程序时建议启用";
+
+}  // namespace sanquan::cli
