@@ -71,6 +71,10 @@ class Shares {
         Claims claims{payment, {}};
         for (const auto& [id, grant] : sources_of(board, payment.asset, payment.grant)) {
             const wire::GrantRight& terms = root_terms(board, grant);
+            // A least price binds the holder's customers. The owners have set the holder's own price themselves.
+            const bool is_direct_use =
+                terms.right() == wire::USAGE && board.grant(grant).parent().empty();
+            const std::uint64_t least_price = is_direct_use ? 0 : fen(terms.price_min().amount());
             const auto asset = board.read_before<wire::AssetRecord>(keys::asset(id));
             for (const auto& owner : asset.owners()) {
                 Claim& claim = claims.of_owners[owner.organisation()];
@@ -78,7 +82,7 @@ class Shares {
                 claim.granted_points += terms.owners_basis_points() * owned / kBasisPointsWhole;
                 claim.default_points =
                     std::max(claim.default_points, kLeastShare * owned / kBasisPointsWhole);
-                claim.least_price = std::max(claim.least_price, fen(terms.price_min().amount()));
+                claim.least_price = std::max(claim.least_price, least_price);
             }
         }
         return claims;
