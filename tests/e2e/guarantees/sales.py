@@ -65,7 +65,7 @@ def a_mandate_has_limits(play):
     mandate = ("org", "grant-mandate", "--broker", EX, "--price-max", "2000:CNY", "--until", "+1d", "--may-buy",
                "--may-sell", "--reference", "mandate")
     unlimited = play.cli(*mandate, "--as", seller, "--wait", "final", check=False)
-    expect("a strict network refuses a mandate without limits", unlimited.returncode == 1)
+    expect("a strict network refuses a mandate without limits", "MANDATE_UNLIMITED" in unlimited.stdout + unlimited.stderr)
     warned = unlimited.stderr
     expect(f"missing limits are named: {warned}", all(flag in warned for flag in ("--total", "--asset", "--price-min")))
     play.command(*mandate, "--as", seller, "--total", "9000:CNY", "--asset", asset, "--price-min", "1:CNY")
