@@ -16,6 +16,7 @@
 #include "contracts/market/sale_terms.h"
 #include "contracts/money/balances.h"
 #include "contracts/money/mandate.h"
+#include "contracts/money/portions.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/majority.h"
@@ -133,6 +134,30 @@ Verdict check_buyers_funds(const wire::TradeOwnership& operation, const Context&
     return verdict;
 }
 
+// An owner that the majority binds did not choose the price, so the largest owner bears the rounding.
+void pay_sellers(Overlay& overlay, const Context& context, const wire::TradeOwnership& sale,
+                 const wire::AssetRecord& asset) {
+    const bool binds_minority =
+        std::any_of(asset.owners().begin(), asset.owners().end(), [&](const auto& owner) {
+            return owner.organisation() != sale.seller() &&
+                   !context.signers.contains(owner.organisation());
+        });
+    if (!binds_minority || !context.has(Change::kMajorityDecides)) {
+        credit_owners(overlay, asset.owners(), sale.price());
+        return;
+    }
+    std::vector<Portion> portions;
+    portions.reserve(static_cast<std::size_t>(asset.owners_size()));
+    for (const wire::OwnershipShare& owner : asset.owners()) {
+        portions.push_back({owner.organisation(), owner.basis_points(), Portion::Kind::kOwner});
+    }
+    std::ranges::max_element(portions, {}, &Portion::basis_points)->kind = Portion::Kind::kSeller;
+    const std::vector<Amount> parts = divide_price(amount_of(sale.price()), portions);
+    for (std::size_t i = 0; i < portions.size(); ++i) {
+        credit(overlay, portions[i].payee, sale.price().currency(), parts[i]);
+    }
+}
+
 }  // namespace
 
 Verdict TradeOwnershipContract::preflight(const Operation& operation, const Context& /*context*/) {
@@ -208,7 +233,7 @@ Outcome TradeOwnershipContract::apply(const Checked<Operation>& checked, Overlay
     if (asset.derived()) {
         pay_price_of_derived(operation.asset(), operation.price(), context, overlay);
     } else {
-        credit_owners(overlay, asset.owners(), operation.price());
+        pay_sellers(overlay, context, operation, asset);
     }
     Outcome outcome{
         operation.asset(),
