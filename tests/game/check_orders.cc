@@ -7,6 +7,7 @@ namespace sanquan::game {
 namespace {
 
 constexpr std::uint64_t kSellersPatienceMs = 31 * kDayMs;
+constexpr std::uint64_t kDecisionMs = 300 * kSecondMs;  // order.complaint_periods
 
 Move make_order_move(const std::string& sender, const char* operation,
                      const wire::OrderRecord& order) {
@@ -17,11 +18,10 @@ bool is_honest_purchase(const Board& board, const wire::OrderRecord& order) {
     return order.has_price() && board.is_honest(order.buyer());
 }
 
-// Whether the party can end the order after the wait. An open objection holds settlement up, so honest offices decide it first.
+// Whether the party can end the order after the wait, while everybody else stays silent.
 bool can_end(Board& board, const std::string& party, const wire::OrderRecord& order,
              std::uint64_t wait_ms) {
-    Line line = board.asset(order.asset()).open_objections() > 0 ? make_remedy(board, order.asset())
-                                                                 : Line();
+    Line line;
     line.push_back(make_wait(wait_ms));
     line.push_back(make_order_move(party, "settle_order", order));
     line.push_back(make_order_move(party, "cancel_order", order));
@@ -127,7 +127,10 @@ Check paid_for_nothing() {
             return "";
         }
         const Code answer = board.try_move(make_use(board, order->usage_grant()));
-        return answer == Code::kOk || answer == Code::kGrantExpired
+        // An undecided objection holds settlement up only for a while. Then the licence waits, and its time stands still.
+        const bool waits = answer == Code::kAssetObjected &&
+                           board.now_ms() > order->acceptance_deadline_ms() + kDecisionMs;
+        return waits || answer == Code::kOk || answer == Code::kGrantExpired
                    ? ""
                    : fill("% paid for a licence on % and cannot use it: %.",
                           {order->buyer(), order->asset(), std::string(text(answer))});

@@ -110,7 +110,10 @@ Check minority_blocks() {
             return "";
         }
         return find_stopped(board, move, honest_uses(board, [&](const auto& grant) {
-                                return grant.parent().empty() &&
+                                // Anybody may object during the notice and appeal once. That pauses operators, but no licence.
+                                const bool may_pause = move.operation.has_appeal_objection() &&
+                                                       grant.right() != wire::USAGE;
+                                return !may_pause && grant.parent().empty() &&
                                        has_honest_majority(board, grant.asset()) &&
                                        share_of(board.asset(grant.asset()), move.signers) > 0;
                             }));
