@@ -16,7 +16,7 @@ namespace sanquan::contracts {
 // Stands for the code of an asset that takes on its content only now, so that no verdict spares it.
 inline constexpr std::string_view kNewcomer = "new";
 
-// When the asset was last processed, or otherwise registered, in milliseconds.
+// When the asset took on its present content, in milliseconds.
 std::uint64_t content_since(const ReadView& view, std::string_view code,
                             const wire::AssetRecord& asset);
 
@@ -45,5 +45,8 @@ Verdict may_reach(const ReadView& view, const Context& context, std::string_view
 // stop, which gives the paid time back, interrupts it.
 Verdict verdicts_allow_use(const ReadView& view, const Context& context,
                            const wire::GrantRecord& licence);
+
+// Passes unless a verdict stops or bans data that travels without being an asset's registered content.
+Verdict digest_not_banned(const ReadView& view, const Context& context, const Bytes& digest);
 
 }  // namespace sanquan::contracts
