@@ -276,6 +276,7 @@ awaitable<Result<HttpResponse>> Connection::exchange(Request request, Deadline d
     response.content_type = std::string(message[http::field::content_type]);
     response.height = std::string(message["X-Sanquan-Height"]);
     response.state_root = std::string(message["X-Sanquan-State-Root"]);
+    response.next_cursor = std::string(message["X-Sanquan-Next-Cursor"]);
     response.body = std::move(message.body());
     if (!message.keep_alive()) {
         close();

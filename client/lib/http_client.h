@@ -43,8 +43,9 @@ struct HttpResponse {
     unsigned status = 0;
     std::string content_type;
     std::string body;
-    std::string height;      // X-Sanquan-Height
-    std::string state_root;  // X-Sanquan-State-Root
+    std::string height;            // X-Sanquan-Height
+    std::string state_root;        // X-Sanquan-State-Root
+    std::string next_cursor = {};  // X-Sanquan-Next-Cursor
 };
 
 // How long a node may take to connect and shake hands: a lost first packet is repeated after one second, and a machine

@@ -230,13 +230,18 @@ Result<json::object> LedgerClient::get(const std::string& target) {
     return parse_object(response.body);
 }
 
-Result<Bytes> LedgerClient::get_file(const std::string& target) {
+Result<HttpResponse> LedgerClient::get_response(const std::string& target) {
     HttpRequest request;
     request.target = target;
     SANQUAN_TRY_ASSIGN(auto response, send(std::move(request), kReadTimeout));
     if (response.status != 200) {
         return tl::unexpected(problem_error(response));
     }
+    return response;
+}
+
+Result<Bytes> LedgerClient::get_file(const std::string& target) {
+    SANQUAN_TRY_ASSIGN(auto response, get_response(target));
     return std::move(response.body);
 }
 

@@ -61,6 +61,8 @@ class LedgerClient {
     Result<boost::json::object> get(const std::string& target);
     // The file that GET `target` answers (vouchers, trust files, genesis).
     Result<Bytes> get_file(const std::string& target);
+    // As get_file, with the headers: a page of CSV names the next page in `next_cursor`.
+    Result<HttpResponse> get_response(const std::string& target);
     Result<boost::json::object> post(const std::string& target, const boost::json::object& body);
 
     // The time from which a transaction's validity counts: this machine's clock, or the last final block's time if that

@@ -117,6 +117,7 @@ void add_network_commands(CLI::App& app, Context& context);
 void add_network_part_commands(CLI::App& network, Context& context);
 void add_submit_commands(CLI::App& app, Context& context);
 void add_status_commands(CLI::App& app, Context& context);
+void add_desk_commands(CLI::App& app, Context& context);
 void add_watch_command(CLI::App& app, Context& context);
 void add_doctor_command(CLI::App& app, Context& context);
 void add_key_commands(CLI::App& app, Context& context);

@@ -265,6 +265,7 @@ void add_commands(CLI::App& app, Context& context) {
     add_submit_commands(app, context);
     add_sign_commands(app, context);
     add_status_commands(app, context);
+    add_desk_commands(app, context);
     add_watch_command(app, context);
     add_doctor_command(app, context);
     add_explain_command(app, context);

@@ -1,0 +1,242 @@
+#include "client/cli/desk/table_query.h"
+
+#include <algorithm>
+#include <boost/json/array.hpp>
+#include <boost/json/serialize.hpp>
+#include <chrono>
+#include <iostream>
+#include <set>
+#include <thread>
+#include <utility>
+
+#include "client/cli/shell/directory.h"
+#include "client/cli/shell/reader.h"
+#include "client/cli/shell/record_json.h"
+#include "ledger/codec/strict_json.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace json = boost::json;
+
+constexpr std::size_t kTablePageRows = 5'000;
+// Six lines about the block, an empty line and the headings.
+constexpr std::size_t kCsvOpeningLines = 8;
+constexpr auto kBusyPause = std::chrono::milliseconds(100);
+constexpr auto kStalledMax = std::chrono::seconds(60);
+
+Result<std::string> period_value(Context& context, const std::string& name,
+                                 const std::string& text) {
+    if (text.find_first_not_of("0123456789") == std::string::npos) {
+        return text;  // a height
+    }
+    const auto time =
+        parse_time(text, context.zone, name == "from" ? DayEdge::kStart : DayEdge::kEnd,
+                   [&] { return context.ledger_time(); });
+    if (!time) {
+        return fail(Code::kBadRequest,
+                    "--" + name + ' ' + text +
+                        context.say(": write 2026-12-01, '2026-12-01 09:30', yesterday or -7d",
+                                    "：请写作 2026-12-01、'2026-12-01 09:30'、昨天或 -7d"));
+    }
+    return name == "day" ? date_text(*time, context.zone) : rfc3339_text(*time, context.zone);
+}
+
+// A mistyped party or asset must not look like a quiet day.
+Result<std::string> known_id(client::LedgerClient& ledger, const std::string& route,
+                             const std::string& id) {
+    const auto record = ledger.get(route + client::percent_encode(id));
+    if (!record && record.error().code != Code::kForbidden &&
+        record.error().code != Code::kRateLimited) {
+        return tl::unexpected(record.error());
+    }
+    return id;
+}
+
+Result<std::string> parameter_value(Context& context, client::LedgerClient& ledger,
+                                    const std::string& name, const std::string& text) {
+    if (name == "from" || name == "to" || name == "at" || name == "day") {
+        return period_value(context, name, text);
+    }
+    if (name == "party") {
+        SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+        return known_id(ledger, "/v1/organisations/", profile->organisation_id(text));
+    }
+    if (name == "asset") {
+        return known_id(ledger, "/v1/assets/", text);
+    }
+    return name == "sector" ? context.directory().sector_code(text) : text;
+}
+
+Result<std::string> table_target(Context& context, client::LedgerClient& ledger,
+                                 const TableQuery& query) {
+    std::string target = query.path + "?zone=" + client::percent_encode(zone_text(context.zone)) +
+                         context.say("&lang=en", "&lang=zh") + (query.csv ? "&format=csv" : "");
+    for (const auto& [name, text] : query.typed) {
+        if (!text.empty()) {
+            SANQUAN_TRY_ASSIGN(const auto value, parameter_value(context, ledger, name, text));
+            target.append("&").append(name).append("=").append(client::percent_encode(value));
+        }
+    }
+    return target;
+}
+
+// A node that is catching up says how far it is, so a new sentence means progress.
+Result<client::HttpResponse> load_table_page(const Context& context, client::LedgerClient& ledger,
+                                             const std::string& target) {
+    Progress progress(context, context.say("waiting for the node", "正在等待节点"));
+    std::set<std::string> heard;
+    for (auto advanced = std::chrono::steady_clock::now();;) {
+        auto page = ledger.get_response(target);
+        if (page ||
+            (page.error().code != Code::kTimeout && page.error().code != Code::kRateLimited)) {
+            return page;
+        }
+        const auto now = std::chrono::steady_clock::now();
+        if (heard.insert(page.error().context).second) {
+            advanced = now;
+        } else if (now - advanced > kStalledMax) {
+            return page;
+        }
+        progress.update(visible(page.error().context));
+        std::this_thread::sleep_for(kBusyPause);
+    }
+}
+
+std::size_t count_csv_lines(std::string_view csv) {
+    std::size_t lines = 0;
+    bool is_quoted = false;
+    for (const char c : csv) {
+        is_quoted = is_quoted != (c == '"');
+        lines += c == '\n' && !is_quoted ? 1U : 0U;
+    }
+    return lines;
+}
+
+// Only answers with a single table have more than one page.
+class PagePrinter {
+  public:
+    PagePrinter(const Context& context, const TableQuery& query)
+        : context_(context), query_(query) {}
+
+    [[nodiscard]] std::size_t rows() const { return rows_; }
+
+    Status print(const client::HttpResponse& page, bool is_first) {
+        if (query_.csv) {
+            const std::size_t lines = count_csv_lines(page.body);
+            rows_ += lines - std::min(lines, is_first ? kCsvOpeningLines : 0);
+            std::cout << page.body;
+            return {};
+        }
+        auto answer = parse_strict_json(page.body, client::kAnswerBytesMax);
+        if (!answer || !answer->is_object() ||
+            member_list(answer->get_object(), "tables").empty() ||
+            !answer->at("tables").at(0).is_object()) {
+            return fail(Code::kBadAnswer, "the answer holds no table");
+        }
+        last_ = std::move(answer->get_object());
+        const json::array& found = member_list(first_table(), "rows");
+        if (!context_.json) {
+            const bool is_empty = rows_ == 0 && found.empty() && page.next_cursor.empty();
+            std::cout << (is_empty ? query_.nothing : "")
+                      << tables_screen(context_, last_, query_.layout);
+        } else if (!is_first || !page.next_cursor.empty()) {
+            stream_rows(found);
+        }
+        rows_ += found.size();
+        return {};
+    }
+
+    void finish() {
+        if (is_streaming_) {
+            first_table().erase("rows");
+            std::cout << "]," << json::serialize(first_table()).substr(1);
+            last_.erase("tables");
+            last_["names"] = std::move(names_);
+            last_["currencies"] = std::move(currencies_);
+            std::cout << "]," << json::serialize(last_).substr(1) << '\n';
+        } else if (!query_.csv) {
+            show(context_, last_, period_line(context_, last_));
+        }
+    }
+
+  private:
+    json::object& first_table() { return last_.at("tables").at(0).as_object(); }
+
+    // The rows go first; finish() closes the object with the members of the last page.
+    void stream_rows(const json::array& found) {
+        std::cout << (std::exchange(is_streaming_, true) ? "" : R"({"tables":[{"rows":[)");
+        for (std::size_t i = 0; i < found.size(); ++i) {
+            std::cout << (rows_ + i == 0 ? "" : ",") << json::serialize(found[i]);
+        }
+        for (const auto& entry : member_object(last_, "names")) {
+            names_[entry.key()] = entry.value();
+        }
+        for (const auto& entry : member_object(last_, "currencies")) {
+            currencies_[entry.key()] = entry.value();
+        }
+    }
+
+    const Context& context_;
+    const TableQuery& query_;
+    json::object last_;
+    json::object names_;
+    json::object currencies_;
+    std::size_t rows_ = 0;
+    bool is_streaming_ = false;
+};
+
+// Returns whether the limit left rows out.
+Result<bool> print_pages(const Context& context, client::LedgerClient& ledger,
+                         const TableQuery& query, const std::string& target) {
+    PagePrinter printer(context, query);
+    Progress progress(context, context.say("rows written", "已输出行数"));
+    std::string cursor;
+    do {
+        std::string asked = target;
+        if (query.limit > 0) {
+            asked +=
+                "&limit=" + std::to_string(std::min(query.limit - printer.rows(), kTablePageRows));
+        }
+        asked += cursor.empty() ? "" : "&cursor=" + client::percent_encode(cursor);
+        auto page = load_table_page(context, ledger, asked);
+        if (!page && !cursor.empty()) {
+            std::cout << '\n';
+            page.error().context += context.say("; the output is incomplete", "；输出不完整");
+        }
+        SANQUAN_TRY_ASSIGN(const auto loaded, std::move(page));
+        if (!cursor.empty() && loaded.next_cursor == cursor) {
+            return fail(Code::kBadAnswer, "the node repeats a page; choose another with --node");
+        }
+        SANQUAN_TRY(printer.print(loaded, cursor.empty()));
+        cursor = loaded.next_cursor;
+        if (context.columns == 0) {  // on a terminal, the rows themselves show progress
+            progress.update(std::to_string(printer.rows()));
+        }
+    } while (!cursor.empty() && printer.rows() < query.limit && std::cout);
+    printer.finish();
+    return !cursor.empty();
+}
+
+}  // namespace
+
+Status print_tables(Context& context, const TableQuery& query) {
+    if (query.csv && context.json) {
+        return fail(Code::kBadRequest,
+                    context.say("choose either --csv or --json", "--csv 与 --json 只能选其一"));
+    }
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, query.layout.as));
+    SANQUAN_TRY_ASSIGN(const auto target, table_target(context, ledger, query));
+    SANQUAN_TRY_ASSIGN(const bool has_more, print_pages(context, ledger, query, target));
+    if (!std::cout.flush()) {
+        return fail(Code::kIo, context.say("cannot write the output; is the disk full?",
+                                           "无法写入输出，请检查磁盘空间"));
+    }
+    if (has_more && !context.json) {
+        std::cerr << context.say("More rows follow. Use --all, or narrow the period with --from.\n",
+                                 "还有更多记录。请使用 --all，或用 --from 缩小时段。\n");
+    }
+    return {};
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,25 @@
+// Asks a node for tables and prints them page by page, so that memory does not grow with the answer.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <string>
+
+#include "client/cli/desk/table_screen.h"
+
+namespace sanquan::cli {
+
+struct TableQuery {
+    std::string path;
+    std::map<std::string, std::string> typed;  // the route's parameters, as the user wrote them
+    ScreenLayout layout;
+    std::string nothing;    // the sentence for an answer without rows
+    std::size_t limit = 0;  // rows in all; 0 for a route without pages
+    bool csv = false;
+};
+
+// Prints a screen, the node's CSV, or one JSON object with the rows of all pages.
+// Waits while the node catches up or limits the rate.
+Status print_tables(Context& context, const TableQuery& query);
+
+}  // namespace sanquan::cli

@@ -1,0 +1,259 @@
+#include "client/cli/desk/table_screen.h"
+
+#include <algorithm>
+#include <boost/json/array.hpp>
+#include <utility>
+
+#include "client/cli/shell/directory.h"
+#include "client/cli/shell/receipt_text.h"
+#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/record_text.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace json = boost::json;
+
+// Each title costs a request, so longer tables show only the codes of assets.
+constexpr std::size_t kTitledRowsMax = 100;
+constexpr std::size_t kListItemsShownMax = 6;
+
+struct ScreenColumn {
+    std::string name;
+    std::string heading;
+    std::string type;
+};
+
+std::string heading_of(const Context& context, const json::object& named) {
+    std::string heading = member_text(named, context.say("name", "zh"));
+    std::ranges::replace(heading, '_', ' ');
+    return heading == "span ms" || heading == "时间跨度（毫秒）" ? context.say("span", "时间跨度")
+                                                                 : visible(heading);
+}
+
+class TableScreen {
+  public:
+    TableScreen(const Context& context, const json::object& source, const ScreenLayout& layout)
+        : context_(context),
+          layout_(layout),
+          name_(member_text(source, "name")),
+          rows_(member_objects(source, "rows")) {
+        for (const auto& column : member_objects(source, "columns")) {
+            columns_.push_back({member_text(column, "name"), heading_of(context, column),
+                                member_text(column, "type")});
+        }
+        if (name_ == "counts") {  // they matter only where items were left out
+            std::erase_if(rows_, [](const json::object& row) {
+                return member_number(row, "items") == member_number(row, "shown");
+            });
+        }
+    }
+
+    [[nodiscard]] std::string text() const {
+        if (rows_.empty()) {
+            return {};
+        }
+        if (name_ == "scope") {
+            return words(rows_.front(), "note") + '\n';
+        }
+        if (name_ == "counts") {
+            return grid() + context_.say("To list more of each kind, use --top NUMBER.\n",
+                                         "如需列出更多事项，请使用 --top 数量。\n");
+        }
+        if (!rows_.front().contains("sentence")) {
+            return grid();
+        }
+        std::string all;
+        for (const auto& row : rows_) {
+            all.append(all.empty() ? "" : "\n").append(paragraph(row));
+        }
+        return all;
+    }
+
+  private:
+    [[nodiscard]] std::string words(const json::object& row, const std::string& name) const {
+        const std::string chinese = context_.chinese ? member_text(row, name + "_zh") : "";
+        return visible(chinese.empty() ? member_text(row, name) : chinese);
+    }
+
+    [[nodiscard]] std::vector<ScreenColumn> chosen(const std::vector<std::string>& names) const {
+        std::vector<ScreenColumn> found;
+        for (const std::string& name : names) {
+            if (const auto column = std::ranges::find(columns_, name, &ScreenColumn::name);
+                column != columns_.end()) {
+                found.push_back(*column);
+            }
+        }
+        return names.empty() ? columns_ : found;
+    }
+
+    [[nodiscard]] std::string list(const json::object& row, const std::string& name,
+                                   const std::string& separator) const {
+        Directory& directory = context_.directory();
+        const json::array& items = member_list(row, name);
+        std::string all;
+        for (std::size_t i = 0; i < std::min(items.size(), kListItemsShownMax); ++i) {
+            all += i == 0 ? "" : separator;
+            if (const auto* moved = items[i].if_object()) {
+                all += directory.organisation(member_text(*moved, "party")) + ' ' +
+                       directory.money(member_text(*moved, "amount"), member_text(row, "currency"));
+            } else if (const auto* item = items[i].if_string()) {
+                const std::string id(item->data(), item->size());
+                all += name == "parties" ? directory.organisation(id) : visible(id);
+            }
+        }
+        if (items.size() > kListItemsShownMax) {
+            all += separator + context_.say("and ", "另有 ") +
+                   std::to_string(items.size() - kListItemsShownMax) +
+                   context_.say(" more (see --csv)", " 项（见 --csv）");
+        }
+        return all;
+    }
+
+    // A payee may not see a trade's price, but must still learn that it was paid.
+    [[nodiscard]] std::string hidden(const json::object& row, const std::string& name) const {
+        const auto moved = member_objects(row, "movements");
+        if (name == "amount" && moved.size() == 1) {
+            return context_.say("your share: ", "本方分成：") +
+                   context_.directory().money(member_text(moved.front(), "amount"),
+                                              member_text(row, "currency"));
+        }
+        return context_.say("(hidden)", "（无权查看）");
+    }
+
+    [[nodiscard]] std::string cell(const json::object& row, const ScreenColumn& column,
+                                   const std::string& separator) const {
+        Directory& directory = context_.directory();
+        const std::string& name = column.name;
+        const std::string value = member_text(row, name);
+        if (!row.contains(name)) {
+            const json::array& withheld = member_list(row, "hidden");
+            const bool is_hidden = std::ranges::count(withheld, json::value(name.c_str())) > 0;
+            return is_hidden ? hidden(row, name) : "";
+        }
+        if (column.type == "list" || column.type == "movements") {
+            return list(row, name, separator);
+        }
+        if (column.type == "money") {
+            return row.contains("currency") ? directory.money(value, member_text(row, "currency"))
+                                            : visible(value);
+        }
+        if (column.type == "time") {
+            return clock_text({member_number(row, name)}, context_.zone);
+        }
+        if (column.type == "party") {
+            return directory.organisation(value);
+        }
+        if (name == "asset" && !row.contains("title") && rows_.size() <= kTitledRowsMax) {
+            return directory.asset(value);
+        }
+        if (name == "sector" && !row.contains("name")) {
+            return directory.sector(value);
+        }
+        if (name == "span_ms") {
+            return duration_text(member_number(row, name), context_.chinese);
+        }
+        if (name == "command" && name_ == "waiting") {
+            return visible(value + " --as " + layout_.as);
+        }
+        return name == "operation" ? word_text(context_, value) : words(row, name);
+    }
+
+    // Explains each refusal code once, unless the table has the reasons itself.
+    [[nodiscard]] std::string reasons() const {
+        std::vector<Code> explained{Code::kOk};
+        std::string all;
+        for (const auto& row : rows_) {
+            const auto code = find_code(member_text(row, "code")).value_or(Code::kOk);
+            if (!row.contains("reason") && std::ranges::count(explained, code) == 0) {
+                explained.push_back(code);
+                all.append(all.empty() ? "\n" : "").append(info(code).text).append(": ");
+                all.append(context_.chinese ? info(code).chinese : info(code).english) += '\n';
+            }
+        }
+        return all;
+    }
+
+    [[nodiscard]] std::string grid() const {
+        const bool has_money = std::ranges::count(columns_, "money", &ScreenColumn::type) > 0;
+        std::vector<std::vector<std::string>> lines(rows_.size() + 1);
+        for (const ScreenColumn& column : chosen(layout_.columns)) {
+            lines[0].push_back(column.heading);
+            bool is_used = false;
+            for (std::size_t i = 0; i < rows_.size(); ++i) {
+                is_used |= !lines[i + 1].emplace_back(cell(rows_[i], column, ", ")).empty();
+            }
+            if (!is_used || (has_money && column.name == "currency")) {
+                for (auto& line : lines) {
+                    line.pop_back();
+                }
+            }
+        }
+        return table(context_, lines) + reasons();
+    }
+
+    // Its lines are never wrapped, so that commands and ids can be copied.
+    [[nodiscard]] std::string paragraph(const json::object& row) const {
+        constexpr std::size_t kLabelWidth = 14;
+        const bool is_late = member_text(row, "late") == "yes";
+        std::string all = is_late ? paint(context_, 'r', context_.say("LATE: ", "已逾期：")) : "";
+        all += paint(context_, 'b', words(row, "sentence")) + '\n';
+        const std::string separator = '\n' + std::string(2 + kLabelWidth, ' ');
+        for (const ScreenColumn& column :
+             chosen({"rule", "time", "asset", "sector", name_ == "waiting" ? "" : "party",
+                     row.contains("party") ? "" : "parties", "amount", "compared", "count",
+                     "span_ms", "threshold", "deadline", "transactions", "command"})) {
+            if (const std::string value = cell(row, column, separator); !value.empty()) {
+                const std::size_t used = std::min(display_width(column.heading), kLabelWidth - 1);
+                all.append("  ").append(column.heading).append(kLabelWidth - used, ' ');
+                all.append(value) += '\n';
+            }
+        }
+        return all;
+    }
+
+    const Context& context_;
+    const ScreenLayout& layout_;
+    std::string name_;
+    std::vector<json::object> rows_;
+    std::vector<ScreenColumn> columns_;
+};
+
+}  // namespace
+
+const json::array& member_list(const json::object& object, std::string_view name) {
+    static const json::array none;
+    const auto* value = object.if_contains(name);
+    return value != nullptr && value->is_array() ? value->get_array() : none;
+}
+
+std::string tables_screen(const Context& context, const json::object& answer,
+                          const ScreenLayout& layout) {
+    context.directory().learn(answer);
+    std::string screen;
+    for (const auto& source : member_objects(answer, "tables")) {
+        const std::string text = TableScreen(context, source, layout).text();
+        if (text.empty()) {
+            continue;
+        }
+        const std::string name = member_text(source, "name");
+        if (name != member_text(answer, "name") && name != "scope") {
+            screen += paint(context, 'g', '[' + heading_of(context, source) + ']') + '\n';
+        }
+        screen.append(text) += '\n';
+    }
+    return screen;
+}
+
+std::string period_line(const Context& context, const json::object& answer) {
+    const std::uint64_t first = member_number(answer, "from_height");
+    const std::uint64_t last = member_number(answer, "height");
+    if (first > last) {
+        return context.say("The ledger has no blocks in this period.\n", "该时段内没有区块。\n");
+    }
+    return context.say("Blocks ", "区块 ") + std::to_string(first) + context.say(" to ", " 至 ") +
+           std::to_string(last) + context.say(", as of ", "，截至 ") +
+           time_text({member_number(answer, "time_ms")}, context.zone) + '\n';
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,27 @@
+// The API's table answers as people read them: names, local times and decimal money.
+#pragma once
+
+#include <boost/json/object.hpp>
+#include <string>
+#include <vector>
+
+#include "client/cli/shell/command.h"
+
+namespace sanquan::cli {
+
+struct ScreenLayout {
+    std::vector<std::string> columns;  // to show, in this order; empty: all
+    std::string as;                    // the reader, who completes the commands of `waiting`
+};
+
+// The tables of one page. Rows that have a sentence become paragraphs, and empty columns are left out.
+std::string tables_screen(const Context& context, const boost::json::object& answer,
+                          const ScreenLayout& layout);
+
+// One line that names the blocks and the time zone of an answer.
+std::string period_line(const Context& context, const boost::json::object& answer);
+
+// The member of an answer that is a list; empty without it.
+const boost::json::array& member_list(const boost::json::object& object, std::string_view name);
+
+}  // namespace sanquan::cli
