@@ -54,9 +54,11 @@ class ObjectionsCounted final : public Invariant {
             missing_[code] += undecided(after) - undecided(before);
             return;
         }
-        const auto asset = parse<wire::AssetRecord>(after);
-        const std::int64_t counted = asset.open_objections();
-        missing_[code] -= counted - parse<wire::AssetRecord>(before).open_objections();
+        const std::int64_t counted_before = read_asset(before).open_objections();
+        const wire::AssetRecord& asset = read_asset(after);
+        if (asset.open_objections() != counted_before) {
+            missing_[code] -= asset.open_objections() - counted_before;
+        }
         if (contradicts(asset)) {
             breach_ = "asset " + code + " " + kStatusFlaw;
         }
@@ -72,6 +74,14 @@ class ObjectionsCounted final : public Invariant {
     }
 
   private:
+    // Parsing into the same record again allocates nothing.
+    const wire::AssetRecord& read_asset(const std::optional<Bytes>& bytes) {
+        asset_.Clear();
+        SANQUAN_ASSERT(!bytes || asset_.MergeFromString(*bytes));
+        return asset_;
+    }
+
+    wire::AssetRecord asset_;
     std::map<std::string, std::int64_t> missing_;  // by asset: in the objections, not in the count
     std::optional<std::string> breach_;
 };

@@ -17,12 +17,12 @@ int nibble(char c) {
 
 std::string to_hex(ByteView bytes) {
     static constexpr std::string_view kDigits = "0123456789abcdef";
-    std::string hex;
-    hex.reserve(bytes.size() * 2);
+    std::string hex(bytes.size() * 2, '0');
+    char* next = hex.data();
     for (const char c : bytes) {
         const auto octet = static_cast<std::uint8_t>(c);
-        hex.push_back(kDigits[octet >> 4U]);
-        hex.push_back(kDigits[octet & 15U]);
+        *next++ = kDigits[octet >> 4U];
+        *next++ = kDigits[octet & 15U];
     }
     return hex;
 }

@@ -16,21 +16,7 @@
 namespace sanquan::keys {
 
 // The parts joined by "/".
-inline Bytes join(std::initializer_list<ByteView> parts) {
-    std::size_t size = parts.size() - 1;
-    for (const ByteView part : parts) {
-        size += part.size();
-    }
-    Bytes key;
-    key.reserve(size);
-    for (const ByteView part : parts) {
-        if (!key.empty()) {
-            key.push_back('/');
-        }
-        key.append(part);
-    }
-    return key;
-}
+Bytes join(std::initializer_list<ByteView> parts);
 
 // "sector-authority" for SECTOR_AUTHORITY, "desensitising" for DESENSITISING; empty for values
 // without a name.

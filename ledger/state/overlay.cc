@@ -2,10 +2,14 @@
 
 #include "ledger/base/assert.h"
 #include "ledger/base/limits.h"
+#include "ledger/state/spread.h"
 
 namespace sanquan {
 
 std::optional<Bytes> Overlay::get(ByteView key) const {
+    if (!maybe_written_[spread(key) % maybe_written_.size()]) {
+        return parent_.get(key);
+    }
     const auto found = writes_.find(key);
     return found == writes_.end() ? parent_.get(key) : found->second;
 }
@@ -28,6 +32,7 @@ void Overlay::write(ByteView key, std::optional<Bytes> value) {
     if (written) {
         found->second = std::move(value);
     } else {
+        maybe_written_[spread(key) % maybe_written_.size()] = true;
         writes_.emplace_hint(found, Bytes(key), std::move(value));
     }
 }

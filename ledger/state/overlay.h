@@ -5,6 +5,7 @@
 // single-threaded; the parent must outlive it.
 #pragma once
 
+#include <bitset>
 #include <optional>
 #include <set>
 #include <vector>
@@ -52,6 +53,8 @@ class Overlay final : public ReadView {
 
     const ReadView& parent_;
     StateWrites writes_;
+    // By hash, the keys that were ever written. Most reads are of other keys and skip the search in writes_.
+    std::bitset<std::size_t{1} << 16U> maybe_written_;
     std::vector<Undo> journal_;            // only while a savepoint is open
     std::vector<std::size_t> savepoints_;  // journal lengths
 };

@@ -20,7 +20,7 @@ class ReadCache final : public ReadView {
 
   private:
     // BOUND: answers kept; then it begins anew. Half of the places at most are taken, so that one is found soon.
-    static constexpr std::size_t kAnswersMax = 8'192;
+    static constexpr std::size_t kAnswersMax = 16'384;
     static constexpr std::size_t kPlaces = 2 * kAnswersMax;
 
     struct Answer {
