@@ -4,6 +4,7 @@
 #include <limits>
 #include <optional>
 
+#include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -13,13 +14,22 @@
 namespace sanquan::contracts {
 namespace {
 
+bool is_frozen_for_all_sectors(const ReadView& view, const Context& context,
+                               std::string_view code) {
+    const auto freeze = active_freeze(view, context, keys::asset(code));
+    return freeze && (holds_role(view, context, freeze->by(), wire::SECRECY_AUTHORITY) ||
+                      holds_role(view, context, freeze->by(), wire::CYBER_SECURITY_AUTHORITY) ||
+                      holds_role(view, context, freeze->by(), wire::INFORMATISATION_AUTHORITY));
+}
+
 // An authority can register a copy in anybody's name, and that must not take it beyond its sector.
-bool is_own_copy(const ReadView& view, std::string_view code, const wire::AssetRecord& asset,
-                 const wire::AssetVerdict& copy) {
+bool is_own_copy(const ReadView& view, const Context& context, std::string_view code,
+                 const wire::AssetRecord& asset, const wire::AssetVerdict& copy) {
     if (share_of(asset, copy.owner()) == 0) {
         return false;
     }
     return sector_of(code) == sector_of(copy.asset()) ||
+           is_frozen_for_all_sectors(view, context, copy.asset()) ||
            share_of(asset, load_existing<wire::DatasetRecord>(view, keys::dataset(copy.asset()))
                                .registered_by()) > 0;
 }
@@ -40,7 +50,7 @@ std::optional<wire::ContentVerdictsRecord> verdicts_reaching(const ReadView& vie
     const std::uint64_t since = content_since(view, code, asset);
     const auto spares = [&](const wire::AssetVerdict& other) {
         return other.asset() == code ||
-               (since <= other.since_ms() && !is_own_copy(view, code, asset, other));
+               (since <= other.since_ms() && !is_own_copy(view, context, code, asset, other));
     };
     auto& others = *verdicts->mutable_assets();
     others.erase(std::remove_if(others.begin(), others.end(), spares), others.end());
