@@ -73,7 +73,9 @@ class Shares {
             const wire::GrantRight& terms = root_terms(board, grant);
             // A least price binds the holder's customers. The owners have set the holder's own price themselves.
             const bool is_direct_use =
-                terms.right() == wire::USAGE && board.grant(grant).parent().empty();
+                (terms.right() == wire::USAGE ||
+                 (grant == payment.grant && payment.payer == terms.holder())) &&
+                board.grant(grant).parent().empty();
             const std::uint64_t least_price = is_direct_use ? 0 : fen(terms.price_min().amount());
             const auto asset = board.read_before<wire::AssetRecord>(keys::asset(id));
             for (const auto& owner : asset.owners()) {

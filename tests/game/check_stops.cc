@@ -110,9 +110,10 @@ Check minority_blocks() {
             return "";
         }
         return find_stopped(board, move, honest_uses(board, [&](const auto& grant) {
-                                // Anybody may object during the notice and appeal once. That pauses operators, but no licence.
-                                const bool may_pause = move.operation.has_appeal_objection() &&
-                                                       grant.right() != wire::USAGE;
+                                // Anybody may object during the notice and appeal once. That pauses new trade, but no use.
+                                const bool may_pause =
+                                    move.operation.has_appeal_objection() &&
+                                    (grant.right() != wire::USAGE || grant.actions(0) != wire::USE);
                                 return !may_pause && grant.parent().empty() &&
                                        has_honest_majority(board, grant.asset()) &&
                                        share_of(board.asset(grant.asset()), move.signers) > 0;
