@@ -65,7 +65,7 @@ constexpr DeskCommand kDeskCommands[] = {
      "--as regulator --day today --order desc --limit 20",
      "party asset sector kind code reference order", Paging::kLimited,
      "No matching events are visible to you.\n", "没有本方可见的相关流水。\n",
-     "time operation code subject sender amount reference"},
+     "time operation code asset subject sender amount reference"},
     {"trades", "List sales, settled orders and paid uses", "列出所有权转让、已结算订单和付费使用",
      "--as data-exchange --from yesterday --csv > trades.csv", "party asset sector reference order",
      Paging::kLimited, "No matching trades are visible to you.\n", "没有本方可见的相关交易。\n",
@@ -150,12 +150,14 @@ void add_desk_command(CLI::App& parent, Context& context, const DeskCommand& com
 
     auto* app = parent.add_subcommand(command.name, context.say(command.english, command.chinese));
     app->add_option("--as", query->layout.as,
-                    context.say("Ask as this organisation (default: $SANQUAN_AS)",
-                                "以该机构的身份查询（默认 $SANQUAN_AS）"))
-        ->envname("SANQUAN_AS");
+                    context.say("Ask as this organisation", "以该机构的身份查询"));
     for (const std::string& name : words_in(std::string("day from to at ") + command.flags)) {
         const DeskFlag& flag = *std::ranges::find(kDeskFlags, name, &DeskFlag::name);
-        app->add_option("--" + name, query->typed[name], context.say(flag.english, flag.chinese));
+        app->add_option("--" + name, query->typed[name], context.say(flag.english, flag.chinese))
+            ->check([&context](const std::string& value) -> std::string {
+                // An unset shell variable would otherwise widen the question silently.
+                return value.empty() ? context.say("the value is empty", "取值不能为空") : "";
+            });
     }
     app->get_option("--day")->excludes("--from", "--to");
     add_row_flags(*app, context, command, *query);

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 #include <boost/json/array.hpp>
-#include <utility>
+#include <set>
 
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/receipt_text.h"
@@ -161,14 +161,16 @@ class TableScreen {
 
     // Explains each refusal code once, unless the table has the reasons itself.
     [[nodiscard]] std::string reasons() const {
-        std::vector<Code> explained{Code::kOk};
+        std::set<std::string> explained{"", "OK"};
         std::string all;
         for (const auto& row : rows_) {
-            const auto code = find_code(member_text(row, "code")).value_or(Code::kOk);
-            if (!row.contains("reason") && std::ranges::count(explained, code) == 0) {
-                explained.push_back(code);
-                all.append(all.empty() ? "\n" : "").append(info(code).text).append(": ");
-                all.append(context_.chinese ? info(code).chinese : info(code).english) += '\n';
+            const std::string name = member_text(row, "code");
+            if (row.contains("reason") || !explained.insert(name).second) {
+                continue;
+            }
+            if (const auto code = find_code(name)) {
+                all.append(all.empty() ? "\n" : "").append(name).append(": ");
+                all.append(context_.chinese ? info(*code).chinese : info(*code).english) += '\n';
             }
         }
         return all;
@@ -201,8 +203,8 @@ class TableScreen {
         const std::string separator = '\n' + std::string(2 + kLabelWidth, ' ');
         for (const ScreenColumn& column :
              chosen({"rule", "time", "asset", "sector", name_ == "waiting" ? "" : "party",
-                     row.contains("party") ? "" : "parties", "amount", "compared", "count",
-                     "span_ms", "threshold", "deadline", "transactions", "command"})) {
+                     row.contains("party") ? "" : "parties", "amount", "compared", "span_ms",
+                     "threshold", "deadline", "transactions", "command"})) {
             if (const std::string value = cell(row, column, separator); !value.empty()) {
                 const std::size_t used = std::min(display_width(column.heading), kLabelWidth - 1);
                 all.append("  ").append(column.heading).append(kLabelWidth - used, ' ');
