@@ -24,6 +24,7 @@ import notation_cases
 import mirror_cases
 import parts_cases
 import process_cases
+import query_cases
 import refusal_cases
 import report_cases
 import upgrade_cases
@@ -31,7 +32,7 @@ from network import Failure
 
 CASES = [*process_cases.CASES, *refusal_cases.CASES, *fault_cases.CASES, *hostile_cases.CASES, *api_cases.CASES, *mirror_cases.CASES,
          *notation_cases.CASES, *journal_cases.CASES, *alert_cases.CASES, *report_cases.CASES,
-         *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES, guarantee.guarantees]
+         *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES, *query_cases.CASES, guarantee.guarantees]
 
 
 SKIPPED = 77  # SKIP_RETURN_CODE in CMakeLists.txt

@@ -1,6 +1,5 @@
 // Provenance as W3C PROV-JSON. Assets and payments are entities, organisations are agents, and aggregations,
 // processing steps and trades are activities.
-#include <algorithm>
 #include <boost/json/array.hpp>
 #include <initializer_list>
 #include <utility>
@@ -99,9 +98,7 @@ class ProvDocument {
     }
 
     void add_activity(const std::string& id, const json::object& dated, json::object activity) {
-        std::string time = clock_text({member_number(dated, "time_ms")}, Zone{0}) + 'Z';
-        std::ranges::replace(time, ' ', 'T');
-        activity["prov:endTime"] = time;
+        activity["prov:endTime"] = rfc3339_text({member_number(dated, "time_ms")}, Zone{0});
         section("activity")[id] = std::move(activity);
     }
 

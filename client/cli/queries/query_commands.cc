@@ -1,7 +1,6 @@
 // Reading: `sanquan org show | list | balance`, `asset show | list | history | provenance`, `right list`,
 // `market show | list`, `trade show | list`, `draft show | list`, `epoch list`, `record show`.
 #include <CLI/CLI.hpp>
-#include <algorithm>
 #include <boost/json/array.hpp>
 #include <cstdint>
 #include <iostream>
@@ -94,11 +93,10 @@ Result<std::string> height_asked(Context& context, const QueryFlags& flags) {
     }
     SANQUAN_TRY_ASSIGN(const TimeMs time, parse_time(flags.at, context.zone, DayEdge::kEnd,
                                                      [&] { return context.ledger_time(); }));
-    std::string utc = clock_text(time, Zone{0}) + "." +
-                      std::to_string(1'000 + time.value % 1'000).substr(1) + "Z";
-    std::ranges::replace(utc, ' ', 'T');
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
-    SANQUAN_TRY_ASSIGN(const auto answer, ledger.get("/v1/time/" + utc));
+    SANQUAN_TRY_ASSIGN(
+        const auto answer,
+        ledger.get("/v1/time/" + client::percent_encode(rfc3339_text(time, context.zone))));
     return member_text(answer, "height");
 }
 

@@ -88,36 +88,6 @@ std::vector<json::object> member_objects(const json::object& object, std::string
     return objects;
 }
 
-std::string pretty_json(const json::value& value, std::size_t indent) {
-    const std::string blanks(indent, ' ');
-    if (value.is_object() && !value.get_object().empty()) {
-        std::string text;
-        for (const auto& member : value.get_object()) {
-            const bool nested =
-                (member.value().is_object() && !member.value().get_object().empty()) ||
-                (member.value().is_array() && !member.value().get_array().empty());
-            text += blanks + std::string(member.key()) + ":" +
-                    (nested ? "\n" + pretty_json(member.value(), indent + 2)
-                            : " " + pretty_json(member.value(), 0) + "\n");
-        }
-        return text;
-    }
-    if (value.is_array() && !value.get_array().empty()) {
-        std::string text;
-        for (const auto& item : value.get_array()) {
-            std::string inner = pretty_json(item, indent + 2);
-            if (item.is_object() || item.is_array()) {
-                inner.replace(indent, 1, "-");
-                text += inner;
-            } else {
-                text += blanks + "- " + pretty_json(item, 0) + "\n";
-            }
-        }
-        return text;
-    }
-    return value.is_string() ? visible(value.get_string()) : json::serialize(value);
-}
-
 std::string visible(std::string_view text) {
     std::string shown;
     for (std::size_t i = 0; i < text.size();) {

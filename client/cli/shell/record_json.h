@@ -27,9 +27,6 @@ const boost::json::object& member_object(const boost::json::object& object, std:
 std::vector<boost::json::object> member_objects(const boost::json::object& object,
                                                 std::string_view name);
 
-// One member per line, indented by `indent` blanks.
-std::string pretty_json(const boost::json::value& value, std::size_t indent);
-
 // SECURITY: `text` for a terminal: control, bidirectional and zero-width characters as \u{…}, so that what others wrote
 // on the ledger can neither move the cursor nor look like something else.
 std::string visible(std::string_view text);

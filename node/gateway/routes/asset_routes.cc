@@ -18,6 +18,7 @@
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/payments.h"
 #include "node/gateway/views/receipt_json.h"
+#include "node/gateway/views/record_access.h"
 #include "node/gateway/views/sale_view.h"
 #include "node/gateway/views/transaction_view.h"
 
@@ -65,6 +66,11 @@ Result<Answer> list_assets(const RouteContext& context, const Call& call,
                                    decode<wire::AssetRecord>(value, limits::kStateValueBytesMax));
                 if (!may_list(asset, viewer) || (status && asset.status() != *status) ||
                     !fits(call, code, asset)) {
+                    return std::optional<json::value>();
+                }
+                // SECURITY: a past height must not reopen an asset that has been closed since.
+                if (call.parameter("at") &&
+                    !may_read(context.ledger.state(), keys::asset(code), viewer)) {
                     return std::optional<json::value>();
                 }
                 json::object entry{{"code", code}, {"asset", to_json(asset)}};

@@ -27,11 +27,12 @@ bool sees(const StateSnapshot& state, const Record& record, const std::string& a
 }
 
 // Whoever may list an asset sees what it is offered for, but not how the revenue is split.
-Shown show(const StateSnapshot& state, const wire::ListingRecord& listing,
+// SECURITY: `now` decides that, so that a past `state` does not bring back a lost right.
+Shown show(const StateSnapshot& now, const StateSnapshot& state, const wire::ListingRecord& listing,
            const MaybeViewer& viewer, EffectiveStatus& effective) {
     const std::string& code = listing.terms().asset();
     if (!viewer) {
-        const auto asset = load_asset(state, code);
+        const auto asset = load_asset(now, code);
         if (!asset || !may_list(*asset, viewer)) {
             return std::nullopt;
         }
@@ -41,7 +42,7 @@ Shown show(const StateSnapshot& state, const wire::ListingRecord& listing,
     if (listing.has_terms()) {
         json::object& terms = shown["terms"].as_object();
         terms.erase("acceptance_ms_max");  // always 0 in the record, which stores it elsewhere
-        if (!sees(state, listing, code, viewer)) {
+        if (!sees(now, listing, code, viewer)) {
             terms["split"] = json::array();
             shown["split_hidden"] = true;
         }
@@ -49,9 +50,9 @@ Shown show(const StateSnapshot& state, const wire::ListingRecord& listing,
     return shown;
 }
 
-Shown show(const StateSnapshot& state, const wire::OrderRecord& order, const MaybeViewer& viewer,
-           EffectiveStatus& /*effective*/) {
-    return sees(state, order, order.asset(), viewer) ? Shown(to_json(order)) : std::nullopt;
+Shown show(const StateSnapshot& now, const StateSnapshot& /*state*/, const wire::OrderRecord& order,
+           const MaybeViewer& viewer, EffectiveStatus& /*effective*/) {
+    return sees(now, order, order.asset(), viewer) ? Shown(to_json(order)) : std::nullopt;
 }
 
 // One page as {name: [...]} of the records under `prefix` that have ?status=, that `fits` takes, and that the viewer may
@@ -61,18 +62,19 @@ Result<Answer> list_records(const RouteContext& context, const Call& call,
                             const MaybeViewer& viewer, const std::string& name,
                             const std::string& prefix, char serial_of, const Fits& fits) {
     SANQUAN_TRY_ASSIGN(const auto status, read_status<decltype(Record().status())>(call));
+    const auto now = call.parameter("at") ? std::optional(context.ledger.state()) : std::nullopt;
     EffectiveStatus effective(context.ledger.chain(), viewer);
-    SANQUAN_TRY_ASSIGN(auto page,
-                       read_page(context.ledger, call, prefix, given_id(serial_of),
-                                 [&](const StateSnapshot& state, const std::string&,
-                                     const Bytes& value) -> Result<Shown> {
-                                     SANQUAN_TRY_ASSIGN(
-                                         auto record,
+    SANQUAN_TRY_ASSIGN(
+        auto page,
+        read_page(context.ledger, call, prefix, given_id(serial_of),
+                  [&](const StateSnapshot& state, const std::string&,
+                      const Bytes& value) -> Result<Shown> {
+                      SANQUAN_TRY_ASSIGN(auto record,
                                          decode<Record>(value, limits::kStateValueBytesMax));
-                                     return (!status || record.status() == *status) && fits(record)
-                                                ? show(state, record, viewer, effective)
-                                                : Shown();
-                                 }));
+                      return (!status || record.status() == *status) && fits(record)
+                                 ? show(now ? *now : state, state, record, viewer, effective)
+                                 : Shown();
+                  }));
     Answer answer = page_answer(name, std::move(page));
     answer.work += effective.work();
     return answer;
@@ -107,7 +109,7 @@ Result<Answer> show_record(const RouteContext& context, const Bytes& key, const 
     }
     SANQUAN_TRY_ASSIGN(auto record, decode<Record>(*bytes, limits::kStateValueBytesMax));
     EffectiveStatus effective(context.ledger.chain(), viewer);
-    auto shown = show(state, record, viewer, effective);
+    auto shown = show(state, state, record, viewer, effective);
     if (!shown) {
         return tl::unexpected(closed);
     }

@@ -41,6 +41,7 @@ def office_is_not_final(play):
     play.refused("ASSET_SUSPENDED", user, "record_use", **use)
     play.do(LEADERS[0], "lift_freeze", subject=f"suspension/{asset}", reason="no ground")
     expect("the asset is back", play.get(f"/v1/assets/{asset}")["effective_status"] == "ASSET_CERTIFIED")
+    expect("lists say so too", "ASSET_CERTIFIED" in play.cli("asset", "list", "--owner", owner).stdout)
     play.command("asset", "change-status", "--asset", asset, "--change", "CANCEL", "--reason", "forged",
                  "--evidence", digest("report"), "--as", SA)
     play.do(owner, "appeal_objection", asset=asset, objector=SA, **GROUNDS)

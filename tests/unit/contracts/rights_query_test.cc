@@ -7,6 +7,7 @@
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/grants.h"
 #include "ledger/base/limits.h"
+#include "ledger/codec/state_market.pb.h"
 #include "ledger/model/state_keys.h"
 #include "tests/support/catch.h"
 #include "tests/unit/contracts/world.h"

@@ -218,6 +218,19 @@ TEST_CASE("history and records are read beyond their first page", "[gateway][cli
     CHECK(pages == all.out);
 }
 
+TEST_CASE("a list goes on past empty pages until it is full", "[gateway][cli]") {
+    Desk desk;
+    wire::AssetRecord record;
+    record.set_access(wire::PUBLIC);
+    for (std::uint64_t serial = 1; serial <= 5'003; ++serial) {
+        const AssetCode code{"530000", serial <= 5'000 ? "S01" : "S12", serial};
+        desk.server.ledger.view().entries[keys::asset(format(code))] = encode(record);
+    }
+    const cli::Said said = desk.run({"asset", "list", "--sector", "S12", "--limit", "2", "--json"});
+    CHECK(lines_of(said.out) == 2);
+    CHECK(said.err.starts_with("more: --cursor 530000S12"));
+}
+
 TEST_CASE("a history that is being indexed for somebody else is waited for", "[gateway][cli]") {
     GatewayLimits limits;
     limits.anonymous_burst = 200;
