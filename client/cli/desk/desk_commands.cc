@@ -57,6 +57,7 @@ struct DeskCommand {
     const char* nothing = "";
     const char* nothing_zh = "";
     const char* columns = "";  // on the screen
+    const char* spare = "";    // see ScreenLayout
     const char* kind = "";     // makes the command a shortcut for these rows of the journal
 };
 
@@ -65,20 +66,21 @@ constexpr DeskCommand kDeskCommands[] = {
      "--as regulator --day today --order desc --limit 20",
      "party asset sector kind code reference order", Paging::kLimited,
      "No matching events are visible to you.\n", "没有本方可见的相关流水。\n",
-     "time operation code asset subject sender amount reference"},
+     "time operation code asset subject sender amount reference", "reference subject asset"},
     {"trades", "List sales, settled orders and paid uses", "列出所有权转让、已结算订单和付费使用",
      "--as data-exchange --from yesterday --csv > trades.csv", "party asset sector reference order",
      Paging::kLimited, "No matching trades are visible to you.\n", "没有本方可见的相关交易。\n",
-     "time kind asset seller buyer amount reference", "trade"},
+     "time kind asset seller buyer amount reference", "reference kind", "trade"},
     {"refusals", "List refused operations and their reasons", "列出被拒绝的操作及原因",
      "--as data-exchange --day today", "party asset sector code reference order", Paging::kLimited,
      "No matching refusals are visible to you.\n", "没有本方可见的被拒绝操作。\n",
-     "time operation code sender asset amount reference transaction", "refusal"},
+     "time operation code sender asset amount reference transaction",
+     "transaction reference amount asset", "refusal"},
     {"statement", "Show opening balance, movements and closing balance",
      "对账单：期初余额、收支明细和期末余额",
      "--as data-exchange --from 2026-12-01 --csv > statement.csv", "party currency", Paging::kWhole,
      "The account held no money in this period.\n", "该账户在此期间没有资金。\n",
-     "time kind counterparty asset reference debit credit balance"},
+     "time kind counterparty asset reference debit credit balance", "reference asset counterparty"},
     {"waiting", "List what waits for you, with deadlines and commands",
      "列出本方待办事项、期限和办理命令", "--as data-exchange", "within top", Paging::kTop,
      "Nothing is waiting for you.\n", "暂无待办事项。\n"},
@@ -146,6 +148,7 @@ void add_desk_command(CLI::App& parent, Context& context, const DeskCommand& com
     query->path = route + (*command.kind == '\0' ? command.name : "journal");
     query->typed["kind"] = command.kind;
     query->layout.columns = words_in(command.columns);
+    query->layout.spare = words_in(command.spare);
     query->nothing = context.say(command.nothing, command.nothing_zh);
 
     auto* app = parent.add_subcommand(command.name, context.say(command.english, command.chinese));

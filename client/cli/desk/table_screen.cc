@@ -8,6 +8,7 @@
 #include "client/cli/shell/receipt_text.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
+#include "client/cli/shell/terminal_table.h"
 
 namespace sanquan::cli {
 namespace {
@@ -176,10 +177,11 @@ class TableScreen {
         return all;
     }
 
-    [[nodiscard]] std::string grid() const {
+    [[nodiscard]] std::vector<std::vector<std::string>> cells(
+        const std::vector<std::string>& names) const {
         const bool has_money = std::ranges::count(columns_, "money", &ScreenColumn::type) > 0;
         std::vector<std::vector<std::string>> lines(rows_.size() + 1);
-        for (const ScreenColumn& column : chosen(layout_.columns)) {
+        for (const ScreenColumn& column : chosen(names)) {
             lines[0].push_back(column.heading);
             bool is_used = false;
             for (std::size_t i = 0; i < rows_.size(); ++i) {
@@ -191,7 +193,24 @@ class TableScreen {
                 }
             }
         }
-        return table(context_, lines) + reasons();
+        return lines;
+    }
+
+    [[nodiscard]] std::string grid() const {
+        auto names = layout_.columns;
+        const auto whole = cells(names);
+        if (!names.empty() && !fits_terminal(context_, whole)) {
+            for (const std::string& spare : layout_.spare) {
+                std::erase(names, spare);
+                if (const auto fewer = cells(names); fits_terminal(context_, fewer)) {
+                    return table(context_, fewer) +
+                           context_.say("Some columns do not fit; --wide shows all.\n",
+                                        "部分列未显示，可用 --wide 查看全部。\n") +
+                           reasons();
+                }
+            }
+        }
+        return table(context_, whole) + reasons();
     }
 
     // Its lines are never wrapped, so that commands and ids can be copied.

@@ -1,10 +1,10 @@
 // Lays out the tables of command.h so that they fit the terminal.
+#include "client/cli/shell/terminal_table.h"
+
 #include <algorithm>
 #include <numeric>
 #include <string>
 #include <vector>
-
-#include "client/cli/shell/command.h"
 
 namespace sanquan::cli {
 namespace {
@@ -135,14 +135,18 @@ std::size_t display_width(const std::string& text) {
     return width;
 }
 
+bool fits_terminal(const Context& context, const std::vector<std::vector<std::string>>& rows) {
+    return context.columns == 0 || rows.size() <= 1 ||
+           table_width(column_widths(rows, kWrappedWidthMin)) <= context.columns;
+}
+
 std::string table(const Context& context, const std::vector<std::vector<std::string>>& rows) {
     ColumnWidths widths = column_widths(rows, std::string::npos);
     if (context.columns > 0 && !widths.empty() && table_width(widths) > context.columns) {
-        const ColumnWidths least = column_widths(rows, kWrappedWidthMin);
-        if (rows.size() > 1 && table_width(least) > context.columns) {
+        if (!fits_terminal(context, rows)) {
             return rows_as_paragraphs(rows, context.columns);
         }
-        widths = widen_columns(least, widths, context.columns);
+        widths = widen_columns(column_widths(rows, kWrappedWidthMin), widths, context.columns);
     }
     std::vector<bool> is_money(widths.size());
     for (const TableRow& row : rows) {
