@@ -2,7 +2,7 @@
 
 import os
 
-from . import amounts, cast, catalogue, crash, governance, market_replay, money, production, proofs, refusals, stages
+from . import amounts, cast, catalogue, crash, desk, governance, market_replay, money, production, proofs, refusals, stages
 from .network import code_of
 from .progress import Step, bold
 from .waiting import wait_for_block_time
@@ -24,6 +24,7 @@ class Stage:
         self.certifiable_ms = 0
         self.replayed = None
         self.files = {}
+        self.screens = []
         self.genesis = ""
 
 
@@ -137,7 +138,6 @@ def refuse(stage, step, figures):
     refusals.market(told, refusals.unreviewed(network, stage.imported, story.plot), core)
     refusals.mandates(told, stage.replayed)
     ending.use(told)
-    step.note("Receipts count money in minor units: 100 fen make one yuan. 回执中的人民币金额以分计。")
     show_refusals(step, told.shown)
     unclaimed = next(record["owner"] for record in stage.imported.values() if record["owner"] not in story.owners)
     not_admitted, (first, second) = refusals.not_admitted(network, unclaimed)
@@ -243,6 +243,10 @@ def count_money(stage, step, figures):
                     "trades_denied": tally.denied, "trades_not_admitted": tally.not_admitted})
     step.note(f"All trades, including the speed test: {tally.submitted} submitted, {tally.settled} settled, {tally.denied} refused, "
               f"{tally.not_admitted} not admitted")
+    step.doing("reading the regulator's reports")
+    desk.check_reports(network, figures)
+    step.note("The regulator's reports arrive at the same number of trades and the same balances.")
+    stage.screens = desk.read_screens(network, figures)
 
 
 def offline(stage, step, figures):

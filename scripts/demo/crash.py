@@ -28,7 +28,8 @@ class Load:
             {"issue_money": {"to": cast.OTHER_BUYER, "money": cast.money("JPY", 1), "reference": f"kill9-{number}"}}]}
             for number in range(self.count)]
         try:
-            self.outcomes = self.network.submit_many(transactions, connections=32, what="sending", on_answer=self.note)
+            self.outcomes = self.network.submit_many(transactions, connections=32, what="sending", on_answer=self.note,
+                                                     any_order=True)
         except Exception as failure:  # told to the thread that waits
             self.failure = failure
         self.note(self.count)

@@ -114,15 +114,16 @@ def told_of_interrupt(interrupt):
     return 128 + (interrupt.args[0] if interrupt.args else signal.SIGINT)
 
 
-def play(options, market, networks, out):
+def play(options, stage, networks):
     """Plays the story; answers (exit code, figures)."""
     started = time.monotonic()
+    market = stage.market
     figures = {"market": market.kind}
     running = finished = False
     network = networks[0]
     try:
         summary.show_origin(market)
-        chapters.play(chapters.Stage(ROOT, out, network, market, bool(options.short)), figures)
+        chapters.play(stage, figures)
         figures["wall_seconds"] = round(time.monotonic() - started, 1)
         summary.check(figures, market)
         if options.keep:
@@ -170,10 +171,11 @@ def main():
         (forget if options.fresh else put_aside)(network, out)
     except KeyboardInterrupt as interrupt:
         return told_of_interrupt(interrupt)
-    code, figures = play(options, market, (network, production), out)
+    stage = chapters.Stage(ROOT, out, network, market, bool(options.short))
+    code, figures = play(options, stage, (network, production))
     if code == 0:
         summary.write(os.path.join(out, "summary.json"), figures)
-        summary.show(figures, market, shown(out), shown(os.path.join(binaries, "sanquan")), bool(options.keep))
+        summary.show(figures, stage, shown(out), shown(os.path.join(binaries, "sanquan")), bool(options.keep))
     return code
 
 

@@ -135,10 +135,11 @@ class Network:
         return self.submit_many([{"as": sender, "also": list(also), "mode": mode,
                                   "operations": operations}], wait=wait)[0]
 
-    def submit_many(self, transactions, wait="final", timeout=600, connections=16, what="sending", on_answer=None):
+    def submit_many(self, transactions, wait="final", timeout=600, connections=16, what="sending", on_answer=None,
+                    any_order=False):
         """Sends many transactions over kept connections; answers an outcome for each, in the same order.
 
-        With one connection each is final before the next is sent: the ledger's order is the order of the list.
+        Transactions that depend on each other keep the order of the list, unless `any_order` is set.
         """
         if not transactions:
             return []
@@ -148,7 +149,8 @@ class Network:
                 file.write(json.dumps(transaction, ensure_ascii=False) + "\n")
             file.flush()
             command = self.command(["submit", "--jsonl", file.name, "--wait", wait, "--json",
-                                    "--connections", str(min(connections, len(transactions)))])
+                                    "--connections", str(min(connections, len(transactions))),
+                                    *(["--any-order"] if any_order else [])])
             with self.started(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors) as child:
                 watchdog = threading.Timer(timeout, child.kill)
                 watchdog.daemon = True  # an interrupted demo must not wait for it
@@ -179,8 +181,8 @@ class Network:
         return accepted_subjects([outcome])
 
     def accept_all(self, transactions, **options):
-        """As submit_many, where every operation must be accepted; answers all subjects in order."""
-        return accepted_subjects(self.submit_many(transactions, **options))
+        """Sends independent transactions whose operations must all be accepted; answers all subjects in order."""
+        return accepted_subjects(self.submit_many(transactions, any_order=True, **options))
 
     def key_registrations(self, organisations):
         """A key for each organisation, derived from the wallet, with the proof of its possession."""

@@ -1,6 +1,6 @@
 """Chapter 6: what the rules do not allow, and how each refusal explains itself in English and 中文."""
 
-from . import cast, stages
+from . import amounts, cast, stages
 from .network import code_of, digest, results_of
 from .waiting import wait_for_block_time
 
@@ -135,7 +135,7 @@ def unreviewed(network, imported, plot):
 def explain(result):
     """The lines that the demo prints for one refusal."""
     def told(member, name):
-        return ", ".join(f"{fact[name]}={fact['value']}" for fact in result.get(member, []))
+        return ", ".join(f"{fact[name]}={amounts.fact_shown(fact, result.get('facts', []))}" for fact in result.get(member, []))
 
     lines = [f"{result['code']}: {result['en']}", result["zh"], f"rule 规则       {result['rule']} v{result['rule_version']}",
              f"based on        {told('facts', 'name') or 'the operation alone'}",

@@ -34,7 +34,8 @@ def first_owners(sales):
 
 
 def mandate_limits(sales, codes, currency):
-    """For each party, limits that allow the assets and the price range of its own sales and purchases."""
+    """For each party, limits that allow the assets, the price range and the total of its own deals."""
+    purchases = purchases_of(sales)
     deals = {}
     for sale in sales:
         for party in sale.parties:
@@ -44,6 +45,7 @@ def mandate_limits(sales, codes, currency):
         prices = [max(sale.price, 1) for sale in own]  # a limit cannot be zero
         assets = sorted({codes[sale.asset] for sale in own})
         limits[party] = {"price_min": cast.money(currency, min(prices)), "price_max": cast.money(currency, max(prices)),
+                         "total": cast.money(currency, max(purchases.get(party, 0), 1)),
                          "assets": assets if len(assets) <= MANDATE_ASSETS_MAX else []}
     return limits
 

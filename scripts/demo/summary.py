@@ -66,18 +66,29 @@ def show_origin(market):
         SCREEN.print(f"  {credit}")
 
 
-def show(figures, market, out, sanquan, running):
+def show_screens(screens):
+    for title, command, output in screens:
+        SCREEN.print()
+        SCREEN.print(bold(title))
+        for line in (f"$ sanquan {command}", *output.splitlines()):
+            if line:
+                SCREEN.print(f"  {line}")
+
+
+def show(figures, stage, out, sanquan, running):
     SCREEN.print()
     SCREEN.print(bold("What happened 结果"))
     table(rows(figures))
     SCREEN.print()
-    show_origin(market)
+    show_origin(stage.market)
+    show_screens(stage.screens)
     SCREEN.print()
     SCREEN.print(bold("Where to look 查看"))
     table([(f"{out}/summary.json", "every figure above"),
            (f"{out}/import-*.report.jsonl", "how each catalogue entry was imported"),
            (f"{out}/proofs/", "the voucher and the other proofs, for anyone to verify"),
-           (f"{out}/network/nodes/*/node.log", "what each node did")])
+           (f"{out}/network/nodes/*/node.log", "what each node did"),
+           ("docs/guides/", "a working day of a member, a regulator and an owner")])
     SCREEN.print()
     SCREEN.print(bold("Try next 下一步"))
     SCREEN.print(f"  {sanquan} verify {out}/proofs/voucher.sanquan --genesis-digest {figures['genesis_digest']}")

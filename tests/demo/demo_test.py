@@ -82,6 +82,10 @@ def story(build, out):
     assert len(figures["planted_trades"]) == 6, figures
     last_screen = text.partition("What happened")[2]
     assert "An invented Yunnan market" in last_screen and "settled for CNY 19,430,630.00" in last_screen, last_screen
+    for shown in ("CNY 19,545,630.00", "compared      CNY ", "CNY 85,000.00"):  # the market's value, an alert, a closing balance
+        assert shown in last_screen, (shown, last_screen)
+    assert "debit" in last_screen.partition("$ sanquan statement")[2].splitlines()[1], "the statement is not a table"
+    assert "CNY 120,000.00" in text.partition("INSUFFICIENT_FUNDS")[2], "a refusal shows fen instead of yuan"
     assert "大理州景区实时客流" in text.partition("Provenance of the sold asset")[2], "the ledger holds no Chinese title"
 
 
