@@ -24,12 +24,14 @@ class Market(Play):
         self.source = self.asset(self.owner, identifier="rain",
                                  dataset={**self.registration(self.owner)["dataset"], "title": {"en": TITLE}})
         self.grant = self.operate(self.owner, self.source, self.operator, owners_basis_points=3_000, price_min=cny(500))
-        self.product, selling = product_of(self, self.operator, {self.source: self.grant})
+        second = self.asset(self.owner)
+        grants = {self.source: self.grant, second: self.operate(self.owner, second, self.operator)}
+        self.product, selling = product_of(self, self.operator, grants)
         self.offered = self.listing(self.owner, self.product, self.operator, selling, acceptance_ms_max=str(3 * DAY))
         self.orders = self.batch(self.buyer, "place_order", [
             {"client_reference": self.unique(), "listing": self.offered, "price": cny(10_000),
              "delivery_deadline_ms": later(DAY), "acceptance_deadline_ms": later(2 * DAY)} for _ in range(LICENCES)])
-        data = digest(self.source)
+        data = self.delivered = digest("".join(grants))
         self.batch(self.operator, "deliver", [{"order": one, "delivered": data} for one in self.orders])
         self.batch(self.buyer, "accept_delivery", [{"order": one, "received": data} for one in self.orders])
         self.batch(EX, "settle_order", [{"order": one} for one in self.orders])
@@ -72,7 +74,7 @@ def provenance(market):
     voucher = market.do(EX, "issue_voucher", order=market.orders[0])
     file = str(market.network.directory / "order.voucher")
     market.cli("prove", "state", f"order/{market.orders[0]}", "--as", AUDITOR, "-o", file)
-    starts = dict.fromkeys((market.orders[0], voucher, file, digest(market.source).upper()), market.product)
+    starts = dict.fromkeys((market.orders[0], voucher, file, market.delivered.upper()), market.product)
     for start, asset in {**starts, digest("rain"): market.source}.items():
         found = market.answer("asset", "provenance", start, "--as", market.buyer)["nodes"][0]["code"]
         expect(f"{start} leads to {asset}, not {found}", found == asset)
@@ -86,7 +88,7 @@ def states(market):
     expect("the stored status stays", market.answer("market", "list")["status"] == "LISTED")
     market.shows(["market", "list", "--at", before, "--as", market.buyer], "LISTED")
     market.do(IA, "freeze", subject=f"asset/{market.source}", reason="suspected leak", evidence=digest("leak"),
-              expires_ms=later(DAY))
+              expires_ms=later(600_000))
     market.shows(["asset", "show", market.source, "--as", market.owner], "ASSET_FROZEN", "suspected leak")
     expect("the reason is not public", "leak" not in market.shows(["asset", "show", market.source], "ASSET_FROZEN"))
     market.shows(["asset", "list", "--at", "today"], "ASSET_FROZEN", "ASSET_BLOCKED")
@@ -114,7 +116,7 @@ def auditing(network, first_root):
 
     expect("an auditor reads from its own node", json.loads(ask("get", "/v1/status").stdout)["name"] == audit.name)
     expect("honest nodes agree", ask("audit", "status").returncode == 0)
-    with Network(network.bin_dir, validators=1) as other, (folder / "client.toml").open("a") as profile:
+    with Network(network.bin_dir) as other, (folder / "client.toml").open("a") as profile:
         other.start(other.audits)
         entry = (other.root / "client.toml").read_text().split("[[nodes]]")[-1].split("[[organisations]]")[0]
         print("[[nodes]]" + entry.replace(audit.name, "liar"), file=profile, flush=True)
@@ -129,7 +131,7 @@ def auditing(network, first_root):
 
 def queries(bin_dir):
     """Rights, provenance, states and audit findings are complete and current."""
-    with Network(bin_dir, validators=1, kind="demo") as network:
+    with Network(bin_dir, kind="demo") as network:
         network.start(network.audits)
         first_root = network.audits[0].status()["state_root"]
         network.start(network.validators)
