@@ -76,6 +76,7 @@ def check_report(play):
     def sell(seller, buyer, fen):
         terms = {"asset": asset, "seller": seller, "buyer": buyer, "price": cny(fen)}
         play.do([seller, buyer], "trade_ownership", client_reference=play.unique(), **terms)
+        play.network.agreed()
 
     sell(first, second, 100)
     sell(second, first, 1_000)
@@ -99,6 +100,7 @@ def check_report(play):
     play.do(IA, "register_organisation", keys=[key], threshold=1, **bureau)
     for sector, visible in (("S02", []), ("S01", alerts)):
         play.enact(grant_role={"organisation": "X-BUREAU", "role": "SECTOR_AUTHORITY", "sector": sector})
+        play.network.agreed()
         expect(f"an authority sees its own sectors: {sector}", rows(play.get(REPORT, "X-BUREAU")) == visible)
     return [f"alert/{alert['id']}" for alert in alerts]
 
@@ -134,7 +136,7 @@ def check_mail(play):
     change = {"name": "alert.jump_factor", "value": "7", "activation_height": "100000"}
     terms = {"reference": "open", "reason": "stricter", "voting_ends_ms": later(600_000)}
     proposal = play.do(LEADERS[0], "submit_proposal", set_rule_parameter=change, **terms)
-    play.network.agreed(play.network.height())
+    play.network.agreed()
     with serving(Mailbox) as (server, address):
         mail = shlex.join([str(MAIL_SCRIPT), "--server", address, "--sender", "a@x.invalid", "--to", "b@x.invalid"])
         for _ in range(2):
@@ -162,7 +164,7 @@ def check_restart(network):
 
 def alerts(bin_dir):
     """Planted trades raise the same alerts on every node, and each event reaches its destination."""
-    with Network(bin_dir, validators=1, kind="demo") as network:
+    with Network(bin_dir, kind="demo") as network:
         network.start()
         play = Play(network)
         check_webhook(network, check_report(play))

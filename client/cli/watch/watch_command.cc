@@ -44,7 +44,7 @@ void add_watch_command(CLI::App& app, Context& context) {
     watch->footer(example_footer(
         context,
         "sanquan watch --as regulator --alerts --waiting --node-health --once\n"
-        "sanquan watch --as regulator --alerts --exec 'cat >> alerts.jsonl' --once"));
+        "  sanquan watch --as regulator --alerts --exec 'cat >> alerts.jsonl' --once"));
     on_call(watch, context, [&context, flags] { return run_watcher(context, *flags); });
 }
 
