@@ -3,6 +3,7 @@
 No sleeps without a condition: every wait names what it waits for and has a deadline. Only public interfaces are used.
 """
 
+import functools
 import http.client
 import json
 import os
@@ -171,6 +172,11 @@ class Node:
         return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
+@functools.cache
+def submit_help(bin_dir):
+    return subprocess.check_output([str(bin_dir / "sanquan"), "submit", "--help"], text=True)
+
+
 class Load:
     """`sanquan submit` in the background; what it was told is read at its end."""
 
@@ -236,9 +242,11 @@ class Network:
             lines.append(json.dumps({"issue_money": {
                 "to": "X-DATA-EXCHANGE", "money": {"currency": "CNY", "amount": "1"},
                 "reference": f"e2e-{self.issued}"}}))
+        # A released client lacks the flag, and never keeps the order.
+        any_order = ["--any-order"] if "--any-order" in submit_help(self.bin_dir) else []
         return Load([str(self.bin_dir / "sanquan"), "--profile", str(self.root), "--json",
                      *(["--node", node.name] if node else []), "submit", "--as", "settlement-bank", "--jsonl", "-",
-                     "--wait", wait, "--connections", str(connections), "--timeout-ms", str(timeout_ms)], lines)
+                     "--wait", wait, "--connections", str(connections), "--timeout-ms", str(timeout_ms), *any_order], lines)
 
     def submit(self, count, **options):
         """As load(), to its end; every transaction must be accepted."""

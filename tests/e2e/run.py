@@ -19,6 +19,7 @@ import epoch_cases
 import fault_cases
 import guarantee
 import hostile_cases
+import import_cases
 import journal_cases
 import notation_cases
 import mirror_cases
@@ -32,6 +33,7 @@ from network import Failure
 
 CASES = [*process_cases.CASES, *refusal_cases.CASES, *fault_cases.CASES, *hostile_cases.CASES, *api_cases.CASES, *mirror_cases.CASES,
          *notation_cases.CASES, *journal_cases.CASES, *alert_cases.CASES, *report_cases.CASES,
+         *import_cases.CASES,
          *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES, *query_cases.CASES, guarantee.guarantees]
 
 

@@ -59,6 +59,7 @@ Status split_rows(std::string_view text, char separator, Sheet& sheet, SheetLang
             text.remove_prefix(
                 std::min<std::size_t>(text.starts_with("\r\n") ? 2 : 1, text.size()));
         }
+        row.separators = row.cells.size() - 1;
         sheet.add(std::move(row));
     }
     return {};

@@ -31,6 +31,7 @@ struct SheetCell {
 struct SheetRow {
     std::size_t number = 0;  // as a spreadsheet program shows it
     std::vector<SheetCell> cells;
+    std::size_t separators = 0;  // in a CSV row, counting those before blank cells at its end
 };
 
 struct Sheet {

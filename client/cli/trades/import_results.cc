@@ -170,10 +170,13 @@ std::string trades_result_csv(const Context& context, const SheetTable& sheet,
         for (std::size_t i = 0; i < row.cells.size(); ++i) {
             if (i < width) {
                 cells[i] = row.cells[i].text;
-            } else if (i >= sheet.header.cells
-                                .size()) {  // so that the row stays invalid until it is corrected
+            } else if (i >= sheet.header.cells.size()) {
                 cells.push_back(row.cells[i].text);
             }
+        }
+        // A row with too many cells keeps them, so that it stays invalid until it is corrected.
+        if (row.separators > sheet.header.separators) {
+            cells.emplace_back();
         }
         csv += csv_row(cells);
     };

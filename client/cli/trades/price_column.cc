@@ -84,39 +84,59 @@ std::pair<std::string, std::string> split_price(const SheetCell& cell) {
             text.substr(sign, first - sign) + text.substr(last + 1)};
 }
 
-// 万元 in "成交价(万元)", "成交价/万元" or "单位:万元".
-std::string column_unit(const SheetTable& table) {
-    std::string heading = upper_cell(table.cell(table.header, "price").text);
+// The unit in "成交价(万元)", "成交价/万元" or "price_usd".
+std::string heading_unit(std::string heading, const PriceRules& rules) {
     std::size_t start = heading.find_first_of("([/");
-    for (const char* word : {"亿", "千", "百万", "万", "美元", "港元", "欧元", "日元"}) {
+    for (const char* word : {"亿", "千", "百万", "万", "美元", "港元", "欧元", "日元", "FEN",
+                             "CENT", "MINOR", "THOUSAND", "MILLION"}) {
         start = std::min(start, heading.find(word));
+    }
+    if (const auto last_word = heading.find_last_of(" _") + 1;
+        rules.exponent_of(heading.substr(last_word))) {
+        start = std::min(start, last_word);
     }
     heading.erase(0, start);
     std::erase_if(heading, [](char c) {
         return std::string_view("()[]/*").find(c) != std::string_view::npos;
     });
-    const std::string_view label = "单位:";
-    heading.erase(0, heading.starts_with(label) ? label.size() : 0);
-    if (PriceUnit unit; !unit.add(heading) || unit.power) {
-        return heading;
+    return heading.erase(0, heading.find(':') + 1);
+}
+
+// A unit that stands as a word of its own, as in "单位:人民币 万元" or "成交明细(万元)", but not in "合计 35 万元".
+std::string title_unit(const std::string& title) {
+    bool follows_number = false;
+    for (std::size_t at = 0; at < title.size();) {
+        const std::size_t end = std::min(title.find_first_of(" :(),;/", at), title.size());
+        std::string word = title.substr(at, end - at);
+        word.resize(std::min({word.find("、"), word.find("。"), word.size()}));
+        const bool is_chinese = word.ends_with("元") || word == "分" || word == "万";
+        if (PriceUnit unit; is_chinese && !follows_number && unit.add(word)) {
+            return word;
+        }
+        follows_number =
+            title[end] == ' ' && !word.empty() && word.back() >= '0' && word.back() <= '9';
+        at = end + 1;
+    }
+    return {};
+}
+
+std::string column_unit(const SheetTable& table, const PriceRules& rules) {
+    std::string heading = upper_cell(table.cell(table.header, "price").text);
+    if (!table.rows.empty() && is_unit_row(table, table.rows.front())) {
+        heading.append("/").append(upper_cell(table.cell(table.rows.front(), "price").text));
+    }
+    std::string words = heading_unit(heading, rules);
+    if (PriceUnit unit; !unit.add(words) || unit.power) {
+        return words;
     }
     for (const SheetRow& title : table.titles) {
-        std::string text;
         for (const SheetCell& cell : title.cells) {
-            text.append(cell.text).append(" ");
-        }
-        text = upper_cell(text);
-        // 单位 also means an organisation, as in 填报单位.
-        for (auto at = text.find(label); at != std::string::npos; at = text.find(label, at + 1)) {
-            std::string words = plain_cell(text.substr(at + label.size(), 64));
-            words.resize(
-                std::min(words.find_first_of(" ),;"), std::min(words.find("、"), words.size())));
-            if (PriceUnit unit; unit.add(words) && unit.power) {
-                return heading + words;
+            if (const std::string word = title_unit(upper_cell(cell.text)); !word.empty()) {
+                return words + word;
             }
         }
     }
-    return heading;
+    return words;
 }
 
 Result<Amount> minor_units_of(const CellNumber& number, int places, SheetLanguage say) {
@@ -135,8 +155,13 @@ Result<Amount> minor_units_of(const CellNumber& number, int places, SheetLanguag
 
 }  // namespace
 
+bool is_unit_row(const SheetTable& table, const SheetRow& row) {
+    return &row == table.rows.data() && table.cell(row, "asset").text.empty() &&
+           split_price(table.cell(row, "price")).first.empty();
+}
+
 PriceColumn::PriceColumn(const SheetTable& table, PriceRules rules, SheetLanguage say)
-    : table_(table), rules_(std::move(rules)), say_(say), unit_(column_unit(table)) {
+    : table_(table), rules_(std::move(rules)), say_(say), unit_(column_unit(table, rules_)) {
     int lead_of_points = 0;
     for (const SheetRow& row : table.rows) {
         const SheetCell& cell = table.cell(row, "price");

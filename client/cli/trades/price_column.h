@@ -20,6 +20,9 @@ struct PriceRules {
     std::function<Result<unsigned>(const std::string& currency)> exponent_of;
 };
 
+// Whether the row is a second line of the header, which may hold the unit.
+bool is_unit_row(const SheetTable& table, const SheetRow& row);
+
 class PriceColumn {
   public:
     PriceColumn(const SheetTable& table, PriceRules rules, SheetLanguage say);

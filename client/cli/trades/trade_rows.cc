@@ -43,14 +43,14 @@ class TradeReader {
                 return false;
             }
         }
-        return row.cells.size() == 1 ||
+        return row.cells.size() == 1 || is_unit_row(table_, row) ||
                asset == upper_cell(table_.cell(table_.header, "asset").text) ||
                (table_.cell(row, "buyer").text.empty() && table_.cell(row, "price").text.empty()) ||
                std::any_of(row.cells.begin(), row.cells.end(), is_total);
     }
 
     Status read(const SheetRow& row, TradeRow& trade) {
-        if (row.cells.size() > table_.header.cells.size()) {
+        if (has_extra_cells(row)) {
             return fail(Code::kBadEncoding,
                         say_("the row has more cells than the header; quote values that contain a "
                              "comma, and give every column a heading",
@@ -79,6 +79,14 @@ class TradeReader {
     }
 
   private:
+    // An unquoted 12,500.00 must not be read as 12, even when it only pushes a blank cell past the header.
+    [[nodiscard]] bool has_extra_cells(const SheetRow& row) const {
+        const std::size_t next = table_.columns.at("price") + 1;
+        return row.cells.size() > table_.header.cells.size() ||
+               (row.separators > table_.header.separators && next < row.cells.size() &&
+                row.cells[next].text.find_first_of(kCellDigits) == 0);
+    }
+
     // Leaves `value` alone if the table has no such column. A refusal names the heading and the cell.
     template <typename Value, typename Parse>
     Status read_field(const SheetRow& row, const std::string& field, Value& value,

@@ -1,0 +1,167 @@
+// Goal: a spreadsheet yields the sales that its author meant, or a refusal, and lines never overtake what they depend on.
+// Method: tables of spellings, and seeded schedules against the pairwise rule. tests/e2e/import_cases.py covers workbooks.
+#include <algorithm>
+#include <catch2/catch.hpp>
+#include <random>
+
+#include "client/cli/operations/line_order.h"
+#include "client/cli/sheets/number_format.h"
+#include "client/cli/trades/trade_rows.h"
+
+namespace sanquan::cli {
+namespace {
+
+// An @ stands for an asset code.
+Result<std::vector<TradeRow>> trades_in(std::string csv) {
+    for (auto at = csv.find('@'); at != std::string::npos; at = csv.find('@')) {
+        csv.replace(at, 1, "530000S0100000001S");
+    }
+    TradeRules rules;
+    rules.seller = "X-A";
+    rules.party_of = [](const std::string& cell) { return Result<std::string>(cell); };
+    rules.prices.exponent_of = [](const std::string& code) {
+        return code.size() == 3 ? Result<unsigned>(2U) : fail(Code::kBadAmount);
+    };
+    SANQUAN_TRY_ASSIGN(const auto sheets, read_sheets(csv, "", {}));
+    SANQUAN_TRY_ASSIGN(const auto found, find_table(sheets, "", trade_fields(), {}));
+    return read_trades(found, rules, {});
+}
+
+std::string last_price_in(const std::string& csv) {
+    const TradeRow trade = trades_in(csv).value().back();
+    return trade.reference.empty()
+               ? trade.reason
+               : trade.price.currency + " " + trade.price.amount.to_string() + ".";
+}
+
+using CellCases = std::vector<std::pair<std::string, std::string>>;
+
+TEST_CASE("a price is read exactly or refused with its cause", "[trades]") {
+    for (const auto& [cell, expected] : CellCases{{"12,500.00", "CNY 1250000."},
+                                                  {"12.500,00", "CNY 1250000."},
+                                                  {"12 500", "CNY 1250000."},
+                                                  {"¥125", "CNY 12500."},
+                                                  {"￥１２，５００", "CNY 1250000."},
+                                                  {"1.25万元", "CNY 1250000."},
+                                                  {"usd .5", "USD 50."},
+                                                  {"0", "CNY 0."},
+                                                  {"12,500", "ambiguous"},
+                                                  {"1.250", "ambiguous"},
+                                                  {"0.125", "more decimals"},
+                                                  {"1,25,0", "not a number"},
+                                                  {"1.2E+17", "not a number"},
+                                                  {"-5", "negative"},
+                                                  {"(5)", "negative"},
+                                                  {"5%", "units"},
+                                                  {"$5", "unclear"},
+                                                  {"¥5 USD", "unclear"},
+                                                  {"", "empty"},
+                                                  {std::string(40, '9'), "too large"}}) {
+        CAPTURE(cell);
+        CHECK_THAT(last_price_in("asset;buyer;price\n@;X-B;" + cell), Catch::Contains(expected));
+    }
+}
+
+TEST_CASE("the rest of the table decides what a price means", "[trades]") {
+    for (const auto& [csv, expected] :
+         CellCases{{"asset;buyer;price\n@;X-B;1,50\n@;X-B;12.500", "CNY 1250000."},
+                   {"asset;buyer;price\n@;X-B;1.50\n@;X-B;2.50\n@;X-B;12,50", "differs"},
+                   {"资产编码,买方,成交价（万元）\n@,X-B,1.5", "CNY 1500000."},
+                   {"资产编码,买方,成交价（万元）\n@,X-B,15元", "conflicting"},
+                   {"资产编码,买方,成交价\n,,（万元）\n@,X-B,1.5", "CNY 1500000."},
+                   {"填报单位：万元公司,单位：人民币 千元\n\n资产编码,买方,成交价\n@,X-B,1.5",
+                    "CNY 150000."},
+                   {"合计 35 万元\n资产编码,买方,成交价\n@,X-B,1.5", "CNY 150."},
+                   {"asset,buyer,price\n@,X-B,12,500.00", "more cells"},
+                   {"asset,buyer,price,note\n@,X-B,12,500.00,", "more cells"},
+                   {"asset,buyer,price,ref\n@,X-B,1,a\n@,X-B,2,a", "in row 2"},
+                   {"asset,buyer,price,ref\n@,X-B,1,2.02612E+17", "lost"},
+                   {"asset,buyer,price\n@,X-B,1\n合计,,1", "a total"}}) {
+        CAPTURE(csv);
+        CHECK_THAT(last_price_in(csv), Catch::Contains(expected));
+    }
+    for (const char* csv : {"", "asset,buyer\n", "asset,buyer,price,amount\n",
+                            "asset,buyer,price\n\"@", "\xFF\xFF", "PK\x03\x04"}) {
+        CHECK_FALSE(trades_in(csv));
+    }
+}
+
+TEST_CASE("dates are read in every usual form, and never guessed", "[trades]") {
+    for (const char* cell : {"2026-12-20", "2026/12/20 9:30", "2026年12月20日 9时30分",
+                             "二〇二六年十二月二十日", "20261220", "20.12.2026", "12/20/2026",
+                             "Dec 20, 2026", "20-Dec-26", "2026-12-20T09:30:00Z"}) {
+        CHECK(read_cell_date(cell, DateOrder::kUnknown, {}).value_or(cell + std::string("?")) ==
+              "2026-12-20");
+    }
+    for (const char* cell : {"01/02/2026", "2026-02-30", "12月20日", "26/12/20", "46376"}) {
+        CHECK_FALSE(read_cell_date(cell, DateOrder::kUnknown, {}));
+    }
+    CHECK(read_cell_date("01/02/2026", DateOrder::kDayFirst, {}).value() == "2026-02-01");
+}
+
+TEST_CASE("a workbook's numbers keep the meaning of their format", "[trades]") {
+    const auto shown = [](const char* stored, const char* code) {
+        return make_number_cell(stored, make_number_format(164, code), false).text;
+    };
+    CHECK(shown("19.989999999999998", "General") == "19.99");
+    CHECK(shown("46376.5", "[$-804]yyyy\"年\"m\"月\"d\"日\"") == "2026-12-20 12:00:00");
+    CHECK(shown("5", "#,##0.00\\ [$€-407];[Red]0") == "5 €");
+    CHECK(shown("5", "#,##0.00\\ _€") == "5");
+    CHECK(shown("42", "00000") == "00042");
+    CHECK(make_number_cell("0", make_number_format(14, ""), true).text == "1904-01-01");
+    CHECK(csv_row({"=1+1", "a\"b", ""}) == "'=1+1,\"a\"\"b\",\r\n");
+}
+
+TEST_CASE("derived references never change, whatever the spelling", "[trades]") {
+    const auto trades =
+        trades_in(
+            "asset,buyer,price,date\n@,X-B,125,2026-12-01 09:30:15\n@,X-B,¥125.00,2026年12月1日\n")
+            .value();
+    CHECK(trades.at(0).reference == "row-6d632da2d78b40901dee9896422f8397-1");
+    CHECK(trades.at(1).reference == "row-6d632da2d78b40901dee9896422f8397-2");
+}
+
+TEST_CASE("a line starts exactly when no earlier line conflicts with it", "[trades]") {
+    std::mt19937 dice(7);
+    LineOrder order;
+    std::map<std::uint64_t, Claims> unfinished;
+    std::set<std::uint64_t> started;
+    for (std::uint64_t step = 1; step < 1'000; ++step) {
+        if (unfinished.empty() || dice() % 2 == 0) {
+            unfinished[step] = {{std::to_string(dice() % 6), dice() % 2 == 0},
+                                {std::to_string(dice() % 6), false}};
+            order.add(step, unfinished[step]);
+        } else {
+            const auto line =
+                *std::next(started.begin(), static_cast<int>(dice() % started.size()));
+            order.finish(line, false);
+            started.erase(line);
+            unfinished.erase(line);
+        }
+        while (const auto turn = order.take()) {
+            started.insert(turn->line);
+        }
+        Claims earlier;
+        for (const auto& [line, claims] : unfinished) {
+            bool is_free = true;
+            for (const auto& [name, changes] : claims) {
+                is_free = is_free && !(earlier.contains(name) && (changes || earlier[name]));
+                earlier[name] |= changes;
+            }
+            REQUIRE(started.contains(line) == is_free);
+        }
+    }
+}
+
+TEST_CASE("a line with an open outcome blocks only its followers", "[trades]") {
+    LineOrder order;
+    order.add(1, {{"a", true}, {"broker", false}});
+    order.finish(order.take().value().line, true);
+    order.add(2, {{"a", false}});
+    order.add(3, {{"b", true}, {"broker", false}});
+    CHECK(order.take().value().blocked_by == 1U);
+    CHECK_FALSE(order.take().value().blocked_by);
+}
+
+}  // namespace
+}  // namespace sanquan::cli
