@@ -1,6 +1,5 @@
 """Reports on a running network: members follow the commands that wait for them, and every node tells the same past."""
 
-import json
 import pathlib
 import re
 
