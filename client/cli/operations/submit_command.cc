@@ -187,7 +187,8 @@ Status submit_one(Context& context, const SubmitFlags& flags) {
 
 Status submit(Context& context, const SubmitFlags& flags) {
     if (!flags.example.empty()) {
-        SANQUAN_TRY_ASSIGN(const auto document, example_document(flags.example));
+        SANQUAN_TRY_ASSIGN(const auto document,
+                           example_document(flags.example, context.ledger_time()));
         const std::string text = indented_json(document);
         show(context, document, text);
         // Beside the document, which may go to a file.
