@@ -1,0 +1,85 @@
+"""The guides run as they are written, and the table commands lose no row between pages."""
+
+import csv
+import io
+import json
+import os
+import pathlib
+import re
+import shlex
+import subprocess
+import tempfile
+
+from network import Network, expect
+
+GUIDES = pathlib.Path(__file__).resolve().parents[2] / "docs/guides"
+SHOWS = "# shows: "
+MARK = "--- next command ---"
+
+
+def follow_guide(bin_dir, name):
+    """Runs all blocks in one shell. A line `# shows: TEXT` must hold for the command above it."""
+    blocks = re.findall(r"^```\w*\n(.*?)^```$", (GUIDES / name).read_text(encoding="utf-8"), re.MULTILINE | re.DOTALL)
+    script, promised = [], []
+    for line in re.split(r"(?<!\\)\n", "".join(blocks)):
+        if line.startswith(SHOWS):
+            script[-1] = f"echo '{MARK}'\n{script[-1]}\necho '{MARK}'"
+            promised.append(line.removeprefix(SHOWS))
+        else:
+            script.append(line)
+    environment = {**os.environ, "PATH": f"{pathlib.Path(bin_dir).resolve()}:{os.environ['PATH']}", "LC_ALL": "C.UTF-8"}
+    with tempfile.TemporaryDirectory(prefix="sanquan-e2e-") as folder:
+        def bash(text):
+            return subprocess.run(["bash", "-euxo", "pipefail", "-c", text], cwd=folder, env=environment, text=True,
+                                  stdin=subprocess.DEVNULL, capture_output=True, timeout=150, check=False)
+        try:
+            done = bash("\n".join(script))
+        finally:
+            bash("sanquan network stop --dir net")
+    expect(f"{name}: exit {done.returncode}\n{done.stdout[-2000:]}\n{done.stderr[-2000:]}", done.returncode == 0)
+    expect(f"{name} promises some output", promised)
+    for text, output in zip(promised, done.stdout.split(MARK)[1::2], strict=True):
+        expect(f"{name} promises {text!r}:\n{output}", text in output)
+
+
+def guides(bin_dir):
+    """Every command of the three working days succeeds and shows what its guide says."""
+    for name in ("member.md", "regulator.md", "owner.md"):
+        follow_guide(bin_dir, name)
+
+
+def whole_answers(ask, references):
+    for flags, wanted in (([], references), (["--limit", "5001"], references[:5001]),
+                          (["--limit", "2", "--order", "desc"], references[:-3:-1])):
+        answer = json.loads(ask("journal", "--json", *flags).stdout)
+        expect(f"JSON {flags} has each row once", [row["reference"] for row in answer["tables"][0]["rows"]] == wanted)
+        expect("it says whether rows are left", ("next_cursor" in answer) == bool(flags) and answer["currencies"] == {"CNY": 2})
+        done = ask("journal", "--csv", *flags)
+        rows = csv.DictReader(io.StringIO(done.stdout.partition("\n\n")[2]))
+        expect(f"CSV {flags} has each row once", [row["reference"] for row in rows] == wanted)
+        expect(f"it says whether rows are left: {done.stderr}", ("--all" in done.stderr) == bool(flags))
+    screen = ask("statement", "--lang", "zh", "--from", "-1d").stdout
+    expect(f"the statement closes after its last page: {screen[-500:]}", re.search(r"期末余额.*CNY 5,010\.00\n", screen))
+
+
+def desk(bin_dir):
+    """Answers of several pages arrive whole, and a mistyped question is never answered with an empty table."""
+    with Network(bin_dir, validators=1, kind="demo") as network:
+        def ask(*words, check=True):
+            return network.cli(*words, "--as", "data-exchange", check=check)
+
+        network.start()
+        references = [f"r-{number}" for number in range(5010)]
+        for start in range(0, len(references), 1000):
+            network.cli("--json", "submit", "-", stdin=json.dumps({"as": "X-SETTLEMENT-BANK", "operations": [
+                {"issue_money": {"to": "X-DATA-EXCHANGE", "money": {"currency": "CNY", "amount": "100"}, "reference": reference}}
+                for reference in references[start:start + 1000]]}))
+        whole_answers(ask, references)
+        expect("a quiet day says so", "No matching trades" in ask("trades", "--day", "yesterday").stdout)
+        for flags in ("--party X-NOBODY", "--asset A", "--sector nothing", "--from soon", "--kind theft", "--limit 0",
+                      "--asset ''", "--day today --from 1", "--from today --to yesterday"):
+            done = ask("journal", *shlex.split(flags), check=False)
+            expect(f"{flags} is refused: {done.stdout}", done.returncode != 0 and done.stderr and not done.stdout)
+
+
+CASES = [guides, desk]
