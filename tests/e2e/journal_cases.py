@@ -7,6 +7,7 @@ import shutil
 
 from api_cases import Answer, Keys
 from guarantees.play import AUDITOR, BANK, DAY, EX, SA, Play, cny, digest, facts, later
+from guarantees.shares import product_of
 from network import Network, expect, wait_for
 
 
@@ -40,49 +41,49 @@ class Reader:
         return b"".join(self.pages(target, accept="text/csv", **options))
 
 
-def trade(play, owner, minor, buyer):
-    """An order, a sale over a co-owner's head, a sale by draft, and a transaction that is rolled back."""
-    shares = [{"organisation": minor, "basis_points": 1_000}, {"organisation": owner, "basis_points": 9_000}]
-    shared = play.do([owner, minor], "register_asset", **play.registration(owner, owners=shares))
-    own = play.asset(owner, identifier="own")
-    play.certify(shared)
-    order = play.order(buyer, play.listing(owner, own, minor, play.operate(owner, own, minor)))
-    play.do(minor, "deliver", order=order, delivered=digest("own"))
-    play.do(buyer, "accept_delivery", order=order, received=digest("own"))
+def trade(play, maker, supplier, buyer):
+    """An order, the sale of a product, its resale by draft, and a transaction that is rolled back."""
+    second = play.do(supplier, "register_asset", **play.registration(supplier))
+    source = play.asset(supplier, identifier="source")
+    grant = play.operate(supplier, source, maker)
+    product, _ = product_of(play, maker, {source: grant, second: play.operate(supplier, play.certify(second), maker)})
+    order = play.order(buyer, play.listing(supplier, source, maker, grant))
+    play.do(maker, "deliver", order=order, delivered=digest("source"))
+    play.do(buyer, "accept_delivery", order=order, received=digest("source"))
     play.do(EX, "settle_order", order=order)
-    play.do([owner, buyer], "trade_ownership", asset=shared, seller=owner, buyer=buyer, price=cny(1_001),
+    play.do([maker, buyer], "trade_ownership", asset=product, seller=maker, buyer=buyer, price=cny(1_001),
             client_reference="=SECRET")
-    back = {"asset": shared, "seller": buyer, "buyer": owner, "price": cny(7), "client_reference": "back"}
-    draft = play.refused("OK", buyer, "submit_draft", reference="draft", signers=[owner], expires_ms=later(DAY),
+    back = {"asset": product, "seller": buyer, "buyer": maker, "price": cny(70), "client_reference": "back"}
+    draft = play.refused("OK", buyer, "submit_draft", reference="draft", signers=[maker], expires_ms=later(DAY),
                          operations=[{"trade_ownership": back}])
-    play.do(owner, "sign_draft", draft=draft["subject"], content=facts(draft)["content"])
+    play.do(maker, "sign_draft", draft=draft["subject"], content=facts(draft)["content"])
     twice = [{"issue_money": {"to": buyer, "money": cny(5), "reference": "twice"}}] * 2
     play.result("submit", "--file", "-", stdin=json.dumps({"as": BANK, "mode": "ATOMIC", "operations": twice}))
 
 
-def check_statements(read, owner, minor, buyer):
-    for party, balances in ((owner, [0, 5_000, 5_901, 5_894, 5_894]), (minor, [0, 5_000, 5_100, 5_100]),
-                            (buyer, [0, 20_000, 10_000, 8_999, 9_006, 9_006])):
+def check_statements(read, maker, supplier, buyer):
+    for party, balances in ((maker, [0, 5_000, 5_900, 5_830, 5_830]), (supplier, [0, 5_000, 5_101, 5_108, 5_108]),
+                            (buyer, [0, 20_000, 10_000, 8_999, 9_062, 9_062])):
         lines = read.rows("/v1/statement?limit=1", party)
         expect(f"the statement of {party}: {lines}", [int(line["balance"]) for line in lines] == balances)
         tail = read.rows(f"/v1/statement?from={lines[-2]['height']}", party)
         expect(f"a later start opens with the balance then: {tail}", [int(line["balance"]) for line in tail] == balances[-3:])
-    expect("a statement is private", read.ask(f"/v1/statement?party={owner}", buyer).status == 403)
+    expect("a statement is private", read.ask(f"/v1/statement?party={maker}", buyer).status == 403)
 
 
-def check_access(read, owner, minor):
+def check_access(read, maker, supplier):
     trades = read.rows("/v1/journal?kind=trade")
-    expect(f"the auditor sees all trades: {trades}", [row["amount"] for row in trades] == ["10000", "1001", "7"])
+    expect(f"the auditor sees all trades: {trades}", [row["amount"] for row in trades] == ["10000", "1001", "70"])
     expect("the newest can come first", read.rows("/v1/journal?kind=trade&order=desc&limit=1") == trades[::-1])
     expect("the bank sees no trade", not read.rows("/v1/journal?kind=trade", BANK))
     expect("a stranger sees nothing", read.ask("/v1/journal", "").status == 401)
     drafted = read.rows("/v1/journal?kind=sale", SA)[1]
-    expect(f"the authority sees a sale, not its draft: {drafted}", drafted["amount"] == "7" and "reference" not in drafted)
-    [paid] = read.rows("/v1/journal?kind=sale", minor)
-    expect(f"a payee sees only its own part: {paid}", "amount" in paid["hidden"] and owner not in str(paid) and
-           "1001" not in paid.values() and paid["movements"] == [{"party": minor, "amount": "100"}])
-    for guess in ("reference=%3DSECRET", f"kind=sale&party={owner}"):
-        expect(f"{guess} confirms nothing", read.rows(f"/v1/journal?{guess}") and not read.rows(f"/v1/journal?{guess}", minor))
+    expect(f"the authority sees a sale, not its draft: {drafted}", drafted["amount"] == "70" and "reference" not in drafted)
+    paid, _ = read.rows("/v1/journal?kind=sale", supplier)
+    expect(f"a payee sees only its own part: {paid}", "amount" in paid["hidden"] and maker not in str(paid) and
+           "1001" not in paid.values() and paid["movements"] == [{"party": supplier, "amount": "101"}])
+    for guess in ("reference=%3DSECRET", f"kind=sale&party={maker}&to={paid['height']}"):
+        expect(f"{guess} confirms nothing", read.rows(f"/v1/journal?{guess}") and not read.rows(f"/v1/journal?{guess}", supplier))
     undone = read.rows("/v1/journal?reference=twice")
     expect(f"what was rolled back moved nothing: {undone}",
            [(row["kind"], row.get("movements")) for row in undone] == [("refusal", None)] * 2)
@@ -128,11 +129,11 @@ def journal(bin_dir):
     with Network(bin_dir, kind="demo", flags=("--rules", "1")) as network:
         network.start()
         play, read = Play(network), Reader(network)
-        owner, minor, buyer = play.member("owner"), play.member("minor"), play.member("buyer", 20_000)
-        trade(play, owner, minor, buyer)
+        maker, supplier, buyer = play.member("maker"), play.member("supplier"), play.member("buyer", 20_000)
+        trade(play, maker, supplier, buyer)
         network.agreed()
-        check_statements(read, owner, minor, buyer)
-        check_access(read, owner, minor)
+        check_statements(read, maker, supplier, buyer)
+        check_access(read, maker, supplier)
         check_same_bytes(network, read)
 
 

@@ -107,7 +107,7 @@ TEST_CASE_METHOD(IndexedSales, "a day runs from midnight to midnight in its zone
 TEST_CASE("an owner finds its asset's earlier sale without reading every asset", "[journal]") {
     struct OneAsset final : ReadView {
         [[nodiscard]] std::optional<Bytes> get(ByteView key) const override {
-            ++reads;
+            reads += key.starts_with("asset/") ? 1U : 0U;
             wire::AssetRecord asset;
             asset.add_owners()->set_organisation(key == own ? "X-OWNER" : "X-OTHER");
             return key.starts_with("asset/") ? std::optional(encode(asset)) : std::nullopt;
