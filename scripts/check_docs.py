@@ -51,6 +51,8 @@ class Tree:
                 if name.endswith((".h", ".cc", ".def", ".proto")):
                     self.program_words.update(words)
                 self.flags.update(re.findall(r"--[a-z][a-z0-9-]+", text))
+                if name.startswith("client/cli/operations/"):  # their tables declare flags without the dashes
+                    self.flags.update(f"--{flag}" for flag in re.findall(r'{\s*"([a-z0-9-]+)",\s*"[^"]*",\s*\w+::k', text))
 
     def has_path(self, path, folder):
         path = path.rstrip("/")
