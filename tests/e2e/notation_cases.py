@@ -2,6 +2,7 @@
 
 import json
 import shlex
+import tomllib
 
 from cli_cases import FIRST_ASSET, Examples
 from network import Network, expect
@@ -21,6 +22,20 @@ def money(network):
     screen(network, f"{issue} b --money 5:CNY --lang zh", "人民币伍分", "余额 = CNY 5,000.05")
     for doubtful in ("'125 CNY'", "12,500:CNY", "1.250:CNY", "1.00:QQQ"):
         screen(network, f"{issue} c --money {doubtful}", "BAD_AMOUNT")
+
+
+def without_genesis(network):
+    """The decimals then come from a node's genesis, or for a voucher from ISO 4217."""
+    voucher = network.directory / "balance.voucher"
+    network.cli("prove", "state", "balance/X-DATA-EXCHANGE/CNY", "--as", "data-exchange", "-o", str(voucher))
+    profile = tomllib.loads((network.root / "client.toml").read_text(encoding="utf-8"))
+    chain = json.loads(network.cli("get", "/v1/status").stdout)["chain_id"]
+    shown = network.cli("verify", str(voucher), "--genesis", chain, profile=False).stdout
+    expect(f"a stranger reads the amount: {shown}", "CNY 5,000.0" in shown)
+    genesis = network.root / profile["genesis"]
+    moved = genesis.rename(network.directory / "moved")
+    screen(network, "org balance data-exchange --as data-exchange", "CNY 5,000.05")
+    moved.rename(genesis)
 
 
 def partly_refused(network):
@@ -63,6 +78,7 @@ def notation(bin_dir):
         registered = Examples(network).run("asset", "register", **{"S01": "tourism", "530000": "云南"})
         expect(f"sector and region are found by name: {registered}", registered["subject"] == FIRST_ASSET)
         money(network)
+        without_genesis(network)
         partly_refused(network)
         grant(network)
         freeze_again(network)

@@ -2,8 +2,10 @@
 // or 中文.
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <array>
 #include <boost/json/array.hpp>
 #include <cctype>
+#include <utility>
 
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/fact_text.h"
@@ -34,8 +36,24 @@ std::string command_for_id(const std::string& id) {
     if (parse_asset_code(id)) {
         return "sanquan asset show " + id;
     }
-    return check_organisation_id(id) ? "sanquan org show " + id
-                                     : "sanquan journal --as ORGANISATION";
+    constexpr auto kCommands =
+        std::to_array<std::pair<const char*, const char*>>({{"A-", "record show application/"},
+                                                            {"D-", "draft show "},
+                                                            {"F-", "record show franchise/"},
+                                                            {"G-", "record show grant/"},
+                                                            {"GP-", "record show proposal/"},
+                                                            {"L-", "market show "},
+                                                            {"M-", "record show mandate/"},
+                                                            {"N-", "record show negotiation/"},
+                                                            {"O-", "trade show "},
+                                                            {"T-", "record show tender/"},
+                                                            {"V-", "record show voucher/"}});
+    for (const auto& [prefix, command] : kCommands) {
+        if (id.starts_with(prefix)) {
+            return std::string("sanquan ").append(command).append(id).append(" --as ORGANISATION");
+        }
+    }
+    return check_organisation_id(id) ? "sanquan org show " + id : "sanquan explain SIG_INVALID";
 }
 
 const char* group_name(const Context& context, CodeGroup group) {

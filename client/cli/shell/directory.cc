@@ -104,7 +104,7 @@ class Directory::Sources {
         const client::Profile& profile = **context_.profile();
         auto file = read_whole_file(profile.genesis, kGenesisBytesMax);
         if (!file && connect()) {
-            file = ledger_->get_file("/v1/genesis");
+            file = ledger_->get_file("/v1/genesis?format=binary");
         }
         const auto genesis = file ? decode_genesis(*file) : tl::unexpected(file.error());
         if (genesis && genesis->chain.id == profile.chain.id) {

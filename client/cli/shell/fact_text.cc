@@ -2,21 +2,22 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
 
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
 #include "ledger/model/fact_names.h"
+#include "ledger/model/organisation_id.h"
 
 namespace sanquan::cli {
 namespace {
 
 namespace json = boost::json;
 
-// How the names of facts about money begin.
-constexpr auto kMoneyFacts =
-    std::to_array<std::string_view>({"amount", "balance", "escrow", "issued", "paid", "payAmount",
-                                     "payee ", "price", "refund", "total"});
+// How the names of facts that hold a bare amount begin.
+constexpr auto kMoneyFacts = std::to_array<std::string_view>(
+    {"amount", "balance", "escrow", "issued", "paid", "price", "refund", "total"});
 // These facts repeat what a user wrote, or name something that the user must type.
 constexpr auto kVerbatimFacts = std::to_array<std::string_view>(
     {"catalogue", "field", "identifier", "name", "purpose", "reason", "reference"});
@@ -46,6 +47,22 @@ std::string fact_named(const json::object& result, std::string_view list, std::s
     return {};
 }
 
+// Rules write minor units as "CNY 500" or as "500 CNY".
+std::optional<std::string> money_in_fact(const Context& context, const std::string& value) {
+    const auto gap = value.find(' ');
+    std::string currency = value.substr(0, gap);
+    std::string amount = value.substr(gap + 1);
+    if (Amount::parse(currency)) {
+        currency.swap(amount);
+    }
+    if (!Amount::parse(amount) || currency.size() != 3 ||
+        !std::ranges::all_of(currency,
+                             [](char letter) { return letter >= 'A' && letter <= 'Z'; })) {
+        return std::nullopt;
+    }
+    return context.directory().money(amount, currency);
+}
+
 std::string fact_value(const Context& context, const std::string& name, const std::string& value,
                        const std::string& currency) {
     if (std::ranges::find(kVerbatimFacts, name) != kVerbatimFacts.end()) {
@@ -57,9 +74,18 @@ std::string fact_value(const Context& context, const std::string& name, const st
         if (Amount::parse(value)) {
             return context.directory().money(value, currency);
         }
-        if (value.find(' ') == 3 && Amount::parse(value.substr(4))) {
-            return context.directory().money(value.substr(4), value.substr(0, 3));
-        }
+    }
+    if (const auto money = money_in_fact(context, value)) {
+        return *money;
+    }
+    if (name == "constraint" && std::ranges::count(value, ' ') >= 2) {  // OPERAND OPERATOR VALUE
+        const auto first = value.find(' ');
+        const auto second = value.find(' ', first + 1);
+        const std::string operand = value.substr(0, first);
+        return field_label(context, operand) + ' ' +
+               field_label(context, value.substr(first + 1, second - first - 1)) + ' ' +
+               fact_value(context, operand == name ? "" : operand, value.substr(second + 1),
+                          currency);
     }
     if (const auto time = local_time_text(value, context.zone)) {
         return *time;
@@ -76,9 +102,11 @@ std::string fact_value(const Context& context, const std::string& name, const st
 }
 
 std::string fact_label(const Context& context, const std::string& name) {
-    if (name.starts_with("payee ")) {
-        return context.say("payee ", "收款方 ") +
-               context.directory().organisation(name.substr(name.find(' ') + 1));
+    // A share of a payment: "payee X-OWNER", "TAX X-TREASURY".
+    if (const auto gap = name.find(' ');
+        gap != std::string::npos && check_organisation_id(name.substr(gap + 1))) {
+        return word_text(context, name.substr(0, gap)) + ' ' +
+               context.directory().organisation(name.substr(gap + 1));
     }
     if (name == "now_at_earliest") {
         return context.say("wait until", "须等到");

@@ -74,7 +74,8 @@ void add_global_flags(CLI::App& app, Context& context) {
            [&context](const std::string& value) {
                const auto zone = parse_zone(value);
                if (!zone) {
-                   throw CLI::ValidationError("--zone", zone.error().context);
+                   throw CLI::ValidationError("--zone", context.say("write +08:00, UTC or local",
+                                                                    "请写作 +08:00、UTC 或 local"));
                }
                context.zone = *zone;
            },

@@ -24,7 +24,7 @@ def you_get_what_you_sign(play):
 
     shown = sign()
     expect(f"the buyer sees the terms: {shown}", all(term in shown for term in (
-        "1000 CNY", digest("the data for sale"), "stays on the asset: nothing", "end with the sale: 1")))
+        "CNY 10.00", digest("the data for sale"), "stays on the asset: nothing", "end with the sale: 1")))
     play.do(seller, "grant_right", asset=asset, holder="X-PLATFORM-COMPANY", right="USAGE", actions=["USE"],
             exclusive=True, valid_from_ms=later(0), valid_until_ms=later(2_000 * DAY))
     play.command("submit", file, code="SALE_CHANGED")

@@ -7,6 +7,8 @@
 #include <random>
 #include <sstream>
 
+#include "client/cli/shell/directory.h"
+#include "client/cli/shell/fact_text.h"
 #include "client/cli/shell/money_text.h"
 #include "client/cli/shell/record_text.h"
 #include "tests/support/catch.h"
@@ -86,6 +88,18 @@ TEST_CASE("a table fits the terminal and cuts no id or amount", "[cli][notation]
             CHECK(text.find(whole) != std::string::npos);
         }
     }
+}
+
+TEST_CASE("no amount in a receipt is shown a hundred times too large", "[cli][notation]") {
+    Context context;
+    context.directory().learn(boost::json::parse(R"({"currencies": {"CNY": 2}})").as_object());
+    const auto result = boost::json::parse(R"({"facts": [
+        {"name": "OWNER X-A", "value": "CNY 297"}, {"name": "payAmount", "value": "5 CNY"},
+        {"name": "constraint", "value": "payAmount eq 500 CNY"}, {"name": "total", "value": "7"},
+        {"name": "reference", "value": "CNY 1"}]})");
+    CHECK(fact_lines(context, result.as_object(), "facts", 0) ==
+          "OWNER X-A = CNY 2.97\npayAmount = CNY 0.05\nconstraint = payAmount eq CNY 5.00\n"
+          "total = 7 (minor units)\nreference = CNY 1\n");
 }
 
 TEST_CASE("what users wrote is neither translated nor obeyed", "[cli][notation]") {
