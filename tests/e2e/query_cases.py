@@ -61,6 +61,7 @@ def rights(market):
 def provenance(market):
     ask = ["asset", "provenance", market.source, "--as", market.owner]
     market.shows(ask, market.product, f"CNY 50.00 to {market.owner}", market.buyer)
+    market.shows(["trade", "show", market.orders[0], "--as", market.owner], "CNY 50.00")
     for reader in ([], ["--as", market.member("stranger")]):
         text = market.shows(["--json", *ask[:3], *reader], market.product)
         expect(f"a stranger sees neither trades nor terms: {text}", market.buyer not in text and "CNY" not in text)

@@ -101,7 +101,16 @@ class AssetFinder {
     Status by_voucher_file(const std::string& file) {
         SANQUAN_TRY_ASSIGN(const auto* profile, context_.profile());
         SANQUAN_TRY_ASSIGN(const Bytes voucher, read_whole_file(file, kVoucherBytesMax));
-        SANQUAN_TRY_ASSIGN(const VerifiedFact fact, verify_voucher(profile->chain.id, voucher));
+        const auto verified = verify_voucher(profile->chain.id, voucher);
+        if (!verified) {
+            return fail(
+                verified.error().code,
+                file +
+                    context_.say(
+                        " is not a valid voucher of this network; for a data file, give its digest",
+                        " 不是本网络的有效凭证；若为数据文件，请提供其哈希值"));
+        }
+        const VerifiedFact& fact = *verified;
         const json::value proven = fact.kind == FactKind::kReceipt
                                        ? decoded_receipt(fact.receipt)
                                        : decoded_record(fact.key, fact.value);

@@ -163,6 +163,9 @@ std::string currency_within(const json::object& object, const std::string& outer
     if (key.starts_with("balance/") || key.starts_with("supply/") || key.starts_with("escrow/")) {
         return key.substr(key.rfind('/') + 1);
     }
+    if (object.contains("price")) {  // an order's split is in the currency of its price
+        return member_text(member_object(object, "price"), "currency");
+    }
     return object.contains("currency") ? member_text(object, "currency") : outer;
 }
 

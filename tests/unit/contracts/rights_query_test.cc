@@ -5,6 +5,7 @@
 #include "contracts/assets/provenance.h"
 #include "contracts/core/records.h"
 #include "contracts/rights/asset_life_cycle.h"
+#include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grants.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/state_market.pb.h"
@@ -169,6 +170,11 @@ TEST_CASE("A holder's pages have each grant once, however many its record can li
     told.insert(second.grants.begin(), second.grants.end());
     CHECK(told == granted);
     CHECK_FALSE(grants_of_holder(world.state(), asset, "US", 0).has_value());
+
+    if (world.context().has(Change::kLicencesUnlimited)) {
+        grant(world, asset, "US");  // takes a licence's place, so that the rules find it
+        CHECK(holds_right(world.state(), world.context(), "US", asset, wire::PROCESS).passed());
+    }
 }
 
 TEST_CASE("Many grants are read page by page, each once", "[contracts][rights_query]") {

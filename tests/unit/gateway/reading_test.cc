@@ -147,6 +147,8 @@ TEST_CASE("a listing is shown to whoever may know of its asset", "[gateway]") {
         REQUIRE(listings.size() == row.listings);
         CHECK(listings[0].at("terms").at("asset").as_string() == market.open);
         CHECK(!listings[0].at("terms").at("split").as_array().empty() == row.sees_split);
+        CHECK(listings[0].as_object().contains("split_hidden") != row.sees_split);
+        CHECK(listings[0].at("effective_status").as_string() == "LISTING_EXPIRED");
         const auto one = market.get(row.who, "/v1/market/listings/" + given('L', 2));
         CHECK(one.has_value() == (row.listings == 2));
         CHECK((one || one.error().code == Code::kAuthenticationRequired));
