@@ -34,7 +34,7 @@ def measure(network, servers, options):
         load = timed(lambda: network.cli("bench", "--transactions", "1", "--light", "1", "--assets", str(options.assets),
                                          "--batches", str(options.batches), seconds=3600))
         beside, height = rows(), network.height()
-        lag = timed(lambda: wait_for("the mirror catches up", lambda: cursor(main) >= height or time.sleep(0.2), 3600))
+        lag = timed(lambda: wait_for("the mirror catches up", lambda: cursor(main) >= height, 3600))
     for server in servers:
         server.run("CREATE DATABASE again")
     alone = timed(lambda: network.cli(*command(*(server.uri("again") for server in servers)), "--once", seconds=3600))

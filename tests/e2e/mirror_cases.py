@@ -40,16 +40,16 @@ def cursor(main):
 def trade(play):
     """Sales beyond 64 bits, a product's settled and open orders, an emptied balance and a refusal. Returns the source."""
     owner, maker, buyer = play.member("owner"), play.member("maker"), play.member("buyer", 10**25)
-    source, sold = (play.do(owner, "register_asset", **play.registration(owner, name, sector=sector))
-                    for name, sector in ((AWKWARD, "S01"), ("sold", "S09")))
-    product, grant = product_of(play, maker, {play.certify(source): play.operate(owner, source, maker)})
+    source, other, sold = (play.do(owner, "register_asset", **play.registration(owner, name, sector=sector))
+                           for name, sector in ((AWKWARD, "S01"), ("other", "S01"), ("sold", "S09")))
+    product, grant = product_of(play, maker, {play.certify(one): play.operate(owner, one, maker) for one in (source, other)})
     play.certify(sold)
     for seller, payer, fen in ((owner, buyer, 10**24 + 1), (buyer, owner, 7), (owner, buyer, 300)):
         play.do([payer, seller], "trade_ownership", **sale(play, sold, seller, payer, fen))
     listing = play.listing(owner, product, maker, grant)
     order = play.order(buyer, listing)
-    play.do(maker, "deliver", order=order, delivered=digest(source))
-    play.do(buyer, "accept_delivery", order=order, received=digest(source))
+    play.do(maker, "deliver", order=order, delivered=digest(source + other))
+    play.do(buyer, "accept_delivery", order=order, received=digest(source + other))
     play.do(EX, "settle_order", order=order)
     play.order(play.member("spender", 10_000), listing)
     play.attempt(BANK, "issue_money", to=buyer, money=cny(1), reference=AWKWARD)
@@ -79,7 +79,7 @@ def same_journal(play, main):
 
 def same_records(play, main):
     for kind in ("asset", "organisation", "grant", "order", "balance"):
-        records = play.get(f"/v1/records?key={kind}/&limit=500")["records"]
+        records = json.loads(play.cli("get", f"/v1/records?key={kind}/&limit=500", "--as", AUDITOR).stdout, parse_int=str)["records"]
         expect(f"the {kind} records are equal", records and records == main.rows(
             f"SELECT type || '/' || id AS key, record FROM sanquan.records WHERE type = '{kind}' ORDER BY id"))
         expect(f"the view shows every {kind}", len(main.rows(f"TABLE sanquan.{kind}s")) == len(records))
@@ -92,7 +92,7 @@ def same_reports(play, main, source, **login):
                                    ("descendants", ["--asset", source], f"source = '{source}'"),
                                    *((name, [], f"height = {height}") for name in ("catalogue", "platforms", "scorecard", "due"))):
         report = json.loads(play.cli("--json", "report", name, "--as", AUDITOR, "--at", height, *flags).stdout)
-        expect(f"{name} has rows", report["tables"][0]["rows"])
+        expect(f"{name} has rows", any(table["rows"] for table in report["tables"]))
         for table in report["tables"]:
             view = name if table["name"] == name else f"{name}_{table['name']}".replace("-", "_")
             same_table(view, table, main.rows(f"SELECT * FROM sanquan.{view} WHERE {condition}", **login))
