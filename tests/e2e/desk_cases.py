@@ -77,7 +77,7 @@ def desk(bin_dir):
         whole_answers(ask, references)
         expect("a quiet day says so", "No matching trades" in ask("trades", "--day", "yesterday").stdout)
         for flags in ("--party X-NOBODY", "--asset A", "--sector nothing", "--from soon", "--kind theft", "--limit 0",
-                      "--asset ''", "--day today --from 1", "--from today --to yesterday"):
+                      "--asset ''", "--day today --from 1", "--sector S99", "--from 20261201", "--from today --to yesterday"):
             done = ask("journal", *shlex.split(flags), check=False)
             expect(f"{flags} is refused: {done.stdout}", done.returncode != 0 and done.stderr and not done.stdout)
 

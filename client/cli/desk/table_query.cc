@@ -25,10 +25,27 @@ constexpr std::size_t kCsvOpeningLines = 8;
 constexpr auto kBusyPause = std::chrono::milliseconds(100);
 constexpr auto kStalledMax = std::chrono::seconds(60);
 
-Result<std::string> period_value(Context& context, const std::string& name,
-                                 const std::string& text) {
+// A mistyped party, asset or sector must not look like a quiet day.
+Result<std::string> known_id(client::LedgerClient& ledger, const std::string& route,
+                             const std::string& id) {
+    const auto record = ledger.get(route + client::percent_encode(id));
+    if (!record && record.error().code != Code::kForbidden &&
+        record.error().code != Code::kRateLimited) {
+        return tl::unexpected(record.error());
+    }
+    return id;
+}
+
+Result<std::string> period_value(Context& context, client::LedgerClient& ledger,
+                                 const std::string& name, const std::string& text) {
     if (text.find_first_not_of("0123456789") == std::string::npos) {
-        return text;  // a height
+        // A number is a height, but 20261201 was meant as a date unless the ledger is that long.
+        if (text.size() == 8 && text.starts_with("20") && !known_id(ledger, "/v1/time/", text)) {
+            return fail(Code::kBadRequest,
+                        text + context.say(" is not a known height; write a date as 2026-12-01",
+                                           " 不是已知的高度；日期请写作 2026-12-01"));
+        }
+        return text;
     }
     const auto time =
         parse_time(text, context.zone, name == "from" ? DayEdge::kStart : DayEdge::kEnd,
@@ -42,21 +59,10 @@ Result<std::string> period_value(Context& context, const std::string& name,
     return name == "day" ? date_text(*time, context.zone) : rfc3339_text(*time, context.zone);
 }
 
-// A mistyped party or asset must not look like a quiet day.
-Result<std::string> known_id(client::LedgerClient& ledger, const std::string& route,
-                             const std::string& id) {
-    const auto record = ledger.get(route + client::percent_encode(id));
-    if (!record && record.error().code != Code::kForbidden &&
-        record.error().code != Code::kRateLimited) {
-        return tl::unexpected(record.error());
-    }
-    return id;
-}
-
 Result<std::string> parameter_value(Context& context, client::LedgerClient& ledger,
                                     const std::string& name, const std::string& text) {
     if (name == "from" || name == "to" || name == "at" || name == "day") {
-        return period_value(context, name, text);
+        return period_value(context, ledger, name, text);
     }
     if (name == "party") {
         SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
@@ -65,7 +71,11 @@ Result<std::string> parameter_value(Context& context, client::LedgerClient& ledg
     if (name == "asset") {
         return known_id(ledger, "/v1/assets/", text);
     }
-    return name == "sector" ? context.directory().sector_code(text) : text;
+    if (name == "sector") {
+        SANQUAN_TRY_ASSIGN(const auto code, context.directory().sector_code(text));
+        return known_id(ledger, "/v1/records?key=sector/", code);
+    }
+    return text;
 }
 
 Result<std::string> table_target(Context& context, client::LedgerClient& ledger,
