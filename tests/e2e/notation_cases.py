@@ -29,8 +29,7 @@ def without_genesis(network):
     voucher = network.directory / "balance.voucher"
     network.cli("prove", "state", "balance/X-DATA-EXCHANGE/CNY", "--as", "data-exchange", "-o", str(voucher))
     profile = tomllib.loads((network.root / "client.toml").read_text(encoding="utf-8"))
-    chain = json.loads(network.cli("get", "/v1/status").stdout)["chain_id"]
-    shown = network.cli("verify", str(voucher), "--genesis", chain, profile=False).stdout
+    shown = network.cli("verify", str(voucher), "--genesis-digest", profile["chain_id"], profile=False).stdout
     expect(f"a stranger reads the amount: {shown}", "CNY 5,000.0" in shown)
     genesis = network.root / profile["genesis"]
     moved = genesis.rename(network.directory / "moved")
