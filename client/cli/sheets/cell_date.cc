@@ -83,6 +83,9 @@ Result<std::string> read_cell_date(std::string_view text, DateOrder order, Sheet
             plain.find("年") == std::string::npos) {
             parts[2] = std::string("20").append(parts[2]);
         }
+        if (order == DateOrder::kUnknown && plain.starts_with(parts[0] + '.')) {
+            order = DateOrder::kDayFirst;  // the convention wherever dates have dots
+        }
         const auto day_first = calendar_date(parts[2], parts[1], parts[0]);
         const auto month_first = calendar_date(parts[2], parts[0], parts[1]);
         if (order == DateOrder::kUnknown && day_first && month_first && day_first != month_first) {

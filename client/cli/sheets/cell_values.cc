@@ -107,6 +107,12 @@ char decimal_sign_of(std::string_view number) {
 Result<CellNumber> read_cell_number(std::string_view number, char decimal_sign, SheetLanguage say) {
     const auto point = number_with(number, '.');
     const auto comma = number_with(number, ',');
+    if (number.find("E+") != std::string_view::npos ||
+        number.find("E-") != std::string_view::npos) {
+        return fail(Code::kBadAmount,
+                    say("spreadsheets round numbers in scientific notation; write all its digits",
+                        "科学记数法可能已丢失精度；请填写完整数字"));
+    }
     if (!point && !comma) {
         return fail(Code::kBadAmount, say("not a number; write it like 12,500.00",
                                           "不是数字；请写成 12,500.00 的形式"));

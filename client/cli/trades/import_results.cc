@@ -95,6 +95,9 @@ std::string trades_preview(const Context& context, const SheetTable& sheet,
 }
 
 std::string trades_summary(const Context& context, const std::vector<TradeRow>& trades) {
+    if (trades.empty()) {
+        return context.say("The file has no rows below its header.\n", "表头之下没有数据行。\n");
+    }
     std::string shown;
     std::size_t rejected = 0;
     std::map<TradeStatus, StatusTotal> totals;

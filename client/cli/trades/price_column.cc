@@ -75,7 +75,7 @@ struct PriceUnit {
 std::pair<std::string, std::string> split_price(const SheetCell& cell) {
     const std::string text = upper_cell(cell.text);
     const std::size_t last = text.find_last_of(kCellDigits);
-    if (last == std::string::npos) {
+    if (last == std::string::npos || text.starts_with('#')) {  // such as #DIV/0!
         return {"", text};
     }
     const std::size_t first = text.find_first_of("0123456789.,");

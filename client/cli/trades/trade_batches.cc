@@ -39,7 +39,8 @@ std::string refusal_sentence(const Context& context, const boost::json::object& 
             if (name == "/would_pass/seller") {
                 label = context.say(" Owner: ", "所有权人：");
             } else if (name.ends_with("signature_of")) {
-                label = context.say(" To sign for it, add --also ", "如需由其签名，请加 --also ");
+                label = context.say(" If its key is on this machine, add --also ",
+                                    "如本机持有其密钥，可加 --also ");
             } else if (name == "/facts/used_by") {
                 label = context.say(" It sold the asset ", "该编号已用于资产 ");
             }

@@ -49,7 +49,8 @@ TEST_CASE("a price is read exactly or refused with its cause", "[trades]") {
                                                   {"1.250", "ambiguous"},
                                                   {"0.125", "more decimals"},
                                                   {"1,25,0", "not a number"},
-                                                  {"1.2E+17", "not a number"},
+                                                  {"1.2E+17", "scientific"},
+                                                  {"#DIV/0!", "not a number"},
                                                   {"-5", "negative"},
                                                   {"(5)", "negative"},
                                                   {"5%", "units"},
@@ -96,6 +97,7 @@ TEST_CASE("dates are read in every usual form, and never guessed", "[trades]") {
     for (const char* cell : {"01/02/2026", "2026-02-30", "12月20日", "26/12/20", "46376"}) {
         CHECK_FALSE(read_cell_date(cell, DateOrder::kUnknown, {}));
     }
+    CHECK(read_cell_date("01.02.2026", DateOrder::kUnknown, {}).value() == "2026-02-01");
     CHECK(read_cell_date("01/02/2026", DateOrder::kDayFirst, {}).value() == "2026-02-01");
 }
 
