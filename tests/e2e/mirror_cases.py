@@ -70,7 +70,7 @@ def same_table(view, table, found):
 
 
 def same_journal(play, main):
-    table = play.get(f"/v1/journal?limit=5000&at={cursor(main)}")["tables"][0]
+    table = json.loads(play.cli("--json", "journal", "--as", AUDITOR, "--at", str(cursor(main))).stdout)["tables"][0]
     same_table("journal", table, main.rows("TABLE sanquan.journal"))
     expect("the movements add up to the balances", not main.rows(
         "SELECT party FROM (SELECT party, currency, amount FROM sanquan.movements UNION ALL "
@@ -80,6 +80,7 @@ def same_journal(play, main):
 def same_records(play, main):
     for kind in ("asset", "organisation", "grant", "order", "balance"):
         records = json.loads(play.cli("get", f"/v1/records?key={kind}/&limit=500", "--as", AUDITOR).stdout, parse_int=str)["records"]
+        records = [{"key": one["key"], "record": one["record"]} for one in records]
         expect(f"the {kind} records are equal", records and records == main.rows(
             f"SELECT type || '/' || id AS key, record FROM sanquan.records WHERE type = '{kind}' ORDER BY id"))
         expect(f"the view shows every {kind}", len(main.rows(f"TABLE sanquan.{kind}s")) == len(records))
@@ -88,7 +89,7 @@ def same_records(play, main):
 def same_reports(play, main, source, **login):
     height = main.run("SELECT height FROM sanquan.cursor", **login)
     day = main.run("SELECT max(day) FROM sanquan.trades", **login)
-    for name, flags, condition in (("market-day", ["--day", day], f"day = '{day}'"), ("money", [], "true"),
+    for name, flags, condition in (("market-day", ["--day", day, "--top", "1000"], f"day = '{day}'"), ("money", [], "true"),
                                    ("descendants", ["--asset", source], f"source = '{source}'"),
                                    *((name, [], f"height = {height}") for name in ("catalogue", "platforms", "scorecard", "due"))):
         report = json.loads(play.cli("--json", "report", name, "--as", AUDITOR, "--at", height, *flags).stdout)

@@ -255,6 +255,10 @@ class FakeLedger final : public LedgerService {
         }
         return [this](Height) { return state().view; };
     }
+    [[nodiscard]] Status walk_changes(Height from, const ChangesVisitor& visit) const override {
+        SANQUAN_TRY(visit(std::max(from, Height{1}), {}));
+        return {};
+    }
     // Called with every block that is to be read, before it is.
     void before_reading(std::function<void(Height)> call) { before_reading_ = std::move(call); }
     [[nodiscard]] Result<StoredBlock> block(Height height) const override {
