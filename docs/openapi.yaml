@@ -1425,6 +1425,7 @@ components:
       type: object
       required: [transaction_id, height, index, operation, kind, code, rule]
       properties:
+        done: {type: boolean, description: Whether the operation took effect}
         transaction_id: {$ref: "#/components/schemas/Hex32"}
         height: {$ref: "#/components/schemas/Number64"}
         index: {type: integer}
