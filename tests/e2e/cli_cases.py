@@ -92,6 +92,10 @@ def parties(cli):
     cli.run("org", "register")
     cli.network.cli("key", "new", "X-CITY-BUREAU")
     cli.run("org", "claim")
+    member_key = cli.answer(["key", "new", "X-NEW-MEMBER"])["key_id"]
+    cli.network.cli("org", "register", "--id", "X-NEW-MEMBER", "--name-en", "New member", "--kind", "ENTERPRISE", "--region",
+                    "530000", "--keys-of", "X-NEW-MEMBER", "--threshold", "1", "--as", "data-exchange")
+    cli.run("org", "confirm", **{"KEY-ID": member_key})
     new_key(cli)
     cli.run("org", "issue-money")
     cli.run("org", "redeem-money")
