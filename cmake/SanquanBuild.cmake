@@ -42,6 +42,9 @@ function(sanquan_unite target)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU") # it takes the included files for headers
     target_compile_options(${target} PRIVATE -Wno-subobject-linkage)
   endif()
+  if(folder MATCHES "^tests/unit/(node|gateway|client)") # they wait for sockets and disks, so optimising them gains nothing
+    target_compile_options(${target} PRIVATE -O0 -U_FORTIFY_SOURCE)
+  endif()
   if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND folder MATCHES "(gateway|client)")
     target_compile_options(${target} PRIVATE -O0) # under sanitizers JSON and HTTP take three times as long to optimise
   endif()
