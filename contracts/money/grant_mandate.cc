@@ -207,7 +207,7 @@ Outcome GrantMandateContract::apply(const Checked<Operation>& checked, Overlay& 
     if (context.has(Change::kMandateLimits)) {
         store_totals(operation, index, context, overlay);
         if (operation.has_total()) {
-        outcome.facts.push_back(fact("currency", operation.total().currency()));
+            outcome.facts.push_back(fact("currency", operation.total().currency()));
             outcome.facts.push_back(fact("total", amount_of(operation.total())));
         }
         if (const std::string missing = missing_limits(operation); !missing.empty()) {

@@ -141,6 +141,8 @@ Asked target_of(const std::string& path, const std::string& id) {
         {"/v1/organisations/{id}", {"/v1/organisations/X-AUDITOR", "/v1/organisations/X-NOBODY"}},
         {"/v1/balances/{organisation}", {"/v1/balances/X-AUDITOR", "/v1/balances/nobody"}},
         {"/v1/time/{when}", {"/v1/time/2026-12-01", "/v1/time/soon"}},
+        {"/v1/reports/descendants",
+         {"/v1/reports/descendants?asset=" + asset, "/v1/reports/descendants"}},
         {"/v1/blocks/{height}", {"/v1/blocks/1", "/v1/blocks/0"}},
         {"/v1/headers/{height}", {"/v1/headers/1", "/v1/headers/2"}},
         {"/v1/proofs/receipt/{id}", {"/v1/proofs/receipt/" + id, "/v1/proofs/receipt/12"}},
