@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -102,41 +103,118 @@ std::string heading_unit(std::string heading, const PriceRules& rules) {
     return heading.erase(0, heading.find(':') + 1);
 }
 
-// A unit that stands as a word of its own, as in "单位:人民币 万元" or "成交明细(万元)", but not in "合计 35 万元".
-std::string title_unit(const std::string& title) {
-    bool follows_number = false;
-    for (std::size_t at = 0; at < title.size();) {
-        const std::size_t end = std::min(title.find_first_of(" :(),;/", at), title.size());
-        std::string word = title.substr(at, end - at);
-        word.resize(std::min({word.find("、"), word.find("。"), word.size()}));
-        const bool is_chinese = word.ends_with("元") || word == "分" || word == "万";
-        if (PriceUnit unit; is_chinese && !follows_number && unit.add(word)) {
-            return word;
+// Sets the words of a title apart, and turns every label that announces a unit into IN.
+std::string separate_labels(std::string title) {
+    const auto replace = [&](std::string_view old_text, std::string_view new_text) {
+        std::string replaced;
+        std::size_t from = 0;
+        for (auto at = title.find(old_text); at != std::string::npos;
+             at = title.find(old_text, from)) {
+            replaced.append(title, from, at - from).append(new_text);
+            from = at + old_text.size();
         }
-        follows_number =
-            title[end] == ' ' && !word.empty() && word.back() >= '0' && word.back() <= '9';
-        at = end + 1;
+        title = replaced.append(title, from);
+    };
+    if (title.find("为单位") != std::string::npos) {
+        replace("以", ":");
     }
-    return {};
+    for (const char* sign : {"为单位", "、", "。", "【", "】"}) {
+        replace(sign, ":");
+    }
+    for (const char* label : {"单位均为", "单位为", "单位是", "单位", "币种为", "币种", "CURRENCY",
+                              "UNITS:", "UNIT:"}) {
+        replace(label, ":IN:");
+    }
+    return title;
 }
 
+// The units that stand as words of their own, as in "单位:人民币 万元" or "成交明细(万元)", but not in "合计 35 万元".
+std::set<std::string> stated_units(const SheetCell& cell, const PriceRules& rules) {
+    const std::string title = separate_labels(upper_cell(cell.text));
+    std::set<std::string> units;
+    bool follows_number = false;
+    bool follows_label = false;
+    for (std::size_t at = 0, end = 0; at < title.size(); at = end + 1) {
+        end = std::min(title.find_first_of(" :()[],.;/", at), title.size());
+        const std::string word = title.substr(at, end - at);
+        if (word.empty()) {
+            continue;
+        }
+        const bool is_chinese = static_cast<unsigned char>(word.back()) >= 0x80;
+        const bool is_scale =
+            word.starts_with("THOUSAND") || word.starts_with("MILLION") || word == "CENTS";
+        const bool is_unit =
+            !follows_number && PriceUnit().add(word) &&
+            (is_chinese ||
+             (follows_label && (is_scale || word == "RMB" || rules.exponent_of(word))));
+        if (is_unit) {
+            units.insert(word);
+        }
+        follows_label = is_unit || word == "IN";
+        follows_number = title[end] == ' ' && word.back() >= '0' && word.back() <= '9';
+    }
+    return units;
+}
+
+PriceUnit price_unit_of(const std::string& words) {
+    PriceUnit unit;
+    unit.add(words);
+    return unit;
+}
+
+// The heading's scale overrides that of the titles, which may still name the currency.
 std::string column_unit(const SheetTable& table, const PriceRules& rules) {
     std::string heading = upper_cell(table.cell(table.header, "price").text);
     if (!table.rows.empty() && is_unit_row(table, table.rows.front())) {
         heading.append("/").append(upper_cell(table.cell(table.rows.front(), "price").text));
     }
     std::string words = heading_unit(heading, rules);
-    if (PriceUnit unit; !unit.add(words) || unit.power) {
-        return words;
-    }
+    const PriceUnit own = price_unit_of(words);
+    std::set<std::string> units;
     for (const SheetRow& title : table.titles) {
         for (const SheetCell& cell : title.cells) {
-            if (const std::string word = title_unit(upper_cell(cell.text)); !word.empty()) {
-                return words + word;
-            }
+            units.merge(stated_units(cell, rules));
+        }
+    }
+    units.erase(words);
+    for (const std::string& word : units) {
+        const PriceUnit unit = price_unit_of(word);
+        if (!own.power ||
+            (own.currencies.empty() && !unit.currencies.empty() && unit.power.value_or(0) == 0)) {
+            words += word;
         }
     }
     return words;
+}
+
+// A note below the header may cover some rows or all, so a scale that differs from the column's is never applied.
+std::string scale_only_in_notes(const SheetTable& table, const PriceRules& rules,
+                                const std::string& column) {
+    const int power = price_unit_of(column).power.value_or(0);
+    for (const SheetRow& row : table.rows) {
+        if (row.cells.size() != 1) {
+            continue;
+        }
+        for (const std::string& word : stated_units(row.cells.front(), rules)) {
+            if (price_unit_of(word).power.value_or(power) != power) {
+                return word;
+            }
+        }
+    }
+    return {};
+}
+
+std::vector<std::size_t> unit_columns_of(const SheetRow& header) {
+    std::vector<std::size_t> columns;
+    for (std::size_t i = 0; i < header.cells.size(); ++i) {
+        for (const char* heading :
+             {"单位", "金额单位", "价格单位", "计价单位", "货币单位", "UNIT"}) {
+            if (upper_cell(header.cells[i].text) == heading) {
+                columns.push_back(i);
+            }
+        }
+    }
+    return columns;
 }
 
 Result<Amount> minor_units_of(const CellNumber& number, int places, SheetLanguage say) {
@@ -161,7 +239,12 @@ bool is_unit_row(const SheetTable& table, const SheetRow& row) {
 }
 
 PriceColumn::PriceColumn(const SheetTable& table, PriceRules rules, SheetLanguage say)
-    : table_(table), rules_(std::move(rules)), say_(say), unit_(column_unit(table, rules_)) {
+    : table_(table),
+      rules_(std::move(rules)),
+      say_(say),
+      unit_(column_unit(table, rules_)),
+      noted_scale_(scale_only_in_notes(table, rules_, unit_)),
+      unit_columns_(unit_columns_of(table.header)) {
     int lead_of_points = 0;
     for (const SheetRow& row : table.rows) {
         const SheetCell& cell = table.cell(row, "price");
@@ -176,6 +259,12 @@ PriceColumn::PriceColumn(const SheetTable& table, PriceRules rules, SheetLanguag
 }
 
 Result<RowPrice> PriceColumn::read(const SheetRow& row) const {
+    if (!noted_scale_.empty()) {
+        return fail(Code::kBadAmount,
+                    say_("a note names another unit; move it into the heading, or remove it: ",
+                         "备注中的单位与表头不同；请将其写入表头或删除：") +
+                        noted_scale_);
+    }
     const SheetCell& cell = table_.cell(row, "price");
     const auto [digits, words] = split_price(cell);
     char sign = rules_.decimal_sign;
@@ -190,9 +279,17 @@ Result<RowPrice> PriceColumn::read(const SheetRow& row) const {
                     say_("a price cannot be negative or in brackets", "价格不能为负数或带括号"));
     }
     const std::string named = upper_cell(table_.cell(row, "currency").text);
-    const std::string all_words = plain_cell(words + " " + named + " " + unit_);
+    std::string beside;  // a column 单位 may also hold a company or a measure, which state no unit
+    for (const std::size_t column : unit_columns_) {
+        if (column < row.cells.size()) {
+            for (const std::string& word : stated_units(row.cells[column], rules_)) {
+                beside += word;
+            }
+        }
+    }
+    const std::string all_words = plain_cell(words + " " + named + " " + beside + " " + unit_);
     PriceUnit unit;
-    if (!unit.add(unit_) || !unit.add(words) || !unit.add(named)) {
+    if (!unit.add(unit_) || !unit.add(words) || !unit.add(named) || !unit.add(beside)) {
         return fail(Code::kBadAmount, say_("unknown or conflicting units in cell and heading: ",
                                            "单元格与表头中的单位无法识别或相互矛盾：") +
                                           all_words);

@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <string>
+#include <vector>
 
 #include "client/cli/sheets/columns.h"
 #include "ledger/base/amount.h"
@@ -35,6 +36,8 @@ class PriceColumn {
     PriceRules rules_;
     SheetLanguage say_;
     std::string unit_;  // of the whole column, such as 万元
+    std::string noted_scale_;
+    std::vector<std::size_t> unit_columns_;
 };
 
 }  // namespace sanquan::cli

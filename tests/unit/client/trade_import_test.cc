@@ -87,6 +87,32 @@ TEST_CASE("the rest of the table decides what a price means", "[trades]") {
     }
 }
 
+TEST_CASE("a unit outside the price column is applied or refused", "[trades]") {
+    const std::string sale = "\n资产编码,买方,成交价\n@,X-B,1.5\n";
+    for (const auto& [csv, expected] :
+         CellCases{{"单位：万元人民币" + sale, "CNY 1500000"},
+                   {"金额单位为万元" + sale, "CNY 1500000"},
+                   {"金额以万元为单位" + sale, "CNY 1500000"},
+                   {"【单位万元】" + sale, "CNY 1500000"},
+                   {"币种：美元 单位：万元" + sale, "USD 1500000"},
+                   {"Currency: USD" + sale, "USD 150"},
+                   {"万元以上交易" + sale, "CNY 150"},
+                   {"Thousand Lakes in December" + sale, "CNY 150"},
+                   {"Amounts in thousands" + sale, "BAD_AMOUNT"},
+                   {"单位：元,单位：万元" + sale, "BAD_AMOUNT"},
+                   {sale + "注：金额单位为万元", "BAD_AMOUNT"},
+                   {"单位：万元" + sale + "单位：万元", "CNY 1500000"},
+                   {"币种：美元\n资产编码,买方,成交价（万元）\n@,X-B,1.5", "USD 1500000"},
+                   {"资产编码,买方,成交价,单位\n@,X-B,1.5,万元", "CNY 1500000"},
+                   {"资产编码,买方,成交价,单位\n@,X-B,1.5,万元公司", "CNY 150"}}) {
+        CAPTURE(csv);
+        const TradeRow trade = trades_in(csv).value().front();
+        CHECK((trade.reference.empty()
+                   ? trade.code
+                   : trade.price.currency + " " + trade.price.amount.to_string()) == expected);
+    }
+}
+
 TEST_CASE("dates are read in every usual form, and never guessed", "[trades]") {
     for (const char* cell : {"2026-12-20", "2026/12/20 9:30", "2026年12月20日 9时30分",
                              "二〇二六年十二月二十日", "20261220", "20.12.2026", "12/20/2026",
