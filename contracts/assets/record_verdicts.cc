@@ -20,7 +20,11 @@ wire::AssetVerdict verdict_on(const ReadView& view, const Context& context, cons
                               const wire::AssetRecord& asset) {
     wire::AssetVerdict verdict;
     verdict.set_asset(code);
-    verdict.set_owner(asset.owners(0).organisation());
+    verdict.set_owner(std::max_element(asset.owners().begin(), asset.owners().end(),
+                                       [](const auto& a, const auto& b) {
+                                           return a.basis_points() < b.basis_points();
+                                       })
+                          ->organisation());
     verdict.set_since_ms(content_since(view, code, asset));
     if (asset.level_reviewed()) {
         verdict.set_level(asset.level());
