@@ -1,0 +1,33 @@
+<!-- Any record in words. It hides no field that has a value, because people sign what it shows. -->
+<script setup lang="ts">
+import { computed } from 'vue';
+import { word } from '../language';
+import FieldValue from './FieldValue.vue';
+
+const props = defineProps<{ fields?: object; currency?: string }>();
+const rows = computed(() => Object.entries(props.fields ?? {}).filter(([, value]) => (value ?? '').length !== 0));
+const unit = computed(() => {
+  const own: { price?: { currency?: string }; currency?: string; unit?: string } = props.fields ?? {};
+  return 'left_operand' in own ? own.unit : (own.price?.currency ?? own.currency ?? props.currency);
+});
+</script>
+
+<template>
+  <dl class="field-list">
+    <div v-for="[name, value] in rows" :key="name">
+      <dt>{{ word(name) }}</dt>
+      <dd><FieldValue :name="name" :value="value" :currency="unit" /></dd>
+    </div>
+  </dl>
+</template>
+
+<style>
+.field-list { margin: 0; font-size: 14px; overflow-wrap: anywhere; }
+.field-list > div { display: flex; flex-wrap: wrap; gap: 0 12px; padding: 3px 0; }
+.field-list dt { width: 10em; color: var(--muted); }
+.field-list dd { flex: 1 1 11em; min-width: 0; margin: 0; }
+.field-list dd:has(dl) { flex-basis: 24em; }
+.field-list .field-list { display: flex; flex-wrap: wrap; gap: 0 18px; margin-bottom: 4px; padding: 2px 10px; border-left: 2px solid var(--line); }
+.field-list .field-list > div { gap: 0 6px; }
+.field-list .field-list :is(dt, dd) { flex: initial; width: auto; }
+</style>

@@ -1,0 +1,47 @@
+// Decides how a field of a record, an operation or a receipt is shown. Unknown fields appear as they are.
+import type { InjectionKey } from 'vue';
+import { dateTime, duration, money, percent } from './format';
+import { t, visible, word, type Text } from './language';
+import type { Fact } from './signing/transact';
+
+/** Where this is provided, names come from it alone, by state key, and the node is never asked. */
+export const PROVEN_NAMES: InjectionKey<(key: string) => Text | undefined> = Symbol();
+
+export const ASSET_CODE = /^\d{6}[A-Z]\d{10}[0-9A-Z]$/;
+const PARTY_FIELD = /^(organisation|buyer|seller|sender|holder|grantor|grantee|owners?|exchange|consumer|provider|objector|operator|responsible_officer|(co)?signers?|signed|submitter|proposer|reviewer|members|payee|to|from|\w+_by)$/;
+const ENUM_FIELD = /(^|_)(status|state|stage|mode|part|actions?|right|level|class|access|kind|change|message|roles?|review|before|operator)$|^left_operand$/;
+
+export const isParty = (name: string, value: unknown) => PARTY_FIELD.test(name) && /^(X-[\w.-]+|[0-9A-Z]{18,20})$/.test(String(value));
+export const isAsset = (name: string, value: unknown) => /^(asset|source|subject|code)$/.test(name) && ASSET_CODE.test(String(value));
+
+/** The text of a value, or undefined when it has parts to list. `currency` is that of bare amounts. */
+export function fieldText(name: string, value: unknown, currency?: string): string | undefined {
+  if (typeof value === 'boolean') return value ? t('是', 'Yes') : t('否', 'No');
+  if (typeof value === 'object' && value) {
+    const hasOnly = (...names: string[]) => Object.keys(value).every((key) => names.includes(key));
+    if ('currency' in value && hasOnly('currency', 'amount')) return money(value as { currency: string });
+    return hasOnly('zh', 'en') ? visible(Object.values(value).join(' / ')) : undefined;
+  }
+  const written = String(value ?? '');
+  if (/^\d+$/.test(written)) {
+    if (/term_ms$|^acceptance_ms|^earlier_ms/.test(name)) return duration(written);
+    if (name.endsWith('_ms')) return dateTime(written);
+    if (name.endsWith('basis_points')) return percent(written);
+    if (currency && /^(amount|balance|escrow|issued|paid|price|refund|total|at_least|right_operand)/.test(name)) return money(written, currency);
+  }
+  return ENUM_FIELD.test(name) && /^\w+$/.test(written) ? word(written) : visible(written);
+}
+
+/** A receipt's facts as fields. Rules write money as "CNY 500" or "500 CNY", and a payee as "TAX X-TREASURY". */
+export function factFields(facts: Fact[] = []): Record<string, unknown> {
+  const fields = new Map<string, unknown[]>();
+  for (const { name = '', value = '' } of facts) {
+    const [amount, currency] = value.split(' ').sort();
+    const isMoney = /^([A-Z]{3} \d+|\d+ [A-Z]{3})$/.test(value) && !/purpose|reason|reference|name|identifier/.test(name);
+    const shown = isMoney ? { amount, currency } : value;
+    const [part, organisation] = name.split(' ');
+    const [key, item] = isParty('organisation', organisation) ? [part, { organisation, amount: shown }] : [name, shown];
+    fields.set(key, [...(fields.get(key) ?? []), item]);
+  }
+  return Object.fromEntries([...fields].map(([name, items]) => [name, items.length > 1 ? items : items[0]]));
+}

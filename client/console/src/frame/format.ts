@@ -1,0 +1,78 @@
+// Money, numbers and times for people. Amounts never pass through floating point.
+import { exponents } from 'virtual:vocabulary';
+import { computed } from 'vue';
+import { locale, t } from './language';
+import { setting } from './setting';
+import { genesis } from './state';
+
+type Whole = string | number | bigint;
+export interface Money {
+  currency: string;
+  amount: string;
+}
+
+function exponent(currency: string): number {
+  const listed = genesis.value?.currencies.find(({ code }) => code === currency);
+  return (listed ? listed.exponent : exponents.get(currency)) ?? 0;
+}
+
+const grouped = (digits: string) => digits.replace(/\B(?=(\d{3})+$)/g, ',');
+export const count = (number: Whole = 0) => grouped(String(number));
+export const percent = (basisPoints: Whole = 0) => `${Number(basisPoints) / 100}%`;
+
+export function money(value?: Partial<Money> | Whole | null, currency = 'CNY'): string {
+  if (value === undefined || value === null || value === '') return '–';
+  if (typeof value === 'object') return money(value.amount || 0, value.currency);
+  const places = exponent(currency);
+  const sign = String(value).startsWith('-') ? '−' : '';
+  const digits = String(value).slice(sign.length).padStart(places + 1, '0');
+  const number = places ? `${grouped(digits.slice(0, -places))}.${digits.slice(-places)}` : grouped(digits);
+  return sign + (currency === 'CNY' ? '¥' : `${currency}\u00a0`) + number;
+}
+
+/** Reads "1,200.50". It refuses "12,50" and excess decimals instead of guessing. */
+export function parseMoney(written: string, currency = 'CNY'): Money | undefined {
+  const [, whole, fraction = ''] = /^(\d+|\d{1,3}(?:,\d{3})+)(?:\.(\d+))?$/.exec(written.normalize('NFKC').trim()) ?? [];
+  const places = exponent(currency);
+  if (!whole || fraction.length > places) return undefined;
+  return { currency, amount: BigInt(whole.replaceAll(',', '') + fraction.padEnd(places, '0')).toString() };
+}
+
+export const clock = setting('clock', ['beijing', 'browser']);
+const offsetMs = (ms: number) => (clock.value === 'beijing' ? 480 : -new Date(ms).getTimezoneOffset()) * 60_000;
+const shifted = (ms: Whole) => new Date(Number(ms) + offsetMs(Number(ms)));
+
+/** The reader's offset as the API takes it, such as +08:00. */
+export const zone = computed(() => {
+  const offset = offsetMs(Date.now());
+  return (offset < 0 ? '-' : '+') + new Date(Math.abs(offset)).toISOString().slice(11, 16);
+});
+
+function moment(ms: Whole | undefined, show: (local: Date) => string): string {
+  if (!ms || !Number(ms)) return '–';
+  return Number(ms) > Date.UTC(9999, 0) ? t('无期限', 'no end') : show(shifted(ms));
+}
+
+const longDate = computed(() => new Intl.DateTimeFormat(locale(), { dateStyle: 'long', timeZone: 'UTC' }));
+export const date = (ms?: Whole) => moment(ms, (local) => longDate.value.format(local));
+export const dateTime = (ms?: Whole) => moment(ms, (local) => local.toISOString().slice(0, 19).replace('T', ' '));
+export const isoDay = (ms: Whole) => dateTime(ms).slice(0, 10);
+
+const UNITS = [[86_400_000, '天', 'day'], [3_600_000, '小时', 'hour'], [60_000, '分钟', 'minute'], [1000, '秒', 'second']] as const;
+
+/** Exact to the second, because people sign terms. */
+export function duration(ms: Whole = 0): string {
+  let left = Number(ms);
+  const parts = UNITS.flatMap(([size, chinese, english]) => {
+    const number = Math.floor(left / size);
+    left %= size;
+    return number > 0 ? [t(`${number} ${chinese}`, `${number} ${english}${number === 1 ? '' : 's'}`)] : [];
+  });
+  return parts.join(' ') || t('0 秒', '0 seconds');
+}
+
+export function relative(ms: Whole, now = Date.now()): string {
+  const ahead = Number(ms) - now;
+  const [size, , unit] = UNITS.find(([size]) => Math.abs(ahead) >= 2 * size) ?? UNITS[3];
+  return new Intl.RelativeTimeFormat(locale()).format(Math.trunc(ahead / size), unit);
+}

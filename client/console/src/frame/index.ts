@@ -1,0 +1,20 @@
+// What pages use of the frame.
+export * from './attempt';
+export * from './download';
+export * from './format';
+export * from './language';
+export * from './ledger';
+export * from './load';
+export * from './names';
+export * from './route';
+export * from './state';
+export { askSignIn } from './session';
+export { transact } from './signing/transact';
+export { default as AssetName } from './components/AssetName.vue';
+export { default as FieldList } from './components/FieldList.vue';
+export { default as FileDrop } from './components/FileDrop.vue';
+export { default as LoadState } from './components/LoadState.vue';
+export { default as NoticeBar } from './components/NoticeBar.vue';
+export { default as OperationList } from './components/OperationList.vue';
+export { default as PartyName } from './components/PartyName.vue';
+export { default as SignInPrompt } from './components/SignInPrompt.vue';

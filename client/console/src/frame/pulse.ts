@@ -1,0 +1,46 @@
+// Asks how the ledger and its nodes are, while somebody looks at the page. A hidden tab sends nothing.
+import { computed, ref, shallowRef, watch } from 'vue';
+import { judge, type Report } from './agreement';
+import { genesis, revision, status, type Genesis, type NodeStatus } from './state';
+
+const PERIOD_MS = 4000;
+const reports = shallowRef<Report[]>([]);
+/** The nodes that `sanquan console` forwards to. A node that serves the console speaks for itself alone. */
+export const forwarded = shallowRef<string[]>();
+export const lost = ref(false);
+export const nodes = computed(() => reports.value.map((report) => ({ ...report, verdict: judge(report, reports.value) })));
+
+/** An anonymous read, of one node if it is named. Without a name, it leaves the forwarder time to fail over. */
+export function ask(path: string, node?: string): Promise<Response | undefined> {
+  const signal = AbortSignal.timeout(node ? PERIOD_MS : 4 * PERIOD_MS);
+  return fetch(path, { headers: node ? { 'X-Sanquan-Node': node } : {}, cache: 'no-store', signal }).catch(() => undefined);
+}
+
+async function read<T>(path: string, node?: string): Promise<T | undefined> {
+  const answer = await ask(path, node);
+  return answer?.ok ? answer.json().catch(() => undefined) : undefined;
+}
+
+async function poll() {
+  const [own, first, list] = await Promise.all([
+    read<NodeStatus>('/v1/status'),
+    genesis.value ? undefined : read<{ genesis: Genesis }>('/v1/genesis'),
+    status.value ? undefined : read<{ nodes: string[] }>('/console/nodes.json'),
+  ]);
+  genesis.value ??= first?.genesis;
+  forwarded.value ??= list?.nodes;
+  status.value = own ?? status.value;
+  lost.value = !own;
+  const names = forwarded.value ?? (status.value ? [status.value.name] : []);
+  const report = async (name: string) => ({ name, status: forwarded.value ? await read<NodeStatus>('/v1/status', name) : own });
+  reports.value = await Promise.all(names.map(report));
+}
+
+export async function followLedger(): Promise<never> {
+  watch(lost, (now) => now || revision.value++);
+  for (;;) {
+    await poll();
+    await new Promise((resume) => setTimeout(resume, PERIOD_MS));
+    if (document.hidden) await new Promise((resume) => document.addEventListener('visibilitychange', resume, { once: true }));
+  }
+}

@@ -1,0 +1,54 @@
+// Turns a key file into a session.
+import { Client, digest, fromHex, openKeyFile, toHex, walletKey, type Signer } from '@sanquan/client';
+import { language, t } from '../language';
+import { get } from '../ledger';
+import { credentials, type Credentials } from '../session';
+import { me } from '../state';
+
+const KEY_FILE_BYTES_MAX = 65_536;
+
+export interface Registration {
+  organisation: { threshold?: number };
+  roles: { role: string }[];
+  keys: { key_id: string }[];
+}
+
+export const connect = () => Client.connect({ nodes: [location.origin], language: language.value });
+export const registration = (id: string) => get<Registration>(`/v1/organisations/${encodeURIComponent(id)}`);
+
+function authoriser(client: Client, signer: Signer): Credentials['authorise'] {
+  const utf8 = (text: string) => new TextEncoder().encode(text);
+  return async (method, target, body) => {
+    const now = Date.now();
+    const line = [method, target, now, toHex(digest('sha256', utf8(body)))].join('\n');
+    const message = Uint8Array.of(...utf8('sanquan/api-request/v1\0'), ...fromHex(client.chain.id), ...utf8(line));
+    return `Sanquan key=${signer.id}, ts=${now}, signature=${toHex(await signer.sign(message))}`;
+  };
+}
+
+export async function readKeyFile(file: File): Promise<string> {
+  const pem = file.size > KEY_FILE_BYTES_MAX ? '' : await file.text();
+  if (pem.includes('PRIVATE KEY-----')) return pem;
+  throw new Error(t('这不是密钥文件。请选择 sanquan key new 生成的 .pem 文件。', 'This is not a key file. Choose the .pem file that sanquan key new made.'));
+}
+
+function enter(id: string, { roles }: Registration, key?: Credentials) {
+  credentials.value = key;
+  me.value = { id, roles: roles.map(({ role }) => role) };
+}
+
+/** `named` is needed for a wallet, which holds the keys of many organisations, and when there is no key at all. */
+export async function signIn(pem: string, passphrase: string, named: string): Promise<void> {
+  if (!pem) return enter(named, await registration(named));
+  const opened = await openKeyFile(pem, passphrase).catch((cause) => {
+    throw new Error(t('无法打开密钥文件：口令不对，或文件已损坏。', 'The key file does not open. The passphrase is wrong, or the file is damaged.'), { cause });
+  });
+  const unknown = new Error(t('该密钥未在本账本登记，或已被吊销。请联系为您登记的主管部门。', 'This key is not registered on this ledger, or was revoked. Ask the authority that registered you.'));
+  const client = await connect();
+  const id = named || (await client.organisationOf(opened).catch((error) => Promise.reject(error.code === 'UNREACHABLE' ? error : unknown)));
+  const entry = await registration(id);
+  const isListed = (key: Signer) => entry.keys.some(({ key_id }) => key_id === key.id);
+  const signer = isListed(opened) ? opened : await walletKey(opened, id);
+  if (!isListed(signer)) throw unknown;
+  enter(id, entry, { signer, authorise: authoriser(client, signer) });
+}

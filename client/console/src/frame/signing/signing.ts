@@ -1,0 +1,81 @@
+// The steps from operations to a receipt: build, try out, collect signatures, send.
+import { Transaction, type Client, type Operation } from '@sanquan/client';
+import { computed, shallowRef } from 'vue';
+import { download, me, t } from '..';
+import { credentials } from '../session';
+import { connect, registration, type Registration } from './keys';
+import type { Receipt, SigningRequest } from './transact';
+
+const FILE_BYTES_MAX = 4 << 20;
+
+/** `sanquan sign` chooses its own nonce and end, and nothing else may differ. */
+const meaning = ({ content }: Transaction) => JSON.stringify({ ...content, nonce: '', valid_until_ms: '' });
+
+export class Signing {
+  readonly transaction = shallowRef<Transaction>();
+  readonly refusal = shallowRef<{ receipt: Receipt; recorded: boolean }>();
+  private readonly parties = shallowRef<({ id: string } & Registration)[]>([]);
+  private client?: Client;
+
+  constructor(private readonly request: SigningRequest) {}
+
+  /** The key in this browser, if the transaction has a use for it. */
+  readonly signer = computed(() => (this.parties.value.some(({ id }) => id === me.value?.id) ? credentials.value?.signer : undefined));
+
+  /** Who has yet to sign once the reader has. The node checks the signatures themselves. */
+  readonly missing = computed(() => {
+    const present = [this.signer.value?.id, ...(this.transaction.value?.signatures ?? []).map(({ key_id }) => key_id)];
+    const signatures = ({ keys }: Registration) => keys.filter(({ key_id }) => present.includes(key_id)).length;
+    return this.parties.value.filter((party) => signatures(party) < (party.organisation.threshold || 1)).map(({ id }) => id);
+  });
+
+  async build(): Promise<void> {
+    if (!this.request.document) return;
+    const { as, also, mode, operations } = this.request.document;
+    const client = await this.connected();
+    const built = await client.build(operations as Operation[], { sender: as, cosigners: also, mode });
+    await this.show(built);
+    if (!this.signer.value || this.missing.value.length) return;
+    const trial = await client.as(as, this.signer.value).dryRun(built);
+    if (!trial.accepted) this.refusal.value = { receipt: trial.receipt as Receipt, recorded: false };
+  }
+
+  async open(file: File): Promise<void> {
+    if (file.size > FILE_BYTES_MAX) throw new Error(t('文件过大，不是签名文件。', 'This file is too large to be a transaction.'));
+    const opened = Transaction.fromText((await this.connected()).chain, await file.text());
+    if (this.transaction.value && meaning(opened) !== meaning(this.transaction.value)) {
+      throw new Error(t('该文件的内容与上面显示的不同，未予采用。', 'This file differs from what is shown above, so it was not used.'));
+    }
+    await this.show(opened);
+  }
+
+  /** A transaction file needs one signature at least, so without any this saves the input of `sanquan sign`. */
+  async save(): Promise<void> {
+    const signed = await this.signed();
+    if (signed.signatures.length) download('request.tx', signed.toText());
+    else download('request.json', JSON.stringify(this.request.document, undefined, 2));
+  }
+
+  /** Sending again is safe, because the ledger executes one body once. */
+  async send(): Promise<Receipt | undefined> {
+    const outcome = await (await this.connected()).submit(await this.signed(), { wait: 'sealed' });
+    const receipt = outcome.receipt as Receipt;
+    if (outcome.accepted) return receipt;
+    this.refusal.value = { receipt, recorded: true };
+  }
+
+  private async connected(): Promise<Client> {
+    return (this.client ??= await connect());
+  }
+
+  private async show(transaction: Transaction): Promise<void> {
+    const { sender = '', cosigners = [] } = transaction.content;
+    this.parties.value = await Promise.all([sender, ...cosigners].map(async (id) => ({ ...(await registration(id)), id })));
+    this.transaction.value = transaction;
+  }
+
+  private async signed(): Promise<Transaction> {
+    const shown = this.transaction.value!;
+    return this.signer.value ? shown.sign(this.signer.value) : shown;
+  }
+}

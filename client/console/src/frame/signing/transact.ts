@@ -1,0 +1,45 @@
+// How a page asks for a signature. SignDialogue answers.
+import { shallowRef } from 'vue';
+import { askSignIn } from '../session';
+import { me, revision } from '../state';
+
+export interface Fact {
+  name?: string;
+  value?: string;
+}
+
+export interface Receipt {
+  transaction_id: string;
+  code: string;
+  results: { code: string; rule?: string; subject?: string; facts?: Fact[]; would_pass?: Fact[] }[];
+}
+
+export interface SigningRequest {
+  number: number;
+  /** Absent when the reader brings a transaction file. */
+  document?: { as: string; also: string[]; mode: 'ATOMIC'; operations: object[] };
+  finish(receipt?: Receipt): void;
+}
+
+export const pending = shallowRef<SigningRequest>();
+let requests = 0;
+
+export function openDialogue(document?: SigningRequest['document']): Promise<Receipt | undefined> {
+  if (pending.value) return Promise.resolve(undefined); // A double click must not replace what is being read.
+  return new Promise((resolve) => {
+    const finish = (receipt?: Receipt) => {
+      pending.value = undefined;
+      revision.value++;
+      resolve(receipt);
+    };
+    pending.value = { number: ++requests, document, finish };
+  });
+}
+
+/** Shows, signs and sends the operations, all or none. The receipt comes back only if the ledger accepts them. */
+export async function transact(operations: object[], { cosigners = [] as string[] } = {}): Promise<Receipt | undefined> {
+  const as = me.value?.id;
+  if (!as) return void askSignIn();
+  const also = [...new Set(cosigners)].filter((id) => id !== as).sort();
+  return openDialogue({ as, also, mode: 'ATOMIC', operations: JSON.parse(JSON.stringify(operations)) });
+}

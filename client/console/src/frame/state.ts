@@ -1,0 +1,39 @@
+// What all pages know about the ledger and the reader.
+import { ref, shallowRef } from 'vue';
+import type { Text } from './language';
+
+export interface NodeStatus {
+  chain_id: string;
+  hash: 'sha256' | 'sm3';
+  profile: 'demo' | 'production';
+  name: string;
+  role: 'validator' | 'audit';
+  build: string;
+  height: string;
+  epoch: string;
+  time_ms: string;
+  state_root: string;
+  peers_connected: number;
+  diverged: boolean;
+  divergence: string;
+  halted: string;
+  abstaining: string;
+  rules?: number;
+}
+
+export interface Genesis {
+  network: string;
+  time_ms: string;
+  heartbeat_ms: string;
+  organisations: { id: string; name: Text; region?: string }[];
+  roles: { organisation: string; role: string; sector?: string }[];
+  sectors: { code: string; name: Text }[];
+  regions: { code: string; level: string; name_zh: string }[];
+  currencies: { code: string; exponent?: number; name: string }[];
+}
+
+export const status = shallowRef<NodeStatus>();
+export const genesis = shallowRef<Genesis>();
+export const me = shallowRef<{ id: string; roles: string[] }>();
+/** Rises when pages should read again: after the reader's own transaction, and when a node returns. */
+export const revision = ref(0);

@@ -1,0 +1,6 @@
+// The types of what plugins/vocabulary.ts generates.
+declare module 'virtual:vocabulary' {
+  export const words: Map<string, string>;
+  export const codes: Map<string, { en: string; zh: string }>;
+  export const exponents: Map<string, number>;
+}

@@ -1,0 +1,104 @@
+// A real network and a real Chromium for the console's tests. ../README.md lists the environment variables.
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { delimiter, join, resolve } from 'node:path';
+import { createInterface } from 'node:readline';
+import { fileURLToPath } from 'node:url';
+import { chromium } from 'playwright-core';
+
+const { env } = process;
+const beside = (name) => fileURLToPath(new URL(name, import.meta.url));
+export const files = resolve(env.SANQUAN_CONSOLE_DIR ?? beside('../dist'));
+
+/** A child process that answers in lines of JSON. */
+function converse(program, words, end) {
+  const child = spawn(program, words, { stdio: ['pipe', 'pipe', 'inherit'] });
+  const ended = once(child, 'exit');
+  const lines = createInterface(child.stdout)[Symbol.asyncIterator]();
+  process.on('exit', () => end(child));
+  return {
+    async ask(question) {
+      if (question) child.stdin.write(`${JSON.stringify(question)}\n`);
+      const answer = JSON.parse((await lines.next()).value ?? assert.fail(`${program} ended`));
+      assert.ifError(answer.error);
+      return answer;
+    },
+    close: () => (end(child), ended),
+  };
+}
+
+function launch() {
+  const executablePath = env.CHROMIUM ?? env.PATH.split(delimiter).map((folder) => join(folder, 'chromium')).find(existsSync);
+  assert(executablePath, 'install the package chromium, or set CHROMIUM');
+  return chromium.launch({ executablePath, args: ['--disable-gpu', '--disable-quic', '--disable-background-networking', '--disable-component-update', '--disable-sync'] });
+}
+
+class Stage {
+  faults = [];
+
+  async start({ validators = 1, forward = false }) {
+    this.profile = env.SANQUAN_PROFILE;
+    if (!this.profile) this.ledger = converse('python3', [beside('stage.py'), validators, files], (child) => child.stdin.end());
+    this.browser = await launch();
+    Object.assign(this, (await this.ledger?.ask())?.value);
+    if (forward || !this.ledger) {
+      const words = ['--profile', this.profile, '--json', 'console', '--port', '0', '--files', files];
+      this.forwarder = converse(join(env.SANQUAN_BIN, 'sanquan'), words, (child) => child.kill());
+    }
+    this.url = (await this.forwarder?.ask())?.url ?? this.nodeUrl;
+  }
+
+  /** Calls a method of stage.py, which has those of tests/e2e/guarantees/play.py. */
+  async play(method, words = [], named = {}) {
+    return (await this.ledger.ask([method, words, named])).value;
+  }
+
+  async open(address, { as, language = 'en', phone = false } = {}) {
+    const viewport = phone ? { width: 390, height: 844 } : { width: 1280, height: 860 };
+    const page = await this.browser.newPage({ viewport, ignoreHTTPSErrors: true, reducedMotion: 'reduce' });
+    const url = new URL(address, this.url);
+    page.on('pageerror', (error) => this.faults.push(error.stack));
+    page.on('console', (line) => line.type() === 'error' && !line.text().startsWith('Failed to load resource') && this.faults.push(line.text()));
+    page.on('request', (request) => new URL(request.url()).origin === url.origin || this.faults.push(`asked ${request.url()}`));
+    await page.goto(url.href);
+    if (language === 'en') await page.getByRole('button', { name: 'English' }).click();
+    if (as) await this.signIn(page, as);
+    return page;
+  }
+
+  async signIn(page, organisation) {
+    await page.locator('[data-test=sign-in]').click();
+    const dialogue = page.getByRole('dialog');
+    await dialogue.locator('[type=file]').setInputFiles(join(this.profile, 'keys', `${organisation}.pem`));
+    await dialogue.locator('[type=submit]').click();
+    await page.locator('[data-test=sign-in]').waitFor({ state: 'detached' });
+  }
+
+  /** Confirms the signing dialogue, and fails with its text if it objects. */
+  async sign(page) {
+    const dialogue = await page.waitForSelector('[data-test=signing]');
+    await page.waitForSelector('[data-test=sign]:enabled, [data-test=signing] [role=alert]');
+    await (await dialogue.$('[data-test=sign]'))?.click();
+    await page.waitForFunction((box) => !box.isConnected || box.querySelector('[role=alert]'), dialogue);
+    assert.equal(await dialogue.evaluate((box) => (box.isConnected ? box.innerText : '')), '');
+  }
+
+  async shot(page, name) {
+    if (env.SANQUAN_SHOTS) await page.screenshot({ path: join(env.SANQUAN_SHOTS, `${name}.png`), fullPage: true, caret: 'initial' });
+  }
+
+  /** Fails if a page threw, broke its Content-Security-Policy or asked another host. */
+  async close() {
+    await Promise.all([this.browser, this.forwarder, this.ledger].map((part) => part?.close()));
+    assert.deepEqual(this.faults, []);
+  }
+}
+
+/** A node serves the console, or with `forward` the command `sanquan console` does. */
+export async function startStage(options = {}) {
+  const stage = new Stage();
+  await stage.start(options).catch((error) => stage.close().then(() => Promise.reject(error)));
+  return stage;
+}

@@ -1,0 +1,40 @@
+"""The ledger behind stage.mjs: starts a network, then answers one JSON call per line until its input ends."""
+
+import json
+import os
+import pathlib
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[3] / "tests" / "e2e"))
+
+from guarantees.play import Play
+from network import Failure, Network
+
+
+class Stage(Play):
+    def stop_node(self, name):
+        next(node for node in self.network.nodes if node.name == name).kill()
+
+    def start_node(self, name):
+        self.network.start([node for node in self.network.nodes if node.name == name])
+
+
+def main():
+    with Network(os.environ["SANQUAN_BIN"], validators=int(sys.argv[1]), kind="demo") as network:
+        first = network.validators[0]
+        first.edit("[client]\n", f"[client]\nconsole_dir = {json.dumps(sys.argv[2])}\n")
+        network.start()
+        stage = Stage(network)
+        print(json.dumps({"value": {"profile": str(network.root), "nodes": [node.name for node in network.nodes],
+                                    "nodeUrl": f"https://{first.config['client']['listen']}/"}}), flush=True)
+        for line in sys.stdin:
+            method, arguments, named = json.loads(line)
+            try:
+                answer = {"value": getattr(stage, method)(*arguments, **named)}
+            except Failure as failure:
+                answer = {"error": str(failure)}
+            print(json.dumps(answer, default=vars), flush=True)
+
+
+if __name__ == "__main__":
+    main()

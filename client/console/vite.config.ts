@@ -1,0 +1,23 @@
+// Builds the console, or with `--mode offline` the single file verify.html beside it.
+import vue from '@vitejs/plugin-vue';
+import { defaultClientConditions, defineConfig } from 'vite';
+import { oneFile } from './plugins/one-file';
+import { vocabulary } from './plugins/vocabulary';
+
+export default defineConfig(({ mode }) => {
+  const offline = mode === 'offline';
+  return {
+    base: '/console/',
+    plugins: [vue(), vocabulary(), offline && oneFile()],
+    resolve: { conditions: ['sanquan-source', ...defaultClientConditions] },
+    build: {
+      outDir: process.env.SANQUAN_CONSOLE_DIR ?? 'dist',
+      emptyOutDir: !offline,
+      assetsInlineLimit: 0, // The Content-Security-Policy forbids data: addresses.
+      modulePreload: { polyfill: false },
+      reportCompressedSize: false,
+      chunkSizeWarningLimit: 800,
+      rollupOptions: offline ? { input: 'verify.html', output: { inlineDynamicImports: true } } : {},
+    },
+  };
+});
