@@ -1,0 +1,75 @@
+<script setup lang="ts">
+// One asset: its state now, its provenance, who may use it and what happened to it.
+import { ElButton } from 'element-plus';
+import { computed } from 'vue';
+import { FieldList, LoadState, askSignIn, date, get, link, me, sectorName, t, text, useLoad, word } from '../../frame';
+import FreezeButton from './FreezeButton.vue';
+import OwnerList from './OwnerList.vue';
+import ProvenancePicture from './ProvenancePicture.vue';
+import RightsAt from './RightsAt.vue';
+import StopNotice from './StopNotice.vue';
+import TimeLine from './TimeLine.vue';
+import VoucherButton from './VoucherButton.vue';
+import type { Asset, Provenance } from './answers';
+import { toneOf } from './tone';
+
+const props = defineProps<{ code: string }>();
+const path = `/v1/assets/${encodeURIComponent(props.code)}`;
+const loaded = useLoad(() => get<Asset>(path), { live: true });
+const provenance = useLoad(() => get<Provenance>(`${path}/provenance`));
+const shown = computed(() => loaded.data);
+const title = computed(() => text(shown.value?.dataset.dataset?.title ?? {}) || props.code);
+</script>
+
+<template>
+  <div class="page-head">
+    <h1>{{ title }}</h1>
+    <div v-if="shown" class="no-print">
+      <VoucherButton :record="`asset/${code}`">{{ t('下载权属凭证', 'Ownership voucher') }}</VoucherButton>
+      <FreezeButton :shown="shown" />
+    </div>
+  </div>
+  <LoadState :of="loaded">
+    <div v-if="shown" class="stack">
+      <StopNotice :shown="shown" />
+      <section class="card">
+        <dl class="summary">
+          <div><dt>{{ t('当前状态', 'State now') }}</dt><dd><span class="badge" :class="toneOf(shown.effective_status)">{{ word(shown.effective_status) }}</span></dd></div>
+          <div><dt>{{ t('所有权人', 'Owners') }}</dt><dd><OwnerList :owners="shown.asset.owners" /></dd></div>
+          <div><dt>{{ t('资产编码', 'Asset code') }}</dt><dd>{{ code }}</dd></div>
+          <div><dt>{{ t('行业', 'Sector') }}</dt><dd>{{ sectorName(shown.sector) }}</dd></div>
+          <div><dt>{{ t('分级', 'Level') }}</dt><dd>{{ word(shown.asset.level) }}</dd></div>
+          <div><dt>{{ t('阶段', 'Stage') }}</dt><dd>{{ word(shown.asset.stage) }}</dd></div>
+          <div v-if="Number(shown.asset.certificate_until_ms)">
+            <dt>{{ t('证书有效期至', 'Certified until') }}</dt><dd>{{ date(shown.asset.certificate_until_ms) }}</dd>
+          </div>
+        </dl>
+        <p class="row no-print">
+          <a v-if="toneOf(shown.effective_status) === 'good'" :href="link('desk', 'buy', { asset: code })">{{ t('购买许可', 'Buy a licence') }}</a>
+          <a :href="link('market', '', { day: 'all', asset: code })">{{ t('全部交易', 'All trades') }}</a>
+          <a v-if="me" :href="link('register', code)">{{ t('挂牌进度', 'Steps to a listing') }}</a>
+        </p>
+        <details>
+          <summary>{{ t('完整登记信息', 'Full registration') }}</summary>
+          <FieldList :fields="{ ...shown.dataset.dataset, ...shown.asset }" />
+        </details>
+      </section>
+      <section class="card">
+        <h2>{{ t('来源与去向', 'Provenance') }}</h2>
+        <LoadState :of="provenance"><ProvenancePicture v-if="provenance.data" :provenance="provenance.data" /></LoadState>
+      </section>
+      <RightsAt v-if="me" :code="code" />
+      <section v-else class="card page-head">
+        <h2>{{ t('谁有权使用', 'Who may use it') }}</h2>
+        <ElButton @click="askSignIn()">{{ t('登录查看授权', 'Sign in to see grants') }}</ElButton>
+      </section>
+      <TimeLine :path="`${path}/history`" :trades="provenance.data?.nodes[0]?.trades ?? []" />
+    </div>
+  </LoadState>
+</template>
+
+<style scoped>
+.summary { display: flex; flex-wrap: wrap; gap: 12px 36px; margin: 0 0 12px; }
+dt { color: var(--muted); font-size: 13px; }
+dd { margin: 0; }
+</style>

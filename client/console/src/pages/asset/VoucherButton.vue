@@ -1,0 +1,21 @@
+<script setup lang="ts">
+// Saves the voucher of a transaction, or of a record now or at a height.
+import { ElButton } from 'element-plus';
+import { downloadProof, get, useAttempt } from '../../frame';
+
+const props = defineProps<{ transaction?: string; record?: string; at?: string; link?: boolean }>();
+const { busy, failure, attempt } = useAttempt();
+
+async function save(): Promise<void> {
+  const { transaction, record = '', at } = props;
+  if (transaction) return downloadProof(`${transaction.slice(0, 16)}.voucher`, `/v1/proofs/receipt/${transaction}`);
+  // Only the next block certifies a height, so the newest one is asked for as the present state.
+  const isPast = at && at !== (await get<{ height: string }>('/v1/status')).height;
+  await downloadProof(`${record.replaceAll('/', '_')}.voucher`, '/v1/proofs/state', { key: record, at: isPast ? at : '' });
+}
+</script>
+
+<template>
+  <ElButton :link="link" type="primary" :loading="busy" @click="attempt(save)"><slot /></ElButton>
+  <p v-if="failure" role="alert">{{ failure }}</p>
+</template>

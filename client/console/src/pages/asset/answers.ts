@@ -1,0 +1,92 @@
+// The parts of the node's answers that the asset pages read (docs/QUERIES.md).
+import type { Money, Text } from '../../frame';
+
+export interface Share {
+  organisation: string;
+  basis_points: number;
+}
+
+export interface AssetRecord {
+  owners: Share[];
+  stage: string;
+  level: string;
+  access: string;
+  certificate_until_ms?: string;
+}
+
+export interface Asset {
+  code: string;
+  sector: string;
+  asset: AssetRecord;
+  effective_status: string;
+  blocked_by?: string;
+  freeze?: { by: string; reason: string; ratified: boolean; until_ms: string };
+  dataset: { dataset?: { title?: Text } };
+}
+
+/** A payee who is not a party to the trade sees neither its buyer nor its price. */
+export interface Trade {
+  id: string;
+  kind: string;
+  time_ms: string;
+  buyer?: string;
+  price?: Money;
+  paid?: { organisation: string; money: Money }[];
+}
+
+/** An asset that the reader may not see has only its code. */
+export interface AssetEntry {
+  code: string;
+  title?: Text;
+  asset?: AssetRecord;
+  effective_status?: string;
+  derivation?: { inputs?: { asset: string; grant: string }[] };
+  trades?: Trade[];
+  trades_left_off?: boolean;
+  sources_left_off?: boolean;
+}
+
+export interface Provenance {
+  nodes: AssetEntry[];
+  descendants?: AssetEntry[];
+  descendants_left_off?: boolean;
+}
+
+export interface HistoryEntry {
+  transaction_id: string;
+  height: string;
+  index: number;
+  operation: number;
+  time_ms: string;
+  kind: string;
+  code: string;
+  done?: boolean;
+  sender?: string;
+  details?: Record<string, Record<string, unknown>>;
+}
+
+export interface Grant {
+  id: string;
+  state: string;
+  effective_until_ms?: string;
+  grant: {
+    holder: string;
+    grantor: string;
+    right: string;
+    actions?: string[];
+    exclusive?: boolean;
+    valid_from_ms: string;
+    valid_until_ms: string;
+    revoked_ms?: string;
+  };
+}
+
+export interface Rights {
+  at: string;
+  state: string;
+  owners?: Share[];
+  grants: Grant[];
+  proof_keys: string[];
+  next_cursor?: string;
+  stamp: { time_ms: string };
+}

@@ -1,0 +1,98 @@
+// Turns an entry of an asset's history into a sentence.
+import { type Money, type Text, date, money, t, text, word } from '../../frame';
+import type { HistoryEntry, Trade } from './answers';
+
+// {name} is a field of the operation. A [part] is left out when the reader may not see its fields.
+// A key with a second word applies when the operation has that verdict or change.
+const SENTENCES: Record<string, [string, string]> = {
+  register_asset: ['登记了该资产', 'registered the asset'],
+  aggregate_assets: ['汇集数据，形成了新产品[“{title}”]', 'combined data into a new product[, “{title}”]'],
+  amend_asset: ['变更了登记信息', 'amended the registration'],
+  review_grading: ['审核了数据分级[，定为{level}]', 'graded the data[ as {level}]'],
+  certify_asset: ['颁发了确权证书', 'certified the asset'],
+  object_to_asset: ['提出了异议', 'raised an objection'],
+  resolve_objection: ['对异议作出了裁定', 'ruled on an objection'],
+  'resolve_objection true': ['裁定{objector}的异议成立', 'upheld the objection of {objector}'],
+  'resolve_objection false': ['驳回了{objector}的异议', 'dismissed the objection of {objector}'],
+  appeal_objection: ['提出了申诉', 'lodged an appeal'],
+  change_asset_status: ['变更了资产状态', 'changed the state of the asset'],
+  'change_asset_status SUSPEND': ['暂停了该资产', 'suspended the asset'],
+  'change_asset_status RESUME': ['恢复了该资产', 'restored the asset'],
+  'change_asset_status CANCEL': ['注销了该资产', 'cancelled the asset'],
+  'change_asset_status REFUSE': ['驳回了登记', 'refused the registration'],
+  grant_right: ['作出授权[：{holder}取得{right}，有效期至 {valid_until_ms}]', 'granted a right[ of {right} to {holder} until {valid_until_ms}]'],
+  revoke_right: ['撤销了一项授权', 'revoked a grant'],
+  record_use: ['使用了数据[，支付 {paid}]', 'used the data[ and paid {paid}]'],
+  license_asset: ['开始经营该资产', 'began to operate the asset'],
+  process_asset: ['加工了数据', 'processed the data'],
+  declare_stage_not_needed: ['声明跳过一个阶段', 'declared a stage unnecessary'],
+  'declare_stage_not_needed AGGREGATED': ['声明数据无需汇集', 'declared that the data needs no aggregation'],
+  'declare_stage_not_needed PROCESSED': ['声明数据无需加工', 'declared that the data needs no processing'],
+  record_review: ['出具了审查结论', 'reviewed the asset'],
+  'record_review true': ['完成{kind}，结论为通过', 'reviewed the asset ({kind}) and passed it'],
+  'record_review false': ['完成{kind}，结论为不通过', 'reviewed the asset ({kind}) and failed it'],
+  create_listing: ['申请挂牌[，价格为 {price}]', 'offered a licence[ for {price}]'],
+  change_listing: ['变更了挂牌状态', 'changed a listing'],
+  'change_listing APPROVE': ['批准了挂牌', 'approved a listing'],
+  'change_listing PAUSE': ['暂停了挂牌', 'paused a listing'],
+  'change_listing UNPAUSE': ['恢复了挂牌', 'resumed a listing'],
+  'change_listing DELIST': ['办理了摘牌', 'withdrew a listing'],
+  'change_listing REVOKE_LISTING': ['撤销了挂牌', 'revoked a listing'],
+  negotiate: ['参与了价格协商[，报价 {price}]', 'negotiated[ a price of {price}]'],
+  place_order: ['下单购买使用许可[，金额为 {price}]', 'ordered a licence[ for {price}]'],
+  record_collection: ['采集了一批数据', 'collected a batch of data'],
+  deliver: ['交付了数据', 'delivered the data'],
+  accept_delivery: ['完成了验收', 'accepted the delivery'],
+  complain: ['对交付提出了投诉', 'complained about a delivery'],
+  resolve_complaint: ['处理了投诉', 'ruled on a complaint'],
+  'resolve_complaint true': ['裁定投诉成立并退款', 'upheld a complaint and refunded the buyer'],
+  'resolve_complaint false': ['驳回了投诉', 'dismissed a complaint'],
+  cancel_order: ['取消了订单', 'cancelled an order'],
+  settle_order: ['结算了订单[：{buyer}支付 {price}，取得使用许可]', 'settled an order[: {buyer} paid {price} for a licence]'],
+  record_application: ['登记了应用成果[“{title}”]', 'recorded an application of the data[, “{title}”]'],
+  issue_voucher: ['出具了交易凭证', 'issued a trade voucher'],
+  trade_ownership: ['办理了所有权转让[：{seller}以 {price} 转让给{buyer}]', 'recorded a sale of the asset[ from {seller} to {buyer} for {price}]'],
+  freeze: ['实施了冻结', 'imposed a freeze'],
+  ratify_freeze: ['同意追认冻结', 'voted to ratify the freeze'],
+  lift_freeze: ['提交了解除冻结的决定', 'decided to lift the freeze'],
+  submit_draft: ['提交了待签文件', 'submitted a draft for signature'],
+  sign_draft: ['签署了待签文件', 'signed a draft'],
+};
+const PARTIES = ['holder', 'buyer', 'seller', 'objector'];
+
+/** Plain text, or an organisation that the page shows by name. */
+export type Part = string | { party: string };
+
+function partOf(name: string, value: unknown): Part | undefined {
+  if (!value) return undefined;
+  if (name === 'title') return text(value as Text);
+  if (typeof value !== 'string') return (value as Money).currency ? money(value as Money) : undefined;
+  if (PARTIES.includes(name)) return { party: value };
+  return name.endsWith('_ms') ? date(value) : word(value).toLowerCase();
+}
+
+// Only the template is parsed, so brackets in a user's text mean nothing.
+function fill(template: string, fields: Record<string, unknown>): Part[] {
+  return template.split(/[[\]]/).flatMap((clause) => {
+    const parts = clause.split(/[{}]/).map((piece, index) => (index % 2 ? partOf(piece, fields[piece]) : piece));
+    return parts.every((part) => part !== undefined) ? parts : [];
+  });
+}
+
+export function isDone(entry: HistoryEntry): boolean {
+  return entry.done ?? entry.code === 'OK';
+}
+
+/** `trade` supplies the buyer and price of a settlement, whose operation names only the order. */
+export function sentenceOf(entry: HistoryEntry, trade?: Trade): Part[] {
+  const actor = entry.sender ? { party: entry.sender } : t('某机构', 'An organisation');
+  const name = word(entry.kind);
+  if (!isDone(entry)) return [actor, t(`提交的“${name}”未生效。`, ` attempted “${name}”, which did not take effect.`)];
+  const terms = entry.details?.[entry.kind] ?? {};
+  const output = terms.output as { dataset?: { title?: Text } } | undefined;
+  const fields = { buyer: trade?.buyer, price: trade?.price, title: output?.dataset?.title, ...terms };
+  const verdict = (terms.change ?? terms.stage ?? terms.passed ?? terms.upheld ?? terms.refund ?? false) as string | boolean;
+  const exact = entry.details && SENTENCES[`${entry.kind} ${String(verdict)}`];
+  const [zh, en] = exact ?? SENTENCES[entry.kind] ?? [`执行了“${name}”`, `carried out “${name}”`];
+  return [actor, ...fill(t(`${zh}[。]`, ` ${en}[.]`), fields)];
+}

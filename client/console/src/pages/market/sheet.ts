@@ -1,0 +1,51 @@
+// The tables of the journal, the market report and the alerts (docs/JOURNAL.md). The node leaves out empty cells.
+import { money, t, word } from '../../frame';
+
+export interface Sheet {
+  height: string;
+  time_ms: string;
+  tables: { name: string; rows: unknown[] }[];
+  next_cursor?: string;
+}
+
+export interface JournalRow {
+  id: string;
+  time: string;
+  transaction: string;
+  operation: string;
+  kind: string;
+  code: string;
+  subject?: string;
+  asset?: string;
+  sector?: string;
+  sender?: string;
+  seller?: string;
+  buyer?: string;
+  currency?: string;
+  amount?: string;
+  reference?: string;
+  movements?: { party: string; amount: string }[];
+  hidden?: string[];
+}
+
+export function rowsOf<Row>(sheet: Sheet | undefined, table: string): Row[] {
+  return (sheet?.tables.find(({ name }) => name === table)?.rows ?? []) as Row[];
+}
+
+export function kindName(kind: string): string {
+  const names: Record<string, string> = {
+    sale: t('所有权转让', 'Sale of ownership'),
+    settlement: t('订单结算', 'Settled order'),
+    'paid-use': t('付费使用', 'Paid use'),
+  };
+  return names[kind] ?? word(kind);
+}
+
+/** What stands in an empty cell, so that a hidden value is not mistaken for none. */
+export function blank(row: JournalRow, column: string): string {
+  return row.hidden?.includes(column) ? t('未公开', 'Undisclosed') : '–';
+}
+
+export function amountOf(row: JournalRow): string {
+  return row.amount && row.currency ? money(row.amount, row.currency) : blank(row, 'amount');
+}
