@@ -1,10 +1,11 @@
 openapi: 3.1.0
 info:
-  title: Sanquan 三权 node API
+  title: Sanquan node API
   version: "1"
   license: {name: Apache-2.0, identifier: Apache-2.0}
   description: |
-    HTTP/1.1 over TLS 1.3 on a node's client port. Rules that hold everywhere:
+    HTTP/1.1 over TLS 1.3 on a node's client port. docs/guides/integrate.md explains keys, signatures and client generators.
+    Rules that hold everywhere:
 
     * JSON is strict RFC 8259: UTF-8, no duplicate keys, no unknown members. Bytes are lower-case hexadecimal. 64-bit
       numbers and amounts (minor units) are decimal strings; on input, 64-bit numbers up to 2^53 may be JSON integers, amounts
@@ -41,9 +42,20 @@ servers:
 security:
   - challenge: []
   - certificate: []
+tags:
+  - {name: transactions, description: "Prepare, try, submit and look up transactions and drafts"}
+  - {name: assets, description: "The catalogue, provenance and rights"}
+  - {name: market, description: Listings and orders}
+  - {name: organisations, description: The register and its money}
+  - {name: reports, description: "The journal, statements, reports and alerts"}
+  - {name: ledger, description: "Blocks, events and any record"}
+  - {name: proofs, description: Files that anybody can verify offline}
+  - {name: network, description: "Nodes, epochs and health"}
 paths:
   /v1/transactions:
     post:
+      operationId: submitTransaction
+      tags: [transactions]
       summary: Submit a signed transaction
       description: |
         The same bytes may be sent again after a time-out: within the window the first receipt comes back with
@@ -58,13 +70,13 @@ paths:
         | ATOMIC, second refused | false | 0 | 1 | the refusal | OK, the refusal | false, false |
       security: [{}]
       parameters:
-        - {name: wait, in: query, schema: {enum: [admitted, final, sealed], default: admitted}}
+        - {name: wait, in: query, schema: {type: string, enum: [admitted, final, sealed], default: admitted}}
         - {name: timeout_ms, in: query, schema: {type: integer, minimum: 0, maximum: 60000, default: 10000}}
       requestBody:
         required: true
         content:
-          application/x-protobuf: {schema: {type: string, format: binary, description: canonical sanquan.wire.SignedTransaction}}
           application/json: {schema: {$ref: "#/components/schemas/SignedTransaction"}}
+          application/x-protobuf: {schema: {type: string, format: binary, description: canonical sanquan.wire.SignedTransaction}}
       responses:
         "200": {$ref: "#/components/responses/Outcome"}
         "202": {$ref: "#/components/responses/Outcome"}
@@ -78,6 +90,8 @@ paths:
         "504": {$ref: "#/components/responses/Problem"}
   /v1/transactions:prepare:
     post:
+      operationId: prepareTransaction
+      tags: [transactions]
       summary: Turn operations into the bytes that an external signer signs
       security: [{}]
       requestBody:
@@ -90,6 +104,7 @@ paths:
           content:
             application/json:
               schema:
+                title: PreparedTransaction
                 type: object
                 required: [id, body, message, valid_until_ms, stamp]
                 properties:
@@ -105,6 +120,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/transactions:dry-run:
     post:
+      operationId: dryRunTransaction
+      tags: [transactions]
       summary: The receipt that one's own operations would get now
       description: |
         The caller counts as signer, and so does every cosigner whose signatures stand beside `body`: they cover the `message`
@@ -120,6 +137,7 @@ paths:
           content:
             application/json:
               schema:
+                title: DryRun
                 type: object
                 required: [receipt, accepted, stamp]
                 properties:
@@ -136,6 +154,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/transactions/{id}:
     get:
+      operationId: getTransaction
+      tags: [transactions]
       summary: What became of a transaction
       description: |
         Everybody sees codes, rules and subjects. Who may see an operation sees it and its facts at its place in `operations`
@@ -155,6 +175,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/assets:
     get:
+      operationId: listAssets
+      tags: [assets]
       summary: The catalogue
       description: Anonymous callers see assets whose access level is PUBLIC.
       security: [{}, {challenge: []}, {certificate: []}]
@@ -175,6 +197,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/assets/{code}:
     get:
+      operationId: getAsset
+      tags: [assets]
       summary: One asset with what its catalogue says of it
       security: [{}, {challenge: []}, {certificate: []}]
       parameters: [{$ref: "#/components/parameters/AssetCode"}]
@@ -184,17 +208,18 @@ paths:
           content:
             application/json:
               schema:
+                title: Asset
                 type: object
                 required: [code, sector, region, asset, dataset, stamp]
                 properties:
                   code: {type: string}
                   sector: {type: string}
                   region: {type: string}
-                  asset: {type: object, description: AssetRecord}
+                  asset: {$ref: "#/components/schemas/AssetRecord"}
                   effective_status: {type: string, description: "The status as the rules see it now, which may be ASSET_FROZEN or ASSET_BLOCKED (docs/QUERIES.md)"}
                   blocked_by: {type: string, description: "For members: the code that stops the asset"}
-                  freeze: {type: object, description: "`by`, `reason`, `ratified` and `until_ms`, for those who may read the freeze"}
-                  dataset: {type: object, description: DatasetRecord}
+                  freeze: {$ref: "#/components/schemas/ActiveFreeze"}
+                  dataset: {$ref: "#/components/schemas/DatasetRecord"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -202,6 +227,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/assets/{code}/history:
     get:
+      operationId: getAssetHistory
+      tags: [assets]
       summary: Every operation that touched the asset, oldest first
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
@@ -215,6 +242,7 @@ paths:
           content:
             application/json:
               schema:
+                title: HistoryPage
                 type: object
                 required: [code, entries, indexed_to, stamp]
                 properties:
@@ -230,6 +258,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/assets/{code}/provenance:
     get:
+      operationId: getProvenance
+      tags: [assets]
       summary: Sources, products, grants, processing steps and payments
       security: [{}, {challenge: []}, {certificate: []}]
       parameters: [{$ref: "#/components/parameters/AssetCode"}]
@@ -239,11 +269,12 @@ paths:
           content:
             application/json:
               schema:
+                title: Provenance
                 type: object
                 required: [nodes, stamp]
                 properties:
-                  nodes: {type: array, items: {type: object, required: [code], properties: {code: {type: string}, open: {type: boolean, description: "false, beside the code alone: the caller may not read this asset"}, asset: {type: object, description: AssetRecord}, title: {type: object}, publisher: {type: string}, derivation: {type: object}, processings: {type: array, items: {type: object}}, processings_left_off: {type: boolean}, not_needed: {type: array, items: {type: object}}, sources: {type: array, items: {type: object}}, sources_left_off: {type: boolean}, payments: {type: array, items: {type: object}}, payments_left_off: {type: boolean}, effective_status: {type: string}, blocked_by: {type: string}, trades: {type: array, items: {type: object}, description: "For members: the newest 100 sales, settlements and paid uses, as far as the journal shows them to the caller. Each has `id`, `kind` and `time_ms`, and may have `subject`, `seller`, `buyer`, `price` and `paid`."}, trades_left_off: {type: boolean}}}}
-                  descendants: {type: array, items: {type: object}, description: "Up to 256 products made from the asset, nearest first, with `code`, `asset`, `title`, `derivation`, `effective_status` and `trades` as in `nodes`"}
+                  nodes: {type: array, items: {$ref: "#/components/schemas/ProvenanceNode"}}
+                  descendants: {type: array, items: {$ref: "#/components/schemas/ProvenanceNode"}, description: "Up to 256 products made from the asset, nearest first, with `code`, `asset`, `title`, `derivation`, `effective_status` and `trades` as in `nodes`"}
                   descendants_left_off: {type: boolean, description: "There are more, or this node's journal is pruned or still being built"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -252,6 +283,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/assets/{code}/sale:
     get:
+      operationId: getSaleTerms
+      tags: [assets]
       summary: What a buyer of the whole asset would get
       description: |
         Copy `content` and `grants` into a `trade_ownership`, and the ledger refuses it if either has changed. The dates say how
@@ -264,6 +297,7 @@ paths:
           content:
             application/json:
               schema:
+                title: SaleTerms
                 type: object
                 required: [code, content, grants, binding, stamp]
                 properties:
@@ -286,6 +320,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/rights:
     get:
+      operationId: getRights
+      tags: [assets]
       summary: Who may do what with an asset, now or at a past height
       description: |
         The stamp is the state that was read. Every record that the answer rests on is named in `proof_keys`; each can be
@@ -302,6 +338,7 @@ paths:
           content:
             application/json:
               schema:
+                title: RightsPage
                 type: object
                 required: [asset, at, grants, proof_key, proof_keys, stamp]
                 properties:
@@ -333,6 +370,8 @@ paths:
         "503": {$ref: "#/components/responses/Problem"}
   /v1/journal:
     get:
+      operationId: getJournal
+      tags: [reports]
       summary: What happened on the ledger, as far as you may see it (docs/JOURNAL.md)
       security: [{challenge: []}, {certificate: []}]
       parameters:
@@ -364,6 +403,8 @@ paths:
         "504": {$ref: "#/components/responses/Problem"}
   /v1/reports/alerts:
     get:
+      operationId: getAlertsReport
+      tags: [reports]
       summary: The suspicious trades of a period, for supervisors (docs/ALERTS.md)
       security: [{challenge: []}, {certificate: []}]
       parameters:
@@ -392,6 +433,8 @@ paths:
         "504": {$ref: "#/components/responses/Problem"}
   /v1/alerts:
     get:
+      operationId: listAlerts
+      tags: [reports]
       summary: Alerts as a feed; every answer has a cursor to poll with
       security: [{challenge: []}, {certificate: []}]
       parameters:
@@ -416,6 +459,8 @@ paths:
         "504": {$ref: "#/components/responses/Problem"}
   /v1/statement:
     get:
+      operationId: getStatement
+      tags: [reports]
       summary: Opening balance, movements and closing balance in each currency
       security: [{challenge: []}, {certificate: []}]
       parameters:
@@ -442,6 +487,8 @@ paths:
         "504": {$ref: "#/components/responses/Problem"}
   /v1/reports/market-day:
     get:
+      operationId: getMarketDay
+      tags: [reports]
       summary: Volume, value, prices, sectors, top traders and refusals
       security: [{challenge: []}, {certificate: []}]
       parameters:
@@ -466,6 +513,8 @@ paths:
         "504": {$ref: "#/components/responses/Problem"}
   /v1/reports/catalogue:
     get:
+      operationId: getCatalogueReport
+      tags: [reports]
       summary: Active datasets and their real-time share, by sector
       security: [{challenge: []}, {certificate: []}]
       parameters:
@@ -488,6 +537,8 @@ paths:
         "504": {$ref: "#/components/responses/Problem"}
   /v1/reports/platforms:
     get:
+      operationId: getPlatformsReport
+      tags: [reports]
       summary: Live franchised platforms
       security: [{challenge: []}, {certificate: []}]
       parameters:
@@ -510,6 +561,8 @@ paths:
         "504": {$ref: "#/components/responses/Problem"}
   /v1/reports/scorecard:
     get:
+      operationId: getScorecard
+      tags: [reports]
       summary: Points for each platform and sector authority, with the formula
       security: [{challenge: []}, {certificate: []}]
       parameters:
@@ -532,6 +585,8 @@ paths:
         "504": {$ref: "#/components/responses/Problem"}
   /v1/reports/due:
     get:
+      operationId: getDueReport
+      tags: [reports]
       summary: What ends or is late, for whom
       security: [{challenge: []}, {certificate: []}]
       parameters:
@@ -557,6 +612,8 @@ paths:
         "504": {$ref: "#/components/responses/Problem"}
   /v1/reports/descendants:
     get:
+      operationId: getDescendantsReport
+      tags: [reports]
       summary: What was made from an asset, who bought it, and what its owners received
       security: [{challenge: []}, {certificate: []}]
       parameters:
@@ -581,6 +638,8 @@ paths:
         "504": {$ref: "#/components/responses/Problem"}
   /v1/reports/money:
     get:
+      operationId: getMoneyReport
+      tags: [reports]
       summary: Money issued, held and in escrow, by currency
       security: [{challenge: []}, {certificate: []}]
       parameters:
@@ -603,6 +662,8 @@ paths:
         "504": {$ref: "#/components/responses/Problem"}
   /v1/waiting:
     get:
+      operationId: getWaiting
+      tags: [reports]
       summary: What waits for the caller, with deadlines and commands
       security: [{challenge: []}, {certificate: []}]
       parameters:
@@ -627,6 +688,8 @@ paths:
         "504": {$ref: "#/components/responses/Problem"}
   /v1/time/{when}:
     get:
+      operationId: getBlockAtTime
+      tags: [ledger]
       summary: The last block at or before a time, or the last block of a date
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
@@ -638,6 +701,7 @@ paths:
           content:
             application/json:
               schema:
+                title: BlockAtTime
                 type: object
                 required: [height, time_ms, state_root, header_digest, stamp]
                 properties:
@@ -654,6 +718,8 @@ paths:
         "503": {$ref: "#/components/responses/Problem"}
   /v1/market/listings:
     get:
+      operationId: listListings
+      tags: [market]
       summary: What is for sale
       description: Anonymous callers see listings of assets whose access level is PUBLIC.
       security: [{}, {challenge: []}, {certificate: []}]
@@ -670,10 +736,11 @@ paths:
           content:
             application/json:
               schema:
+                title: ListingPage
                 type: object
                 required: [listings, stamp]
                 properties:
-                  listings: {type: array, items: {type: object, description: "ListingRecord with `effective_status`, `blocked_by` and `acceptance_ms_max` (docs/QUERIES.md), and `split_hidden` when the caller may not see the split"}}
+                  listings: {type: array, items: {$ref: "#/components/schemas/Listing"}}
                   next_cursor: {type: string}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -681,6 +748,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/market/listings/{id}:
     get:
+      operationId: getListing
+      tags: [market]
       summary: One listing, as the list shows it
       security: [{}, {challenge: []}, {certificate: []}]
       parameters: [{name: id, in: path, required: true, schema: {type: string}}]
@@ -690,10 +759,11 @@ paths:
           content:
             application/json:
               schema:
+                title: ListingAnswer
                 type: object
                 required: [listing, stamp]
                 properties:
-                  listing: {type: object, description: ListingRecord}
+                  listing: {$ref: "#/components/schemas/Listing"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -701,6 +771,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/market/orders:
     get:
+      operationId: listOrders
+      tags: [market]
       summary: The orders that the caller is a party of, or whose asset it owns or regulates; all of them for auditors
       parameters:
         - {name: delivered, in: query, description: the delivered digest, schema: {$ref: "#/components/schemas/Hex32"}}
@@ -714,10 +786,11 @@ paths:
           content:
             application/json:
               schema:
+                title: OrderPage
                 type: object
                 required: [orders, stamp]
                 properties:
-                  orders: {type: array, items: {type: object, description: OrderRecord}}
+                  orders: {type: array, items: {$ref: "#/components/schemas/OrderRecord"}}
                   next_cursor: {type: string}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -725,6 +798,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/market/orders/{id}:
     get:
+      operationId: getOrder
+      tags: [market]
       summary: One order, for those whose list of orders holds it
       parameters: [{name: id, in: path, required: true, schema: {type: string}}]
       responses:
@@ -733,10 +808,11 @@ paths:
           content:
             application/json:
               schema:
+                title: OrderAnswer
                 type: object
                 required: [order, stamp]
                 properties:
-                  order: {type: object, description: OrderRecord}
+                  order: {$ref: "#/components/schemas/OrderRecord"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -745,6 +821,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/organisations:
     get:
+      operationId: listOrganisations
+      tags: [organisations]
       summary: The register of organisations, by id
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
@@ -758,10 +836,11 @@ paths:
           content:
             application/json:
               schema:
+                title: OrganisationPage
                 type: object
                 required: [organisations, stamp]
                 properties:
-                  organisations: {type: array, items: {type: object, required: [id, organisation], description: "`organisation` is an OrganisationRecord"}}
+                  organisations: {type: array, items: {$ref: "#/components/schemas/OrganisationEntry"}}
                   next_cursor: {type: string}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -769,6 +848,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/organisations/{id}:
     get:
+      operationId: getOrganisation
+      tags: [organisations]
       summary: An organisation, its roles and its keys
       security: [{}, {challenge: []}, {certificate: []}]
       parameters: [{name: id, in: path, required: true, schema: {type: string}}]
@@ -778,13 +859,14 @@ paths:
           content:
             application/json:
               schema:
+                title: Organisation
                 type: object
                 required: [id, organisation, roles, keys, stamp]
                 properties:
                   id: {type: string}
-                  organisation: {type: object, description: OrganisationRecord}
-                  roles: {type: array, items: {type: object, required: [role], description: "RoleRecord, and `role` with its sector or kind of provider after a slash"}}
-                  keys: {type: array, items: {type: object, required: [key_id], description: "KeyRecord of each key that is not revoked"}}
+                  organisation: {$ref: "#/components/schemas/OrganisationRecord"}
+                  roles: {type: array, items: {$ref: "#/components/schemas/HeldRole"}}
+                  keys: {type: array, items: {$ref: "#/components/schemas/HeldKey"}}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -792,6 +874,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/balances/{organisation}:
     get:
+      operationId: getBalances
+      tags: [organisations]
       summary: What an organisation can spend, for itself, the settlement banks and auditors
       parameters: [{name: organisation, in: path, required: true, schema: {type: string}}]
       responses:
@@ -800,6 +884,7 @@ paths:
           content:
             application/json:
               schema:
+                title: Balances
                 type: object
                 required: [organisation, balances, stamp]
                 properties:
@@ -813,6 +898,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/supply:
     get:
+      operationId: getSupply
+      tags: [organisations]
       summary: Money issued, redeemed and in circulation, per currency
       security: [{}, {challenge: []}, {certificate: []}]
       responses:
@@ -821,16 +908,19 @@ paths:
           content:
             application/json:
               schema:
+                title: Supply
                 type: object
                 required: [supply, stamp]
                 properties:
-                  supply: {type: object, additionalProperties: {type: object, required: [issued, redeemed], properties: {issued: {type: string}, redeemed: {type: string}}}}
+                  supply: {type: object, additionalProperties: {$ref: "#/components/schemas/SupplyRecord"}}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
   /v1/nodes:
     get:
+      operationId: listNodes
+      tags: [network]
       summary: The register of nodes by name, removed ones too
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
@@ -842,6 +932,7 @@ paths:
           content:
             application/json:
               schema:
+                title: NodePage
                 type: object
                 required: [nodes, stamp]
                 properties:
@@ -853,6 +944,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/epochs:
     get:
+      operationId: listEpochs
+      tags: [network]
       summary: Which validators certify which blocks, the newest epoch first
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
@@ -864,6 +957,7 @@ paths:
           content:
             application/json:
               schema:
+                title: EpochPage
                 type: object
                 required: [epochs, stamp]
                 properties:
@@ -875,6 +969,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/drafts:
     get:
+      operationId: listDrafts
+      tags: [transactions]
       summary: Open drafts that the caller submitted, is to sign, or is named in
       parameters:
         - {$ref: "#/components/parameters/Cursor"}
@@ -885,6 +981,7 @@ paths:
           content:
             application/json:
               schema:
+                title: DraftPage
                 type: object
                 required: [drafts, stamp]
                 properties:
@@ -896,6 +993,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/drafts/{id}:
     get:
+      operationId: getDraft
+      tags: [transactions]
       summary: One draft, open or not, for those whom it names and auditors
       parameters: [{name: id, in: path, required: true, schema: {type: string}}]
       responses:
@@ -904,6 +1003,7 @@ paths:
           content:
             application/json:
               schema:
+                title: DraftAnswer
                 type: object
                 required: [draft, stamp]
                 properties:
@@ -916,6 +1016,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/records:
     get:
+      operationId: listRecords
+      tags: [ledger]
       summary: Any record of the state that the caller may read
       description: |
         Tenders, proposals, mandates, negotiations, objections, freezes, rule parameters and all else that has no path of its
@@ -932,10 +1034,11 @@ paths:
           content:
             application/json:
               schema:
+                title: RecordPage
                 type: object
                 required: [records, stamp]
                 properties:
-                  records: {type: array, items: {type: object, required: [key, record]}}
+                  records: {type: array, items: {$ref: "#/components/schemas/RecordEntry"}}
                   next_cursor: {type: string}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -945,6 +1048,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/changes:
     get:
+      operationId: listChanges
+      tags: [ledger]
       summary: The records that each block wrote or deleted
       description: |
         For auditors and the informatisation authority. Applying the blocks in order from 0 (genesis) gives the state at every
@@ -961,6 +1066,7 @@ paths:
           content:
             application/json:
               schema:
+                title: ChangePage
                 type: object
                 required: [blocks, stamp]
                 properties:
@@ -974,7 +1080,7 @@ paths:
                         time_ms: {type: string}
                         state_root: {type: string}
                         header_digest: {type: string}
-                        changes: {type: array, items: {type: object, required: [key]}}
+                        changes: {type: array, items: {$ref: "#/components/schemas/RecordChange"}}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -982,6 +1088,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/blocks/{height}:
     get:
+      operationId: getBlock
+      tags: [ledger]
       summary: A block with its transactions, each as far as the caller may see it
       parameters: [{$ref: "#/components/parameters/Height"}]
       responses:
@@ -990,11 +1098,12 @@ paths:
           content:
             application/json:
               schema:
+                title: BlockAnswer
                 type: object
                 required: [header, transactions, certificate, stamp]
                 properties:
-                  header: {type: object}
-                  transactions: {type: array, items: {type: object, required: [receipt], description: "`receipt` and, for who may see some of it, `transaction`: as in /v1/transactions/{id}"}}
+                  header: {$ref: "#/components/schemas/Header"}
+                  transactions: {type: array, items: {$ref: "#/components/schemas/BlockTransaction"}}
                   certificate: {$ref: "#/components/schemas/Hex"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1003,6 +1112,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/headers/{height}:
     get:
+      operationId: getHeader
+      tags: [ledger]
       summary: A block's header with its certificate
       security: [{}, {challenge: []}, {certificate: []}]
       parameters: [{$ref: "#/components/parameters/Height"}]
@@ -1012,10 +1123,11 @@ paths:
           content:
             application/json:
               schema:
+                title: HeaderAnswer
                 type: object
                 required: [header, header_bytes, certificate, stamp]
                 properties:
-                  header: {type: object}
+                  header: {$ref: "#/components/schemas/Header"}
                   header_bytes: {$ref: "#/components/schemas/Hex"}
                   certificate: {$ref: "#/components/schemas/Hex"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
@@ -1025,6 +1137,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/proofs/receipt/{id}:
     get:
+      operationId: proveReceipt
+      tags: [proofs]
       summary: The voucher of a transaction's receipt, for those who may see all of its operations
       description: |
         A receipt is proven whole, so that the voucher of a batch shows every operation in it. Who is party to some of them alone
@@ -1041,6 +1155,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/proofs/state:
     get:
+      operationId: proveState
+      tags: [proofs]
       summary: The voucher of a state key's value or absence, now or at an earlier height
       description: |
         Anyone may prove code lists, rules, organisations, roles, nodes, epochs, franchises, tenders, the money supply and assets
@@ -1067,6 +1183,8 @@ paths:
         "503": {$ref: "#/components/responses/Problem"}
   /v1/proofs/checkpoint:
     get:
+      operationId: proveCheckpoint
+      tags: [proofs]
       summary: A final block as an anchor for later proofs; an audit node co-signs its own
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
@@ -1080,6 +1198,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/proofs/trust:
     get:
+      operationId: getTrustFile
+      tags: [proofs]
       summary: The chain of validator sets from genesis, as the trust file that vouchers of later epochs need
       security: [{}, {challenge: []}, {certificate: []}]
       responses:
@@ -1091,6 +1211,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/proofs/consistency:
     get:
+      operationId: proveConsistency
+      tags: [proofs]
       summary: That the history at one height is a prefix of the history at a later one (RFC 6962)
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
@@ -1106,6 +1228,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/events:
     get:
+      operationId: followEvents
+      tags: [ledger]
       summary: Server-sent events, one per block
       description: |
         `id` is the height; send it back as Last-Event-ID (or `after`) to resume. Event types, each with its data under
@@ -1130,6 +1254,8 @@ paths:
         "503": {$ref: "#/components/responses/Problem"}
   /v1/status:
     get:
+      operationId: getStatus
+      tags: [network]
       summary: How this node is
       security: [{}, {challenge: []}, {certificate: []}]
       responses:
@@ -1138,14 +1264,15 @@ paths:
           content:
             application/json:
               schema:
+                title: NodeStatus
                 type: object
                 required: [chain_id, hash, profile, name, role, build, height, view, epoch, time_ms, state_root, peers_connected, pool_transactions, diverged, divergence, halted, abstaining, stamp]
                 properties:
                   chain_id: {$ref: "#/components/schemas/Hex32"}
-                  hash: {enum: [sha256, sm3]}
-                  profile: {enum: [demo, production]}
+                  hash: {type: string, enum: [sha256, sm3]}
+                  profile: {type: string, enum: [demo, production]}
                   name: {type: string}
-                  role: {enum: [validator, audit]}
+                  role: {type: string, enum: [validator, audit]}
                   build: {type: string}
                   height: {$ref: "#/components/schemas/Number64"}
                   view: {$ref: "#/components/schemas/Number64"}
@@ -1168,6 +1295,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /v1/checkpoints:
     get:
+      operationId: listCheckpoints
+      tags: [proofs]
       summary: The newest block's height and digest; `sanquan verify FILE --anchor HEIGHT:DIGEST --checkpoint FILE` also needs the file of /v1/proofs/checkpoint?at=HEIGHT
       security: [{}, {challenge: []}, {certificate: []}]
       responses:
@@ -1176,32 +1305,36 @@ paths:
           content:
             application/json:
               schema:
+                title: Checkpoints
                 type: object
                 required: [chain_id, checkpoints, stamp]
                 properties:
                   chain_id: {$ref: "#/components/schemas/Hex32"}
-                  checkpoints: {type: array, items: {type: object, required: [height, epoch, digest, time_ms, header, certificate]}}
+                  checkpoints: {type: array, items: {$ref: "#/components/schemas/Checkpoint"}}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
   /v1/genesis:
     get:
+      operationId: getGenesis
+      tags: [network]
       summary: The genesis file
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
-        - {name: format, in: query, schema: {enum: [json, binary], default: json}}
+        - {name: format, in: query, schema: {type: string, enum: [json, binary], default: json}}
       responses:
         "200":
           description: Decoded, or the very bytes whose digest is the chain id
           content:
             application/json:
               schema:
+                title: GenesisAnswer
                 type: object
                 required: [chain_id, genesis, stamp]
                 properties:
                   chain_id: {$ref: "#/components/schemas/Hex32"}
-                  genesis: {type: object}
+                  genesis: {$ref: "#/components/schemas/Genesis"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
             application/octet-stream: {schema: {type: string, format: binary}}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1209,6 +1342,8 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
   /healthz:
     get:
+      operationId: getHealth
+      tags: [network]
       summary: 200 while the node is well, 503 when it does not agree with the chain or has halted
       security: [{}]
       responses:
@@ -1221,6 +1356,8 @@ paths:
           content: {application/json: {schema: {$ref: "#/components/schemas/Health"}}}
   /metrics:
     get:
+      operationId: getMetrics
+      tags: [network]
       summary: Prometheus text exposition
       security: [{}]
       responses:
@@ -1276,10 +1413,11 @@ components:
       content:
         application/json:
           schema:
+            title: AssetPage
             type: object
             required: [assets, stamp]
             properties:
-              assets: {type: array, items: {type: object, required: [code, asset], properties: {code: {type: string}, asset: {type: object, description: AssetRecord}, effective_status: {type: string}, blocked_by: {type: string}, title: {type: object}, catalogue: {type: string}, identifier: {type: string}}}}
+              assets: {type: array, items: {$ref: "#/components/schemas/AssetEntry"}}
               next_cursor: {type: string}
               stamp: {$ref: "#/components/schemas/Stamp"}
   schemas:
@@ -1295,7 +1433,7 @@ components:
         header_digest: {type: string}
         zone: {type: string}
         tables: {type: array, items: {$ref: "#/components/schemas/Table"}}
-        names: {type: object, additionalProperties: {type: object, properties: {zh: {type: string}, en: {type: string}}}}
+        names: {type: object, additionalProperties: {$ref: "#/components/schemas/Text"}}
         currencies: {type: object, description: Decimal places by currency, additionalProperties: {type: integer}}
         next_cursor: {type: string}
         stamp: {$ref: "#/components/schemas/Stamp"}
@@ -1317,10 +1455,12 @@ components:
         rows:
           type: array
           description: Cells by column name. Empty cells are left out, and `hidden` lists those that you may not see in full
-          items: {type: object, additionalProperties: {oneOf: [{type: string}, {type: array}]}}
+          # Generators pass over patternProperties and make a plain map. They fail on a oneOf of text and list elsewhere.
+          items: {type: object, additionalProperties: true, patternProperties: {".": {oneOf: [{type: string}, {type: array, items: {}}]}}}
     Hex: {type: string, pattern: "^([0-9a-f]{2})*$"}
     Hex32: {type: string, pattern: "^[0-9a-f]{64}$"}
     Number64: {type: string, pattern: "^(0|[1-9][0-9]{0,19})$"}
+    Amount: {type: string, pattern: "^(0|[1-9][0-9]*)$", description: "Minor units, such as fen"}
     Stamp:
       type: object
       required: [height, state_root, time_ms]
@@ -1333,14 +1473,13 @@ components:
       required: [body]
       properties:
         body: {$ref: "#/components/schemas/Hex"}
-        signatures:
-          type: array
-          items:
-            type: object
-            required: [key_id, signature]
-            properties:
-              key_id: {type: string, pattern: "^[0-9a-f]{32}$"}
-              signature: {$ref: "#/components/schemas/Hex"}
+        signatures: {type: array, items: {$ref: "#/components/schemas/Signature"}, description: In strictly ascending order of key id}
+    Signature:
+      type: object
+      required: [key_id, signature]
+      properties:
+        key_id: {type: string, pattern: "^[0-9a-f]{32}$"}
+        signature: {$ref: "#/components/schemas/Hex"}
     TransactionBody:
       type: object
       description: "What is left out: chain_id is this chain's, nonce is drawn, valid_until_ms is five minutes from now, or from the last block's time if that is later"
@@ -1348,7 +1487,7 @@ components:
       properties:
         chain_id: {$ref: "#/components/schemas/Hex32"}
         sender: {type: string}
-        mode: {enum: [ATOMIC, INDEPENDENT], default: INDEPENDENT}
+        mode: {type: string, enum: [ATOMIC, INDEPENDENT], default: INDEPENDENT}
         nonce: {type: string, pattern: "^[0-9a-f]{32}$"}
         valid_until_ms: {$ref: "#/components/schemas/Number64"}
         cosigners:
@@ -1360,36 +1499,47 @@ components:
           type: array
           minItems: 1
           maxItems: 1000
-          items: {type: object, minProperties: 1, maxProperties: 1, description: "one member of the oneof in ledger/codec/transaction.proto"}
+          description: Together they may weigh 3,000, which is 187 orders. docs/guides/integrate.md lists the weights.
+          items: {$ref: "#/components/schemas/Operation"}
     Receipt:
       type: object
-      required: [transaction_id, height, index, code, results]
+      description: "A caller who may see none of the operations gets a summary, with `id` instead of `transaction_id`, `height`, `index` and `number`"
+      required: [code, results]
+      dependentRequired: {transaction_id: [height, index]}
       properties:
-        done: {type: boolean, description: every operation took effect}
+        done: {type: boolean, description: "every operation took effect"}
+        id: {$ref: "#/components/schemas/Hex32"}
         transaction_id: {$ref: "#/components/schemas/Hex32"}
         height: {$ref: "#/components/schemas/Number64"}
         index: {type: integer}
         code: {type: string}
         number: {type: integer}
-        results:
-          type: array
-          items:
-            type: object
-            required: [code, rule, subject]
-            properties:
-              done: {type: boolean, description: "whether it took effect; false with code OK means rolled back"}
-              code: {type: string}
-              number: {type: integer}
-              rule: {type: string}
-              rule_version: {type: integer}
-              subject: {type: string}
-              facts: {type: array, items: {type: object}}
-              would_pass: {type: array, items: {type: object}}
-              en: {type: string}
-              zh: {type: string}
+        results: {type: array, items: {$ref: "#/components/schemas/OperationResult"}}
+    OperationResult:
+      type: object
+      required: [code, rule, subject]
+      properties:
+        done: {type: boolean, description: "whether it took effect; false with code OK means rolled back"}
+        code: {type: string}
+        number: {type: integer}
+        rule: {type: string}
+        rule_version: {type: integer}
+        subject: {type: string, description: "The id of what was created or changed"}
+        facts: {type: array, items: {$ref: "#/components/schemas/Fact"}}
+        would_pass: {type: array, items: {$ref: "#/components/schemas/Fact"}}
+        en: {type: string}
+        zh: {type: string}
+    Fact:
+      type: object
+      description: "A value that a rule read, or would have needed"
+      required: [name, value]
+      properties:
+        name: {type: string}
+        value: {type: string}
+        zh: {type: string, description: "The name in Chinese, in a refusal"}
     ReceiptSummary:
       type: object
-      description: what everybody may see of a receipt
+      description: What an event shows of a receipt
       required: [id, code, results]
       properties:
         done: {type: boolean, description: every operation took effect}
@@ -1411,14 +1561,14 @@ components:
       properties:
         id: {$ref: "#/components/schemas/Hex32"}
         duplicate: {type: boolean}
-        stage: {enum: [admitted, final, sealed]}
+        stage: {type: string, enum: [admitted, final, sealed]}
         height: {$ref: "#/components/schemas/Number64"}
         index: {type: integer}
         accepted: {type: boolean}
         operations_done: {type: integer, description: "operations that took effect, or would in a dry run"}
         operations_refused: {type: integer, description: an ATOMIC transaction stops at its first refusal}
-        receipt: {oneOf: [{$ref: "#/components/schemas/Receipt"}, {$ref: "#/components/schemas/ReceiptSummary"}]}
-        transaction: {type: object}
+        receipt: {$ref: "#/components/schemas/Receipt"}
+        transaction: {$ref: "#/components/schemas/VisibleTransaction"}
         voucher: {$ref: "#/components/schemas/Hex"}
         stamp: {$ref: "#/components/schemas/Stamp"}
     HistoryEntry:
@@ -1438,9 +1588,9 @@ components:
         rule_version: {type: integer}
         subject: {type: string}
         sender: {type: string}
-        details: {type: object}
-        facts: {type: array, items: {type: object}}
-        would_pass: {type: array, items: {type: object}}
+        details: {$ref: "#/components/schemas/Operation"}
+        facts: {type: array, items: {$ref: "#/components/schemas/Fact"}}
+        would_pass: {type: array, items: {$ref: "#/components/schemas/Fact"}}
         en: {type: string}
         zh: {type: string}
     Grant:
@@ -1448,18 +1598,18 @@ components:
       required: [id, grant, state, rests_on]
       properties:
         id: {type: string}
-        grant: {type: object, description: GrantRecord}
+        grant: {$ref: "#/components/schemas/GrantRecord"}
         state: {type: string, description: "OK, or the code that says why it cannot be used"}
         effective_until_ms: {type: string, description: "The end of a paid licence that gained time while its use was stopped. Absent otherwise, and while a stop has no end."}
         owners_basis_points: {type: integer, description: "The owners' share of what is earned under the grant"}
-        price_min: {type: object, description: The least price that the owners have set}
+        price_min: {$ref: "#/components/schemas/Money", description: The least price that the owners have set}
         rests_on: {type: array, items: {type: string}, description: ids of the grants above it}
     Node:
       type: object
       required: [name, node, validator_now, validator_next]
       properties:
         name: {type: string}
-        node: {type: object, description: NodeRecord}
+        node: {$ref: "#/components/schemas/NodeRecord"}
         validator_now: {type: boolean, description: it certifies the next block}
         validator_next: {type: boolean, description: it does in the epoch that was decided last}
     Epoch:
@@ -1469,7 +1619,7 @@ components:
         number: {$ref: "#/components/schemas/Number64"}
         first_height: {$ref: "#/components/schemas/Number64"}
         decided_by: {type: string, description: "id of the proposal; empty: genesis"}
-        validators: {type: array, items: {type: object, required: [organisation, name, vote_key, tls_key]}}
+        validators: {type: array, items: {$ref: "#/components/schemas/Validator"}}
     Draft:
       type: object
       description: DraftRecord with the draft decoded; `content` is what SignDraft names it by
@@ -1477,10 +1627,10 @@ components:
       properties:
         id: {type: string}
         submitter: {type: string}
-        draft: {type: object, description: "SubmitDraft: signers, operations, end"}
+        draft: {$ref: "#/components/schemas/SubmitDraft"}
         content: {$ref: "#/components/schemas/Hex32"}
         signed: {type: array, items: {type: string}}
-        status: {type: string, examples: [DRAFT_OPEN]}
+        status: {$ref: "#/components/schemas/DraftStatus"}
         submitted_ms: {$ref: "#/components/schemas/Number64"}
         decided_height: {$ref: "#/components/schemas/Number64"}
         reason: {type: string}
@@ -1512,7 +1662,1686 @@ components:
       type: object
       required: [status, reason, role, stamp]
       properties:
-        status: {enum: [ok, diverged, halted]}
+        status: {type: string, enum: [ok, diverged, halted]}
         reason: {type: string, description: empty while it is well}
         role: {type: string}
         stamp: {$ref: "#/components/schemas/Stamp"}
+    VisibleTransaction:
+      type: object
+      description: "A TransactionBody as far as the caller may see it"
+      required: [chain_id, sender, valid_until_ms, mode, operations]
+      properties:
+        chain_id: {$ref: "#/components/schemas/Hex32"}
+        sender: {type: string}
+        nonce: {$ref: "#/components/schemas/Hex"}
+        valid_until_ms: {$ref: "#/components/schemas/Number64"}
+        mode: {$ref: "#/components/schemas/Mode"}
+        operations: {type: array, items: {$ref: "#/components/schemas/VisibleOperation"}}
+        cosigners: {type: array, items: {type: string}}
+    BlockTransaction:
+      type: object
+      required: [receipt]
+      properties:
+        receipt: {$ref: "#/components/schemas/Receipt"}
+        transaction: {$ref: "#/components/schemas/VisibleTransaction"}
+    Header:
+      allOf:
+        - {$ref: "#/components/schemas/BlockHeader"}
+        - type: object
+          required: [digest]
+          properties:
+            digest: {$ref: "#/components/schemas/Hex32"}
+    Checkpoint:
+      type: object
+      required: [height, epoch, digest, time_ms, header, certificate]
+      properties:
+        height: {$ref: "#/components/schemas/Number64"}
+        epoch: {$ref: "#/components/schemas/Number64"}
+        digest: {$ref: "#/components/schemas/Hex32"}
+        time_ms: {$ref: "#/components/schemas/Number64"}
+        header: {$ref: "#/components/schemas/Hex"}
+        certificate: {$ref: "#/components/schemas/Hex"}
+    RecordEntry:
+      type: object
+      required: [key, record]
+      properties:
+        key: {type: string}
+        record: {type: object, additionalProperties: true, description: "The key decides the schema: OrderRecord for order/ID, and so on"}
+    RecordChange:
+      type: object
+      required: [key]
+      properties:
+        key: {type: string}
+        record: {type: object, additionalProperties: true, description: "The key decides the schema: OrderRecord for order/ID, and so on"}
+    OrganisationEntry:
+      type: object
+      required: [id, organisation]
+      properties:
+        id: {type: string}
+        organisation: {$ref: "#/components/schemas/OrganisationRecord"}
+    HeldRole:
+      allOf:
+        - {$ref: "#/components/schemas/RoleRecord"}
+        - type: object
+          required: [role]
+          properties:
+            role: {type: string, description: "With its sector or kind of provider after a slash"}
+    HeldKey:
+      description: "A key that is not revoked"
+      allOf:
+        - {$ref: "#/components/schemas/KeyRecord"}
+        - type: object
+          required: [key_id]
+          properties:
+            key_id: {$ref: "#/components/schemas/Hex"}
+    Listing:
+      description: "A listing as the rules see it now (docs/QUERIES.md)"
+      allOf:
+        - {$ref: "#/components/schemas/ListingRecord"}
+        - type: object
+          properties:
+            effective_status: {type: string}
+            blocked_by: {type: string}
+            acceptance_ms_max: {$ref: "#/components/schemas/Number64"}
+            split_hidden: {type: boolean, description: "The caller may not see the split"}
+    AssetEntry:
+      type: object
+      required: [code, asset]
+      properties:
+        code: {type: string}
+        asset: {$ref: "#/components/schemas/AssetRecord"}
+        effective_status: {type: string}
+        blocked_by: {type: string}
+        title: {$ref: "#/components/schemas/Text"}
+        catalogue: {type: string}
+        identifier: {type: string}
+    ActiveFreeze:
+      type: object
+      description: "Shown to those who may read the freeze"
+      required: [by, reason, ratified, until_ms]
+      properties:
+        by: {type: string}
+        reason: {type: string}
+        ratified: {type: boolean}
+        until_ms: {$ref: "#/components/schemas/Number64"}
+    ProvenanceNode:
+      type: object
+      required: [code]
+      properties:
+        code: {type: string}
+        open: {type: boolean, description: "false, beside the code alone: the caller may not read this asset"}
+        asset: {$ref: "#/components/schemas/AssetRecord"}
+        title: {$ref: "#/components/schemas/Text"}
+        publisher: {type: string}
+        effective_status: {type: string}
+        blocked_by: {type: string}
+        derivation: {$ref: "#/components/schemas/DerivationRecord"}
+        processings: {type: array, items: {$ref: "#/components/schemas/ProcessingRecord"}}
+        processings_left_off: {type: boolean}
+        not_needed: {type: array, items: {$ref: "#/components/schemas/SkippedStage"}}
+        sources: {type: array, items: {$ref: "#/components/schemas/ProvenanceSource"}}
+        sources_left_off: {type: boolean}
+        payments: {type: array, items: {$ref: "#/components/schemas/Payment"}}
+        payments_left_off: {type: boolean}
+        trades: {type: array, items: {$ref: "#/components/schemas/Trade"}, description: "For members: the newest 100 sales, settlements and paid uses, as far as the journal shows them to the caller"}
+        trades_left_off: {type: boolean}
+    SkippedStage:
+      type: object
+      required: [stage, record]
+      properties:
+        stage: {type: string}
+        record: {$ref: "#/components/schemas/NotNeededRecord"}
+    ProvenanceSource:
+      type: object
+      required: [node, grant]
+      properties:
+        node: {type: integer, description: "An index into `nodes`"}
+        grant: {type: string}
+        grant_record: {$ref: "#/components/schemas/GrantRecord"}
+    Payment:
+      type: object
+      required: [kind, transaction_id, height, time_ms, payer, price]
+      properties:
+        kind: {type: string}
+        transaction_id: {$ref: "#/components/schemas/Hex32"}
+        height: {$ref: "#/components/schemas/Number64"}
+        time_ms: {$ref: "#/components/schemas/Number64"}
+        payer: {type: string}
+        payee: {type: string}
+        price: {$ref: "#/components/schemas/Money"}
+        order: {type: string}
+        usage_grant: {type: string}
+        paid: {type: array, items: {$ref: "#/components/schemas/SettlementPart"}}
+    Trade:
+      type: object
+      required: [id, kind, time_ms]
+      properties:
+        id: {type: string}
+        kind: {type: string}
+        time_ms: {$ref: "#/components/schemas/Number64"}
+        subject: {type: string}
+        seller: {type: string}
+        buyer: {type: string}
+        price: {$ref: "#/components/schemas/Money"}
+        paid: {type: array, items: {$ref: "#/components/schemas/TradeShare"}}
+    TradeShare:
+      type: object
+      required: [organisation, money]
+      properties:
+        organisation: {type: string}
+        money: {$ref: "#/components/schemas/Money"}
+    # scripts/make_api_schemas.py generates everything below this line.
+    AcceptDelivery:
+      type: object
+      properties:
+        order: {type: string}
+        received: {$ref: "#/components/schemas/Hex", description: "must equal Deliver.delivered"}
+    AcceptanceRecord:
+      type: object
+      description: "acceptance/<listing>: exists when the seller set CreateListing.acceptance_ms_max"
+      required: [acceptance_ms_max]
+      properties:
+        acceptance_ms_max: {$ref: "#/components/schemas/Number64"}
+    AccessLevel:
+      type: string
+      description: "DCAT-US 1.1 accessLevel"
+      enum: [ACCESS_LEVEL_UNSPECIFIED, PUBLIC, RESTRICTED_PUBLIC, NON_PUBLIC]
+    Action:
+      type: string
+      description: "SUBLICENSE: grant usage rights under an operation-management right, or onward under a usage right · ERASE_HISTORY: nobody may"
+      enum: [ACTION_UNSPECIFIED, AUTHORISE, SET_CONDITIONS, TRANSFER_OWNERSHIP, VETO, RECEIVE_REVENUE, AGGREGATE, PROCESS, LIST, PRICE, SUBLICENSE, USE, ERASE_HISTORY]
+    AddKey:
+      type: object
+      properties:
+        key: {$ref: "#/components/schemas/KeyRegistration"}
+    AddNodeKey:
+      type: object
+      description: "The next TLS key of one's own node: registered first, used later, so that no connection is lost in between."
+      properties:
+        node: {type: string}
+        tls_key: {$ref: "#/components/schemas/KeyRegistration"}
+    AdmitNode:
+      type: object
+      description: "A node that the leading group lets in: it may connect to the others and read every block (D3)."
+      properties:
+        name: {type: string, description: "1..64 of [a-z0-9-_.], never used before"}
+        organisation: {type: string}
+        tls_key: {$ref: "#/components/schemas/KeyRegistration", description: "the ledger keeps the SHA-256 of its SubjectPublicKeyInfo"}
+        vote_key: {$ref: "#/components/schemas/KeyRegistration", description: "absent: an audit node, which can never become a validator"}
+        address: {type: string, description: "host:port of its peer port; empty: it dials the others"}
+    AggregateAssets:
+      type: object
+      properties:
+        output: {$ref: "#/components/schemas/RegisterAsset"}
+        inputs: {type: array, items: {$ref: "#/components/schemas/AggregationInput"}, description: "strictly ascending asset"}
+        constraints: {type: array, items: {$ref: "#/components/schemas/Constraint"}, description: "the output's licence: within that of every input's grant"}
+    AggregationInput:
+      type: object
+      properties:
+        asset: {type: string}
+        grant: {type: string, description: "live grant with AGGREGATE, held by the sender"}
+    AgreementMode:
+      type: string
+      description: "AUTHORISE_MODE: 授权: no consideration · EXCHANGE_MODE: 交换: two data legs, no money · TRADE_MODE: 交易: data against money · COOPERATION_MODE: 合作: revenue share, no price"
+      enum: [AGREEMENT_MODE_UNSPECIFIED, AUTHORISE_MODE, EXCHANGE_MODE, TRADE_MODE, COOPERATION_MODE]
+    AmendAsset:
+      type: object
+      description: "Adds what the registration left out, as imported catalogues do. An officer may also be replaced by another, who signs too, and the ended licence of a source by a new one."
+      properties:
+        asset: {type: string}
+        responsible_officer: {type: string, description: "empty: as it is"}
+        content: {$ref: "#/components/schemas/Hex", description: "as in RegisterAsset, once, before PROCESSED; empty: as it is"}
+        source: {$ref: "#/components/schemas/AggregationInput", description: "one that the asset was made from, with the grant that it is used under from now on"}
+    AppealObjection:
+      type: object
+      properties:
+        asset: {type: string}
+        objector: {type: string}
+        reason: {type: string}
+        evidence: {$ref: "#/components/schemas/Hex"}
+    ApplicationRecord:
+      type: object
+      required: [id, order, organisation, purpose, output, published, recorded_ms]
+      properties:
+        id: {type: string}
+        order: {type: string}
+        organisation: {type: string}
+        title: {$ref: "#/components/schemas/Text"}
+        purpose: {type: string}
+        output: {$ref: "#/components/schemas/Hex"}
+        published: {type: boolean}
+        recorded_ms: {$ref: "#/components/schemas/Number64"}
+    ApprovePilotSector:
+      type: object
+      properties:
+        code: {type: string, description: "\"P\" and two digits"}
+        name: {$ref: "#/components/schemas/Text"}
+        lead: {type: string, description: "organisation that becomes lead sector authority"}
+        reason: {type: string}
+    AssetRecord:
+      type: object
+      description: "asset/<code>"
+      required: [status, status_before, stage, level, level_reviewed, source_class, access, desensitised, derived, owners, content, responsible_officer, notice_ends_ms, certificate, certificate_until_ms, open_objections, reviews, processings, appeal_ends_ms, security_level]
+      properties:
+        status: {$ref: "#/components/schemas/AssetStatus"}
+        status_before: {$ref: "#/components/schemas/AssetStatus", description: "of ASSET_SUSPENDED, ASSET_OBJECTED and while appeal_ends_ms is set: where the asset returns to"}
+        stage: {$ref: "#/components/schemas/Stage"}
+        level: {$ref: "#/components/schemas/Level"}
+        level_reviewed: {type: boolean}
+        source_class: {$ref: "#/components/schemas/SourceClass"}
+        access: {$ref: "#/components/schemas/AccessLevel"}
+        desensitised: {type: boolean}
+        derived: {type: boolean, description: "derivation/<code> exists"}
+        owners: {type: array, items: {$ref: "#/components/schemas/OwnershipShare"}, description: "ascending organisation, sum 10,000"}
+        content: {$ref: "#/components/schemas/Hex"}
+        responsible_officer: {type: string}
+        notice_ends_ms: {$ref: "#/components/schemas/Number64"}
+        certificate: {type: string}
+        certificate_until_ms: {$ref: "#/components/schemas/Number64"}
+        open_objections: {type: integer, format: int64, minimum: 0}
+        reviews: {type: array, items: {$ref: "#/components/schemas/ReviewMark"}, description: "ascending (kind, sector)"}
+        processings: {type: integer, format: int64, minimum: 0, description: "processing/<code>/<1..n> exist"}
+        appeal_ends_ms: {$ref: "#/components/schemas/Number64", description: "ended by an upheld objection: an owner may appeal before"}
+        security_level: {$ref: "#/components/schemas/Level", description: "set by a secrecy or cyber-security authority: only such a one goes below it"}
+    AssetSerialRecord:
+      type: object
+      description: "asset-serial/<region><sector>"
+      required: [last]
+      properties:
+        last: {$ref: "#/components/schemas/Number64"}
+    AssetStatus:
+      type: string
+      description: "ASSET_DRAFT: 草稿: before it reaches the ledger · ASSET_SUBMITTED: 已提交 · ASSET_UNDER_REVIEW: 审核中 · ASSET_PUBLIC_NOTICE: 公示 · ASSET_CERTIFIED: 已确权 · ASSET_CHANGED: 已变更: certified, content replaced since · ASSET_TRANSFERRED: 已转移: certified, owner replaced since · ASSET_SUSPENDED: 已暂停 · ASSET_CANCELLED: 已注销 · ASSET_EXPIRED: 已过期 · ASSET_OBJECTED: 异议中 · ASSET_REFUSED: 不予登记"
+      enum: [ASSET_STATUS_UNSPECIFIED, ASSET_DRAFT, ASSET_SUBMITTED, ASSET_UNDER_REVIEW, ASSET_PUBLIC_NOTICE, ASSET_CERTIFIED, ASSET_CHANGED, ASSET_TRANSFERRED, ASSET_SUSPENDED, ASSET_CANCELLED, ASSET_EXPIRED, ASSET_OBJECTED, ASSET_REFUSED]
+    AssetStatusChange:
+      type: string
+      description: "REFUSE: of a registration under review or notice"
+      enum: [ASSET_STATUS_CHANGE_UNSPECIFIED, SUSPEND, RESUME, CANCEL, REFUSE]
+    AssetVerdict:
+      type: object
+      description: "What authorities hold against one asset, as far as it applies to other assets with the same content."
+      required: [asset, owner, since_ms, level, ethics_negative, suspended_until_ms, frozen_until_ms]
+      properties:
+        asset: {type: string}
+        owner: {type: string, description: "the first of its owners"}
+        since_ms: {$ref: "#/components/schemas/Number64", description: "when the asset took on this content"}
+        level: {$ref: "#/components/schemas/Level", description: "as reviewed"}
+        ethics_negative: {type: boolean}
+        suspended_until_ms: {$ref: "#/components/schemas/Number64"}
+        frozen_until_ms: {$ref: "#/components/schemas/Number64"}
+    AwardTender:
+      type: object
+      properties:
+        tender: {type: string}
+        winner: {type: string}
+        reason: {type: string}
+    BalanceRecord:
+      type: object
+      description: "\"balance/<organisation>/<currency>\": what is free to spend; absent when zero."
+      required: [amount]
+      properties:
+        amount: {$ref: "#/components/schemas/Amount"}
+    BidRecord:
+      type: object
+      description: "\"bid/<tender>/<organisation>\""
+      required: [commitment, submitted_ms, revealed, proposal]
+      properties:
+        commitment: {$ref: "#/components/schemas/Hex"}
+        submitted_ms: {$ref: "#/components/schemas/Number64"}
+        revealed: {type: boolean}
+        price: {$ref: "#/components/schemas/Money"}
+        proposal: {$ref: "#/components/schemas/Hex"}
+    BlockHeader:
+      type: object
+      required: [chain_id, epoch, height, view, time_ms, parent, transactions_root, validator_set, next_validator_set, history_size, history_root, state_root, receipts_root, proposer]
+      properties:
+        chain_id: {$ref: "#/components/schemas/Hex"}
+        epoch: {$ref: "#/components/schemas/Number64"}
+        height: {$ref: "#/components/schemas/Number64"}
+        view: {$ref: "#/components/schemas/Number64"}
+        time_ms: {$ref: "#/components/schemas/Number64"}
+        parent: {$ref: "#/components/schemas/Hex", description: "block digest"}
+        transactions_root: {$ref: "#/components/schemas/Hex", description: "RFC 6962 over SignedTransaction bytes"}
+        validator_set: {$ref: "#/components/schemas/Hex", description: "digest of the set that certifies this block"}
+        next_validator_set: {$ref: "#/components/schemas/Hex"}
+        history_size: {$ref: "#/components/schemas/Number64", description: "RFC 6962 log of the digests of all blocks below this one, genesis first"}
+        history_root: {$ref: "#/components/schemas/Hex"}
+        state_root: {$ref: "#/components/schemas/Hex", description: "after the parent's execution"}
+        receipts_root: {$ref: "#/components/schemas/Hex", description: "of the parent: RFC 6962 over Receipt bytes"}
+        proposer: {type: integer, format: int64, minimum: 0, description: "index in the validator set"}
+    CancelDraft:
+      type: object
+      properties:
+        draft: {type: string}
+        reason: {type: string}
+    CancelOrder:
+      type: object
+      properties:
+        order: {type: string}
+        reason: {type: string}
+    CancelTender:
+      type: object
+      properties:
+        tender: {type: string}
+        reason: {type: string}
+    CastVote:
+      type: object
+      properties:
+        proposal: {type: string, description: "id from the receipt"}
+        approve: {type: boolean}
+    CertifyAsset:
+      type: object
+      properties:
+        asset: {type: string}
+    ChangeAssetStatus:
+      type: object
+      properties:
+        asset: {type: string}
+        change: {$ref: "#/components/schemas/AssetStatusChange"}
+        reason: {type: string}
+        evidence: {$ref: "#/components/schemas/Hex", description: "32 bytes or empty; see the parameter asset.cancel_needs_evidence"}
+    ChangeListing:
+      type: object
+      properties:
+        listing: {type: string}
+        change: {$ref: "#/components/schemas/ListingChange"}
+        reason: {type: string}
+    ChangeNodeAddress:
+      type: object
+      description: "Where the others find one's own node from now on."
+      properties:
+        node: {type: string}
+        address: {type: string, description: "host:port; empty: it dials the others"}
+    ClaimOrganisation:
+      type: object
+      properties:
+        id: {type: string}
+        keys: {type: array, items: {$ref: "#/components/schemas/KeyRegistration"}}
+        threshold: {type: integer, format: int64, minimum: 0}
+        evidence: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the documents shown"}
+    CollectionRecord:
+      type: object
+      description: "collection/<asset>"
+      required: [contents]
+      properties:
+        contents: {type: array, items: {$ref: "#/components/schemas/Hex"}, description: "the latest batches of live data, newest last"}
+    Complain:
+      type: object
+      properties:
+        order: {type: string}
+        reason: {type: string}
+        evidence: {$ref: "#/components/schemas/Hex"}
+    ConfirmOrganisation:
+      type: object
+      description: "The informatisation authority confirms that a company which an exchange entered really holds the entry's keys."
+      properties:
+        id: {type: string}
+        key_ids: {type: array, items: {$ref: "#/components/schemas/Hex"}, description: "the keys that the evidence names: all that the organisation has, in any order"}
+        evidence: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the documents shown"}
+    Constraint:
+      type: object
+      description: "One ODRL 2.2 constraint."
+      properties:
+        left_operand: {type: string, description: "count, dateTime, purpose, recipient, spatial, payAmount; others are refused"}
+        operator: {type: string, description: "eq, gt, gteq, lt, lteq, neq, isA, isPartOf, isAnyOf, isNoneOf"}
+        right_operand: {type: array, items: {type: string}}
+        unit: {type: string, description: "ISO 4217 for payAmount"}
+    ContentVerdictsRecord:
+      type: object
+      description: "digest-verdicts/<content>: exists only while something is held against the content."
+      required: [security_level, secrecy_negative, security_negative, assets]
+      properties:
+        security_level: {$ref: "#/components/schemas/Level", description: "the latest grading by a secrecy or cyber-security authority"}
+        secrecy_negative: {type: boolean}
+        security_negative: {type: boolean}
+        assets: {type: array, items: {$ref: "#/components/schemas/AssetVerdict"}, description: "ascending since_ms"}
+    CreateListing:
+      type: object
+      properties:
+        reference: {type: string, description: "unique per sender"}
+        asset: {type: string}
+        grant: {type: string, description: "live grant with LIST and PRICE, held by the sender"}
+        mode: {$ref: "#/components/schemas/AgreementMode"}
+        price: {$ref: "#/components/schemas/Money"}
+        split: {type: array, items: {$ref: "#/components/schemas/SplitShare"}, description: "sum 10,000, in waterfall order"}
+        actions: {type: array, items: {$ref: "#/components/schemas/Action"}, description: "what the buyer's usage right will allow"}
+        constraints: {type: array, items: {$ref: "#/components/schemas/Constraint"}}
+        licence_term_ms: {$ref: "#/components/schemas/Number64", description: "of the buyer's usage right"}
+        valid_until_ms: {$ref: "#/components/schemas/Number64"}
+        exclusive: {type: boolean}
+        exchange: {type: string, description: "where it is listed; its operator checks and settles"}
+        purposes: {type: array, items: {type: string}}
+        acceptance_ms_max: {$ref: "#/components/schemas/Number64", description: "longest time from delivery to acceptance; 0: what the rules allow"}
+    CurrencyRecord:
+      type: object
+      description: "\"currency/<code>\""
+      required: [exponent, name]
+      properties:
+        exponent: {type: integer, format: int64, minimum: 0}
+        name: {type: string}
+    Dataset:
+      type: object
+      description: "What a catalogue record says of a dataset (DCAT 3 names)."
+      properties:
+        identifier: {type: string, description: "dct:identifier, unique per catalogue"}
+        catalogue: {type: string, description: "which catalogue it came from"}
+        title: {$ref: "#/components/schemas/Text"}
+        description: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the full description and metadata as published"}
+        publisher: {type: string}
+        media_type: {type: string}
+        accrual_periodicity: {type: string, description: "ISO 8601 repeating duration, or empty"}
+        spatial: {type: string}
+        temporal: {type: string}
+        license: {type: string}
+        landing_page: {type: string}
+        keywords: {type: array, items: {type: string}}
+        issued: {type: string, description: "ISO 8601 date"}
+        modified: {type: string, description: "ISO 8601 date"}
+        access: {$ref: "#/components/schemas/AccessLevel"}
+        real_time: {type: boolean}
+    DatasetIdRecord:
+      type: object
+      description: "dataset-id/<digest of catalogue and identifier>"
+      required: [asset]
+      properties:
+        asset: {type: string}
+    DatasetRecord:
+      type: object
+      description: "dataset/<code>, written once"
+      required: [registered_by, registered_ms]
+      properties:
+        dataset: {$ref: "#/components/schemas/Dataset"}
+        registered_by: {type: string}
+        registered_ms: {$ref: "#/components/schemas/Number64"}
+    DeclareStageNotNeeded:
+      type: object
+      properties:
+        asset: {type: string}
+        stage: {$ref: "#/components/schemas/Stage", description: "AGGREGATED or PROCESSED"}
+        reason: {type: string}
+    Deliver:
+      type: object
+      properties:
+        order: {type: string}
+        delivered: {$ref: "#/components/schemas/Hex", description: "SHA-256 of what was handed over"}
+    DerivationRecord:
+      type: object
+      description: "derivation/<code>, written once, but for grants of the inputs that others follow on"
+      required: [inputs, constraints, operator, time_ms, foreign_sectors]
+      properties:
+        inputs: {type: array, items: {$ref: "#/components/schemas/AggregationInput"}}
+        constraints: {type: array, items: {$ref: "#/components/schemas/Constraint"}, description: "the output's licence: within each input's"}
+        operator: {type: string}
+        time_ms: {$ref: "#/components/schemas/Number64"}
+        foreign_sectors: {type: array, items: {type: string}, description: "of inputs, other than the output's; ascending"}
+    DismissalsRecord:
+      type: object
+      description: "dismissals/<asset>: exists once an objection to the asset has been dismissed."
+      required: [appeal_ends_ms, open_appeals, not_appealed]
+      properties:
+        appeal_ends_ms: {$ref: "#/components/schemas/Number64", description: "no dismissal can be appealed from then on"}
+        open_appeals: {type: integer, format: int64, minimum: 0, description: "undecided appeals against dismissals"}
+        not_appealed: {type: integer, format: int64, minimum: 0, description: "dismissals that nobody has appealed"}
+    DowngradeRecord:
+      type: object
+      description: "downgrade/<asset>: a security authority graded a product below its sources."
+      required: [sources_level]
+      properties:
+        sources_level: {$ref: "#/components/schemas/Level", description: "the highest among the sources at that time"}
+    DraftRecord:
+      type: object
+      description: "\"draft/<id>\""
+      required: [submitter, draft, signed, status, submitted_ms, decided_height, reason]
+      properties:
+        submitter: {type: string}
+        draft: {$ref: "#/components/schemas/Hex", description: "encoded SubmitDraft"}
+        signed: {type: array, items: {type: string}, description: "strictly ascending organisations, without the submitter"}
+        status: {$ref: "#/components/schemas/DraftStatus"}
+        submitted_ms: {$ref: "#/components/schemas/Number64"}
+        decided_height: {$ref: "#/components/schemas/Number64"}
+        reason: {type: string, description: "of a cancellation"}
+    DraftStatus:
+      type: string
+      enum: [DRAFT_STATUS_UNSPECIFIED, DRAFT_OPEN, DRAFT_DONE, DRAFT_CANCELLED]
+    EpochRecord:
+      type: object
+      description: "\"epoch/<number>\": which validators certify the blocks from `first_height` on, until the next epoch's first."
+      required: [validator_set, first_height, decided_by]
+      properties:
+        validator_set: {$ref: "#/components/schemas/Hex", description: "encoded ValidatorSet"}
+        first_height: {$ref: "#/components/schemas/Number64"}
+        decided_by: {type: string, description: "proposal, or transaction of a restart; empty: genesis"}
+    EpochsRecord:
+      type: object
+      description: "\"epochs\""
+      required: [count]
+      properties:
+        count: {$ref: "#/components/schemas/Number64", description: "the last one may still lie ahead"}
+    EscrowRecord:
+      type: object
+      description: "\"escrow/<order>\": money of one open order; absent when released."
+      properties:
+        money: {$ref: "#/components/schemas/Money"}
+    FranchiseRecord:
+      type: object
+      description: "\"franchise/<id>\""
+      required: [sector, platform, tender, exclusive, valid_from_ms, valid_until_ms]
+      properties:
+        sector: {type: string}
+        platform: {type: string}
+        tender: {type: string}
+        exclusive: {type: boolean}
+        valid_from_ms: {$ref: "#/components/schemas/Number64"}
+        valid_until_ms: {$ref: "#/components/schemas/Number64"}
+    Freeze:
+      type: object
+      description: "An emergency freeze: effective in the next block, expires by itself, needs ratification."
+      properties:
+        subject: {type: string, description: "state key of an asset, organisation, listing: \"asset/...\", \"organisation/...\", \"listing/...\""}
+        reason: {type: string}
+        evidence: {$ref: "#/components/schemas/Hex"}
+        expires_ms: {$ref: "#/components/schemas/Number64"}
+    FreezeRatification:
+      type: object
+      required: [member, expires_ms, agreed_ms]
+      properties:
+        member: {type: string, description: "of the leading group"}
+        expires_ms: {$ref: "#/components/schemas/Number64"}
+        agreed_ms: {$ref: "#/components/schemas/Number64"}
+    FreezeRecord:
+      type: object
+      description: "\"freeze/<state key of the subject>\""
+      required: [by, reason, evidence, since_ms, expires_ms, ratify_until_ms, ratified, ratifications]
+      properties:
+        by: {type: string}
+        reason: {type: string}
+        evidence: {$ref: "#/components/schemas/Hex"}
+        since_ms: {$ref: "#/components/schemas/Number64"}
+        expires_ms: {$ref: "#/components/schemas/Number64", description: "once ratified: what the leading group agreed on"}
+        ratify_until_ms: {$ref: "#/components/schemas/Number64", description: "unratified, the freeze ends here at the latest"}
+        ratified: {type: boolean}
+        ratifications: {type: array, items: {$ref: "#/components/schemas/FreezeRatification"}, description: "strictly ascending members"}
+    Genesis:
+      type: object
+      required: [format, network, profile, hash, time_ms, key_algorithms, organisations, roles, validators, audit_nodes, leading_group_quorum, parameters, sectors, regions, currencies, heartbeat_ms, view_timeout_ms, state_reappends_per_entry]
+      properties:
+        format: {type: integer, format: int64, minimum: 0, description: "1"}
+        network: {type: string, description: "1..32 of [a-z0-9-]"}
+        profile: {$ref: "#/components/schemas/Profile"}
+        hash: {$ref: "#/components/schemas/HashName"}
+        time_ms: {$ref: "#/components/schemas/Number64", description: "of block 0"}
+        key_algorithms: {type: array, items: {$ref: "#/components/schemas/KeyAlgorithm"}, description: "admitted, strictly ascending"}
+        organisations: {type: array, items: {$ref: "#/components/schemas/GenesisOrganisation"}, description: "strictly ascending id"}
+        roles: {type: array, items: {$ref: "#/components/schemas/GenesisRole"}}
+        validators: {type: array, items: {$ref: "#/components/schemas/Validator"}, description: "of epoch 0, in index order"}
+        audit_nodes: {type: array, items: {$ref: "#/components/schemas/GenesisAuditNode"}}
+        leading_group_quorum: {type: integer, format: int64, minimum: 0, description: "more than half of the members, and not all of three or more"}
+        parameters: {type: array, items: {$ref: "#/components/schemas/GenesisParameter"}, description: "strictly ascending name; others have their defaults"}
+        sectors: {type: array, items: {$ref: "#/components/schemas/GenesisSector"}, description: "strictly ascending code"}
+        regions: {type: array, items: {$ref: "#/components/schemas/GenesisRegion"}, description: "strictly ascending code"}
+        currencies: {type: array, items: {$ref: "#/components/schemas/GenesisCurrency"}, description: "strictly ascending code"}
+        heartbeat_ms: {$ref: "#/components/schemas/Number64", description: "an idle network finalizes an empty block this often"}
+        view_timeout_ms: {$ref: "#/components/schemas/Number64", description: "before back-off"}
+        state_reappends_per_entry: {type: integer, format: int64, minimum: 0, description: "bounds the growth of the state log (D6)"}
+    GenesisAuditNode:
+      type: object
+      required: [organisation, name, tls_key]
+      properties:
+        organisation: {type: string}
+        name: {type: string}
+        tls_key: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the SubjectPublicKeyInfo"}
+    GenesisCurrency:
+      type: object
+      required: [code, exponent, name]
+      properties:
+        code: {type: string, description: "ISO 4217"}
+        exponent: {type: integer, format: int64, minimum: 0}
+        name: {type: string}
+    GenesisOrganisation:
+      type: object
+      required: [id, kind, region, keys, threshold]
+      properties:
+        id: {type: string}
+        name: {$ref: "#/components/schemas/Text"}
+        kind: {$ref: "#/components/schemas/OrganisationKind"}
+        region: {type: string}
+        keys: {type: array, items: {$ref: "#/components/schemas/PublicKey"}}
+        threshold: {type: integer, format: int64, minimum: 0}
+    GenesisParameter:
+      type: object
+      required: [name, value]
+      properties:
+        name: {type: string}
+        value: {$ref: "#/components/schemas/Number64"}
+    GenesisRegion:
+      type: object
+      required: [code, level, name_zh]
+      properties:
+        code: {type: string, description: "GB/T 2260"}
+        level: {type: string}
+        name_zh: {type: string}
+    GenesisRole:
+      type: object
+      required: [organisation, role, sector, provider_kind, lead]
+      properties:
+        organisation: {type: string}
+        role: {$ref: "#/components/schemas/Role"}
+        sector: {type: string}
+        provider_kind: {$ref: "#/components/schemas/ProviderKind"}
+        lead: {type: boolean}
+    GenesisSector:
+      type: object
+      required: [code, kind]
+      properties:
+        code: {type: string}
+        kind: {type: string, description: "\"industry\", \"field\""}
+        name: {$ref: "#/components/schemas/Text"}
+    GovernanceRecord:
+      type: object
+      description: "\"governance\": the leading group, and the one market supervisor."
+      required: [members, informatisation_authority]
+      properties:
+        members: {type: array, items: {type: string}, description: "strictly ascending"}
+        informatisation_authority: {type: string}
+    GrantIndexRecord:
+      type: object
+      description: "grants/<asset>: the newest grants; full pages move to grants/<asset>/<page>."
+      required: [grants, full_pages, exclusive, operation_until_ms, usage_until_ms, page_operation_until_ms, page_usage_until_ms, open_deliveries, open_exclusive_deliveries, sold_until_ms, operation_page, usage_page]
+      properties:
+        grants: {type: array, items: {type: string}}
+        full_pages: {type: integer, format: int64, minimum: 0}
+        exclusive: {type: array, items: {type: string}, description: "exclusive grants, revoked and ended ones removed when a new one is added"}
+        operation_until_ms: {$ref: "#/components/schemas/Number64", description: "no operation-management grant of the asset ends later"}
+        usage_until_ms: {$ref: "#/components/schemas/Number64", description: "no usage grant of the asset ends later"}
+        page_operation_until_ms: {$ref: "#/components/schemas/Number64", description: "as above, of this page; without grants under one of their own right that is not exclusive"}
+        page_usage_until_ms: {$ref: "#/components/schemas/Number64"}
+        open_deliveries: {type: integer, format: int64, minimum: 0, description: "orders that were delivered and neither settled nor refunded; not of a page"}
+        open_exclusive_deliveries: {type: integer, format: int64, minimum: 0, description: "those of them that sell an exclusive licence"}
+        sold_until_ms: {$ref: "#/components/schemas/Number64", description: "no licence that an order paid for ends later; not of a page"}
+        operation_page: {type: integer, format: int64, minimum: 0, description: "the newest full page before this one that page_operation_until_ms is set in; 0: none"}
+        usage_page: {type: integer, format: int64, minimum: 0, description: "as above, page_usage_until_ms"}
+    GrantMandate:
+      type: object
+      properties:
+        reference: {type: string, description: "unique per sender"}
+        broker: {type: string, description: "an exchange"}
+        may_buy: {type: boolean}
+        may_sell: {type: boolean}
+        price_max: {$ref: "#/components/schemas/Money", description: "per operation, in this currency only"}
+        assets: {type: array, items: {type: string}, description: "empty: all"}
+        valid_until_ms: {$ref: "#/components/schemas/Number64"}
+        price_min: {$ref: "#/components/schemas/Money", description: "per sale, in price_max's currency; absent: any above nothing"}
+        total: {$ref: "#/components/schemas/Money", description: "of all purchases together, in price_max's currency; absent: no limit"}
+    GrantRecord:
+      type: object
+      description: "grant/<id>"
+      required: [asset, grantor, holder, right, actions, exclusive, valid_from_ms, valid_until_ms, parent, delegation_depth, constraints, franchise, granted_ms, revoked_ms, revoked_by, order]
+      properties:
+        asset: {type: string}
+        grantor: {type: string}
+        holder: {type: string}
+        right: {$ref: "#/components/schemas/Right"}
+        actions: {type: array, items: {$ref: "#/components/schemas/Action"}}
+        exclusive: {type: boolean}
+        valid_from_ms: {$ref: "#/components/schemas/Number64"}
+        valid_until_ms: {$ref: "#/components/schemas/Number64"}
+        parent: {type: string}
+        delegation_depth: {type: integer, format: int64, minimum: 0}
+        constraints: {type: array, items: {$ref: "#/components/schemas/Constraint"}}
+        franchise: {type: string, description: "sector whose franchise the right rests on, or empty"}
+        granted_ms: {$ref: "#/components/schemas/Number64"}
+        revoked_ms: {$ref: "#/components/schemas/Number64"}
+        revoked_by: {type: string}
+        order: {type: string, description: "whose settlement made the grant, or empty"}
+    GrantRight:
+      type: object
+      properties:
+        asset: {type: string}
+        holder: {type: string}
+        right: {$ref: "#/components/schemas/Right", description: "OPERATION_MANAGEMENT or USAGE"}
+        actions: {type: array, items: {$ref: "#/components/schemas/Action"}, description: "strictly ascending"}
+        exclusive: {type: boolean}
+        valid_from_ms: {$ref: "#/components/schemas/Number64"}
+        valid_until_ms: {$ref: "#/components/schemas/Number64"}
+        parent: {type: string, description: "grant under which a delegate grants; empty: the owner grants"}
+        delegation_depth: {type: integer, format: int64, minimum: 0, description: "how many further levels may follow; below the parent's"}
+        constraints: {type: array, items: {$ref: "#/components/schemas/Constraint"}}
+        owners_basis_points: {type: integer, format: int64, minimum: 0, description: "Only the owners set these two. They bind every delegate, and every product made under the grant. the owners' share of every price; 0: the network's least share"}
+        price_min: {$ref: "#/components/schemas/Money", description: "least price of a licence, a paid use or a product"}
+    GrantRole:
+      type: object
+      properties:
+        organisation: {type: string}
+        role: {$ref: "#/components/schemas/Role"}
+        sector: {type: string, description: "for SECTOR_AUTHORITY"}
+        provider_kind: {$ref: "#/components/schemas/ProviderKind", description: "for SERVICE_PROVIDER"}
+        lead: {type: boolean, description: "SECTOR_AUTHORITY: the one lead of a shared sector (牵头部门)"}
+        valid_until_ms: {$ref: "#/components/schemas/Number64", description: "0: until revoked"}
+    HashName:
+      type: string
+      enum: [HASH_NAME_UNSPECIFIED, SHA256, SM3]
+    HolderRecord:
+      type: object
+      description: "right/<asset>/<holder>: exists only when a grant was ever made to the holder, so one absence proof says \"never\"."
+      required: [grants]
+      properties:
+        grants: {type: array, items: {type: string}, description: "Newest last; when the list is full, revoked and ended ones leave it (grant/<id> stays), and a licence that is settled while it is full of live ones does not join it."}
+    IssueMoney:
+      type: object
+      properties:
+        to: {type: string}
+        money: {$ref: "#/components/schemas/Money"}
+        reference: {type: string, description: "of the bank's own booking, unique per bank"}
+    IssueVoucher:
+      type: object
+      properties:
+        order: {type: string}
+    KeyAlgorithm:
+      type: string
+      description: "ED25519: RFC 8032, raw 32-byte key · SM2: GB/T 32918, uncompressed SEC1 point · ECDSA_P256: FIPS 186-5, uncompressed SEC1 point"
+      enum: [KEY_ALGORITHM_UNSPECIFIED, ED25519, SM2, ECDSA_P256]
+    KeyRecord:
+      type: object
+      description: "\"key/<hex of key id>\": a key belongs to one organisation for ever, revoked or not."
+      required: [organisation, valid_from_ms, valid_until_ms, revoked_ms, revoked_by, reason]
+      properties:
+        organisation: {type: string}
+        key: {$ref: "#/components/schemas/PublicKey"}
+        valid_from_ms: {$ref: "#/components/schemas/Number64"}
+        valid_until_ms: {$ref: "#/components/schemas/Number64", description: "0: until revoked"}
+        revoked_ms: {$ref: "#/components/schemas/Number64", description: "0: not revoked"}
+        revoked_by: {type: string}
+        reason: {type: string}
+    KeyRegistration:
+      type: object
+      properties:
+        key: {$ref: "#/components/schemas/PublicKey"}
+        possession: {$ref: "#/components/schemas/Hex", description: "by the key, over domain_message(\"key-possession\", chain, organisation id || 0x00 || tag || key bytes)"}
+        valid_from_ms: {$ref: "#/components/schemas/Number64", description: "0: at once"}
+        valid_until_ms: {$ref: "#/components/schemas/Number64", description: "0: until revoked"}
+    Level:
+      type: string
+      description: "GB/T 43697-2024 · GENERAL: 一般 · IMPORTANT: 重要 · CORE: 核心: never tradable"
+      enum: [LEVEL_UNSPECIFIED, GENERAL, IMPORTANT, CORE]
+    LicenseAsset:
+      type: object
+      properties:
+        asset: {type: string}
+        grant: {type: string, description: "live operation-management grant held by the sender; empty: the owners operate an open sector themselves"}
+    LiftFreeze:
+      type: object
+      properties:
+        subject: {type: string}
+        reason: {type: string}
+    ListingChange:
+      type: string
+      description: "REVOKE_LISTING: by an authority · APPROVE: compliance check by the exchange: ComplianceCheck -> Listed"
+      enum: [LISTING_CHANGE_UNSPECIFIED, PAUSE, UNPAUSE, DELIST, REVOKE_LISTING, APPROVE]
+    ListingRecord:
+      type: object
+      required: [id, seller, status, sector, created_ms]
+      properties:
+        id: {type: string}
+        seller: {type: string}
+        status: {$ref: "#/components/schemas/ListingStatus"}
+        terms: {$ref: "#/components/schemas/CreateListing"}
+        sector: {type: string}
+        created_ms: {$ref: "#/components/schemas/Number64"}
+    ListingStatus:
+      type: string
+      description: "LISTING_REVOKED: by an authority"
+      enum: [LISTING_STATUS_UNSPECIFIED, COMPLIANCE_CHECK, LISTED, PAUSED, DELISTED, LISTING_REVOKED]
+    MandateIndexRecord:
+      type: object
+      description: "\"mandates/<grantor>/<broker>\""
+      required: [mandates]
+      properties:
+        mandates: {type: array, items: {type: string}, description: "in order of granting"}
+    MandateRecord:
+      type: object
+      description: "\"mandate/<id>\""
+      required: [grantor, granted_ms, revoked_ms]
+      properties:
+        grantor: {type: string}
+        terms: {$ref: "#/components/schemas/GrantMandate"}
+        granted_ms: {$ref: "#/components/schemas/Number64"}
+        revoked_ms: {$ref: "#/components/schemas/Number64", description: "0: not revoked"}
+    MandateTotal:
+      type: object
+      required: [mandate]
+      properties:
+        mandate: {type: string}
+        total: {$ref: "#/components/schemas/Money"}
+        left: {$ref: "#/components/schemas/Money"}
+    MandateTotalsRecord:
+      type: object
+      description: "\"mandate-totals/<grantor>/<broker>\": absent when none of these mandates has a total."
+      required: [totals]
+      properties:
+        totals: {type: array, items: {$ref: "#/components/schemas/MandateTotal"}, description: "in order of granting"}
+    Mode:
+      type: string
+      description: "ATOMIC: all operations or none · INDEPENDENT: each operation stands alone, with a result of its own"
+      enum: [MODE_UNSPECIFIED, ATOMIC, INDEPENDENT]
+    Money:
+      type: object
+      properties:
+        currency: {type: string, description: "ISO 4217"}
+        amount: {$ref: "#/components/schemas/Amount"}
+    Negotiate:
+      type: object
+      properties:
+        negotiation: {type: string, description: "empty for the first REQUEST; then the id from its receipt"}
+        listing: {type: string}
+        message: {$ref: "#/components/schemas/NegotiationMessage"}
+        price: {$ref: "#/components/schemas/Money"}
+        reason: {type: string}
+        reference: {type: string, description: "unique per sender, with the first REQUEST"}
+    NegotiationMessage:
+      type: string
+      description: "Dataspace Protocol · CONCLUDE: ContractNegotiationEventMessage FINALIZED; FINALIZE is a vote of block.proto"
+      enum: [NEGOTIATION_MESSAGE_UNSPECIFIED, REQUEST, OFFER, ACCEPT, AGREE, VERIFY, CONCLUDE, TERMINATE]
+    NegotiationRecord:
+      type: object
+      required: [id, listing, consumer, provider, state, reason, used]
+      properties:
+        id: {type: string}
+        listing: {type: string}
+        consumer: {type: string}
+        provider: {type: string}
+        state: {$ref: "#/components/schemas/NegotiationState"}
+        price: {$ref: "#/components/schemas/Money", description: "of the last REQUEST or OFFER"}
+        reason: {type: string, description: "of a TERMINATE"}
+        used: {type: boolean, description: "an order was placed on it"}
+    NegotiationState:
+      type: string
+      description: "Dataspace Protocol 2025-1, contract negotiation"
+      enum: [NEGOTIATION_STATE_UNSPECIFIED, REQUESTED, OFFERED, ACCEPTED, AGREED, VERIFIED, FINALIZED, TERMINATED]
+    NetworkRecord:
+      type: object
+      description: "\"network\": what genesis fixed for ever."
+      required: [name, profile, key_algorithms]
+      properties:
+        name: {type: string}
+        profile: {$ref: "#/components/schemas/Profile"}
+        key_algorithms: {type: array, items: {$ref: "#/components/schemas/KeyAlgorithm"}, description: "admitted for new keys, ascending"}
+    NodeRecord:
+      type: object
+      description: "\"node/<name>\": a node that may connect to the others; a name belongs to one node for ever."
+      required: [organisation, tls_keys, admitted_by, ready_height, ready_state_root, removed_ms, removal_reason, address]
+      properties:
+        organisation: {type: string}
+        tls_keys: {type: array, items: {$ref: "#/components/schemas/Hex"}, description: "one, or two while a key is being replaced"}
+        vote_key: {$ref: "#/components/schemas/PublicKey", description: "absent: an audit node"}
+        admitted_by: {type: string, description: "proposal; empty: genesis"}
+        ready_height: {$ref: "#/components/schemas/Number64", description: "last report of its organisation; 0: none"}
+        ready_state_root: {$ref: "#/components/schemas/Hex"}
+        removed_ms: {$ref: "#/components/schemas/Number64", description: "0: may connect"}
+        removal_reason: {type: string}
+        address: {type: string, description: "host:port; empty: as the others' configuration says, or it dials them"}
+    NodesRecord:
+      type: object
+      description: "\"nodes\": names of all that may connect, strictly ascending."
+      required: [names]
+      properties:
+        names: {type: array, items: {type: string}}
+    NotNeededRecord:
+      type: object
+      description: "not-needed/<code>/<stage>, written once"
+      required: [reason, declared_by, time_ms]
+      properties:
+        reason: {type: string}
+        declared_by: {type: string}
+        time_ms: {$ref: "#/components/schemas/Number64"}
+    ObjectToAsset:
+      type: object
+      properties:
+        asset: {type: string}
+        reason: {type: string}
+        evidence: {$ref: "#/components/schemas/Hex"}
+    ObjectionAppeal:
+      type: object
+      description: "申诉, once per objection; the decision on it is final."
+      required: [against, appealed_by, reason, evidence, time_ms, resolved_by, resolution, resolved_ms]
+      properties:
+        against: {$ref: "#/components/schemas/ObjectionState", description: "the decision appealed: OBJECTION_UPHELD or OBJECTION_DISMISSED"}
+        appealed_by: {type: string}
+        reason: {type: string}
+        evidence: {$ref: "#/components/schemas/Hex"}
+        time_ms: {$ref: "#/components/schemas/Number64"}
+        resolved_by: {type: string}
+        resolution: {type: string}
+        resolved_ms: {$ref: "#/components/schemas/Number64"}
+    ObjectionRecord:
+      type: object
+      description: "objection/<asset>/<objector>"
+      required: [state, reason, evidence, time_ms, resolved_by, resolution, resolved_ms, appeal_ends_ms]
+      properties:
+        state: {$ref: "#/components/schemas/ObjectionState"}
+        reason: {type: string}
+        evidence: {$ref: "#/components/schemas/Hex"}
+        time_ms: {$ref: "#/components/schemas/Number64"}
+        resolved_by: {type: string}
+        resolution: {type: string}
+        resolved_ms: {$ref: "#/components/schemas/Number64"}
+        appeal_ends_ms: {$ref: "#/components/schemas/Number64", description: "set by the first decision"}
+        appeal: {$ref: "#/components/schemas/ObjectionAppeal"}
+    ObjectionState:
+      type: string
+      enum: [OBJECTION_STATE_UNSPECIFIED, OBJECTION_OPEN, OBJECTION_UPHELD, OBJECTION_DISMISSED, OBJECTION_APPEALED]
+    OffersRecord:
+      type: object
+      description: "offers/<asset>: how long sellers rely on the asset's present content and reviews."
+      required: [seller, until_ms, others_until_ms]
+      properties:
+        seller: {type: string, description: "whose offer ends last"}
+        until_ms: {$ref: "#/components/schemas/Number64"}
+        others_until_ms: {$ref: "#/components/schemas/Number64", description: "no offer of another seller ends later"}
+    OpenItem:
+      type: object
+      required: [id, reference, expires_ms]
+      properties:
+        id: {type: string}
+        reference: {type: string}
+        expires_ms: {$ref: "#/components/schemas/Number64"}
+    OpenItemsRecord:
+      type: object
+      description: "quota-open/<organisation>/<kind>: its open negotiations, open drafts or uncertified assets, oldest first."
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: "#/components/schemas/OpenItem"}}
+    OpenTender:
+      type: object
+      properties:
+        reference: {type: string, description: "unique per sender"}
+        sector: {type: string}
+        title: {$ref: "#/components/schemas/Text"}
+        source: {type: string, description: "e.g. the OCDS ocid that it was published under"}
+        bids_open_ms: {$ref: "#/components/schemas/Number64", description: "end of the notice period"}
+        bids_close_ms: {$ref: "#/components/schemas/Number64"}
+        reveal_ends_ms: {$ref: "#/components/schemas/Number64"}
+        franchise_term_ms: {$ref: "#/components/schemas/Number64"}
+        exclusive: {type: boolean}
+    Operation:
+      type: object
+      minProperties: 1
+      maxProperties: 1
+      properties:
+        register_organisation: {$ref: "#/components/schemas/RegisterOrganisation"}
+        claim_organisation: {$ref: "#/components/schemas/ClaimOrganisation"}
+        add_key: {$ref: "#/components/schemas/AddKey"}
+        revoke_key: {$ref: "#/components/schemas/RevokeKey"}
+        grant_role: {$ref: "#/components/schemas/GrantRole"}
+        revoke_role: {$ref: "#/components/schemas/RevokeRole"}
+        set_threshold: {$ref: "#/components/schemas/SetThreshold"}
+        confirm_organisation: {$ref: "#/components/schemas/ConfirmOrganisation"}
+        approve_pilot_sector: {$ref: "#/components/schemas/ApprovePilotSector"}
+        submit_proposal: {$ref: "#/components/schemas/SubmitProposal"}
+        cast_vote: {$ref: "#/components/schemas/CastVote"}
+        open_tender: {$ref: "#/components/schemas/OpenTender"}
+        submit_bid: {$ref: "#/components/schemas/SubmitBid"}
+        reveal_bid: {$ref: "#/components/schemas/RevealBid"}
+        award_tender: {$ref: "#/components/schemas/AwardTender"}
+        cancel_tender: {$ref: "#/components/schemas/CancelTender"}
+        issue_money: {$ref: "#/components/schemas/IssueMoney"}
+        redeem_money: {$ref: "#/components/schemas/RedeemMoney"}
+        grant_mandate: {$ref: "#/components/schemas/GrantMandate"}
+        revoke_mandate: {$ref: "#/components/schemas/RevokeMandate"}
+        freeze: {$ref: "#/components/schemas/Freeze"}
+        lift_freeze: {$ref: "#/components/schemas/LiftFreeze"}
+        ratify_freeze: {$ref: "#/components/schemas/RatifyFreeze"}
+        add_node_key: {$ref: "#/components/schemas/AddNodeKey"}
+        revoke_node_key: {$ref: "#/components/schemas/RevokeNodeKey"}
+        replace_vote_key: {$ref: "#/components/schemas/ReplaceVoteKey"}
+        report_readiness: {$ref: "#/components/schemas/ReportReadiness"}
+        change_node_address: {$ref: "#/components/schemas/ChangeNodeAddress"}
+        restart_ledger: {$ref: "#/components/schemas/RestartLedger"}
+        submit_draft: {$ref: "#/components/schemas/SubmitDraft"}
+        sign_draft: {$ref: "#/components/schemas/SignDraft"}
+        cancel_draft: {$ref: "#/components/schemas/CancelDraft"}
+        register_asset: {$ref: "#/components/schemas/RegisterAsset"}
+        object_to_asset: {$ref: "#/components/schemas/ObjectToAsset"}
+        resolve_objection: {$ref: "#/components/schemas/ResolveObjection"}
+        certify_asset: {$ref: "#/components/schemas/CertifyAsset"}
+        review_grading: {$ref: "#/components/schemas/ReviewGrading"}
+        change_asset_status: {$ref: "#/components/schemas/ChangeAssetStatus"}
+        appeal_objection: {$ref: "#/components/schemas/AppealObjection"}
+        amend_asset: {$ref: "#/components/schemas/AmendAsset"}
+        grant_right: {$ref: "#/components/schemas/GrantRight"}
+        revoke_right: {$ref: "#/components/schemas/RevokeRight"}
+        record_use: {$ref: "#/components/schemas/RecordUse"}
+        license_asset: {$ref: "#/components/schemas/LicenseAsset"}
+        aggregate_assets: {$ref: "#/components/schemas/AggregateAssets"}
+        process_asset: {$ref: "#/components/schemas/ProcessAsset"}
+        declare_stage_not_needed: {$ref: "#/components/schemas/DeclareStageNotNeeded"}
+        record_review: {$ref: "#/components/schemas/RecordReview"}
+        create_listing: {$ref: "#/components/schemas/CreateListing"}
+        change_listing: {$ref: "#/components/schemas/ChangeListing"}
+        negotiate: {$ref: "#/components/schemas/Negotiate"}
+        place_order: {$ref: "#/components/schemas/PlaceOrder"}
+        deliver: {$ref: "#/components/schemas/Deliver"}
+        accept_delivery: {$ref: "#/components/schemas/AcceptDelivery"}
+        complain: {$ref: "#/components/schemas/Complain"}
+        resolve_complaint: {$ref: "#/components/schemas/ResolveComplaint"}
+        cancel_order: {$ref: "#/components/schemas/CancelOrder"}
+        settle_order: {$ref: "#/components/schemas/SettleOrder"}
+        record_collection: {$ref: "#/components/schemas/RecordCollection"}
+        record_application: {$ref: "#/components/schemas/RecordApplication"}
+        issue_voucher: {$ref: "#/components/schemas/IssueVoucher"}
+        trade_ownership: {$ref: "#/components/schemas/TradeOwnership"}
+    OrderRecord:
+      type: object
+      required: [id, listing, asset, buyer, seller, exchange, status, purpose, delivery_deadline_ms, acceptance_deadline_ms, delivered, complaint, usage_grant, placed_ms, settled_ms, paid, voucher, applications]
+      properties:
+        id: {type: string}
+        listing: {type: string}
+        asset: {type: string}
+        buyer: {type: string}
+        seller: {type: string}
+        exchange: {type: string}
+        status: {$ref: "#/components/schemas/OrderStatus"}
+        price: {$ref: "#/components/schemas/Money"}
+        purpose: {type: string}
+        delivery_deadline_ms: {$ref: "#/components/schemas/Number64"}
+        acceptance_deadline_ms: {$ref: "#/components/schemas/Number64"}
+        delivered: {$ref: "#/components/schemas/Hex"}
+        complaint: {$ref: "#/components/schemas/Hex", description: "evidence"}
+        usage_grant: {type: string, description: "of the buyer, from settlement on"}
+        placed_ms: {$ref: "#/components/schemas/Number64"}
+        settled_ms: {$ref: "#/components/schemas/Number64"}
+        paid: {type: array, items: {$ref: "#/components/schemas/SettlementPart"}}
+        voucher: {type: string, description: "number of the issued voucher"}
+        applications: {type: integer, format: int64, minimum: 0}
+    OrderStatus:
+      type: string
+      description: "FUNDED: the price stands in escrow"
+      enum: [ORDER_STATUS_UNSPECIFIED, FUNDED, DELIVERED, DELIVERY_ACCEPTED, COMPLAINED, SETTLED, REFUNDED]
+    OrganisationKind:
+      type: string
+      description: "GOVERNMENT_BODY: 政府机构 · ASSOCIATION: 行业协会 · ENTERPRISE: 企业 · INSTITUTION: 事业单位 · INDIVIDUAL: 个人: a salted pseudonym, never a name"
+      enum: [ORGANISATION_KIND_UNSPECIFIED, GOVERNMENT_BODY, ASSOCIATION, ENTERPRISE, INSTITUTION, INDIVIDUAL]
+    OrganisationRecord:
+      type: object
+      description: "\"organisation/<id>\""
+      required: [kind, region, threshold, keys, source, registered_by, registered_ms, claim_evidence, claimed_ms]
+      properties:
+        name: {$ref: "#/components/schemas/Text"}
+        kind: {$ref: "#/components/schemas/OrganisationKind"}
+        region: {type: string}
+        threshold: {type: integer, format: int64, minimum: 0, description: "signatures needed; 0: unclaimed, can act on nothing"}
+        keys: {type: array, items: {$ref: "#/components/schemas/Hex"}, description: "ids of keys that are not revoked, in order of registration"}
+        source: {type: string}
+        registered_by: {type: string, description: "empty: genesis"}
+        registered_ms: {$ref: "#/components/schemas/Number64"}
+        claim_evidence: {$ref: "#/components/schemas/Hex"}
+        claimed_ms: {$ref: "#/components/schemas/Number64", description: "when it was last given keys on evidence; 0: never"}
+    OwnershipShare:
+      type: object
+      properties:
+        organisation: {type: string}
+        basis_points: {type: integer, format: int64, minimum: 0}
+    ParameterRecord:
+      type: object
+      description: "\"parameter/<name>\": the version in force and those that will follow, ascending by activation height."
+      required: [versions]
+      properties:
+        versions: {type: array, items: {$ref: "#/components/schemas/ParameterVersion"}}
+    ParameterVersion:
+      type: object
+      required: [value, version, activation_height]
+      properties:
+        value: {$ref: "#/components/schemas/Number64"}
+        version: {$ref: "#/components/schemas/Number64", description: "1 at genesis"}
+        activation_height: {$ref: "#/components/schemas/Number64"}
+    PlaceOrder:
+      type: object
+      properties:
+        client_reference: {type: string, description: "unique per sender for the life of the order"}
+        listing: {type: string}
+        negotiation: {type: string, description: "a FINALIZED one, or empty at the listed price"}
+        price: {$ref: "#/components/schemas/Money"}
+        delivery_deadline_ms: {$ref: "#/components/schemas/Number64"}
+        acceptance_deadline_ms: {$ref: "#/components/schemas/Number64"}
+        purpose: {type: string}
+    ProcessAsset:
+      type: object
+      properties:
+        asset: {type: string}
+        grant: {type: string, description: "live grant with PROCESS, held by the sender"}
+        steps: {type: array, items: {$ref: "#/components/schemas/ProcessingStep"}}
+    ProcessingKind:
+      type: string
+      description: "STEP_DECRYPTION: 解密 · STEP_DESENSITISING: 脱敏 · STEP_CLEANING: 清洗 · STEP_ANNOTATION: 标注 · STEP_LABELLING: 标签 · STEP_TRANSFORMATION: 加工"
+      enum: [PROCESSING_KIND_UNSPECIFIED, STEP_DECRYPTION, STEP_DESENSITISING, STEP_CLEANING, STEP_ANNOTATION, STEP_LABELLING, STEP_TRANSFORMATION]
+    ProcessingRecord:
+      type: object
+      description: "processing/<code>/<number>, written once"
+      required: [steps, grant, operator, time_ms]
+      properties:
+        steps: {type: array, items: {$ref: "#/components/schemas/ProcessingStep"}}
+        grant: {type: string}
+        operator: {type: string}
+        time_ms: {$ref: "#/components/schemas/Number64"}
+    ProcessingStep:
+      type: object
+      properties:
+        kind: {$ref: "#/components/schemas/ProcessingKind"}
+        tool: {type: string}
+        tool_version: {type: string}
+        input: {$ref: "#/components/schemas/Hex", description: "SHA-256; the first step's equals the asset's content"}
+        output: {$ref: "#/components/schemas/Hex", description: "SHA-256; equals the next step's input"}
+        operator: {type: string, description: "organisation, accredited for the kind where one is needed"}
+        standard: {type: string}
+    Profile:
+      type: string
+      description: "PRODUCTION: periods count working days · DEMO: periods count seconds"
+      enum: [PROFILE_UNSPECIFIED, PRODUCTION, DEMO]
+    ProposalRecord:
+      type: object
+      description: "\"proposal/<id>\""
+      required: [proposer, submitted_ms, status, approvals, rejections, decided_height]
+      properties:
+        proposer: {type: string}
+        proposal: {$ref: "#/components/schemas/SubmitProposal"}
+        submitted_ms: {$ref: "#/components/schemas/Number64"}
+        status: {$ref: "#/components/schemas/ProposalStatus"}
+        approvals: {type: array, items: {type: string}, description: "strictly ascending organisations"}
+        rejections: {type: array, items: {type: string}}
+        decided_height: {$ref: "#/components/schemas/Number64"}
+    ProposalStatus:
+      type: string
+      enum: [PROPOSAL_STATUS_UNSPECIFIED, PROPOSAL_OPEN, PROPOSAL_ENACTED, PROPOSAL_REJECTED]
+    ProviderKind:
+      type: string
+      description: "COLLECTION: 数据采集 · DECRYPTION: 解密 · DESENSITISING: 脱敏 · CLEANING: 清洗 · ANNOTATION: 资产标注 · LABELLING: 数据标签 · VALUATION: 价值评估 · QUALITY: 质量管理 · LIABILITY_INSURANCE: 责任保险 · SECURITY: 安全保护"
+      enum: [PROVIDER_KIND_UNSPECIFIED, COLLECTION, DECRYPTION, DESENSITISING, CLEANING, ANNOTATION, LABELLING, VALUATION, QUALITY, LIABILITY_INSURANCE, SECURITY]
+    PublicKey:
+      type: object
+      properties:
+        algorithm: {$ref: "#/components/schemas/KeyAlgorithm"}
+        key: {$ref: "#/components/schemas/Hex"}
+    QuotaRecord:
+      type: object
+      description: "quota/<organisation>: the records that its transactions added on the last day on which they added any."
+      required: [day, records, sector]
+      properties:
+        day: {$ref: "#/components/schemas/Number64", description: "days since 1970 in UTC"}
+        records: {$ref: "#/components/schemas/Number64"}
+        sector: {type: string, description: "where it last showed a role that earns the higher quota"}
+    RatifyFreeze:
+      type: object
+      properties:
+        subject: {type: string}
+        expires_ms: {$ref: "#/components/schemas/Number64"}
+    RecordApplication:
+      type: object
+      properties:
+        order: {type: string}
+        title: {$ref: "#/components/schemas/Text"}
+        purpose: {type: string}
+        output: {$ref: "#/components/schemas/Hex", description: "SHA-256 of what was built or published"}
+        published: {type: boolean}
+    RecordCollection:
+      type: object
+      description: "A batch of live data (Dataset.real_time) that may be delivered."
+      properties:
+        asset: {type: string}
+        content: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the batch"}
+    RecordReview:
+      type: object
+      properties:
+        asset: {type: string}
+        kind: {$ref: "#/components/schemas/ReviewKind"}
+        passed: {type: boolean}
+        evidence: {$ref: "#/components/schemas/Hex"}
+        valid_until_ms: {$ref: "#/components/schemas/Number64"}
+        reason: {type: string}
+        sector: {type: string, description: "SECTOR_REVIEW: whose authority speaks"}
+    RecordUse:
+      type: object
+      properties:
+        grant: {type: string}
+        action: {$ref: "#/components/schemas/Action"}
+        purpose: {type: string}
+        recipient: {type: string}
+        spatial: {type: string}
+        count: {$ref: "#/components/schemas/Number64"}
+        paid: {$ref: "#/components/schemas/Money"}
+    RedeemMoney:
+      type: object
+      properties:
+        from: {type: string, description: "must sign too"}
+        money: {$ref: "#/components/schemas/Money"}
+        reference: {type: string}
+    ReferenceRecord:
+      type: object
+      description: "\"reference/<organisation>/<kind>/<reference>\": makes a sender's own reference unique."
+      required: [subject]
+      properties:
+        subject: {type: string}
+    RegionRecord:
+      type: object
+      description: "\"region/<code>\""
+      required: [level, name_zh]
+      properties:
+        level: {type: string}
+        name_zh: {type: string}
+    RegisterAsset:
+      type: object
+      properties:
+        dataset: {$ref: "#/components/schemas/Dataset"}
+        owners: {type: array, items: {$ref: "#/components/schemas/OwnershipShare"}, description: "sum 10,000"}
+        sector: {type: string}
+        region: {type: string, description: "must be the registering authority's"}
+        level: {$ref: "#/components/schemas/Level"}
+        source_class: {$ref: "#/components/schemas/SourceClass"}
+        content: {$ref: "#/components/schemas/Hex", description: "salted commitment to the data, 32 bytes; or empty for a catalogue entry"}
+        responsible_officer: {type: string, description: "organisation that answers for security"}
+    RegisterOrganisation:
+      type: object
+      properties:
+        id: {type: string, description: "unified social credit code (GB 32100-2015) or \"X-\" and 1..62 of [A-Z0-9-]"}
+        name: {$ref: "#/components/schemas/Text"}
+        kind: {$ref: "#/components/schemas/OrganisationKind"}
+        region: {type: string, description: "GB/T 2260"}
+        keys: {type: array, items: {$ref: "#/components/schemas/KeyRegistration"}, description: "none: an unclaimed organisation, which can grant nothing until it is claimed"}
+        threshold: {type: integer, format: int64, minimum: 0, description: "signatures needed; 0 only when there are no keys"}
+        source: {type: string, description: "for unclaimed ones: where the name was found"}
+    RemoveNode:
+      type: object
+      properties:
+        name: {type: string}
+        reason: {type: string}
+    ReplaceVoteKey:
+      type: object
+      description: "A fresh vote key of one's own node: after a theft or a lost vote log. It counts from the next epoch on."
+      properties:
+        node: {type: string}
+        vote_key: {$ref: "#/components/schemas/KeyRegistration"}
+    ReportReadiness:
+      type: object
+      description: "That one's own node is up and has executed the chain to this point: needed before it may become a validator."
+      properties:
+        node: {type: string}
+        height: {$ref: "#/components/schemas/Number64"}
+        state_root: {$ref: "#/components/schemas/Hex", description: "after that block"}
+    ResolveComplaint:
+      type: object
+      properties:
+        order: {type: string}
+        refund: {type: boolean}
+        reason: {type: string}
+    ResolveObjection:
+      type: object
+      properties:
+        asset: {type: string}
+        objector: {type: string}
+        upheld: {type: boolean}
+        reason: {type: string}
+    RestartLedger:
+      type: object
+      description: "The leading group starts a halted ledger again: so many validators have lost their vote logs that the others are no quorum (D7). Stands alone in a block of its own, right above the block that it names, and makes both final: nobody votes."
+      properties:
+        parent: {$ref: "#/components/schemas/Hex", description: "digest of the last block that may be final"}
+        validators: {type: array, items: {$ref: "#/components/schemas/RestartedValidator"}, description: "of the next epoch, in index order"}
+        reason: {type: string}
+        next_validator_set: {$ref: "#/components/schemas/Hex", description: "digest: by it a verifier without the state knows whom the group meant"}
+    RestartedValidator:
+      type: object
+      description: "A validator of the epoch that a restart begins."
+      properties:
+        node: {type: string}
+        vote_key: {$ref: "#/components/schemas/KeyRegistration", description: "a fresh one, where the log of its votes was lost; absent: the key that it has"}
+        tls_key: {$ref: "#/components/schemas/KeyRegistration", description: "a fresh one, where that is lost too; all that it had end"}
+    RevealBid:
+      type: object
+      properties:
+        tender: {type: string}
+        price: {$ref: "#/components/schemas/Money"}
+        proposal: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the offered documents"}
+        salt: {$ref: "#/components/schemas/Hex", description: "32 bytes"}
+    RevenueTermsRecord:
+      type: object
+      description: "revenue/<grant>: what the owners are owed under a grant that can earn money. A delegation copies its parent's record."
+      required: [asset, holder, owners_basis_points, stated]
+      properties:
+        asset: {type: string}
+        holder: {type: string}
+        owners_basis_points: {type: integer, format: int64, minimum: 0}
+        stated: {type: boolean, description: "by the owners; otherwise the share is the network's least share when they granted"}
+        price_min: {$ref: "#/components/schemas/Money"}
+    ReviewGrading:
+      type: object
+      properties:
+        asset: {type: string}
+        level: {$ref: "#/components/schemas/Level"}
+        evidence: {$ref: "#/components/schemas/Hex"}
+        reason: {type: string, description: "mandatory when the level falls"}
+    ReviewKind:
+      type: string
+      description: "SECRECY: 保密审查 · SECURITY_REVIEW: 安全审查 · ETHICS: 伦理审查 · SECTOR_REVIEW: 行业审查: of an asset derived from another sector's data, by that sector's authority"
+      enum: [REVIEW_KIND_UNSPECIFIED, SECRECY, SECURITY_REVIEW, ETHICS, SECTOR_REVIEW]
+    ReviewMark:
+      type: object
+      description: "The latest review of one kind, as the trade gate needs it."
+      required: [kind, passed, valid_until_ms, sector]
+      properties:
+        kind: {$ref: "#/components/schemas/ReviewKind"}
+        passed: {type: boolean}
+        valid_until_ms: {$ref: "#/components/schemas/Number64"}
+        sector: {type: string, description: "SECTOR_REVIEW only"}
+    ReviewRecord:
+      type: object
+      description: "review/<asset>/<kind>[/<sector>]: the latest review with its evidence"
+      required: [passed, evidence, valid_until_ms, reason, reviewer, time_ms]
+      properties:
+        passed: {type: boolean}
+        evidence: {$ref: "#/components/schemas/Hex"}
+        valid_until_ms: {$ref: "#/components/schemas/Number64"}
+        reason: {type: string}
+        reviewer: {type: string}
+        time_ms: {$ref: "#/components/schemas/Number64"}
+    RevisionRecord:
+      type: object
+      description: "grant-revision/<asset>: the last change to the asset's content, or to what rests on it"
+      required: [number, changed_ms, signers, earlier_ms]
+      properties:
+        number: {$ref: "#/components/schemas/Number64"}
+        changed_ms: {$ref: "#/components/schemas/Number64"}
+        signers: {type: array, items: {type: string}, description: "they signed every change after earlier_ms; ascending"}
+        earlier_ms: {$ref: "#/components/schemas/Number64"}
+    RevokeKey:
+      type: object
+      properties:
+        key_id: {$ref: "#/components/schemas/Hex"}
+        reason: {type: string}
+        organisation: {type: string, description: "empty: the sender; the informatisation authority may name another"}
+    RevokeMandate:
+      type: object
+      properties:
+        mandate: {type: string}
+    RevokeNodeKey:
+      type: object
+      properties:
+        node: {type: string}
+        tls_key: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the SubjectPublicKeyInfo"}
+        reason: {type: string}
+    RevokeRight:
+      type: object
+      properties:
+        grant: {type: string}
+        reason: {type: string}
+    RevokeRole:
+      type: object
+      properties:
+        organisation: {type: string}
+        role: {$ref: "#/components/schemas/Role"}
+        sector: {type: string}
+        provider_kind: {$ref: "#/components/schemas/ProviderKind"}
+        reason: {type: string}
+    Right:
+      type: string
+      description: "三权 · OWNERSHIP: 所有权 · OPERATION_MANAGEMENT: 经营管理权 · USAGE: 使用权"
+      enum: [RIGHT_UNSPECIFIED, OWNERSHIP, OPERATION_MANAGEMENT, USAGE]
+    Role:
+      type: string
+      description: "LEADING_GROUP: 领导小组 (member) · OFFICE: 领导小组办公室 · SECTOR_AUTHORITY: 行业主管部门, per sector · INFORMATISATION_AUTHORITY: 信息化主管部门 · SECRECY_AUTHORITY: 保密主管部门 · CYBER_SECURITY_AUTHORITY: 信息安全主管部门 · PLATFORM_COMPANY: 行业大数据平台公司, per sector, follows from a franchise · EXCHANGE: 数据交易中心 · EXCHANGE_MEMBER: 交易会员 · ASSET_OWNER: 数据资产所有权人 · DATA_USER: 使用方 · SERVICE_PROVIDER: 第三方机构, per kind · SETTLEMENT_BANK: 结算银行 · AUDITOR: 审计"
+      enum: [ROLE_UNSPECIFIED, LEADING_GROUP, OFFICE, SECTOR_AUTHORITY, INFORMATISATION_AUTHORITY, SECRECY_AUTHORITY, CYBER_SECURITY_AUTHORITY, PLATFORM_COMPANY, EXCHANGE, EXCHANGE_MEMBER, ASSET_OWNER, DATA_USER, SERVICE_PROVIDER, SETTLEMENT_BANK, AUDITOR]
+    RoleRecord:
+      type: object
+      description: "\"role/<organisation>/<role>/<sector or provider kind>\""
+      required: [granted_by, granted_ms, valid_until_ms, lead]
+      properties:
+        granted_by: {type: string, description: "organisation, proposal id, franchise id; empty: genesis"}
+        granted_ms: {$ref: "#/components/schemas/Number64"}
+        valid_until_ms: {$ref: "#/components/schemas/Number64", description: "0: until revoked"}
+        lead: {type: boolean}
+    SectorRecord:
+      type: object
+      description: "\"sector/<code>\""
+      required: [kind, lead, franchises, approved_by]
+      properties:
+        name: {$ref: "#/components/schemas/Text"}
+        kind: {type: string, description: "\"industry\", \"field\", \"pilot\""}
+        lead: {type: string, description: "organisation; empty: none yet"}
+        franchises: {type: array, items: {type: string}, description: "awarded and perhaps not yet ended, in order of award"}
+        approved_by: {type: string, description: "pilot sectors"}
+    SetRuleParameter:
+      type: object
+      properties:
+        name: {type: string}
+        value: {$ref: "#/components/schemas/Number64"}
+        activation_height: {$ref: "#/components/schemas/Number64"}
+        withdraw: {type: boolean, description: "removes the pending version with this value and height instead of adding one"}
+    SetThreshold:
+      type: object
+      description: "Signatures that an organisation needs from now on; signed by as many as it needed before."
+      properties:
+        threshold: {type: integer, format: int64, minimum: 0}
+    SetValidators:
+      type: object
+      description: "The validators of the next epoch, in index order; takes up the vote keys that their nodes have registered since."
+      properties:
+        nodes: {type: array, items: {type: string}}
+    SettleOrder:
+      type: object
+      properties:
+        order: {type: string}
+    SettlementPart:
+      type: object
+      description: "One payee's part of a settlement."
+      required: [part, organisation, amount]
+      properties:
+        part: {$ref: "#/components/schemas/SplitPart"}
+        organisation: {type: string}
+        amount: {$ref: "#/components/schemas/Amount"}
+    SignDraft:
+      type: object
+      properties:
+        draft: {type: string, description: "id from the receipt"}
+        content: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the encoded SubmitDraft: what the signer has read"}
+    SourceClass:
+      type: string
+      description: "PUBLIC_DATA: 公共数据 · ENTERPRISE_DATA: 企业数据 · PERSONAL_DATA: 个人数据"
+      enum: [SOURCE_CLASS_UNSPECIFIED, PUBLIC_DATA, ENTERPRISE_DATA, PERSONAL_DATA]
+    SplitPart:
+      type: string
+      enum: [SPLIT_PART_UNSPECIFIED, TAX, EXCHANGE_FEE, SERVICE_FEE, OPERATOR, OWNER]
+    SplitShare:
+      type: object
+      properties:
+        part: {$ref: "#/components/schemas/SplitPart"}
+        organisation: {type: string}
+        basis_points: {type: integer, format: int64, minimum: 0}
+    Stage:
+      type: string
+      description: "五阶段 · LICENSED: 授权许可 · AGGREGATED: 整合汇集 · PROCESSED: 处理加工 · TRADED: 交换或交易 · APPLIED: 应用与发布"
+      enum: [STAGE_UNSPECIFIED, REGISTERED, LICENSED, AGGREGATED, PROCESSED, TRADED, APPLIED]
+    StopsRecord:
+      type: object
+      description: "stops/asset/<code>, stops/organisation/<id>"
+      required: [stops]
+      properties:
+        stops: {type: array, items: {$ref: "#/components/schemas/UseStop"}, description: "ascending, without overlap"}
+    SubmitBid:
+      type: object
+      properties:
+        tender: {type: string}
+        commitment: {$ref: "#/components/schemas/Hex", description: "to the RevealBid that will follow: ledger/model/bid_commitment.h"}
+    SubmitDraft:
+      type: object
+      description: "Operations that several organisations sign over days, longer than a transaction stays valid (D4). They are done, all or none, when the last of the signers has signed."
+      properties:
+        reference: {type: string, description: "unique per sender"}
+        signers: {type: array, items: {type: string}, description: "besides the sender, strictly ascending"}
+        operations: {type: array, items: {$ref: "#/components/schemas/Operation"}, description: "as if the sender sent them; no drafts among them"}
+        expires_ms: {$ref: "#/components/schemas/Number64"}
+    SubmitProposal:
+      type: object
+      properties:
+        reference: {type: string, description: "unique per sender"}
+        reason: {type: string}
+        voting_ends_ms: {$ref: "#/components/schemas/Number64"}
+        set_rule_parameter: {$ref: "#/components/schemas/SetRuleParameter", description: "Exactly one of these is set: what the leading group shall enact."}
+        grant_role: {$ref: "#/components/schemas/GrantRole"}
+        revoke_role: {$ref: "#/components/schemas/RevokeRole"}
+        admit_node: {$ref: "#/components/schemas/AdmitNode"}
+        remove_node: {$ref: "#/components/schemas/RemoveNode"}
+        set_validators: {$ref: "#/components/schemas/SetValidators"}
+        upgrade_rules: {$ref: "#/components/schemas/UpgradeRules"}
+    SupplyRecord:
+      type: object
+      description: "\"supply/<currency>\""
+      required: [issued, redeemed]
+      properties:
+        issued: {$ref: "#/components/schemas/Amount"}
+        redeemed: {$ref: "#/components/schemas/Amount"}
+    TenderRecord:
+      type: object
+      description: "\"tender/<id>\""
+      required: [organiser, opened_ms, status, bids, winner, franchise, reason]
+      properties:
+        terms: {$ref: "#/components/schemas/OpenTender"}
+        organiser: {type: string}
+        opened_ms: {$ref: "#/components/schemas/Number64"}
+        status: {$ref: "#/components/schemas/TenderStatus"}
+        bids: {type: integer, format: int64, minimum: 0}
+        winner: {type: string}
+        franchise: {type: string}
+        reason: {type: string}
+    TenderStatus:
+      type: string
+      enum: [TENDER_STATUS_UNSPECIFIED, TENDER_OPEN, TENDER_AWARDED, TENDER_CANCELLED]
+    Text:
+      type: object
+      properties:
+        zh: {type: string}
+        en: {type: string}
+    TradeOwnership:
+      type: object
+      description: "Ownership passes from seller to buyer against money, at once."
+      properties:
+        asset: {type: string}
+        seller: {type: string}
+        buyer: {type: string, description: "empty: the source did not record who bought; always refused"}
+        price: {$ref: "#/components/schemas/Money"}
+        client_reference: {type: string, description: "unique per sender"}
+        content: {$ref: "#/components/schemas/Hex", description: "What the buyer saw, from GET /v1/assets/{code}/sale. Without `grants`, the sale is refused if the asset changed after the buyer could have signed."}
+        grants: {$ref: "#/components/schemas/Hex", description: "digest of what rests on that content"}
+    UnconfirmedRecord:
+      type: object
+      description: "unconfirmed/<organisation>: an exchange entered this company, and no authority has seen its evidence yet."
+      required: [entered_by]
+      properties:
+        entered_by: {type: string}
+    UpgradeRules:
+      type: object
+      description: "Adopts the next rules version (docs/COMPATIBILITY.md). It replaces an upgrade that is enacted but not yet in force."
+      properties:
+        version: {type: integer, format: int64, minimum: 0}
+        activation_height: {$ref: "#/components/schemas/Number64", description: "The earliest height. The version never begins sooner than governance.activation_delay_blocks after the deciding vote."}
+    UsageRecord:
+      type: object
+      description: "use/<grant>; of a derived asset also use/<code>, when its derivation limits the uses of all grants together"
+      required: [count, first_use_ms, last_use_ms, paid]
+      properties:
+        count: {$ref: "#/components/schemas/Number64", description: "with all that licences sold under it, and assets derived under it, allow, if it limits them"}
+        first_use_ms: {$ref: "#/components/schemas/Number64"}
+        last_use_ms: {$ref: "#/components/schemas/Number64"}
+        paid: {type: array, items: {$ref: "#/components/schemas/Money"}, description: "ascending currency"}
+    UseStop:
+      type: object
+      description: "A time during which paid use was stopped."
+      required: [from_ms, until_ms, sold_until_ms]
+      properties:
+        from_ms: {$ref: "#/components/schemas/Number64"}
+        until_ms: {$ref: "#/components/schemas/Number64", description: "the largest number: until somebody decides"}
+        sold_until_ms: {$ref: "#/components/schemas/Number64", description: "GrantIndexRecord.sold_until_ms when the stop began"}
+    Validator:
+      type: object
+      required: [organisation, name, tls_key]
+      properties:
+        organisation: {type: string}
+        name: {type: string}
+        vote_key: {$ref: "#/components/schemas/PublicKey"}
+        tls_key: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the SubjectPublicKeyInfo"}
+    VisibleOperation:
+      type: object
+      description: "An Operation whose one member is null when the caller may not see it"
+      properties:
+        register_organisation: {oneOf: [{$ref: "#/components/schemas/RegisterOrganisation"}, {type: "null"}]}
+        claim_organisation: {oneOf: [{$ref: "#/components/schemas/ClaimOrganisation"}, {type: "null"}]}
+        add_key: {oneOf: [{$ref: "#/components/schemas/AddKey"}, {type: "null"}]}
+        revoke_key: {oneOf: [{$ref: "#/components/schemas/RevokeKey"}, {type: "null"}]}
+        grant_role: {oneOf: [{$ref: "#/components/schemas/GrantRole"}, {type: "null"}]}
+        revoke_role: {oneOf: [{$ref: "#/components/schemas/RevokeRole"}, {type: "null"}]}
+        set_threshold: {oneOf: [{$ref: "#/components/schemas/SetThreshold"}, {type: "null"}]}
+        confirm_organisation: {oneOf: [{$ref: "#/components/schemas/ConfirmOrganisation"}, {type: "null"}]}
+        approve_pilot_sector: {oneOf: [{$ref: "#/components/schemas/ApprovePilotSector"}, {type: "null"}]}
+        submit_proposal: {oneOf: [{$ref: "#/components/schemas/SubmitProposal"}, {type: "null"}]}
+        cast_vote: {oneOf: [{$ref: "#/components/schemas/CastVote"}, {type: "null"}]}
+        open_tender: {oneOf: [{$ref: "#/components/schemas/OpenTender"}, {type: "null"}]}
+        submit_bid: {oneOf: [{$ref: "#/components/schemas/SubmitBid"}, {type: "null"}]}
+        reveal_bid: {oneOf: [{$ref: "#/components/schemas/RevealBid"}, {type: "null"}]}
+        award_tender: {oneOf: [{$ref: "#/components/schemas/AwardTender"}, {type: "null"}]}
+        cancel_tender: {oneOf: [{$ref: "#/components/schemas/CancelTender"}, {type: "null"}]}
+        issue_money: {oneOf: [{$ref: "#/components/schemas/IssueMoney"}, {type: "null"}]}
+        redeem_money: {oneOf: [{$ref: "#/components/schemas/RedeemMoney"}, {type: "null"}]}
+        grant_mandate: {oneOf: [{$ref: "#/components/schemas/GrantMandate"}, {type: "null"}]}
+        revoke_mandate: {oneOf: [{$ref: "#/components/schemas/RevokeMandate"}, {type: "null"}]}
+        freeze: {oneOf: [{$ref: "#/components/schemas/Freeze"}, {type: "null"}]}
+        lift_freeze: {oneOf: [{$ref: "#/components/schemas/LiftFreeze"}, {type: "null"}]}
+        ratify_freeze: {oneOf: [{$ref: "#/components/schemas/RatifyFreeze"}, {type: "null"}]}
+        add_node_key: {oneOf: [{$ref: "#/components/schemas/AddNodeKey"}, {type: "null"}]}
+        revoke_node_key: {oneOf: [{$ref: "#/components/schemas/RevokeNodeKey"}, {type: "null"}]}
+        replace_vote_key: {oneOf: [{$ref: "#/components/schemas/ReplaceVoteKey"}, {type: "null"}]}
+        report_readiness: {oneOf: [{$ref: "#/components/schemas/ReportReadiness"}, {type: "null"}]}
+        change_node_address: {oneOf: [{$ref: "#/components/schemas/ChangeNodeAddress"}, {type: "null"}]}
+        restart_ledger: {oneOf: [{$ref: "#/components/schemas/RestartLedger"}, {type: "null"}]}
+        submit_draft: {oneOf: [{$ref: "#/components/schemas/SubmitDraft"}, {type: "null"}]}
+        sign_draft: {oneOf: [{$ref: "#/components/schemas/SignDraft"}, {type: "null"}]}
+        cancel_draft: {oneOf: [{$ref: "#/components/schemas/CancelDraft"}, {type: "null"}]}
+        register_asset: {oneOf: [{$ref: "#/components/schemas/RegisterAsset"}, {type: "null"}]}
+        object_to_asset: {oneOf: [{$ref: "#/components/schemas/ObjectToAsset"}, {type: "null"}]}
+        resolve_objection: {oneOf: [{$ref: "#/components/schemas/ResolveObjection"}, {type: "null"}]}
+        certify_asset: {oneOf: [{$ref: "#/components/schemas/CertifyAsset"}, {type: "null"}]}
+        review_grading: {oneOf: [{$ref: "#/components/schemas/ReviewGrading"}, {type: "null"}]}
+        change_asset_status: {oneOf: [{$ref: "#/components/schemas/ChangeAssetStatus"}, {type: "null"}]}
+        appeal_objection: {oneOf: [{$ref: "#/components/schemas/AppealObjection"}, {type: "null"}]}
+        amend_asset: {oneOf: [{$ref: "#/components/schemas/AmendAsset"}, {type: "null"}]}
+        grant_right: {oneOf: [{$ref: "#/components/schemas/GrantRight"}, {type: "null"}]}
+        revoke_right: {oneOf: [{$ref: "#/components/schemas/RevokeRight"}, {type: "null"}]}
+        record_use: {oneOf: [{$ref: "#/components/schemas/RecordUse"}, {type: "null"}]}
+        license_asset: {oneOf: [{$ref: "#/components/schemas/LicenseAsset"}, {type: "null"}]}
+        aggregate_assets: {oneOf: [{$ref: "#/components/schemas/AggregateAssets"}, {type: "null"}]}
+        process_asset: {oneOf: [{$ref: "#/components/schemas/ProcessAsset"}, {type: "null"}]}
+        declare_stage_not_needed: {oneOf: [{$ref: "#/components/schemas/DeclareStageNotNeeded"}, {type: "null"}]}
+        record_review: {oneOf: [{$ref: "#/components/schemas/RecordReview"}, {type: "null"}]}
+        create_listing: {oneOf: [{$ref: "#/components/schemas/CreateListing"}, {type: "null"}]}
+        change_listing: {oneOf: [{$ref: "#/components/schemas/ChangeListing"}, {type: "null"}]}
+        negotiate: {oneOf: [{$ref: "#/components/schemas/Negotiate"}, {type: "null"}]}
+        place_order: {oneOf: [{$ref: "#/components/schemas/PlaceOrder"}, {type: "null"}]}
+        deliver: {oneOf: [{$ref: "#/components/schemas/Deliver"}, {type: "null"}]}
+        accept_delivery: {oneOf: [{$ref: "#/components/schemas/AcceptDelivery"}, {type: "null"}]}
+        complain: {oneOf: [{$ref: "#/components/schemas/Complain"}, {type: "null"}]}
+        resolve_complaint: {oneOf: [{$ref: "#/components/schemas/ResolveComplaint"}, {type: "null"}]}
+        cancel_order: {oneOf: [{$ref: "#/components/schemas/CancelOrder"}, {type: "null"}]}
+        settle_order: {oneOf: [{$ref: "#/components/schemas/SettleOrder"}, {type: "null"}]}
+        record_collection: {oneOf: [{$ref: "#/components/schemas/RecordCollection"}, {type: "null"}]}
+        record_application: {oneOf: [{$ref: "#/components/schemas/RecordApplication"}, {type: "null"}]}
+        issue_voucher: {oneOf: [{$ref: "#/components/schemas/IssueVoucher"}, {type: "null"}]}
+        trade_ownership: {oneOf: [{$ref: "#/components/schemas/TradeOwnership"}, {type: "null"}]}
+    VoucherRecord:
+      type: object
+      required: [number, order, asset, buyer, seller, delivered, settled_ms, issued_ms, profile]
+      properties:
+        number: {type: string}
+        order: {type: string}
+        asset: {type: string}
+        buyer: {type: string}
+        seller: {type: string}
+        price: {$ref: "#/components/schemas/Money"}
+        delivered: {$ref: "#/components/schemas/Hex"}
+        settled_ms: {$ref: "#/components/schemas/Number64"}
+        issued_ms: {$ref: "#/components/schemas/Number64"}
+        profile: {type: string, description: "\"demo\" or \"production\""}

@@ -10,8 +10,8 @@ import re
 _KEY = re.compile(r'("(?:[^"\\]|\\.)*"|[^\s"{\[][^"]*?):(?: (.*))?$')
 _NUMBER = re.compile(r"-?(0|[1-9][0-9]*)$")
 _KNOWN = {"type", "required", "properties", "items", "additionalProperties", "enum", "pattern", "minItems", "maxItems",
-          "minProperties", "maxProperties", "minimum", "maximum", "maxLength", "oneOf", "$ref",
-          "description", "examples", "default", "format"}
+          "minProperties", "maxProperties", "minimum", "maximum", "maxLength", "oneOf", "$ref", "patternProperties",
+          "dependentRequired", "title", "description", "examples", "default", "format"}
 
 
 def _scalar(text):
@@ -166,7 +166,7 @@ class Document:
 
     def judge(self, schema, value, where, found):
         """Appends to `found` where `value` breaks `schema`."""
-        schema = self.resolve(schema)
+        schema = self._joined(self.resolve(schema))
         unknown = set(schema) - _KNOWN
         if unknown:
             raise ValueError(f"the validator does not know {sorted(unknown)} at {where}")
@@ -179,7 +179,7 @@ class Document:
             if fitting != 1:
                 found.append(f"{where} fits {fitting} of oneOf")
         kind = schema.get("type")
-        kinds = {"object": dict, "array": list, "string": str, "boolean": bool, "integer": int}
+        kinds = {"object": dict, "array": list, "string": str, "boolean": bool, "integer": int, "null": type(None)}
         if kind and (not isinstance(value, kinds[kind]) or (kind == "integer" and isinstance(value, bool))):
             found.append(f"{where} is {json.dumps(value)[:80]}, not of type {kind}")
             return
@@ -197,6 +197,14 @@ class Document:
         elif isinstance(value, int) and not schema.get("minimum", value) <= value <= schema.get("maximum", value):
             found.append(f"{where} is {value}")
 
+    def _joined(self, schema):
+        """An allOf of objects as one object, because each part alone would refuse the members of the others."""
+        if "allOf" not in schema:
+            return schema
+        parts = [self.resolve(part) for part in schema["allOf"]]
+        return {"type": "object", "required": [name for part in parts for name in part.get("required", ())],
+                "properties": {name: member for part in parts for name, member in part["properties"].items()}}
+
     @staticmethod
     def _judge_text(schema, value, where, found):
         if "pattern" in schema and not re.search(schema["pattern"], value):
@@ -205,16 +213,20 @@ class Document:
             found.append(f"{where} is too long")
 
     def _judge_object(self, schema, value, where, found):
-        for name in schema.get("required", ()):
+        dependent = [name for given, names in schema.get("dependentRequired", {}).items() if given in value for name in names]
+        for name in [*schema.get("required", ()), *dependent]:
             if name not in value:
                 found.append(f"{where} lacks {name}")
         if not schema.get("minProperties", 0) <= len(value) <= schema.get("maxProperties", len(value)):
             found.append(f"{where} has {len(value)} members")
         named, others = schema.get("properties"), schema.get("additionalProperties")
         for name, member in value.items():
+            for pattern, matching in schema.get("patternProperties", {}).items():
+                if re.search(pattern, name):
+                    self.judge(matching, member, f"{where}.{name}", found)
             if named and name in named:
                 self.judge(named[name], member, f"{where}.{name}", found)
             elif others:
-                self.judge(others, member, f"{where}.{name}", found)
+                self.judge({} if others is True else others, member, f"{where}.{name}", found)
             elif named:
                 found.append(f"{where}.{name} is not documented")
