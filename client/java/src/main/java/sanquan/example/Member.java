@@ -1,0 +1,117 @@
+package sanquan.example;
+
+import static sanquan.proof.Bytes.hex;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.ByteString;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import sanquan.api.TransactionsApi;
+import sanquan.http.ApiClient;
+import sanquan.http.ApiException;
+import sanquan.model.Operation;
+import sanquan.model.Outcome;
+import sanquan.model.Signature;
+import sanquan.model.SignedTransaction;
+import sanquan.model.TransactionBody;
+import sanquan.proof.Chain;
+import sanquan.proof.Hash;
+import sanquan.wire.Transaction;
+
+/** Adds to the generated client what no generator can: pinned TLS, signatures and safe retries. */
+final class Member {
+    interface Call<T> {
+        T on(ApiClient node) throws ApiException;
+    }
+
+    static final ObjectMapper JSON = ApiClient.createDefaultObjectMapper();
+
+    // The generated client reports a failed connection as status 0.
+    private static final Set<Integer> RETRIED = Set.of(0, 429, 503, 504);
+    private static final int ROUNDS = 3;
+
+    private final Chain chain;
+    private final String organisation;
+    private final MemberKey key;
+    private final List<ApiClient> nodes = new ArrayList<>();
+    private volatile int preferred;
+
+    Member(Profile profile, String organisation, MemberKey key) throws GeneralSecurityException {
+        this.chain = profile.chain();
+        this.organisation = organisation;
+        this.key = key;
+        for (Profile.Node node : profile.nodes()) {
+            var http = HttpClient.newBuilder()
+                    .version(HttpClient.Version.HTTP_1_1)
+                    .connectTimeout(Duration.ofSeconds(3))
+                    .sslContext(PinnedTls.context(node.pin()));
+            nodes.add(new ApiClient(http, JSON, "https://" + node.address())
+                    .setReadTimeout(Duration.ofSeconds(40))
+                    .setRequestInterceptor(this::signRead));
+        }
+    }
+
+    /** Makes a call, and moves on to the next node when one is unreachable or busy. */
+    <T> T ask(Call<T> call) throws ApiException, InterruptedException {
+        int first = preferred;
+        for (int attempt = 0; ; attempt++) {
+            int index = (first + attempt) % nodes.size();
+            try {
+                T answer = call.on(nodes.get(index));
+                preferred = index;
+                return answer;
+            } catch (ApiException failure) {
+                boolean sealIsPending = failure.getCode() == 409 && failure.getResponseBody().contains("\"NOT_SEALED\"");
+                if (!(sealIsPending || RETRIED.contains(failure.getCode())) || attempt + 1 == ROUNDS * nodes.size()) {
+                    throw failure;
+                }
+                Thread.sleep(250L << (attempt / nodes.size()));
+            }
+        }
+    }
+
+    /** Builds and signs a transaction without asking any node. */
+    SignedTransaction sign(Operation... operations) {
+        byte[] nonce = new byte[16];
+        new SecureRandom().nextBytes(nonce);
+        TransactionBody body = new TransactionBody()
+                .chainId(hex(chain.id()))
+                .sender(organisation)
+                .nonce(HexFormat.of().formatHex(nonce))
+                .validUntilMs(fromNow(Duration.ofMinutes(5)))
+                .mode(TransactionBody.ModeEnum.ATOMIC)
+                .operations(List.of(operations));
+        ByteString bytes = WireJson.toMessage(JSON.valueToTree(body), Transaction.TransactionBody.newBuilder()).toByteString();
+        Signature signature = new Signature().keyId(key.id()).signature(key.sign(chain.message("transaction", bytes)));
+        return new SignedTransaction().body(hex(bytes)).addSignaturesItem(signature);
+    }
+
+    /** Every attempt sends the same bytes, which the ledger executes at most once. */
+    Outcome submit(SignedTransaction transaction) throws ApiException, InterruptedException {
+        return ask(node -> new TransactionsApi(node).submitTransaction(transaction, "sealed", 30_000));
+    }
+
+    static String fromNow(Duration duration) {
+        return Long.toString(System.currentTimeMillis() + duration.toMillis());
+    }
+
+    private void signRead(HttpRequest.Builder builder) {
+        HttpRequest request = builder.build();
+        if (!request.method().equals("GET")) {
+            return; // a submission carries its own signatures
+        }
+        String query = request.uri().getRawQuery();
+        String target = request.uri().getRawPath() + (query == null ? "" : "?" + query);
+        String now = fromNow(Duration.ZERO);
+        String text = String.join("\n", "GET", target, now, hex(Hash.SHA256.of()));
+        String signature = key.sign(chain.message("api-request", ByteString.copyFromUtf8(text)));
+        builder.setHeader("Authorization", "Sanquan key=" + key.id() + ", ts=" + now + ", signature=" + signature);
+    }
+}
