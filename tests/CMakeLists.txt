@@ -11,6 +11,7 @@ add_subdirectory(scenarios)
 add_subdirectory(fuzz)
 add_subdirectory(released)
 add_subdirectory(e2e)
+add_subdirectory(generated)
 add_subdirectory(demo)
 
 # What tsan has something to say about.

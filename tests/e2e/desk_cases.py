@@ -43,8 +43,8 @@ def follow_guide(bin_dir, name):
 
 
 def guides(bin_dir):
-    """Every command of the three working days succeeds and shows what its guide says."""
-    for name in ("member.md", "regulator.md", "owner.md"):
+    """Every command of the three working days and of the integration guide succeeds and shows what its guide says."""
+    for name in ("member.md", "regulator.md", "owner.md", "integrate.md"):
         follow_guide(bin_dir, name)
 
 

@@ -210,6 +210,12 @@ GATES = {
         ("unknown shape", planted("ledger/base/codes/node.def", "\nSANQUAN_CODE(kPlanted)\n", True), ["does not have the expected shape"]),
         ("hand edit", planted("docs/CODES.md", "| 9 | x |\n", True), ["docs/CODES.md", "differs"]),
     ]),
+    "schemas": (["python3", "scripts/make_api_schemas.py", "--check"], [
+        ("new record", planted("ledger/codec/state_market.proto", "message PlantedRecord {\n  string id = 1;\n}\n", True),
+         ["docs/openapi.yaml", "differs"]),
+        ("unknown shape", planted("ledger/codec/common.proto", "message Planted { string id = 1; }\n", True), ["does not have the expected shape"]),
+        ("hand edit", api("client_reference:", "planted:"), ["docs/openapi.yaml", "differs"]),
+    ]),
     "parameters": (["python3", "scripts/make_parameters_doc.py", "--check"], [
         ("new parameter", planted("contracts/core/parameters.def", '\nSANQUAN_PARAMETER(kPlanted, "planted.max", 1, 1, 2, 1, 3, "Planted.")\n', True),
          ["docs/PARAMETERS.md", "differs"]),
