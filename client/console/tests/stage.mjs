@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
@@ -69,9 +69,11 @@ class Stage {
   }
 
   async signIn(page, organisation) {
+    const keys = join(this.profile, 'keys');
     await page.locator('[data-test=sign-in]').click();
     const dialogue = page.getByRole('dialog');
-    await dialogue.locator('[type=file]').setInputFiles(join(this.profile, 'keys', `${organisation}.pem`));
+    await dialogue.locator('[type=file]').setInputFiles(join(keys, `${organisation}.pem`));
+    await dialogue.locator('[type=password]').fill(readFileSync(join(keys, 'passphrase'), 'utf8').split('\n')[0]);
     await dialogue.locator('[type=submit]').click();
     await page.locator('[data-test=sign-in]').waitFor({ state: 'detached' });
   }
@@ -83,6 +85,14 @@ class Stage {
     await (await dialogue.$('[data-test=sign]'))?.click();
     await page.waitForFunction((box) => !box.isConnected || box.querySelector('[role=alert]'), dialogue);
     assert.equal(await dialogue.evaluate((box) => (box.isConnected ? box.innerText : '')), '');
+  }
+
+  /** Clicks the button, and returns the path of the file that it downloads. */
+  async save(page, button) {
+    const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: button }).click()]);
+    const path = join(this.profile, download.suggestedFilename());
+    await download.saveAs(path);
+    return path;
   }
 
   async shot(page, name) {

@@ -18,6 +18,14 @@ class Stage(Play):
     def start_node(self, name):
         self.network.start([node for node in self.network.nodes if node.name == name])
 
+    def sign_alone(self, file, document):
+        """Signs as the sender on a machine that lacks the cosigners' keys."""
+        keys = [self.network.root / "keys" / f"{party}.pem" for party in document["also"]]
+        hidden = [key.rename(self.network.root / key.name) for key in keys]
+        self.cli("sign", "-", "--out", file, stdin=json.dumps(document))
+        for away, key in zip(hidden, keys, strict=True):
+            away.rename(key)
+
 
 def main():
     with Network(os.environ["SANQUAN_BIN"], validators=int(sys.argv[1]), kind="demo") as network:

@@ -1,0 +1,54 @@
+// The register of nodes joined with what each reports, and what to do about it.
+import { getAll, t, type NodeStatus } from '../../frame';
+import type { Verdict } from '../../frame/agreement';
+import { ask } from '../../frame/pulse';
+
+interface RegisteredNode {
+  name: string;
+  node: { organisation: string; removed_ms?: string };
+  validator_now: boolean;
+}
+
+interface Epoch {
+  number: string;
+  first_height: string;
+  decided_by: string;
+  validators: { name: string }[];
+}
+
+export type Condition = Verdict | 'abstaining' | 'unseen';
+
+export async function loadRegister() {
+  const [members, epochs] = await Promise.all([getAll<RegisteredNode>('/v1/nodes', 'nodes'), getAll<Epoch>('/v1/epochs', 'epochs')]);
+  return { members: members.filter(({ node, validator_now }) => validator_now || !Number(node.removed_ms)), epochs };
+}
+
+/** How many proofs of misbehaviour the node has seen since it started, if it tells. */
+export async function loadEvidence(node: string): Promise<number | undefined> {
+  const metrics = await (await ask('/metrics', node))?.text();
+  const found = /^sanquan_evidence_total\S* (\d+)/m.exec(metrics ?? '');
+  return found ? Number(found[1]) : undefined;
+}
+
+export function conditionOf(report?: { verdict: Verdict; status?: NodeStatus }): Condition {
+  return report?.verdict === 'agrees' && report.status?.abstaining ? 'abstaining' : (report?.verdict ?? 'unseen');
+}
+
+export function describe(condition: Condition): { label: string; tone?: 'good' | 'bad' | 'warn'; advice?: string } {
+  switch (condition) {
+    case 'agrees':
+      return { label: t('一致', 'Agrees'), tone: 'good' };
+    case 'unseen':
+      return { label: t('未查询', 'Not asked') };
+    case 'behind':
+      return { label: t('落后', 'Behind'), tone: 'warn', advice: t('节点会自行追赶。如果高度不再增长，请其运维人员运行 sanquan doctor。', 'It catches up by itself. If its height stops rising, ask its operator to run sanquan doctor.') };
+    case 'silent':
+      return { label: t('无应答', 'No answer'), tone: 'warn', advice: t('请联系其运维人员启动节点，并运行 sanquan doctor。', 'Ask its operator to start it and to run sanquan doctor.') };
+    case 'abstaining':
+      return { label: t('暂停投票', 'Not voting'), tone: 'warn', advice: t('请其运维人员按 docs/operating/recover.md 处理。', 'Ask its operator to follow docs/operating/recover.md.') };
+    case 'disagrees':
+      return { label: t('不一致', 'Disagrees'), tone: 'bad', advice: t('请保全其数据和日志，运行 sanquan audit status，并报告领导小组。查明之前，请勿采信有争议的区块。', 'Preserve its data and log, run sanquan audit status, and tell the leading group. Do not rely on the disputed blocks until the cause is known.') };
+    case 'halted':
+      return { label: t('已停机', 'Halted'), tone: 'bad', advice: t('它已证实故障验证节点过多。请暂停交易，由领导小组按 docs/operating/restart-a-halted-ledger.md 处理。', 'It has proof that too many validators are faulty. Stop trading, and have the leading group follow docs/operating/restart-a-halted-ledger.md.') };
+  }
+}

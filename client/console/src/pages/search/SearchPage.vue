@@ -1,0 +1,36 @@
+<!-- What the search box found. An id leads straight to its page. -->
+<script setup lang="ts">
+import { reactive } from 'vue';
+import { count, link, me, NoticeBar, route, status, t, text, useAttempt, word } from '../../frame';
+import { addressOf, Search } from './search';
+
+const words = route.id;
+const search = reactive(new Search(words));
+const { busy, failure, attempt } = useAttempt();
+
+async function find() {
+  const address = await addressOf(words);
+  if (!address) await search.step();
+  else if (route.id === words) location.replace(address);
+}
+attempt(find);
+</script>
+
+<template>
+  <h1>{{ t(`搜索“${words}”`, `Search for “${words}”`) }}</h1>
+  <section class="card stack">
+    <p class="muted" role="status">
+      {{ busy ? t('正在搜索…', 'Searching…') : '' }}
+      {{ t(`已查 ${count(search.examined)} 条记录，找到 ${search.hits.length} 条。`, `Found ${search.hits.length} among ${count(search.examined)} records.`) }}
+      {{ me ? '' : t('登录后还可搜索非公开的资产。', 'Sign in to include assets that are not public.') }}
+    </p>
+    <p v-if="/^\d+$/.test(words) && Number(words) <= Number(status?.height)"><a :href="link('record', `block/${words}`)">{{ t('区块', 'Block') }} {{ words }}</a></p>
+    <div v-for="hit in search.hits" :key="hit.kind + hit.id" class="row">
+      <span class="badge">{{ word(hit.kind) }}</span>
+      <a :href="hit.href"><bdi>{{ text(hit.name) || hit.id }}</bdi></a>
+      <span v-if="hit.name" class="mono muted">{{ hit.id }}</span>
+    </div>
+    <NoticeBar v-if="failure" kind="bad">{{ failure }}</NoticeBar>
+    <button v-if="search.registers.length" class="button" :disabled="busy" @click="attempt(find)">{{ t('继续搜索', 'Search further') }}</button>
+  </section>
+</template>

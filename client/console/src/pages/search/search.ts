@@ -1,0 +1,71 @@
+// Finds an id by its shape, and a name by reading the registers, because nodes have no index of words.
+import { get, link, Problem, type Text } from '../../frame';
+import { ASSET_CODE } from '../../frame/fields';
+
+export interface Hit {
+  kind: 'organisation' | 'asset' | 'node';
+  id: string;
+  name?: Text;
+  href: string;
+  /** What else finds it. */
+  aliases?: (string | undefined)[];
+}
+
+interface Page {
+  organisations?: { id: string; organisation: { name: Text } }[];
+  assets?: { code: string; title?: Text; identifier?: string; asset: { content?: string } }[];
+  nodes?: { name: string }[];
+  next_cursor?: string;
+}
+
+const TABLES: Record<string, string> = {
+  A: 'application', D: 'draft', F: 'franchise', G: 'grant', GP: 'proposal', L: 'listing',
+  M: 'mandate', N: 'negotiation', O: 'order', T: 'tender', V: 'voucher',
+};
+const PAGES_PER_STEP = 20;
+const HITS_PER_STEP = 50;
+
+/** The page of the one thing that the words can name. */
+export async function addressOf(words: string): Promise<string | undefined> {
+  const [upper, lower] = [words.toUpperCase(), words.toLowerCase()];
+  const [, prefix = '', digits] = /^([A-Z]+)-([0-9A-F]{24})$/.exec(upper) ?? [];
+  if (TABLES[prefix]) return link('record', `${TABLES[prefix]}/${prefix}-${digits.toLowerCase()}`);
+  const exists = (path: string) => get(path).then(() => true, (error) => (error instanceof Problem && [400, 404].includes(error.status) ? false : Promise.reject(error)));
+  const code = upper.replace(/^C-(DEMO-)?/, '');
+  if (ASSET_CODE.test(code) && (await exists(`/v1/assets/${code}`))) return link('asset', code);
+  if (/^[0-9a-f]{64}$/.test(lower) && (await exists(`/v1/transactions/${lower}`))) return link('record', `transaction/${lower}`);
+}
+
+const entries = ({ organisations = [], assets = [], nodes = [] }: Page): Hit[] => [
+  ...organisations.map(({ id, organisation }): Hit => ({ kind: 'organisation', id, name: organisation.name, href: link('record', `organisation/${id}`) })),
+  ...assets.map(({ code, title, identifier, asset }): Hit => ({ kind: 'asset', id: code, name: title, href: link('asset', code), aliases: [identifier, asset.content] })),
+  ...nodes.map(({ name }): Hit => ({ kind: 'node', id: name, href: link('network') })),
+];
+
+/** Reads a bounded part of the registers at each step, so that a large ledger cannot stall the page. */
+export class Search {
+  hits: Hit[] = [];
+  examined = 0;
+  registers = ['organisations', 'nodes', 'assets'];
+  cursor?: string;
+
+  constructor(readonly words: string) {}
+
+  matches({ id, name, aliases = [] }: Hit): boolean {
+    const plain = (written: string) => written.normalize('NFKC').toLowerCase();
+    const known = plain([id, name?.zh, name?.en].join(' '));
+    return aliases.includes(this.words) || plain(this.words).split(/\s+/).every((part) => known.includes(part));
+  }
+
+  async step(): Promise<void> {
+    const enough = this.hits.length + HITS_PER_STEP;
+    for (let pages = 0; pages < PAGES_PER_STEP && this.registers.length && this.hits.length < enough; pages++) {
+      const page = await get<Page>(`/v1/${this.registers[0]}`, { limit: 500, cursor: this.cursor });
+      const read = entries(page);
+      this.hits.push(...read.filter((hit) => this.matches(hit)));
+      this.examined += read.length;
+      this.cursor = page.next_cursor;
+      if (!this.cursor) this.registers.shift();
+    }
+  }
+}

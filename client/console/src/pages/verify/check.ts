@@ -1,0 +1,66 @@
+// Checks the files that a reader drops: vouchers, checkpoints, trust files and cover sheets.
+import { codeName, verifyFile, type VerifiedVoucher, type wire } from '@sanquan/client';
+import { t, type Text } from '../../frame/language';
+import type { Receipt } from '../../frame/signing/transact';
+
+const FILE_BYTES_MAX = 24 << 20; // The largest voucher, in base64.
+const BUNDLED_MAX = 256;
+
+export type Trusted = Parameters<typeof verifyFile>[1];
+export type Proof = ReturnType<typeof verifyFile>;
+export type Fact = VerifiedVoucher['fact'];
+/** Proven records, by state key. */
+export type Records = Map<string, unknown>;
+
+export interface Finding {
+  name: string;
+  /** The first is what the file is about. Empty when any part was refused. */
+  proofs: Proof[];
+  cover?: boolean;
+  error?: Error & { code?: string };
+}
+
+export async function readBounded(file: File): Promise<Uint8Array> {
+  if (file.size > FILE_BYTES_MAX) throw Object.assign(new Error(t('文件过大。', 'The file is too large.')), { code: 'TOO_LONG' });
+  return new Uint8Array(await file.arrayBuffer());
+}
+
+/** A cover sheet is searched as text and never parsed as HTML, because a stranger wrote it. */
+function bundled(bytes: Uint8Array): Uint8Array[] {
+  const sheet = new TextDecoder().decode(bytes);
+  const vouchers = [];
+  for (const [, base64] of /^\s*</.test(sheet) ? sheet.matchAll(/data-voucher="([^"]*)"/g) : []) {
+    if (vouchers.length === BUNDLED_MAX) throw new Error(`more than ${BUNDLED_MAX} vouchers`);
+    vouchers.push(Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0)));
+  }
+  return vouchers;
+}
+
+export async function check(file: File, trusted: Trusted): Promise<Finding> {
+  try {
+    const bytes = await readBounded(file);
+    const inside = bundled(bytes);
+    const start = performance.now();
+    const proofs = (inside.length ? inside : [bytes]).map((voucher) => verifyFile(voucher, trusted));
+    performance.measure('verify', { start });
+    return { name: file.name, proofs, cover: inside.length > 0 };
+  } catch (error) {
+    return { name: file.name, proofs: [], error: error as Error };
+  }
+}
+
+export function provenRecords(findings: Finding[]): Records {
+  const facts = findings.flatMap(({ proofs }) => proofs).flatMap((proof) => ('fact' in proof ? [proof.fact] : []));
+  return new Map(facts.filter(({ value }) => value).map(({ key = '', value }) => [key, value]));
+}
+
+export function provenName(records: Records, key: string): Text | undefined {
+  const record = records.get(key) as (wire.OrganisationRecord & wire.DatasetRecord) | undefined;
+  return record?.name ?? record?.dataset?.title;
+}
+
+/** The receipt with its codes by name, as the API gives it. */
+export function receiptOf({ receipt }: Fact): Receipt {
+  const results = (receipt?.results ?? []).map((result) => ({ ...result, code: codeName(result.code ?? 0) }));
+  return { transaction_id: receipt?.transaction_id ?? '', code: codeName(receipt?.code ?? 0), results };
+}
