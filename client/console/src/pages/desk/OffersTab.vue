@@ -1,0 +1,51 @@
+<!-- The organisation's open negotiations, and the listings that it sells or hosts. -->
+<script setup lang="ts">
+import { AssetName, LoadState, money, PartyName, t, useLoad, visible, word } from '../../frame';
+import { negotiationActions } from './actions/offers';
+import { priceText } from './actions/orders';
+import ActionButtons from './forms/ActionButtons.vue';
+import ItemList from './ItemList.vue';
+import ListingItem from './ListingItem.vue';
+import { loadListings, loadRecords, myId, type Negotiation } from './records';
+
+const offers = useLoad(async () => {
+  const [listings, records] = await Promise.all([loadListings(), loadRecords<Negotiation>('negotiation/')]);
+  const terms = new Map(listings.map((listing) => [listing.id, listing.terms]));
+  return {
+    loaded: Math.max(listings.length, records.length),
+    listings: listings.filter((listing) => [listing.seller, listing.terms.exchange].includes(myId())),
+    negotiations: records
+      .map(({ record }) => ({ ...record, terms: terms.get(record.listing) }))
+      .filter((one) => !one.used && [one.consumer, one.provider].includes(myId()))
+      .sort((a, b) => Number(a.state === 'TERMINATED') - Number(b.state === 'TERMINATED')),
+  };
+});
+</script>
+
+<template>
+  <LoadState :of="offers">
+    <h2 class="desk-heading">{{ t('磋商', 'Negotiations') }}</h2>
+    <ItemList v-slot="{ item }" :items="offers.data?.negotiations ?? []" :empty="t('暂无进行中的磋商。', 'You have no open negotiations.')">
+      <div>
+        <h2><AssetName v-if="item.terms" :code="item.terms.asset" /><span class="badge">{{ word(item.state) }}</span></h2>
+        <p class="desk-facts">
+          <span>{{ t('买方', 'Buyer') }} <PartyName :id="item.consumer" /></span>
+          <span>{{ t('卖方', 'Seller') }} <PartyName :id="item.provider" /></span>
+          <span v-if="item.terms">{{ t('挂牌价', 'Listed at') }} {{ priceText(item.terms.price) }}</span>
+        </p>
+        <p v-if="item.reason">{{ visible(item.reason) }}</p>
+      </div>
+      <strong class="desk-price">{{ money(item.price) }}</strong>
+      <ActionButtons :actions="negotiationActions(item)" />
+    </ItemList>
+    <h2 class="desk-heading">{{ t('我的挂牌', 'My listings') }}</h2>
+    <ItemList
+      v-slot="{ item }"
+      :items="offers.data?.listings ?? []"
+      :loaded="offers.data?.loaded"
+      :empty="t('暂无挂牌。可从“我的数据”或“授权”开始。', 'You have no listings. Start from My data or Licences.')"
+    >
+      <ListingItem :listing="item" />
+    </ItemList>
+  </LoadState>
+</template>

@@ -1,0 +1,77 @@
+<!-- The organisation's money, from the opening balance to the closing balance. -->
+<script setup lang="ts">
+import { computed, ref } from 'vue';
+import { AssetName, dateTime, isoDay, link, money, PartyName, t, word, zone } from '../../frame';
+import ExportButton from '../market/ExportButton.vue';
+import PagedList from '../market/PagedList.vue';
+import { usePages } from '../market/pages';
+import type { Tables } from './records';
+
+type Line = { kind: string } & Partial<Record<'time' | 'counterparty' | 'asset' | 'reference' | 'currency' | 'debit' | 'credit' | 'balance' | 'transaction', string>>;
+
+const from = ref(`${isoDay(Date.now()).slice(0, 8)}01`);
+const to = ref(isoDay(Date.now()));
+const query = computed(() => ({ from: from.value || undefined, to: to.value || undefined, zone: zone.value }));
+const lines = usePages('/v1/statement', () => query.value, (answer: Tables<Line>) => answer.tables[0].rows, 50);
+const kinds = computed<Record<string, string>>(() => ({
+  opening: t('期初余额', 'Opening balance'),
+  closing: t('期末余额', 'Closing balance'),
+  issue: t('入金', 'Deposit'),
+  redemption: t('出金', 'Withdrawal'),
+  order: t('下单托管', 'Paid into escrow'),
+  settlement: t('订单结算', 'Settlement'),
+  refund: t('退款', 'Refund'),
+  sale: t('所有权转让', 'Sale'),
+  'paid-use': t('付费使用', 'Paid use'),
+}));
+</script>
+
+<template>
+  <div class="card">
+    <div class="desk-filters">
+      <label>{{ t('自', 'From') }} <input v-model.lazy="from" class="desk-input" type="date" :max="to" /></label>
+      <label>{{ t('至', 'To') }} <input v-model.lazy="to" class="desk-input" type="date" :min="from" /></label>
+      <ExportButton :name="`statement-${from}-${to}`" path="/v1/statement" :query="query">{{ t('导出 CSV', 'Export CSV') }}</ExportButton>
+    </div>
+    <PagedList :of="lines" :empty="t('此期间没有收支。', 'No money moved in this period.')">
+      <div class="scroll" tabindex="0" role="region" :aria-label="t('对账单', 'Statement')">
+        <table class="table">
+          <thead>
+            <tr>
+              <th>{{ t('摘要', 'Entry') }}</th>
+              <th class="num">{{ t('支出', 'Out') }}</th>
+              <th class="num">{{ t('收入', 'In') }}</th>
+              <th class="num">{{ t('余额', 'Balance') }}</th>
+              <th>{{ t('时间', 'Time') }}</th>
+              <th>{{ t('对方', 'Counterparty') }}</th>
+              <th>{{ t('资产', 'Asset') }}</th>
+              <th>{{ t('单号', 'Reference') }}</th>
+            </tr>
+          </thead>
+          <tbody>
+            <tr v-for="(line, index) in lines.items" :key="index" :class="{ total: !line.transaction }">
+              <td>
+                <a v-if="line.transaction" :href="link('record', `transaction/${line.transaction}`)">{{ kinds[line.kind] ?? word(line.kind) }}</a>
+                <template v-else>{{ kinds[line.kind] }}</template>
+              </td>
+              <td class="num">{{ money(line.debit, line.currency) }}</td>
+              <td class="num">{{ money(line.credit, line.currency) }}</td>
+              <td class="num">{{ money(line.balance, line.currency) }}</td>
+              <td>{{ line.transaction && dateTime(line.time) }}</td>
+              <td class="name"><PartyName v-if="line.counterparty" :id="line.counterparty" /></td>
+              <td class="name"><AssetName v-if="line.asset" :code="line.asset" /></td>
+              <td class="mono">{{ line.reference }}</td>
+            </tr>
+          </tbody>
+        </table>
+      </div>
+    </PagedList>
+    <p class="desk-hint">{{ t('托管中的款项不计入余额。', 'Money in escrow is not part of the balance.') }}</p>
+  </div>
+</template>
+
+<style scoped>
+td:not(.name) { white-space: nowrap; }
+.name { min-width: 10em; }
+.total { background: var(--wash); font-weight: 600; }
+</style>

@@ -1,0 +1,56 @@
+// Turns a row of /v1/waiting into a sentence and buttons.
+import { link, t } from '../../frame';
+import * as decisions from './actions/decisions';
+import { approve } from './actions/offers';
+import { accept, cancel, complain, decideComplaint, deliver, settle } from './actions/orders';
+import type { Action } from './forms/form';
+
+export interface Task {
+  id: string;
+  kind: string;
+  subject: string;
+  asset?: string;
+  deadline?: string;
+  currency?: string;
+  amount?: string;
+  sentence: string;
+  command: string;
+}
+
+export function taskActions({ kind, subject, command }: Task): Action[] {
+  // Only the command carries a task's details, such as the kind of review.
+  const flag = (name: string) => new RegExp(`--${name} (\\S+)`).exec(command)?.[1] ?? '';
+  const actions: Record<string, () => Action[]> = {
+    sign: () => decisions.answerDraft(subject),
+    vote: () => decisions.vote(subject),
+    ratify: () => [decisions.ratify(subject)],
+    confirm: () => [decisions.confirm(subject)],
+    reveal: () => [decisions.reveal(subject)],
+    award: () => [decisions.award(subject), decisions.cancelTender(subject)],
+    'close-tender': () => [decisions.cancelTender(subject)],
+    approve: () => [approve(subject)],
+    deliver: () => [deliver(subject), cancel(subject)],
+    accept: () => [accept(subject), complain(subject)],
+    complaint: () => decideComplaint(subject),
+    settle: () => [settle(subject)],
+    refund: () => [cancel(subject)],
+    objection: () => decisions.decideObjection(subject, flag('objector').replace(/^OBJECTOR$/, '')),
+    appeal: () => [decisions.appeal(subject, flag('objector'))],
+    certify: () => [decisions.certify(subject)],
+    renew: () => [decisions.certify(subject)],
+    grade: () => [decisions.grade(subject, flag('level'))],
+    review: () => [decisions.review(subject, flag('kind'), flag('sector'))],
+  };
+  return actions[kind]?.() ?? [];
+}
+
+/** The node's sentence, without its advice about command-line flags. */
+export const taskSentence = (task: Task) => task.sentence.replace(/[;；][^;；]* --.*$/, t('。', '.'));
+
+export function taskLink({ kind, subject, command }: Task): string | undefined {
+  if (kind === 'negotiate' || kind === 'listing-ends') return link('desk', 'offers');
+  if (kind === 'grant-ends') return link('desk', 'licences');
+  const table = / --(order|listing|tender) /.exec(command)?.[1];
+  const key = table ? `${table}/${subject}` : /record show (\S+)/.exec(command)?.[1];
+  return key && link('record', key);
+}

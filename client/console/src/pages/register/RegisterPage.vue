@@ -1,0 +1,49 @@
+<!-- Register data: the form for one dataset or, given an asset's code, the steps that follow. -->
+<script setup lang="ts">
+import { ref } from 'vue';
+import { go, link, LoadState, me, NoticeBar, route, SignInPrompt, t, useLoad } from '../../frame';
+import '../desk/desk.css';
+import ActionDialog from '../desk/forms/ActionDialog.vue';
+import ActionForm from '../desk/forms/ActionForm.vue';
+import type { Answers } from '../desk/forms/form';
+import AssetSteps from './AssetSteps.vue';
+import { loadRegistrant, registrationForm } from './registration';
+
+const registrant = useLoad(async () => (me.value && !route.id ? loadRegistrant() : undefined));
+const draft = ref('');
+let suggested: Answers = {};
+
+/** Fills in what the file reveals, and keeps what the user typed. */
+function suggest(file: File, answers: Answers) {
+  const previous = suggested;
+  suggested = { title: file.name.replace(/\.\w+$/, ''), identifier: file.name, media_type: file.type || 'application/octet-stream' };
+  for (const [name, value] of Object.entries(suggested)) {
+    if (!answers[name] || answers[name] === previous[name]) answers[name] = value;
+  }
+}
+</script>
+
+<template>
+  <div class="register">
+    <div class="page-head">
+      <h1>{{ route.id ? t('挂牌进度', 'Steps to a listing') : t('登记数据', 'Register data') }}</h1>
+      <a v-if="me" :href="link('desk', 'data')">{{ t('我的数据', 'My data') }}</a>
+    </div>
+    <SignInPrompt v-if="!me" />
+    <AssetSteps v-else-if="route.id" :code="route.id" />
+    <NoticeBar v-else-if="draft" kind="info" :title="t('等待其他所有权人签署', 'The other owners still have to sign')">
+      {{ t('全部签署后，该数据将出现在“我的数据”中。', 'The dataset appears under My data once they have all signed.') }}
+      <a class="mono" :href="link('record', `draft/${draft}`)">{{ draft }}</a>
+    </NoticeBar>
+    <LoadState v-else :of="registrant">
+      <section v-if="registrant.data" class="card">
+        <ActionForm :form="registrationForm(registrant.data)" @file="suggest" @sent="$event.isDraft ? (draft = $event.subject) : go('register', $event.subject)" />
+      </section>
+    </LoadState>
+    <ActionDialog />
+  </div>
+</template>
+
+<style scoped>
+.register { width: 100%; max-width: 860px; margin-inline: auto; }
+</style>

@@ -1,0 +1,58 @@
+// The form that registers one dataset.
+import type { wire } from '@sanquan/client';
+import { get, t, text } from '../../frame';
+import { levelField } from '../desk/actions/decisions';
+import { basisPoints, choicesOf, type Field, type Form } from '../desk/forms/form';
+import { loadRecords, myId, type Text } from '../desk/records';
+
+export async function loadRegistrant() {
+  const [{ organisation }, sectors] = await Promise.all([
+    get<{ organisation: { name: Text; region: string } }>(`/v1/organisations/${myId()}`),
+    loadRecords<{ name: Text }>('sector/'),
+  ]);
+  return { ...organisation, sectors };
+}
+
+type Registrant = Awaited<ReturnType<typeof loadRegistrant>>;
+
+const fieldsFor = ({ name, sectors }: Registrant): Field[] => [
+  { name: 'content', kind: 'file', label: t('数据文件', 'Data file') },
+  { name: 'title', label: t('数据名称', 'Title') },
+  { name: 'translation', label: t('英文名称', 'Chinese title'), optional: true },
+  { name: 'sector', label: t('所属行业', 'Sector'), choices: sectors.map(({ key, record }) => ({ value: key.split('/')[1], label: text(record.name) })) },
+  {
+    name: 'source_class',
+    label: t('数据来源', 'Kind of data'),
+    choices: choicesOf('ENTERPRISE_DATA', 'PUBLIC_DATA', 'PERSONAL_DATA'),
+    hint: t('个人数据须脱敏后才能出售。', 'Personal data must be desensitised before it is sold.'),
+  },
+  { ...levelField('GENERAL'), hint: t('重要数据须经安全审查，核心数据不得交易。', 'Important data needs a security review. Core data cannot be traded.') },
+  {
+    name: 'access',
+    label: t('开放程度', 'Access'),
+    choices: choicesOf('PUBLIC', 'RESTRICTED_PUBLIC', 'NON_PUBLIC'),
+    hint: t('公开数据的登记信息无须登录即可查看。', 'Anybody can read the entry of a public dataset without signing in.'),
+  },
+  { name: 'catalogue', label: t('所属目录', 'Catalogue'), initial: myId().toLowerCase() },
+  { name: 'identifier', label: t('目录内编号', 'Identifier'), hint: t('同一目录内不得重复。', 'It must be unique in the catalogue.') },
+  { name: 'publisher', label: t('发布单位', 'Publisher'), initial: text(name) },
+  { name: 'media_type', label: t('媒体类型', 'Media type'), hint: t('例如 text/csv。', 'For example, text/csv.') },
+];
+
+// The script decides which title is the Chinese one, because people do not always type in the language of the page.
+function titles(title: string, translation: string): Text {
+  return /\p{Script=Han}/u.test(title) ? { zh: title, en: translation } : { zh: translation, en: title };
+}
+
+export const registrationForm = (registrant: Registrant): Form => ({
+  fields: fieldsFor(registrant),
+  shares: { label: t('所有权人', 'Owners'), initial: [{ organisation: myId(), percent: '100' }] },
+  signers: (_, shares) => shares.map((share) => share.organisation),
+  operations({ content, title, translation, sector, source_class, level, ...dataset }, shares) {
+    const owners = shares
+      .map(({ organisation, percent }) => ({ organisation, basis_points: basisPoints(percent) }))
+      .sort((a, b) => (a.organisation < b.organisation ? -1 : 1));
+    const asset = { owners, sector, source_class, level, content, region: registrant.region, responsible_officer: shares[0].organisation };
+    return [{ register_asset: { dataset: { ...dataset, title: titles(title, translation) }, ...asset } as wire.RegisterAsset }];
+  },
+});
