@@ -1,0 +1,153 @@
+// Sends requests to a list of nodes, and moves on to the next when one cannot answer.
+import { fromUtf8 } from "../bytes.js";
+import { attempt, check, SanquanError } from "../error.js";
+import type { Problem } from "./answers.js";
+
+export type Fetch = (url: string, init: RequestInit) => Promise<Response>;
+export type Query = Record<string, string | number | bigint | boolean | undefined>;
+
+export interface Call {
+  path: string;
+  query?: Query;
+  /** A call with a body is a POST. */
+  body?: Uint8Array;
+  /** Runs for each attempt, because a request's signature lasts only a minute. */
+  headers?: (method: string, target: string) => Promise<Record<string, string>>;
+  /** How long the node may stay silent. */
+  idleMs?: number;
+  signal?: AbortSignal;
+}
+
+export const ANSWER_BYTES_MAX = 64 << 20;
+const RATE_LIMIT_RETRIES = 5;
+const CONNECTIONS_MAX = 32;
+
+/** Whether another node, or a later attempt, may succeed. */
+export function isTransient(error: unknown): error is SanquanError {
+  if (!(error instanceof SanquanError)) return false;
+  return error.status ? error.status === 429 || error.status >= 500 : ["UNREACHABLE", "TIMEOUT", "WRONG_SERVER", "BAD_ANSWER"].includes(error.code);
+}
+
+/** Waits longer after each failure, up to two seconds. Jitter keeps clients from returning all at once. */
+export function backOff(failures: number): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, Math.min(50 * 2 ** failures, 1000) * (1 + Math.random())));
+}
+
+export function parseJson<T>(content: Uint8Array | string): T {
+  const value = attempt(() => JSON.parse(typeof content === "string" ? content : fromUtf8(content)));
+  check(value && typeof value === "object", "BAD_ANSWER", "the answer is not a JSON object; check the node's address");
+  return value;
+}
+
+async function collect(stream: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
+  const chunks = [];
+  let size = 0;
+  for await (const chunk of stream) {
+    size += chunk.length;
+    check(size <= ANSWER_BYTES_MAX, "BAD_ANSWER", "the answer exceeds 64 MiB; ask for a smaller page");
+    chunks.push(chunk);
+  }
+  const whole = new Uint8Array(size);
+  for (const chunk of chunks.reverse()) whole.set(chunk, (size -= chunk.length));
+  return whole;
+}
+
+function refusal(status: number, body: Uint8Array): SanquanError {
+  const problem = attempt(() => parseJson<Problem>(body));
+  if (typeof problem?.code !== "string") return new SanquanError("BAD_ANSWER", `the server answered HTTP ${status}`, { status });
+  return new SanquanError(problem.code, [problem.title, problem.detail].filter(Boolean).join(" "), { status, problem });
+}
+
+/** The target exactly as fetch will send it, since the signature covers it. */
+function targetOf({ path, query = {} }: Call, node: string): string {
+  check(/^\/(?![/\\])/.test(path), "BAD_REQUEST", "a path begins with one slash, as in /v1/status");
+  const url = new URL(path, node);
+  const pairs = Object.entries(query).flatMap(([name, value]) => (value === undefined ? [] : `${name}=${encodeURIComponent(String(value))}`));
+  url.search = [url.search.slice(1), ...pairs].filter(Boolean).join("&");
+  return url.pathname + url.search;
+}
+
+async function* chunksOf(response: Response, watch: <T>(step: Promise<T>) => Promise<T>): AsyncGenerator<Uint8Array> {
+  for (const reader = response.body?.getReader(); reader; ) {
+    const { done, value } = await watch(reader.read());
+    if (done) return;
+    yield value;
+  }
+}
+
+export class Nodes {
+  readonly addresses: string[];
+  /** The node that the next call goes to. */
+  current: string;
+  private calls = 0;
+  private readonly waiting: (() => void)[] = [];
+
+  constructor(addresses: string[], private readonly fetcher: Fetch = (url, init) => fetch(url, init)) {
+    check(addresses.length > 0 && addresses.every((address) => attempt(() => /^https?:$/.test(new URL(address).protocol))), "BAD_PROFILE",
+      "list at least one node, each as https://HOST:PORT");
+    this.addresses = [...new Set(addresses.map((address) => address.replace(/\/$/, "")))];
+    this.current = this.addresses[0];
+  }
+
+  /** Moves on from a node that failed, and returns the next one. */
+  leave(node: string): string {
+    return (this.current = this.addresses[(this.addresses.indexOf(node) + 1) % this.addresses.length]);
+  }
+
+  /** One node's answer, as it arrives. */
+  async *stream(node: string, call: Call): AsyncGenerator<Uint8Array> {
+    const [method, target] = [call.body ? "POST" : "GET", targetOf(call, node)];
+    const headers = await call.headers?.(method, target);
+    const controller = new AbortController();
+    const abort = () => controller.abort();
+    const watch = <T>(step: Promise<T>): Promise<T> => {
+      const timer = setTimeout(abort, call.idleMs ?? 30_000);
+      return step.finally(() => clearTimeout(timer)).catch((cause) => {
+        if (cause instanceof SanquanError) throw cause;
+        throw new SanquanError(controller.signal.aborted ? "TIMEOUT" : "UNREACHABLE", `${node} does not answer; run \`sanquan doctor\``, { cause });
+      });
+    };
+    call.signal?.throwIfAborted();
+    call.signal?.addEventListener("abort", abort);
+    try {
+      const body = call.body as BodyInit | undefined;
+      const response = await watch(this.fetcher(node + target, { method, headers, body, redirect: "error", signal: controller.signal }));
+      if (!response.ok) throw refusal(response.status, await collect(chunksOf(response, watch)));
+      yield* chunksOf(response, watch);
+    } finally {
+      call.signal?.removeEventListener("abort", abort);
+      abort();
+    }
+  }
+
+  /** One node's whole answer. Calls queue, so that a burst does not use up the node's connections. */
+  async exchange(node: string, call: Call): Promise<Uint8Array> {
+    if (this.calls++ >= CONNECTIONS_MAX) await new Promise<void>((resolve) => this.waiting.push(resolve));
+    try {
+      return await collect(this.stream(node, call));
+    } finally {
+      this.calls--;
+      this.waiting.shift()?.();
+    }
+  }
+
+  /** The first answer of any node, for calls that change nothing. */
+  async ask(call: Call): Promise<Uint8Array> {
+    for (let round = 0; ; round++) {
+      const errors: SanquanError[] = [];
+      for (let node = this.current; errors.length < this.addresses.length; node = this.leave(node)) {
+        try {
+          return await this.exchange(node, call);
+        } catch (error) {
+          // A node that lags may not know a record or a key yet. A payer who believed its "no such transaction" would pay twice.
+          if (!(error instanceof SanquanError && (error.status === 404 || error.status === 401 || isTransient(error)))) throw error;
+          errors.push(error);
+        }
+      }
+      if (round === RATE_LIMIT_RETRIES || !errors.some(({ status }) => status === 429)) {
+        throw errors.find(({ status }) => status === 404) ?? errors.find(({ problem }) => problem) ?? errors[0];
+      }
+      await backOff(round);
+    }
+  }
+}

@@ -1,0 +1,74 @@
+// Opens the profile of the `sanquan` program (client.toml) with its pinned nodes and its keys. Node.js only.
+import { existsSync, readFileSync, statSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import { parse } from "smol-toml";
+import { Client } from "./client.js";
+import type { HashName } from "./crypto/digest.js";
+import { openKeyFile } from "./crypto/key_file.js";
+import { type Signer, walletKey } from "./crypto/signer.js";
+import { check, withCode } from "./error.js";
+import { pinnedFetch } from "./http/pinned_fetch.js";
+
+export { pinnedFetch, type PinnedNode } from "./http/pinned_fetch.js";
+
+type Profile = {
+  chain_id?: string;
+  hash?: HashName;
+  language?: "en" | "zh";
+  keys_dir?: string;
+  passphrase_file?: string;
+  nodes?: { address: string; tls_pin?: string; ca_file?: string }[];
+  organisations?: { alias: string; id: string }[];
+};
+
+type RegisteredKey = { key_id: string; valid_from_ms: string; valid_until_ms: string };
+
+function loadText(file: string): string {
+  return withCode("IO", `cannot read ${file}`, () => readFileSync(file, "utf8"));
+}
+
+function loadSecret(file: string): string {
+  const text = loadText(file);
+  check(process.platform === "win32" || (statSync(file).mode & 0o077) === 0, "KEY_FILE_MODE", `others can read ${file}; run \`chmod 600\` on it`);
+  return text;
+}
+
+/** The keys in ID.pem, ID.2.pem and so on, and the one that a wallet derives. */
+async function loadKeys(folder: string, passphraseFile: string, id: string): Promise<Signer[]> {
+  check(/^[\w-]+$/.test(id), "BAD_TEXT", `"${id}" is not an organisation's id or alias`);
+  const open = (file: string) => openKeyFile(loadSecret(file), loadSecret(passphraseFile).split("\n")[0]);
+  const keys = [];
+  for (let file = join(folder, `${id}.pem`); existsSync(file); file = join(folder, `${id}.${keys.length + 1}.pem`)) {
+    keys.push(await open(file));
+  }
+  const wallet = join(folder, "wallet.pem");
+  return existsSync(wallet) ? [...keys, await walletKey(await open(wallet), id)] : keys;
+}
+
+/** A revoked key's file stays in the folder, and its signature would make every transaction inadmissible. */
+async function keysInForce(client: Client, id: string, signers: Signer[]): Promise<Signer[]> {
+  const { keys } = await client.get<{ keys: RegisteredKey[] }>(`/v1/organisations/${id}`);
+  const now = Date.now();
+  const live = keys.filter((key) => Number(key.valid_from_ms) <= now && now < (Number(key.valid_until_ms) || Infinity));
+  return signers.filter((signer) => live.some((key) => key.key_id === signer.id));
+}
+
+/** A client for a profile's folder or file. Given an organisation's id or alias, it signs with that organisation's keys. */
+export async function openProfile(path: string, organisation?: string): Promise<Client> {
+  const file = statSync(path, { throwIfNoEntry: false })?.isDirectory() ? join(path, "client.toml") : path;
+  const beside = (name: string) => resolve(dirname(file), name);
+  const unusable = `${file} is not a client profile; \`sanquan network create\` writes one`;
+  const profile: Profile = withCode("BAD_PROFILE", unusable, () => parse(readFileSync(file, "utf8")));
+  check(profile.chain_id && Array.isArray(profile.nodes) && profile.nodes.every((node) => node.tls_pin || node.ca_file), "BAD_PROFILE", unusable);
+  const nodes = profile.nodes.map(({ address, tls_pin, ca_file }) => ({ url: `https://${address}`, pin: tls_pin, ca: ca_file && loadText(beside(ca_file)) }));
+  const chain = { id: profile.chain_id, hash: profile.hash ?? "sha256" };
+  const client = new Client({ chain, language: profile.language, nodes: nodes.map(({ url }) => url), fetch: pinnedFetch(nodes) });
+  if (organisation === undefined) return client;
+
+  const id = profile.organisations?.find(({ alias }) => alias === organisation)?.id ?? organisation;
+  const folder = beside(profile.keys_dir ?? "keys");
+  const found = await loadKeys(folder, beside(profile.passphrase_file ?? "passphrase"), id);
+  const signers = found.length > 1 ? await keysInForce(client, id, found) : found;
+  check(signers.length > 0, "NO_SIGNING_KEY", `${folder} holds no valid key of ${id}; create one with \`sanquan key new ${id}\``);
+  return client.as(id, ...signers);
+}
