@@ -1798,6 +1798,8 @@ components:
         node: {type: integer, description: "An index into `nodes`"}
         grant: {type: string}
         grant_record: {$ref: "#/components/schemas/GrantRecord"}
+        owners_basis_points: {type: integer}
+        price_min: {$ref: "#/components/schemas/Money"}
     Payment:
       type: object
       required: [kind, transaction_id, height, time_ms, payer, price]
