@@ -17,7 +17,7 @@ info:
     * Refusals are problem details (RFC 9457) with the stable codes of docs/CODES.md; titles are English or 中文 by
       Accept-Language.
     * HEAD answers as GET does, without the content.
-    * A node with `client.console_dir` also serves the files of that folder under /console/, and its index.html at /.
+    * A node also serves the installed web console, or the folder `client.console_dir`, under /console/, and its index.html at /.
     * Lists have a cursor: pass `next_cursor` back as `cursor` until it is absent.
     * Public reads need no account and are rate-limited per address (an IPv6 address: its /64): each takes one token of a
       budget of 1,000 that refills by 200 a second. What a request takes is charged too, to members with a budget of their

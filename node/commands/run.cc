@@ -14,6 +14,7 @@
 #include <string>
 #include <thread>
 
+#include "ledger/console/console_files.h"
 #include "ledger/crypto/key_store.h"
 #include "node/base/log.h"
 #include "node/commands/command.h"
@@ -87,7 +88,8 @@ Result<std::unique_ptr<Gateway>> start_gateway(const NodeConfig& config, std::si
     if (!config.client.client_ca.empty()) {
         SANQUAN_TRY_ASSIGN(gateway.client_ca_pem, read_text(config.client.client_ca));
     }
-    gateway.console_dir = config.client.console_dir;
+    gateway.console_dir =
+        config.client.console_dir.empty() ? installed_console() : config.client.console_dir;
     gateway.index_dir = config.data_dir / "index";
     gateway.limits.connections_max = connections;
     auto started = Gateway::start(std::move(gateway), service);
