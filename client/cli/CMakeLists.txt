@@ -31,5 +31,5 @@ sanquan_library(
   SOURCES ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc
           ${CMAKE_CURRENT_BINARY_DIR}/embedded_migrations.cc
   DEPENDS sanquan_client
-  PRIVATE_DEPENDS CLI11::CLI11 CURL::libcurl OpenSSL::Crypto PkgConfig::SPREADSHEETS PkgConfig::LIBPQ Threads::Threads)
+  PRIVATE_DEPENDS sanquan_console_files CLI11::CLI11 CURL::libcurl OpenSSL::Crypto PkgConfig::SPREADSHEETS PkgConfig::LIBPQ Threads::Threads)
 sanquan_program(sanquan SOURCES main.cc DEPENDS sanquan_cli)

@@ -1,6 +1,6 @@
 # Real processes; each case makes its own networks on free loopback ports. Two processors: one case at a time.
 foreach(case agree kill_loop restart_all late_audit quorum_lost abstaining idle snapshot walk rules_upgrade guarantees alerts
-             usage bad_config bad_keys bad_directory wrong_network torn_and_flipped altered_state queries
+             usage bad_config bad_keys bad_directory wrong_network torn_and_flipped altered_state queries console cover_sheet
              disk_full read_only clock_skew clocks_corrected split_in_half split_off_one import_trades journal desk guides reports mirror
              hostile_peers hostile_clients api_contract printed_examples notation start_script four_organisations fifth_validator quick_start validators_change lost_logs)
   add_test(NAME e2e_${case}

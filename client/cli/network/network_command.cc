@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/json/array.hpp>
 
+#include "client/cli/network/console_command.h"
 #include "client/cli/network/network_files.h"
 #include "client/cli/network/node_process.h"
 #include "client/cli/queries/node_status.h"
@@ -136,7 +137,11 @@ Status start(Context& context, const fs::path& directory, std::chrono::seconds d
         directory, profile, only, deadline, [&](std::size_t answering, std::size_t expected) {
             progress.update(std::to_string(answering) + "/" + std::to_string(expected));
         }));
-    return only.empty() ? show_network(context, directory, /*judge_all=*/false) : Status();
+    if (only.empty()) {
+        SANQUAN_TRY(show_network(context, directory, /*judge_all=*/false));
+        show_console_address(context, directory, profile);
+    }
+    return {};
 }
 
 Status stop(Context& context, const fs::path& directory, std::chrono::seconds deadline,
@@ -274,6 +279,7 @@ void add_network_commands(CLI::App& app, Context& context) {
     on_call(status, context, [&context, status_flags] {
         return show_network(context, status_flags->directory, /*judge_all=*/true);
     });
+    add_console_command(app, context);
 }
 
 }  // namespace sanquan::cli

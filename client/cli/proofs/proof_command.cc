@@ -6,6 +6,7 @@
 #include <functional>
 #include <iostream>
 
+#include "client/cli/proofs/cover_sheet.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/write_file.h"
@@ -26,6 +27,7 @@ struct ProveFlags {
     std::string at;
     std::string as;
     std::string out;
+    bool html = false;
 };
 
 // Says what was written and how a stranger checks it.
@@ -73,12 +75,26 @@ Answers is_of_key(const std::string& key, const std::string& at) {
     };
 }
 
+std::string state_target(const std::string& key, const std::string& at) {
+    return "/v1/proofs/state?key=" + client::percent_encode(key) + (at.empty() ? "" : "&at=" + at);
+}
+
 Status prove(Context& context, const ProveFlags& flags, const std::string& target,
              const Answers& answers) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
-    SANQUAN_TRY_ASSIGN(const Bytes file, ledger.get_file(target));
-    SANQUAN_TRY(check_answer(*profile, file, answers));
+    const auto fetch = [&](const std::string& path, const Answers& wanted) -> Result<Enclosure> {
+        SANQUAN_TRY_ASSIGN(Bytes voucher, ledger.get_file(path));
+        SANQUAN_TRY_ASSIGN(VerifiedFact fact, check_answer(*profile, voucher, wanted));
+        return Enclosure{std::move(voucher), std::move(fact)};
+    };
+    const auto fetch_record = [&](const std::string& key) {
+        return fetch(state_target(key, ""), is_of_key(key, ""));
+    };
+    SANQUAN_TRY_ASSIGN(const Enclosure subject, fetch(target, answers));
+    const Bytes file =
+        flags.html ? make_cover_sheet(context, gather_enclosures(context, subject, fetch_record))
+                   : subject.voucher;
     SANQUAN_TRY(replace_file(flags.out, file));
     return tell(context, flags.out, file.size(), flags.out);
 }
@@ -90,10 +106,6 @@ Status prove_trust(Context& context, const ProveFlags& flags) {
     SANQUAN_TRY(verify_trust(profile->chain.id, file));
     SANQUAN_TRY(replace_file(flags.out, file));
     return tell(context, flags.out, file.size(), flags.out);
-}
-
-std::string state_target(const std::string& key, const std::string& at) {
-    return "/v1/proofs/state?key=" + client::percent_encode(key) + (at.empty() ? "" : "&at=" + at);
 }
 
 // The height before the head: the newest whose state can be proven.
@@ -215,6 +227,13 @@ CLI::App* add_prover(CLI::App& prove_app, const Context& context, const char* na
     return command;
 }
 
+void add_html_flag(CLI::App& command, const Context& context, ProveFlags& flags) {
+    command.add_flag("--html", flags.html,
+                     context.say("Write a readable cover sheet that encloses the voucher, and "
+                                 "vouchers for its order, parties and dataset",
+                                 "输出可阅读的网页封面，内含该凭证及相关订单、机构和数据集的凭证"));
+}
+
 void add_receipt_proof(CLI::App& prover, Context& context) {
     const auto receipt = std::make_shared<ProveFlags>();
     auto* command = add_prover(
@@ -222,8 +241,11 @@ void add_receipt_proof(CLI::App& prover, Context& context) {
         context.say("Prove that a receipt is on the ledger", "证明回执已记入账本"), receipt);
     command->add_option("id", receipt->first, context.say("Transaction id", "提交编号"))
         ->required();
+    add_html_flag(*command, context, *receipt);
     command->footer(
-        example_footer(context, "sanquan prove receipt 3fa9… --as data-exchange -o sale.voucher"));
+        example_footer(context,
+                       "sanquan prove receipt 3fa9… --as data-exchange -o sale.voucher\n"
+                       "  sanquan prove receipt 3fa9… --as data-exchange --html -o sale.html"));
     on_call(command, context, [&context, receipt] {
         return prove(context, *receipt, "/v1/proofs/receipt/" + receipt->first,
                      is_receipt_of(receipt->first));
@@ -242,6 +264,7 @@ void add_state_proof(CLI::App& prover, Context& context) {
                      context.say("State key, such as asset/530000S0100000001S",
                                  "状态键，如 asset/530000S0100000001S"))
         ->required();
+    add_html_flag(*command, context, *state);
     command->add_option("--at", state->at, context.say("Height", "高度"));
     command->footer(
         example_footer(context,
@@ -266,6 +289,7 @@ void add_rights_proof(CLI::App& prover, Context& context) {
         context.say("Organisation (alias or id); omit it to write every holder's records to the "
                     "--out folder, one per file",
                     "机构（别名或编号）；省略则为全部机构，每条记录一个文件，写入 --out 目录"));
+    add_html_flag(*command, context, *rights);
     command->add_option("--at", rights->at, context.say("Height", "高度"));
     command->footer(example_footer(
         context,
@@ -274,6 +298,12 @@ void add_rights_proof(CLI::App& prover, Context& context) {
         "  sanquan prove rights 530000S0100000001S --at 120 --as regulator -o rights-120\n"
         "  sanquan verify rights-120/*.voucher"));
     on_call(command, context, [&context, rights]() -> Status {
+        if (rights->holder.empty() && rights->html) {
+            return fail(
+                Code::kBadRequest,
+                context.say("--html needs a holder: sanquan prove rights ASSET HOLDER --html",
+                            "--html 须指定持有方：sanquan prove rights ASSET HOLDER --html"));
+        }
         if (rights->holder.empty()) {
             return prove_all_rights(context, *rights);
         }

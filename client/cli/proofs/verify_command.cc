@@ -4,8 +4,10 @@
 #include <array>
 #include <boost/json/array.hpp>
 #include <charconv>
+#include <iostream>
 
 #include "client/cli/network/code_lists.h"
+#include "client/cli/proofs/cover_sheet.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/reader.h"
@@ -387,8 +389,8 @@ Status verify_trust_file(Context& context, const Trusted& trusted, const std::st
     return {};
 }
 
-Status verify_one(Context& context, const Trusted& trusted, const std::string& file, bool only) {
-    SANQUAN_TRY_ASSIGN(const Bytes voucher, read_whole_file(file, kVoucherBytesMax));
+Status verify_one(Context& context, const Trusted& trusted, const std::string& file,
+                  const Bytes& voucher, bool only) {
     const auto fact = trusted.anchor ? verify_voucher(*trusted.anchor, trusted.checkpoint, voucher)
                                      : verify_voucher(trusted.genesis, voucher);
     // Of several files each says the whole fact: what is proved, and of which kind of chain.
@@ -414,10 +416,30 @@ Status verify_one(Context& context, const Trusted& trusted, const std::string& f
     return {};
 }
 
+Status verify_cover_sheet(Context& context, const Trusted& trusted, const std::string& file,
+                          const Bytes& page) {
+    const auto vouchers = enclosed_vouchers(page);
+    if (!vouchers) {
+        report(context, refuse_file(context, trusted, file, page, vouchers.error()).value());
+        context.exit = ExitCode::kRefused;
+        return {};
+    }
+    std::cerr << context.say(
+        "Only the enclosed vouchers are checked, not the text of the cover sheet.\n",
+        "仅验证文件内的凭证，封面上的文字不在验证范围内。\n");
+    for (const Bytes& voucher : *vouchers) {
+        SANQUAN_TRY(verify_one(context, trusted, file, voucher, /*only=*/false));
+    }
+    return {};
+}
+
 Status verify_files(Context& context, const VerifyFlags& flags) {
     SANQUAN_TRY_ASSIGN(const Trusted trusted, read_trusted(context, flags));
     for (const auto& file : flags.files) {
-        SANQUAN_TRY(verify_one(context, trusted, file, flags.files.size() == 1));
+        SANQUAN_TRY_ASSIGN(const Bytes content, read_whole_file(file, kVoucherBytesMax));
+        SANQUAN_TRY(is_cover_sheet(content)
+                        ? verify_cover_sheet(context, trusted, file, content)
+                        : verify_one(context, trusted, file, content, flags.files.size() == 1));
     }
     return {};
 }
@@ -431,7 +453,8 @@ void add_verify_command(CLI::App& app, Context& context) {
                               "离线验证凭证：无需节点和网络"));
     verifier
         ->add_option("file", flags->files,
-                     context.say("Voucher, checkpoint or trust files", "凭证、检查点或信任文件"))
+                     context.say("Vouchers, cover sheets, checkpoints or trust files",
+                                 "凭证、凭证封面、检查点或信任文件"))
         ->required();
     auto* genesis =
         verifier->add_option("--genesis-digest", flags->genesis,

@@ -1,0 +1,35 @@
+// Cover sheets: HTML pages that carry vouchers to a reader who has only a browser.
+//
+// Anybody can edit such a page, so it has no script and never claims to be verified. Verifiers read only its
+// data-voucher="BASE64" attributes. The first is the subject, and the others prove the orders, names and titles behind its ids.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "client/cli/shell/command.h"
+#include "ledger/proof/voucher.h"
+
+namespace sanquan::cli {
+
+struct Enclosure {
+    Bytes voucher;
+    VerifiedFact fact;
+};
+
+// `subject`, followed by the records that it refers to. Reports on standard error what it has to leave out.
+std::vector<Enclosure> gather_enclosures(
+    const Context& context, Enclosure subject,
+    const std::function<Result<Enclosure>(const std::string& key)>& fetch);
+
+// The page, in the context's language and zone.
+std::string make_cover_sheet(const Context& context, const std::vector<Enclosure>& enclosures);
+
+// Whether a file is HTML, which no voucher is.
+bool is_cover_sheet(ByteView file);
+
+// The vouchers in a page, still unverified; kBadEncoding when one is damaged or there is none, kTooLong.
+Result<std::vector<Bytes>> enclosed_vouchers(ByteView page);
+
+}  // namespace sanquan::cli
