@@ -13,6 +13,9 @@ add_subdirectory(released)
 add_subdirectory(e2e)
 add_subdirectory(generated)
 add_subdirectory(demo)
+if(SANQUAN_CONSOLE)
+  add_subdirectory(web)
+endif()
 
 # What tsan has something to say about.
 add_custom_target(threaded_tests DEPENDS node_network_test node_divergence_test node_epoch_test node_restart_test unit_client_test unit_crypto_test

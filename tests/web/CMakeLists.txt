@@ -1,0 +1,18 @@
+# sanquan_web_test(NAME PACKAGE COMMAND...): runs in client/PACKAGE against this build's programs and console.
+function(sanquan_web_test name package)
+  add_test(NAME web_${name} COMMAND ${ARGN} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/client/${package})
+  set_tests_properties(web_${name} PROPERTIES LABELS "e2e;web" TIMEOUT 300 PROCESSORS 2 ENVIRONMENT
+    "PYTHONDONTWRITEBYTECODE=1;SANQUAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SANQUAN_CONSOLE_DIR=${SANQUAN_CONSOLE_DIR}"
+    ENVIRONMENT_MODIFICATION SANQUAN_PROFILE=unset:)
+endfunction()
+
+sanquan_web_test(client typescript python3 test/run.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+
+file(GLOB page_tests CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/client/console/tests/*.test.mjs)
+foreach(file ${page_tests})
+  get_filename_component(name ${file} NAME_WE)
+  sanquan_web_test(${name} console node --test ${file})
+  if(NOT name MATCHES "^(verify|views|desk)$")
+    set_property(TEST web_${name} APPEND PROPERTY LABELS long)
+  endif()
+endforeach()
