@@ -13,7 +13,7 @@ import subprocess
 import sys
 import time
 
-from . import chapters, progress, real_data, summary, yunnan
+from . import chapters, console, progress, real_data, summary, yunnan
 from .network import CommandFailed, Network
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
@@ -176,6 +176,8 @@ def main():
     if code == 0:
         summary.write(os.path.join(out, "summary.json"), figures)
         summary.show(figures, stage, shown(out), shown(os.path.join(binaries, "sanquan")), bool(options.keep))
+        if options.keep and (address := console.start(network.sanquan, network.directory)):
+            progress.SCREEN.print(f"\nOpen the console 打开控制台: {address}")
     return code
 
 

@@ -13,6 +13,8 @@ import tempfile
 import threading
 import time
 
+from . import console
+
 
 class CommandFailed(RuntimeError):
     """A command ended with an exit code that the story did not expect."""
@@ -109,6 +111,7 @@ class Network:
 
     def stop(self):
         """Ends every node of this network, also one whose process id was not yet written down."""
+        console.stop(self.directory)
         if os.path.exists(self.sanquan) and os.path.exists(os.path.join(self.directory, "client.toml")):
             self.raw("network", "stop", "--dir", self.directory, check=False, profile=False, own_group=True)
         for pid in self.leftovers():

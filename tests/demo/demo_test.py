@@ -6,9 +6,11 @@ interrupt  sends SIGINT while the network runs, and while it takes transactions 
            process may stay behind, also when whoever read the output is gone (`./demo | tee log`).
 """
 
+import http.client
 import json
 import os
 import pathlib
+import re
 import signal
 import subprocess
 import sys
@@ -64,9 +66,11 @@ def story(build, out):
     print(text)
     assert done.returncode == 0, done.returncode
     try_next(text)
+    assert console_answers(text) == pathlib.Path(build, "share/sanquan/console/index.html").exists()
     assert five_nodes_run(out), processes_under(out)
     subprocess.run(command(build, out, "--stop", "1"), cwd=ROOT, check=True)
     assert not processes_under(out), processes_under(out)
+    assert not console_answers(text)
     figures = json.loads((pathlib.Path(out) / "summary.json").read_text())
     wrong = {name: figures.get(name) for name, value in EXACT.items() if figures.get(name) != value}
     assert not wrong, f"expected {EXACT}, found {wrong}"
@@ -100,6 +104,21 @@ def try_next(told):
         done = subprocess.run(line, shell=True, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
                               check=False)
         assert done.returncode == 0 and done.stdout, (line, done.stdout)
+
+
+def console_answers(told):
+    """Whether the address that the demo printed serves a page."""
+    address = re.search(r"http://(127\.0\.0\.1:\d+)/", told)
+    if not address:
+        return False
+    connection = http.client.HTTPConnection(address[1], timeout=DEADLINE_SECONDS)
+    try:
+        connection.request("GET", "/")
+        return connection.getresponse().status == 200
+    except ConnectionError:
+        return False
+    finally:
+        connection.close()
 
 
 def five_nodes_run(out):
