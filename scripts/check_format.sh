@@ -28,7 +28,7 @@ cd "$root"
 if [[ -e .git ]]; then
     mapfile -t files < <(git ls-files -co --exclude-standard -- '*.h' '*.cc' | sort -u)
 else
-    mapfile -t files < <(find . -name build -prune -o \( -name '*.h' -o -name '*.cc' \) -print | sort)
+    mapfile -t files < <(find . \( -name build -o -name node_modules \) -prune -o \( -name '*.h' -o -name '*.cc' \) -print | sort)
 fi
 existing=()
 for file in "${files[@]}"; do

@@ -5,20 +5,22 @@ A file is new unless scripts/lint/exempt.txt lists it.
 """
 
 import argparse
+import json
 import os
 import re
 import sys
+import tempfile
 from collections.abc import Callable
 from pathlib import Path
 
 from gate_lib import CPP, finish, parse_root, read, tree_files
 from lint.tidy import Tidy
-from lint.tools import HERE, complaints, node_modules, python_programs
+from lint.tools import HERE, complaints, node_modules, python_programs, workspace_modules
 
 EXEMPT = "scripts/lint/exempt.txt"
 PYTHON = (".py", ".pyi")
-JAVASCRIPT = (".js", ".mjs", ".cjs", ".ts", ".mts", ".cts")
-UNTYPED = re.compile(r"(^|/)tests/|eslint\.config\.cjs$")
+JAVASCRIPT = (".js", ".mjs", ".cjs", ".ts", ".mts", ".cts", ".vue")
+UNTYPED = re.compile(r"(^|/)tests?/|eslint\.config\.cjs$")
 
 Tool = Callable[[argparse.Namespace, list[str]], list[str]]
 
@@ -50,7 +52,27 @@ def eslint(options: argparse.Namespace, names: list[str]) -> list[str]:
                       options.root, NODE_PATH=str(modules))
 
 
+def package_types(package: Path, files: list[Path]) -> list[str]:
+    """Checks files of the npm workspace with their package's settings, even those that its tsconfig.json leaves out."""
+    modules = workspace_modules()
+    strict = dict.fromkeys(("noEmit", "strict", "allowJs", "checkJs"), True)
+    with tempfile.NamedTemporaryFile("w", suffix=".json", dir=modules) as project:
+        json.dump({"extends": f"{package}/tsconfig.json", "files": [str(file) for file in files],
+                   "compilerOptions": {**strict, "rootDir": str(package.parent)}}, project)
+        project.flush()
+        return complaints([f"{modules}/.bin/vue-tsc", "--project", project.name], package.parents[1])
+
+
 def tsc(options: argparse.Namespace, names: list[str]) -> list[str]:
+    findings = []
+    for settings in sorted(options.root.glob("client/*/tsconfig.json")):
+        if files := [options.root / name for name in names if (options.root / name).is_relative_to(settings.parent)]:
+            findings += package_types(settings.parent, files)
+            names = [name for name in names if options.root / name not in files]
+    return findings + (loose_types(options, names) if names else [])
+
+
+def loose_types(options: argparse.Namespace, names: list[str]) -> list[str]:
     modules = node_modules()
     return complaints([f"{modules}/.bin/tsc", "--noEmit", "--strict", "--allowJs", "--checkJs", "--skipLibCheck",
                        "--target", "es2022", "--module", "preserve", "--typeRoots", f"{modules}/@types", "--types", "node",

@@ -20,7 +20,7 @@ while IFS= read -r file; do
 done < <(if [[ -e .git ]]; then
     git ls-files -co --exclude-standard | grep -vE '\.(cc|h|md|py|json|csv|proto|def|txt|table)$'
 else
-    find . -name build -prune -o -type f ! -name '*.cc' ! -name '*.h' ! -name '*.md' -print
+    find . \( -name build -o -name node_modules \) -prune -o -type f ! -name '*.cc' ! -name '*.h' ! -name '*.md' -print
 fi | sort -u)
 if ! shellcheck -x -S info "${scripts[@]}"; then
     echo "shell: RED"

@@ -12,7 +12,7 @@ import subprocess
 import sys
 
 CPP = (".h", ".cc")
-SKIPPED_FOLDERS = {"build", ".git", ".cache", "__pycache__"}
+SKIPPED_FOLDERS = {"build", ".git", ".cache", "__pycache__", "node_modules", "dist"}
 
 
 def parse_root(description, extra=None):

@@ -1,6 +1,7 @@
 """Installs the pinned linters on first use, into a cache that all checkouts of a user share, and runs programs."""
 
 import fcntl
+import functools
 import hashlib
 import os
 import shutil
@@ -53,3 +54,13 @@ def node_modules() -> Path:
     return install("ESLint and TypeScript", ["package.json", "package-lock.json"], [
         ["npm", "ci", "--include=dev", "--ignore-scripts", "--no-audit", "--no-fund"],
     ]) / "node_modules"
+
+
+@functools.cache
+def workspace_modules() -> Path:
+    """The folder that holds the packages of the npm workspace. Its generated sources are brought up to date too."""
+    workspace = HERE.parents[1] / "client"
+    for command in ([f"{HERE.parent}/install_npm_deps.sh"], ["npm", "run", "generate", "--workspace", "typescript"]):
+        if output := complaints(command, workspace):
+            sys.exit(output[0])
+    return workspace / "node_modules"

@@ -61,7 +61,8 @@ class Lint(unittest.TestCase):
     def test_eslint(self):
         self.write("tests/a.js", "missing();\n")
         self.write("client/b.ts", "export const x: any = 1;\n")
-        self.lint("eslint", finds=["tests/a.js", "no-undef", "client/b.ts", "no-explicit-any"])
+        self.write("client/BadPage.vue", '<template><p v-html="title" /></template>\n')
+        self.lint("eslint", finds=["tests/a.js", "no-undef", "client/b.ts", "no-explicit-any", "vue/no-v-html"])
 
     def test_tsc(self):
         self.write("client/a.js", "document.title = 1;\n")
@@ -70,6 +71,12 @@ class Lint(unittest.TestCase):
         self.write("tests/free.js", "document.title = 1;\n")
         output = self.lint("tsc", finds=["client/a.js(1", "TS2322", "client/b.ts(1", "TS7006"])
         self.assertEqual(output.count("error TS"), 2, output)
+
+    def test_tsc_reads_all_files_of_a_workspace_package(self):
+        self.write("client/web/tsconfig.json", '{"include": ["src"], "compilerOptions": {"types": [], "lib": ["es5"]}}')
+        self.write("client/web/src/BadPage.vue", '<script setup lang="ts">\nconst x: number = "";\n</script>\n')
+        self.write("client/web/left-out.mjs", "export const f = (x) => x;\n")
+        self.lint("tsc", finds=["BadPage.vue(2", "TS2322", "left-out.mjs(1", "TS7006"])
 
     def test_tidy_reads_sources_tests_and_lone_headers(self):
         self.write("node/a.cc", "int f() { int* p = nullptr; return *p; }\n")
