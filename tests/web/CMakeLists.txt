@@ -6,7 +6,9 @@ function(sanquan_web_test name package)
     ENVIRONMENT_MODIFICATION SANQUAN_PROFILE=unset:)
 endfunction()
 
-sanquan_web_test(client typescript python3 test/run.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+sanquan_web_test(client typescript npm test)
+sanquan_web_test(client_long typescript npm test -- --long)
+set_tests_properties(web_client_long PROPERTIES LABELS "e2e;web;long" TIMEOUT 1800)
 
 file(GLOB page_tests CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/client/console/tests/*.test.mjs)
 foreach(file ${page_tests})
