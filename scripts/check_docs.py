@@ -17,6 +17,7 @@ import re
 from gate_lib import finish, line_of, parse_root, read, tree_files
 
 SOURCES = (".h", ".cc", ".def", ".proto", ".sql", ".py", ".sh", ".cmake", "CMakeLists.txt", "CMakePresets.json", ".json",
+           ".ts", ".mjs", ".vue", ".java",
            ".toml", ".yaml", ".table", ".txt", "check", "demo", "run", ".js", ".html")
 TOP = ("ledger/", "consensus/", "contracts/", "node/", "client/", "tests/", "network-config/", "docs/", "scripts/",
        "cmake/", ".ci/")
