@@ -1,0 +1,76 @@
+"""Goal: the built package works against real nodes, and judges signatures and vouchers as they do.
+
+Method: we start a network and run the *.test.mjs files against it. With --long, we change every byte of its
+vouchers, add a network with SM3 and four validators, and put the cases of tests/vectors to the package.
+"""
+
+import json
+import os
+import subprocess
+import sys
+import unittest
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+ROOT = HERE.parents[2]
+sys.path[:0] = [str(ROOT), str(ROOT / "tests/e2e")]
+
+from guarantees.play import Play  # noqa: E402
+from network import Network  # noqa: E402
+
+from tests.vectors import ecdsa_test, ed25519_test  # noqa: E402
+
+BIN = Path(os.environ.get("SANQUAN_BIN", ROOT / "build/dev/bin")).resolve()
+LONG = "--long" in sys.argv
+long_only = unittest.skipUnless(LONG, "needs --long")
+
+
+def run(name, **settings):
+    env = {**os.environ, "SANQUAN_BIN": str(BIN), "SANQUAN_LONG": "1" if LONG else "", **settings}
+    subprocess.run(["node", HERE / f"{name}.test.mjs"], env=env, check=True, timeout=900)
+
+
+def run_on_network(validators, hashes, **settings):
+    with Network(BIN, validators, "demo", hashes) as network:
+        network.start()
+        network.cli("key", "new", "X-P256", "--algorithm", "ecdsa-p256")
+        network.cli("key", "new", "X-SM2", "--algorithm", "sm2")
+        run("network", SANQUAN_PROFILE=str(network.root), SANQUAN_MEMBER=Play(network).member("buyer", 100), **settings)
+
+
+class Package(unittest.TestCase):
+    def test_faults(self):
+        run("faults")
+
+    def test_forgeries(self):
+        run("forgeries")
+
+    def test_network(self):
+        run_on_network(1, "sha256")
+
+    @long_only
+    def test_sm3_network(self):
+        run_on_network(4, "sm3", SANQUAN_LONG="")
+
+
+class AskThePackage:
+    def expect(self, op, cases):
+        # Signatures on the ledger are always DER.
+        cases = [case for case in cases if case[0].get("form") != "p1363"]
+        questions = json.dumps([question for question, _ in cases], default=bytes.hex)
+        answers = json.loads(subprocess.check_output(["node", HERE / "vectors.mjs", op], input=questions.encode()))
+        self.assertEqual([case for case, answer in zip(cases, answers, strict=True) if case[1] != answer], [])
+
+
+@long_only
+class Ed25519(AskThePackage, ed25519_test.Rule):
+    pass
+
+
+@long_only
+class Ecdsa(AskThePackage, ecdsa_test.Ecdsa):
+    pass
+
+
+if __name__ == "__main__":
+    unittest.main(argv=[word for word in sys.argv if word != "--long"], warnings="ignore")
