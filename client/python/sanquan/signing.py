@@ -1,0 +1,66 @@
+"""What signing needs to know from the ledger: which of our keys are in force, and the time."""
+
+import asyncio
+import time
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+
+from .errors import SanquanError
+from .keys import Signer
+from .profile import Profile
+from .transport import Request, Transport, parse_json
+from .units import from_now
+
+_REFRESH_SECONDS = 60
+
+
+class LedgerClock:
+    """Our own clock, or the last block's time if that is later."""
+
+    def __init__(self, transport: Transport) -> None:
+        self._transport = transport
+        self._lock = asyncio.Lock()
+        self._block_ms = 0
+        self._stale_at = 0.0
+
+    async def now_ms(self) -> int:
+        async with self._lock:
+            if time.monotonic() >= self._stale_at:
+                self._block_ms = await self._load_block_ms()
+                self._stale_at = time.monotonic() + _REFRESH_SECONDS
+        return max(from_now(), self._block_ms)
+
+    async def _load_block_ms(self) -> int:
+        # SECURITY: a time ahead of our clock needs the word of f + 1 nodes. One liar could otherwise obtain a transaction
+        # that is refused today, and send it once it is valid, after its signer has paid again.
+        nodes, times = self._transport.nodes, []
+        for node in nodes:
+            with suppress(SanquanError, KeyError, TypeError, ValueError):
+                times.append(int(parse_json(await self._transport.ask(node, Request("/v1/status"), 1))["time_ms"]))
+                if min(times) <= from_now() or len(times) >= (len(nodes) + 2) // 3:
+                    return min(times)
+        return 0
+
+
+class KeyRing:
+    """The signers of each organisation: those that the caller gave, otherwise the profile's keys."""
+
+    def __init__(self, profile: Profile, given: Mapping[str, Sequence[Signer]], transport: Transport, clock: LedgerClock) -> None:
+        self._profile, self._transport, self._clock = profile, transport, clock
+        self._lock = asyncio.Lock()
+        self._signers = {profile.organisation_id(name): signers for name, signers in given.items() if signers}
+
+    async def signers(self, organisation: str) -> Sequence[Signer]:
+        if organisation not in self._signers:
+            async with self._lock:
+                if organisation not in self._signers:
+                    held = await asyncio.to_thread(self._profile.load_keys, organisation)  # decryption is slow on purpose
+                    self._signers[organisation] = held if len(held) == 1 else await self._in_force(organisation, held)
+        return self._signers[organisation]
+
+    async def _in_force(self, organisation: str, held: Sequence[Signer]) -> Sequence[Signer]:
+        """One signature by a revoked or unregistered key would make a transaction inadmissible."""
+        entry = parse_json(await self._transport.request(Request(f"/v1/organisations/{organisation}")))
+        now = await self._clock.now_ms()
+        live = {key["key_id"] for key in entry["keys"] if int(key["valid_from_ms"]) <= now and not 0 < int(key["valid_until_ms"]) <= now}
+        return [key for key in held if key.public_key.id in live] or held[:1]

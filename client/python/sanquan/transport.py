@@ -1,0 +1,183 @@
+"""HTTPS to the nodes of a profile: pinning, request signatures, bounded answers, retries and failover."""
+
+import asyncio
+import json
+import random
+import ssl
+import time
+from collections.abc import AsyncIterator, Mapping
+from contextlib import asynccontextmanager
+from dataclasses import dataclass
+from datetime import date, datetime
+from urllib.parse import quote, urlencode
+
+import aiohttp
+from cryptography import x509
+from yarl import URL
+
+from .chain import sha256
+from .codec import Json
+from .errors import SanquanError, require
+from .keys import Signer
+from .profile import Node, Profile
+from .signatures import tls_pin
+from .units import from_now
+
+ANSWER_BYTES_MAX = 64 << 20
+CONNECTIONS_MAX = 256
+_CONNECT_SECONDS = 3
+_SILENCE_SECONDS = 45  # an idle event stream sends a comment every 15 s
+
+
+def parse_json(data: bytes) -> Json:
+    try:
+        document = json.loads(data)
+    except (ValueError, RecursionError):
+        document = None
+    if not isinstance(document, dict):
+        raise SanquanError("BAD_ANSWER", "the response is not a JSON object")
+    return document
+
+
+def target_of(path: str, query: Mapping[str, object]) -> str:
+    def text(value: object) -> str:
+        if isinstance(value, datetime):
+            return value.astimezone(value.tzinfo).isoformat(timespec="milliseconds")
+        if isinstance(value, date):
+            return value.isoformat()
+        return ",".join(map(str, value)) if isinstance(value, list | tuple) else str(value)
+
+    require(path.startswith("/"), "BAD_REQUEST", "a path starts with a slash, such as /v1/status")
+    encoded = urlencode({name.rstrip("_"): text(value) for name, value in query.items() if value is not None}, quote_via=quote)
+    return quote(path, safe="/:?&=%,") + (encoded and ("&" if "?" in path else "?") + encoded)
+
+
+def is_transient(error: SanquanError) -> bool:
+    """Whether the same node may answer otherwise in a moment."""
+    return error.code in ("UNREACHABLE", "TIMEOUT", "NOT_SEALED") or (
+        error.status in (429, 502, 503, 504) and error.code != "HISTORY_PRUNED")
+
+
+def is_node_specific(error: SanquanError) -> bool:
+    """Whether another node may answer otherwise. A lagging node's 404 must not pass for "no such transaction"."""
+    return is_transient(error) or error.status == 404 or error.code in ("WRONG_SERVER", "HISTORY_PRUNED", "BAD_ANSWER")
+
+
+@dataclass
+class Request:
+    target: str
+    body: bytes = b""
+    content_type: str = "application/json"
+    signer: Signer | None = None
+    in_doubt: bool = False  # set once a node may have acted on it without saying so
+
+
+class _KeyPin(aiohttp.Fingerprint):
+    """Pins the key rather than the certificate, which may be renewed. aiohttp checks it before sending anything."""
+
+    def check(self, transport: asyncio.Transport) -> None:
+        certificate = transport.get_extra_info("ssl_object").getpeercert(binary_form=True)
+        found = tls_pin(x509.load_der_x509_certificate(certificate).public_key())
+        if found != self.fingerprint:
+            raise aiohttp.ServerFingerprintMismatch(self.fingerprint, found, *transport.get_extra_info("peername")[:2])
+
+
+async def _read(response: aiohttp.ClientResponse) -> bytes:
+    body = bytearray()
+    async for chunk in response.content.iter_any():
+        require(len(body) + len(chunk) <= ANSWER_BYTES_MAX, "BAD_ANSWER", "the response is longer than 64 MiB")
+        body += chunk
+    return bytes(body)
+
+
+async def _problem(response: aiohttp.ClientResponse) -> SanquanError:
+    try:
+        problem = parse_json(await _read(response))
+        return SanquanError(str(problem["code"]), f"{problem['title']} {problem['detail']}".strip(), response.status)
+    except (SanquanError, KeyError):
+        return SanquanError("BAD_ANSWER", f"HTTP {response.status}", response.status)
+
+
+class Transport:
+    """Belongs to one event loop."""
+
+    def __init__(self, profile: Profile, timeout: float) -> None:
+        require(profile.nodes, "BAD_PROFILE", "the profile lists no nodes")
+        self.timeout = timeout
+        self.nodes = [node for node in profile.nodes if node.role != "audit"] or list(profile.nodes)
+        self._profile = profile
+        self._tls: dict[Node, _KeyPin | ssl.SSLContext] = {
+            node: _KeyPin(bytes.fromhex(node.tls_pin)) if node.tls_pin else ssl.create_default_context(cafile=node.ca_file)
+            for node in self.nodes}
+        self._session: aiohttp.ClientSession | None = None
+
+    async def close(self) -> None:
+        if self._session:
+            await self._session.close()
+            self._session = None
+
+    def demote(self, node: Node) -> None:
+        self.nodes = [*(other for other in self.nodes if other is not node), node]
+
+    async def request(self, request: Request) -> bytes:
+        """Tries the nodes in turn, and again with growing pauses, until one answers or `timeout` has passed."""
+        deadline, pause = time.monotonic() + self.timeout, 0.02
+        while True:
+            errors: list[SanquanError] = []
+            for node in self.nodes:
+                # A silent node gets half of the time, so that the next one still has a chance.
+                seconds = max(deadline - time.monotonic(), 0.1) / min(len(self.nodes) - len(errors), 2)
+                try:
+                    return await self.ask(node, request, seconds)
+                except SanquanError as error:
+                    if not is_node_specific(error):
+                        raise
+                    errors.append(error)
+                    if error.status not in (404, 409):
+                        self.demote(node)
+            # An answer says more than silence, and "not yet" more than "not here".
+            best = max(errors, key=lambda error: (error.status is not None, is_transient(error)))
+            if not is_transient(best) or time.monotonic() + pause >= deadline:
+                raise best
+            await asyncio.sleep(random.uniform(pause / 2, pause))
+            pause = min(2 * pause, 1)
+
+    async def ask(self, node: Node, request: Request, seconds: float) -> bytes:
+        async with self.open(node, request, seconds) as response:
+            return await _read(response)
+
+    @asynccontextmanager
+    async def open(self, node: Node, request: Request, seconds: float | None) -> AsyncIterator[aiohttp.ClientResponse]:
+        """A successful response. Every failure, even while the caller reads it, becomes a SanquanError."""
+        if self._session is None:
+            self._session = aiohttp.ClientSession(connector=aiohttp.TCPConnector(limit=CONNECTIONS_MAX), auto_decompress=False,
+                                                  cookie_jar=aiohttp.DummyCookieJar(), skip_auto_headers=["Accept-Encoding"])
+        method = "POST" if request.body else "GET"
+        timeout = aiohttp.ClientTimeout(total=seconds, sock_connect=_CONNECT_SECONDS, sock_read=None if seconds else _SILENCE_SECONDS)
+        try:
+            async with self._session.request(method, URL(f"https://{node.address}{request.target}", encoded=True),
+                                             data=request.body or None, headers=self._headers(method, request),
+                                             ssl=self._tls[node], timeout=timeout, allow_redirects=False) as response:
+                if response.status not in (200, 202):
+                    raise await _problem(response)
+                yield response
+        except SanquanError as error:
+            request.in_doubt |= error.code in ("BAD_ANSWER", "DUPLICATE") or (error.status or 0) >= 500
+            raise
+        except (aiohttp.ServerFingerprintMismatch, aiohttp.ClientConnectorCertificateError) as error:
+            raise SanquanError("WRONG_SERVER", f"{node.address} does not match the profile's tls_pin or ca_file") from error
+        except (aiohttp.ClientError, TimeoutError) as error:
+            request.in_doubt |= not isinstance(error, aiohttp.ClientConnectorError | aiohttp.ConnectionTimeoutError)
+            code = "TIMEOUT" if isinstance(error, TimeoutError) else "UNREACHABLE"
+            raise SanquanError(code, f"{node.address} did not answer; run `sanquan doctor`") from error
+
+    def _headers(self, method: str, request: Request) -> dict[str, str]:
+        headers = {"Accept-Language": self._profile.language}
+        if request.body:
+            headers["Content-Type"] = request.content_type
+        if request.signer:
+            now = from_now()
+            text = f"{method}\n{request.target}\n{now}\n{sha256(request.body).hex()}"
+            signature = request.signer.sign(self._profile.chain.message("api-request", text.encode()))
+            headers["Authorization"] = f"Sanquan key={request.signer.public_key.id}, ts={now}, signature={signature.hex()}"
+        return headers

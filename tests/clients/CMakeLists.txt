@@ -1,0 +1,10 @@
+if(SANQUAN_CONSOLE)
+  set(typescript --typescript ${PROJECT_SOURCE_DIR}/client/typescript/dist/index.js)
+endif()
+set(agreement python3 ${CMAKE_CURRENT_SOURCE_DIR}/agreement.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${typescript})
+
+add_test(NAME clients_python COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/run.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+add_test(NAME clients_agree COMMAND ${agreement} --count 400)
+add_test(NAME clients_agree_long COMMAND ${agreement})
+set_tests_properties(clients_python clients_agree PROPERTIES LABELS e2e TIMEOUT 300)
+set_tests_properties(clients_agree_long PROPERTIES LABELS long TIMEOUT 900)

@@ -1,0 +1,117 @@
+"""Goal: a node that fails or lies never makes the Python client pay twice, sign something else or miss a block.
+
+Method: scripted TLS servers on loopback give the answers and record the requests.
+"""
+
+import itertools
+import json
+import pickle
+import ssl
+import subprocess
+import tempfile
+import threading
+import unittest
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from pathlib import Path
+
+import sanquan
+from cryptography import x509
+from offline_test import CHAIN, error_of
+from sanquan.signatures import tls_pin
+from vouchers import recordings
+
+KEY = sanquan.PrivateKey.generate()
+OPERATION = {"settle_order": {"order": "o-1"}}
+SIGNED = sanquan.Transaction.build(CHAIN, "X-A", [OPERATION]).sign(KEY)
+FINAL = 200, {"id": SIGNED.id, "stage": "final", "accepted": True, "height": "7", "receipt": {}}
+HANG_UP = None, None
+
+
+def problem(status, code):
+    return status, {"code": code, "title": "", "detail": ""}
+
+
+def blocks(*heights):
+    return 200, "".join(f": alive\n\nid: {height}\nevent: block\ndata: {{}}\n\n" for height in heights).encode()
+
+
+class Scripted(BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.server.seen.append((self.path, self.rfile.read(int(self.headers.get("Content-Length", 0)))))
+        status, body = next(self.server.answers)
+        if status:
+            self.wfile.write(f"HTTP/1.0 {status} X\r\n\r\n".encode() + (body if isinstance(body, bytes) else json.dumps(body).encode()))
+
+    do_POST = do_GET
+
+
+class Faults(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=node", "-keyout", "key", "-out", "crt",
+                        "-addext", "subjectAltName=IP:127.0.0.1"], cwd=folder, check=True, capture_output=True)
+        cls.certificate = folder / "crt"
+        cls.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        cls.tls.load_cert_chain(cls.certificate, folder / "key")
+        cls.pin = tls_pin(x509.load_pem_x509_certificate(cls.certificate.read_bytes()).public_key()).hex()
+
+    def client(self, *scripts, chain=CHAIN, **identity):
+        """A client with one node for each script. A node repeats its last answer."""
+        self.seen, nodes = [], []
+        for script in scripts:
+            server = self.enterContext(HTTPServer(("127.0.0.1", 0), Scripted))
+            server.socket = self.tls.wrap_socket(server.socket, server_side=True)
+            server.seen, server.answers = self.seen, itertools.chain(script, itertools.repeat(script[-1]))
+            threading.Thread(target=server.serve_forever, args=[0.01]).start()
+            self.addCleanup(server.shutdown)
+            nodes.append(sanquan.Node(f"127.0.0.1:{server.server_port}", **identity or {"tls_pin": self.pin}))
+        return self.enterContext(sanquan.Client(sanquan.Profile(chain, nodes), "X-A", signers={"X-A": [KEY]}))
+
+    def test_retries_send_the_same_bytes(self):
+        client = self.client([HANG_UP], [problem(429, "POOL_FULL"), problem(504, "TIMEOUT"), FINAL])
+        self.assertEqual(client.submit(SIGNED).height, 7)
+        self.assertEqual([body for _, body in self.seen], [bytes(SIGNED)] * 6)
+
+    def test_a_lost_answer_leaves_the_outcome_unknown(self):
+        expired = problem(400, "EXPIRED")
+        self.assertNotIsInstance(error_of(self.client([expired]).submit, SIGNED), sanquan.OutcomeUnknown)
+        for first in (HANG_UP, problem(504, "TIMEOUT"), (200, b"<html>"), (200, FINAL[1] | {"id": "00"}),
+                      (202, {"id": SIGNED.id, "stage": "admitted"})):
+            error = error_of(self.client([first, expired]).submit, SIGNED)
+            self.assertEqual(pickle.loads(pickle.dumps(error)).transaction, SIGNED)
+
+    def test_a_lagging_node_does_not_hide_a_transaction(self):
+        self.assertTrue(self.client([problem(404, "NOT_FOUND")], [FINAL]).outcome(SIGNED.id).accepted)
+
+    def test_an_impostor_receives_nothing(self):
+        for pin in ("00" * 32, ""):
+            self.assertEqual(error_of(self.client([FINAL], tls_pin=pin).submit, SIGNED).code, "WRONG_SERVER")
+            self.assertEqual(self.seen, [])
+        self.assertTrue(self.client([FINAL], ca_file=self.certificate).submit(SIGNED).accepted)
+
+    def test_other_prepared_bytes_are_refused(self):
+        client = self.client([(200, {"id": SIGNED.id, "body": SIGNED.body.hex(), "message": SIGNED.message.hex()})])
+        self.assertEqual(error_of(client.prepare, {"settle_order": {"order": "o-2"}}).code, "BAD_ANSWER")
+
+    def test_a_dry_run_withholds_our_signature(self):
+        self.client([FINAL]).dry_run(SIGNED)
+        self.assertEqual(json.loads(self.seen[0][1])["signatures"], [])
+
+    def test_one_node_cannot_postdate_a_transaction(self):
+        tomorrow = sanquan.from_now(days=1)
+        ahead, behind = [(200, {"time_ms": str(tomorrow)})], [(200, {"time_ms": "1"})]
+        self.assertLess(int(self.client(ahead, *[behind] * 3).build(OPERATION).content["valid_until_ms"]), tomorrow)
+        self.assertGreater(int(self.client(*[ahead] * 4).build(OPERATION).content["valid_until_ms"]), tomorrow)
+
+    def test_events_resume_without_gaps(self):
+        client = self.client([blocks(1, 2), blocks(4)], [blocks(3, 5)])
+        self.assertEqual([event.height for event in itertools.islice(client.events(0), 4)], [1, 2, 3, 4])
+        self.assertEqual([path for path, _ in self.seen], [f"/v1/events?after={height}" for height in (0, 2, 3)])
+
+    def test_a_voucher_of_something_else_is_refused(self):
+        expected, files = next(recordings())
+        client = self.client([(200, files["absent-at.voucher"])], chain=sanquan.Chain(expected["genesis_digest"]))
+        for key in ("asset/OTHER", "organisation/X-NOBODY"):
+            self.assertEqual(error_of(client.state_voucher, key).code, "BAD_ANSWER")
+        self.assertEqual(error_of(client.receipt_voucher, SIGNED.id).code, "BAD_ANSWER")

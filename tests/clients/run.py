@@ -1,0 +1,14 @@
+#!/usr/bin/env python3
+"""Runs the Python client's tests. Usage: tests/clients/run.py BIN_DIR [-k PATTERN]"""
+
+import os
+import sys
+import unittest
+
+import environment
+
+if not sys.argv[1:] or sys.argv[1].startswith("-"):
+    sys.exit(__doc__)
+environment.enter()
+os.environ["SANQUAN_BIN"] = os.path.abspath(sys.argv[1])
+unittest.main(None, argv=[sys.argv[0], "offline_test", "faults_test", "ledger_test", *sys.argv[2:]])
