@@ -42,7 +42,7 @@ function situation(order: Order): string {
         <p>{{ situation(order) }}</p>
         <p v-if="order.paid.length" class="desk-facts">
           <span v-for="(part, index) in order.paid" :key="index">
-            <PartyName :id="part.organisation ?? ''" /> {{ t('收款', 'received') }} {{ money(part.amount ?? '0', order.price?.currency) }}
+            <PartyName :id="part.organisation" /> {{ t('收款', 'received') }} {{ money(part.amount, order.price?.currency) }}
           </span>
         </p>
       </div>

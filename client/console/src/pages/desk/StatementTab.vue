@@ -31,7 +31,7 @@ const kinds = computed<Record<string, string>>(() => ({
     <div class="desk-filters">
       <label>{{ t('自', 'From') }} <input v-model.lazy="from" class="desk-input" type="date" :max="to" /></label>
       <label>{{ t('至', 'To') }} <input v-model.lazy="to" class="desk-input" type="date" :min="from" /></label>
-      <ExportButton :name="`statement-${from}-${to}`" path="/v1/statement" :query="query">{{ t('导出 CSV', 'Export CSV') }}</ExportButton>
+      <ExportButton name="statement" path="/v1/statement" :query="query">{{ t('导出 CSV', 'Export CSV') }}</ExportButton>
     </div>
     <PagedList :of="lines" :empty="t('此期间没有收支。', 'No money moved in this period.')">
       <div class="scroll" tabindex="0" role="region" :aria-label="t('对账单', 'Statement')">

@@ -1,14 +1,12 @@
-// The node's answers that the desk reads. The node writes every field, so the generated types lose their question marks.
-import type { wire } from '@sanquan/client';
+// The node's answers that the desk reads.
+import type { decoded } from '@sanquan/client';
 import { get, getAll, me } from '../../frame';
 
-export type Money = Required<wire.Money>;
-export type Text = Required<wire.Text>;
-type Priced<T> = Required<Omit<T, 'price'>> & { price?: Money };
-export type Order = Priced<wire.OrderRecord>;
-export type Negotiation = Priced<wire.NegotiationRecord> & { price: Money };
-export type Listing = Required<Omit<wire.ListingRecord, 'terms'>> & {
-  terms: Priced<wire.CreateListing>;
+export type Money = decoded.Money;
+export type Text = decoded.Text;
+export type Order = decoded.OrderRecord;
+export type Negotiation = Required<decoded.NegotiationRecord>;
+export type Listing = Required<decoded.ListingRecord> & {
   effective_status: string;
   blocked_by?: string;
   acceptance_ms_max?: string;
@@ -16,7 +14,7 @@ export type Listing = Required<Omit<wire.ListingRecord, 'terms'>> & {
 
 export interface Asset {
   code: string;
-  asset: Required<Omit<wire.AssetRecord, 'owners'>> & { owners: Required<wire.OwnershipShare>[] };
+  asset: decoded.AssetRecord;
   effective_status: string;
   blocked_by?: string;
   title?: Text;
@@ -24,7 +22,7 @@ export interface Asset {
 
 export interface Grant {
   id: string;
-  grant: Required<wire.GrantRecord>;
+  grant: decoded.GrantRecord;
   state: string;
   effective_until_ms?: string;
   owners_basis_points?: number;
@@ -59,6 +57,6 @@ export async function loadListings(query: Record<string, string> = {}): Promise<
 }
 
 export async function loadParameter(name: string, height: string): Promise<number> {
-  const { versions = [] } = await loadRecord<wire.ParameterRecord>(`parameter/${name}`);
+  const { versions } = await loadRecord<decoded.ParameterRecord>(`parameter/${name}`);
   return Number(versions.filter((version) => Number(version.activation_height) <= Number(height)).pop()?.value);
 }

@@ -14,6 +14,7 @@ export interface Task {
   currency?: string;
   amount?: string;
   sentence: string;
+  sentence_zh?: string;
   command: string;
 }
 
@@ -45,7 +46,7 @@ export function taskActions({ kind, subject, command }: Task): Action[] {
 }
 
 /** The node's sentence, without its advice about command-line flags. */
-export const taskSentence = (task: Task) => task.sentence.replace(/[;；][^;；]* --.*$/, t('。', '.'));
+export const taskSentence = (task: Task) => (task.sentence_zh ?? task.sentence).replace(/[;；][^;；]* --.*$/, t('。', '.'));
 
 export function taskLink({ kind, subject, command }: Task): string | undefined {
   if (kind === 'negotiate' || kind === 'listing-ends') return link('desk', 'offers');

@@ -21,7 +21,7 @@ export const review = (asset: string, kind: string, sector = '') =>
       { name: 'result', label: t('结论', 'Result'), choices: [{ value: 'passed', label: t('通过', 'Passed') }, { value: 'failed', label: t('不通过', 'Failed') }] },
       daysField('days', t('有效期', 'Valid for'), 365),
       evidenceField(),
-      { ...reasonField(), optional: true },
+      { ...reasonField(), optional: true, hint: t('不通过时必填。', 'Required when the data fails.') },
     ],
     operations: ({ result, days, evidence, reason }) => [
       { record_review: { asset, kind, sector, passed: result === 'passed', evidence, reason, valid_until_ms: inDays(days) } as wire.RecordReview },

@@ -34,7 +34,8 @@ export function orderForm({ id, terms, acceptance_ms_max }: Listing, negotiation
 }
 
 export const deliver = (order: string) =>
-  primary(t('交付', 'Deliver'), () => ({
+  primary(t('交付', 'Deliver'), async () => ({
+    record: { order, buyer: (await loadOrder(order)).buyer },
     note: t('请通过双方约定的渠道发送文件，并在此选择同一份文件。', 'Send the file to the buyer as you agreed, and choose the same file here.'),
     fields: [{ name: 'delivered', kind: 'file', label: t('交付的文件', 'The file that you sent') }],
     operations: ({ delivered }) => [{ deliver: { order, delivered } }],
@@ -55,15 +56,21 @@ export const accept = (order: string) =>
 
 export const complain = (order: string) =>
   action(t('投诉', 'Complain'), () => ({
-    note: t('投诉处理期间，款项继续托管。', 'The money stays in escrow while the complaint is decided.'),
+    note: t('请同时将理由和材料送交交易中心。处理期间，款项继续托管。', 'Also send your reason and evidence to the exchange. The money stays in escrow while it decides.'),
     fields: [reasonField(), evidenceField()],
     operations: ({ reason, evidence }) => [{ complain: { order, reason, evidence } }],
   }));
 
-export const decideComplaint = (order: string) => [
-  action(t('退款给买方', 'Refund the buyer'), () => withReason((reason) => ({ resolve_complaint: { order, reason, refund: true } }))),
-  action(t('驳回投诉', 'Dismiss the complaint'), () => withReason((reason) => ({ resolve_complaint: { order, reason } }))),
-];
+async function loadComplaint(order: string) {
+  const { asset, buyer, seller, price, complaint } = await loadOrder(order);
+  return { asset, buyer, seller, price, evidence: complaint };
+}
+
+export function decideComplaint(order: string): Action[] {
+  const decide = (label: string, refund: boolean) =>
+    action(label, async () => ({ record: await loadComplaint(order), ...withReason((reason) => ({ resolve_complaint: { order, reason, refund } })) }));
+  return [decide(t('退款给买方', 'Refund the buyer'), true), decide(t('驳回投诉', 'Dismiss the complaint'), false)];
+}
 
 export const settle = (order: string) => primary(t('结算', 'Settle'), () => just({ settle_order: { order } }));
 export const cancel = (order: string) => action(t('取消并退款', 'Cancel and refund'), () => withReason((reason) => ({ cancel_order: { order, reason } })));
