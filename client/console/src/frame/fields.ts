@@ -23,6 +23,8 @@ export function fieldText(name: string, value: unknown, currency?: string): stri
     return hasOnly('zh', 'en') ? visible(Object.values(value).join(' / ')) : undefined;
   }
   const written = String(value ?? '');
+  if (written === '0' && /^(acceptance_ms_max|owners_basis_points)$/.test(name)) return t('按网络规则', 'As the network’s rules say');
+  if (written.endsWith('_UNSPECIFIED') && ENUM_FIELD.test(name)) return '–';
   if (/^\d+$/.test(written)) {
     if (/term_ms$|^acceptance_ms|^earlier_ms/.test(name)) return duration(written);
     if (name.endsWith('_ms')) return dateTime(written);

@@ -24,7 +24,7 @@ const unit = computed(() => {
 <style>
 .field-list { margin: 0; font-size: 14px; overflow-wrap: anywhere; }
 .field-list > div { display: flex; flex-wrap: wrap; gap: 0 12px; padding: 3px 0; }
-.field-list dt { width: 10em; color: var(--muted); }
+.field-list dt { width: min(10em, 24vw); color: var(--muted); }
 .field-list dd { flex: 1 1 11em; min-width: 0; margin: 0; }
 .field-list dd:has(dl) { flex-basis: 24em; }
 .field-list .field-list { display: flex; flex-wrap: wrap; gap: 0 18px; margin-bottom: 4px; padding: 2px 10px; border-left: 2px solid var(--line); }

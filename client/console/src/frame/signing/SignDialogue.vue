@@ -9,7 +9,7 @@ import type { SigningRequest } from './transact';
 
 const { request } = defineProps<{ request: SigningRequest }>();
 const signing = new Signing(request);
-const { transaction, refusal, signer, missing } = signing;
+const { transaction, background, refusal, signer, missing } = signing;
 const { busy, failure, attempt } = useAttempt();
 const sent = ref(false);
 
@@ -41,7 +41,15 @@ attempt(() => signing.build());
       </template>
       <template v-if="transaction">
         <OperationList :operations="transaction.content.operations ?? []" />
-        <FieldList :fields="envelope" />
+        <section v-if="background?.drafted.length">
+          <h3>{{ t('签署该草案，即同意以下操作', 'By signing the draft, you agree to this') }}</h3>
+          <OperationList :operations="background.drafted" />
+        </section>
+        <section v-if="background?.records.length" class="inset">
+          <h3>{{ t('相关记录（据节点所述）', 'What it concerns, according to the node') }}</h3>
+          <FieldList v-for="(record, index) in background.records" :key="index" :fields="record" />
+        </section>
+        <section class="inset"><FieldList :fields="envelope" /></section>
       </template>
       <NoticeBar v-if="missing.length" :title="t('还需以下机构签名：', 'Still to sign: ') + missing.map((id) => partyName(id)).join(t('、', ', '))">
         {{ t('请保存文件并交给密钥保管人，在有效期内签好后放回此处。保管人可运行：', 'Save the file, take it to whoever holds the key, and bring it back before it expires. They can run:') }}
@@ -66,5 +74,6 @@ attempt(() => signing.build());
 </template>
 
 <style scoped>
+.inset { padding-inline: 14px; }
 .actions { justify-content: flex-end; }
 </style>

@@ -17,7 +17,9 @@ const submit = () => attempt(() => signIn(form.pem, form.passphrase, form.organi
   <ElDialog model-value :title="t('登录', 'Sign in')" width="480px" :before-close="() => busy || close()">
     <form class="stack" @submit.prevent="submit">
       <p>{{ t('密钥只在本页面中打开，不上传，也不保存。关闭或刷新页面即退出登录。', 'Your key opens inside this page. It is neither uploaded nor stored, so closing or reloading the page signs you out.') }}</p>
-      <FileDrop :label="form.name || t('密钥文件（.pem）', 'Key file (.pem)')" @file="choose" />
+      <FileDrop :label="form.name || t('密钥文件（.pem）', 'Key file (.pem)')" @file="choose">
+        <template v-if="form.name" #default>{{ t('点击可另选文件', 'Click to choose another') }}</template>
+      </FileDrop>
       <div v-if="form.pem.includes('ENCRYPTED')">
         <label>{{ t('口令', 'Passphrase') }}<input v-model="form.passphrase" class="input" type="password" autocomplete="current-password" required /></label>
       </div>

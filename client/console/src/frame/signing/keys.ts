@@ -1,5 +1,5 @@
 // Turns a key file into a session.
-import { Client, digest, fromHex, openKeyFile, toHex, walletKey, type Signer } from '@sanquan/client';
+import { authorization, Client, openKeyFile, walletKey, type Signer } from '@sanquan/client';
 import { language, t } from '../language';
 import { get } from '../ledger';
 import { credentials, type Credentials } from '../session';
@@ -15,16 +15,6 @@ export interface Registration {
 
 export const connect = () => Client.connect({ nodes: [location.origin], language: language.value });
 export const registration = (id: string) => get<Registration>(`/v1/organisations/${encodeURIComponent(id)}`);
-
-function authoriser(client: Client, signer: Signer): Credentials['authorise'] {
-  const utf8 = (text: string) => new TextEncoder().encode(text);
-  return async (method, target, body) => {
-    const now = Date.now();
-    const line = [method, target, now, toHex(digest('sha256', utf8(body)))].join('\n');
-    const message = Uint8Array.of(...utf8('sanquan/api-request/v1\0'), ...fromHex(client.chain.id), ...utf8(line));
-    return `Sanquan key=${signer.id}, ts=${now}, signature=${toHex(await signer.sign(message))}`;
-  };
-}
 
 export async function readKeyFile(file: File): Promise<string> {
   const pem = file.size > KEY_FILE_BYTES_MAX ? '' : await file.text();
@@ -50,5 +40,5 @@ export async function signIn(pem: string, passphrase: string, named: string): Pr
   const isListed = (key: Signer) => entry.keys.some(({ key_id }) => key_id === key.id);
   const signer = isListed(opened) ? opened : await walletKey(opened, id);
   if (!isListed(signer)) throw unknown;
-  enter(id, entry, { signer, authorise: authoriser(client, signer) });
+  enter(id, entry, { signer, authorise: (method, target, body) => authorization(client.chain, signer, method, target, new TextEncoder().encode(body)) });
 }

@@ -3,6 +3,7 @@ import { Transaction, type Client, type Operation } from '@sanquan/client';
 import { computed, shallowRef } from 'vue';
 import { download, me, t } from '..';
 import { credentials } from '../session';
+import { loadBackground, type Background } from './background';
 import { connect, registration, type Registration } from './keys';
 import type { Receipt, SigningRequest } from './transact';
 
@@ -13,6 +14,7 @@ const meaning = ({ content }: Transaction) => JSON.stringify({ ...content, nonce
 
 export class Signing {
   readonly transaction = shallowRef<Transaction>();
+  readonly background = shallowRef<Background>();
   readonly refusal = shallowRef<{ receipt: Receipt; recorded: boolean }>();
   private readonly parties = shallowRef<({ id: string } & Registration)[]>([]);
   private client?: Client;
@@ -69,7 +71,8 @@ export class Signing {
   }
 
   private async show(transaction: Transaction): Promise<void> {
-    const { sender = '', cosigners = [] } = transaction.content;
+    const { sender = '', cosigners = [], operations = [] } = transaction.content;
+    if (credentials.value) this.background.value = await loadBackground(operations);
     this.parties.value = await Promise.all([sender, ...cosigners].map(async (id) => ({ ...(await registration(id)), id })));
     this.transaction.value = transaction;
   }

@@ -4,6 +4,7 @@ import { computed, reactive, watch } from 'vue';
 import { count, dateTime, genesis, link, LoadState, NoticeBar, PartyName, status, t, useLoad } from '../../frame';
 import { quorumOf } from '../../frame/agreement';
 import { nodes } from '../../frame/pulse';
+import DigestCode from './DigestCode.vue';
 import { conditionOf, describe, loadEvidence, loadRegister } from './health';
 
 const register = useLoad(loadRegister, { live: true });
@@ -94,6 +95,7 @@ const stalled = computed(() => nodes.value.some((node) => node.status) &&
         <h2>{{ t('创世摘要', 'Genesis digest') }}</h2>
         <p class="mono">{{ status.chain_id }}</p>
         <p class="muted">{{ t(`网络“${genesis?.network}”创建于 ${dateTime(genesis?.time_ms)}。任何人凭此摘要即可验证其凭证。`, `The network “${genesis?.network}” began at ${dateTime(genesis?.time_ms)}. This digest is all that anyone needs to verify its vouchers.`) }}</p>
+        <DigestCode :digest="status.chain_id" />
       </section>
     </div>
   </LoadState>

@@ -1,6 +1,6 @@
 <!-- Any record of the state, a transaction or a block, with its voucher. -->
 <script setup lang="ts">
-import { downloadProof, FieldList, get, link, LoadState, NoticeBar, OperationList, partyName, route, t, useAttempt, useLoad, word } from '../../frame';
+import { downloadProof, FieldList, get, link, LoadState, NoticeBar, OperationList, partyName, route, sectorName, t, useAttempt, useLoad, word } from '../../frame';
 import ResultList from '../../frame/components/ResultList.vue';
 import type { Receipt } from '../../frame/signing/transact';
 
@@ -18,7 +18,7 @@ const record = useLoad<{ fields?: object; receipt?: Receipt; operations?: object
   if (table === 'block') return { fields: (await get<{ header: object }>(`/v1/headers/${escaped}`)).header };
   if (table === 'organisation') {
     const { organisation, roles } = await get<{ organisation: object; roles: { role: string }[] }>(`/v1/organisations/${escaped}`);
-    return { fields: { ...organisation, roles: roles.map(({ role }) => role.split('/').filter(Boolean).map((part) => word(part)).join(' · ')) } };
+    return { fields: { ...organisation, roles: roles.map(({ role }) => role.split('/').filter(Boolean).map((part) => sectorName(word(part))).join(' · ')) } };
   }
   const found = (await get<{ records: { key: string; record: object }[] }>('/v1/records', { key })).records.find((one) => one.key === key);
   if (!found) throw new Error(t('账本中没有这条记录。', 'The ledger has no such record.'));

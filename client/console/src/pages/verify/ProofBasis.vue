@@ -13,7 +13,7 @@ const time = (ms: string) => dateTime(ms) + (clock.value === 'beijing' ? t('（�
 <template>
   <section>
     <h2>{{ t('依据与前提', 'What this rests on') }}</h2>
-    <ol>
+    <ul>
       <li>
         {{ t(`您信任网络“${voucher.network}”的以下锚点，其时间为 ${time(basis.anchor_time_ms)}。`, `You trust this anchor of the network “${voucher.network}”, dated ${time(basis.anchor_time_ms)}.`) }}
         <div class="mono muted">{{ basis.anchor.replace('genesis ', '') }}</div>
@@ -23,19 +23,19 @@ const time = (ms: string) => dateTime(ms) + (clock.value === 'beijing' ? t('（�
              `${basis.signers.length} of ${basis.validators} validators signed block ${basis.certified_height}, dated ${time(basis.certified_time_ms)}.`) }}
         <div class="mono muted">{{ basis.signers.join(', ') }}</div>
       </li>
-      <li>{{ t(`历届验证节点中，密钥被盗者均未达法定人数。其间换届 ${basis.set_changes} 次。`, `Fewer than a quorum of the keys of each validator set were stolen. Changes of the set in between: ${basis.set_changes}.`) }}</li>
-      <li v-if="basis.restarts">{{ t(`领导小组重启账本 ${basis.restarts} 次，每次均有过半数成员诚实。`, `More than half of the leading group was honest at each restart of the ledger. Restarts: ${basis.restarts}.`) }}</li>
+      <li>{{ t(`假定历届验证节点中，密钥被盗者均未达法定人数。其间换届 ${basis.set_changes} 次。`, `You assume that fewer than a quorum of the keys of each validator set were stolen. Changes of the set in between: ${basis.set_changes}.`) }}</li>
+      <li v-if="basis.restarts">{{ t(`领导小组重启账本 ${basis.restarts} 次，假定每次均有过半数成员诚实。`, `You assume that more than half of the leading group was honest at each restart of the ledger. Restarts: ${basis.restarts}.`) }}</li>
       <li v-for="audit in voucher.fact.audits" :key="audit.tls_pin">
         {{ t('持有以下密钥者作了联署。请与审计节点登记的密钥核对。', 'The holder of this key co-signed. Compare it with the registered key of the audit node.') }}
         <div class="mono muted">{{ audit.tls_pin }}</div>
       </li>
-    </ol>
+    </ul>
     <p class="muted">{{ t('凭证不反映此后的变化。名称和标题须有各自的凭证才会显示，凭证封面会一并附上。', 'A voucher says nothing about later changes. Names and titles appear only with vouchers of their own, which a cover sheet includes.') }}</p>
   </section>
 </template>
 
 <style scoped>
-ol, p { font-size: 14px; }
-ol { padding-left: 20px; }
+ul, p { font-size: 14px; }
+ul { padding-left: 20px; }
 li + li { margin-top: 10px; }
 </style>

@@ -6,7 +6,8 @@ import NoticeBar from '../../frame/components/NoticeBar.vue';
 import { PROVEN_NAMES } from '../../frame/fields';
 import { errorText, t } from '../../frame/language';
 import { useLoad } from '../../frame/load';
-import { check, provenName, provenRecords, readBounded } from './check';
+import { check, provenName, provenRecords, readBounded, warmUp } from './check';
+import DigestScanner from './DigestScanner.vue';
 import FindingCard from './FindingCard.vue';
 
 const props = defineProps<{ digest?: string; origin: string }>();
@@ -28,6 +29,7 @@ const findings = useLoad(async () => {
 const records = computed(() => provenRecords(findings.data ?? []));
 provide(PROVEN_NAMES, (key) => provenName(records.value, key));
 const print = () => window.print();
+setTimeout(warmUp, 100);
 </script>
 
 <template>
@@ -57,6 +59,7 @@ const print = () => window.print();
           {{ t('共 64 位，由 0–9 和 a–f 组成。也可填写检查点的“高度:摘要”。', 'It has 64 characters, 0–9 and a–f. The HEIGHT:DIGEST of a checkpoint works too.') }}
         </small>
       </div>
+      <DigestScanner @read="written = $event" />
       <FileDrop v-if="needsCheckpoint" :label="checkpoint?.name ?? t('该检查点的文件', 'The file of that checkpoint')" @file="checkpoint = $event" />
     </section>
     <section class="card stack">

@@ -1,5 +1,5 @@
 // Checks the files that a reader drops: vouchers, checkpoints, trust files and cover sheets.
-import { codeName, verifyFile, type VerifiedVoucher, type wire } from '@sanquan/client';
+import { codeName, generateKey, verifyFile, verifySignature, type VerifiedVoucher, type wire } from '@sanquan/client';
 import { t, type Text } from '../../frame/language';
 import type { Receipt } from '../../frame/signing/transact';
 
@@ -34,6 +34,12 @@ function bundled(bytes: Uint8Array): Uint8Array[] {
     vouchers.push(Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0)));
   }
   return vouchers;
+}
+
+/** The first signature check builds the curve's tables. That can happen while the reader looks for the file. */
+export async function warmUp(): Promise<void> {
+  const [key, message] = [generateKey(), new Uint8Array(1)];
+  verifySignature(key.publicKey, message, await key.sign(message));
 }
 
 export async function check(file: File, trusted: Trusted): Promise<Finding> {

@@ -1,0 +1,34 @@
+// Nodes go away and return behind `sanquan console`. The page must say so, and what it means, without a reload.
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { startStage } from './stage.mjs';
+
+test('Network', async (t) => {
+  const stage = await startStage({ validators: 4, forward: true });
+  t.after(() => stage.close());
+  const [first, ...others] = stage.nodes;
+  const page = await stage.open('#/network');
+  const sees = (words) => page.getByText(words).waitFor();
+  await sees('5 of 5 nodes agree');
+  await sees('The network is healthy');
+  assert.equal(await page.innerText('[data-test=margin]'), '1');
+
+  await stage.play('stop_node', [first]);
+  // An honest node cannot be made to differ, so the audit node's root is changed on its way.
+  await page.route('**/v1/status', async (route) => {
+    if (route.request().headers()['x-sanquan-node'] !== others.at(-1)) return route.continue();
+    return route.fulfill({ json: { ...(await (await route.fetch()).json()), state_root: '0'.repeat(64) } });
+  });
+  await sees(`${first} · No answer`);
+  await sees(`${others.at(-1)} · Disagrees`);
+  await sees('The ledger stops if one more validator fails');
+  await stage.shot(page, 'network-trouble');
+  await page.unrouteAll({ behavior: 'wait' });
+
+  for (const name of others) await stage.play('stop_node', [name]);
+  await page.getByRole('button', { name: '中文' }).click();
+  await sees('没有节点应答');
+  await stage.play('start_node', [first]);
+  await sees('1/5 个节点一致');
+  await sees('不足法定人数');
+});
