@@ -10,7 +10,7 @@ import type { Asset } from './answers';
 const HOUR_MS = 3_600_000;
 const props = defineProps<{ shown: Asset }>();
 const mayFreeze = computed(() =>
-  ['INFORMATISATION_AUTHORITY', 'SECRECY_AUTHORITY', 'CYBER_SECURITY_AUTHORITY', `SECTOR_AUTHORITY/${props.shown.sector}`]
+  ['informatisation-authority', 'secrecy-authority', 'cyber-security-authority', `sector-authority/${props.shown.sector}`]
     .some((role) => me.value?.roles.includes(role)),
 );
 const isFrozen = computed(() => props.shown.freeze !== undefined);

@@ -10,7 +10,7 @@ import SectorChoice from './SectorChoice.vue';
 import TradeList from './TradeList.vue';
 import { day, show, view } from './view';
 
-const isSupervisor = computed(() => me.value?.roles.some((role) => /^(AUDITOR|INFORMATISATION_AUTHORITY|SECTOR_AUTHORITY)\b/.test(role)));
+const isSupervisor = computed(() => me.value?.roles.some((role) => /^(auditor|informatisation-authority|sector-authority)\b/.test(role)));
 // The figures hold still while somebody reads them, and an open page costs the node no reports.
 const refreshes = ref(0);
 
