@@ -84,6 +84,7 @@ def java(bin_dir, folder):
     for hashes in ("sha256", "sm3"):
         with Network(bin_dir, validators=1, kind="demo", hashes=hashes) as network:
             trade_in_java(network, jar)
+    print(run(folder, sys.executable, "-B", ROOT / "tests/clients/agreement.py", bin_dir, "--java", jar))
 
 
 def make_key(folder, chain):
