@@ -1,8 +1,8 @@
 <script setup lang="ts">
 // One asset: its state now, its provenance, who may use it and what happened to it.
 import { ElButton } from 'element-plus';
-import { computed } from 'vue';
-import { FieldList, LoadState, askSignIn, date, get, link, me, sectorName, t, text, useLoad, word } from '../../frame';
+import { computed, watch } from 'vue';
+import { FieldList, LoadState, askSignIn, date, get, link, me, revision, sectorName, t, text, useLoad, word } from '../../frame';
 import FreezeButton from './FreezeButton.vue';
 import OwnerList from './OwnerList.vue';
 import ProvenancePicture from './ProvenancePicture.vue';
@@ -19,6 +19,9 @@ const loaded = useLoad(() => get<Asset>(path), { live: true });
 const provenance = useLoad(() => get<Provenance>(`${path}/provenance`));
 const shown = computed(() => loaded.data);
 const title = computed(() => text(shown.value?.dataset.dataset?.title ?? {}) || props.code);
+
+// Only the state is read at every block. When it changes, the other parts must not contradict it.
+watch(() => shown.value?.effective_status, (_, before) => before && revision.value++);
 </script>
 
 <template>

@@ -25,7 +25,8 @@ function verdictOf(held: Grant): { tone: string; label: string; why?: string } {
   if (change === 'began') return { tone: 'warn', label: t('期限已开始', 'Term has begun') };
   if (change === 'ended') return { tone: 'bad', label: t('期限已届满', 'Term has ended') };
   const stop = [held.state, rights.value?.state].find((state) => state !== 'OK');
-  return stop ? { tone: 'bad', label: t('不可行使', 'Not usable'), why: explain(stop) } : { tone: 'good', label: t('有效', 'In force') };
+  if (!stop) return { tone: 'good', label: t('有效', 'In force') };
+  return { tone: 'bad', label: t('不可行使', 'Not usable'), why: stop === rights.value?.state ? '' : explain(stop) };
 }
 
 const grants = computed(() => rights.value?.grants.map((held) => ({ ...held, ...verdictOf(held), end: endOf(held) })));
@@ -100,7 +101,7 @@ const grants = computed(() => rights.value?.grants.map((held) => ({ ...held, ...
 </template>
 
 <style scoped>
-.scroll { margin: 8px 0; }
+.scroll, .notice { margin: 8px 0; }
 @media screen {
   table { min-width: 720px; }
 }

@@ -2,8 +2,8 @@
 import type { Money } from '../../frame';
 import type { AssetEntry, Provenance, Trade } from './answers';
 
-export const BOX = { width: 190, height: 58 };
-const STEP = { x: 340, y: 74 };
+export const BOX = { width: 230, height: 58 };
+const STEP = { x: 380, y: 74 };
 const MARGIN = 20;
 
 export interface Box {

@@ -25,7 +25,7 @@ export function endOf({ grant, effective_until_ms }: Grant): number {
   return Number(effective_until_ms ?? grant.valid_until_ms);
 }
 
-/** The node judges at the time of a block. A quiet ledger makes no blocks, so a term may have begun or ended since. */
+/** The node judges at the time of a block. A term may have begun or ended between that block and the moment asked for. */
 export function changeSince(held: Grant, blockMs: number, askedMs: number): 'ended' | 'began' | undefined {
   const isBetween = (ms: number): boolean => blockMs < ms && ms <= askedMs;
   if (Number(held.grant.revoked_ms)) return undefined;

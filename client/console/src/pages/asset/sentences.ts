@@ -38,7 +38,12 @@ const SENTENCES: Record<string, [string, string]> = {
   'change_listing UNPAUSE': ['恢复了挂牌', 'resumed a listing'],
   'change_listing DELIST': ['办理了摘牌', 'withdrew a listing'],
   'change_listing REVOKE_LISTING': ['撤销了挂牌', 'revoked a listing'],
-  negotiate: ['参与了价格协商[，报价 {price}]', 'negotiated[ a price of {price}]'],
+  negotiate: ['参与了价格协商[，报价 {price}]', 'negotiated[ and proposed {price}]'],
+  'negotiate ACCEPT': ['接受了报价', 'accepted the price'],
+  'negotiate AGREE': ['同意了协议', 'agreed to the terms'],
+  'negotiate VERIFY': ['核验了协议', 'confirmed the agreement'],
+  'negotiate CONCLUDE': ['订立了协议', 'concluded the agreement'],
+  'negotiate TERMINATE': ['终止了协商', 'ended the negotiation'],
   place_order: ['下单购买使用许可[，金额为 {price}]', 'ordered a licence[ for {price}]'],
   record_collection: ['采集了一批数据', 'collected a batch of data'],
   deliver: ['交付了数据', 'delivered the data'],
@@ -91,7 +96,7 @@ export function sentenceOf(entry: HistoryEntry, trade?: Trade): Part[] {
   const terms = entry.details?.[entry.kind] ?? {};
   const output = terms.output as { dataset?: { title?: Text } } | undefined;
   const fields = { buyer: trade?.buyer, price: trade?.price, title: output?.dataset?.title, ...terms };
-  const verdict = (terms.change ?? terms.stage ?? terms.passed ?? terms.upheld ?? terms.refund ?? false) as string | boolean;
+  const verdict = (terms.change ?? terms.message ?? terms.stage ?? terms.passed ?? terms.upheld ?? terms.refund ?? false) as string | boolean;
   const exact = entry.details && SENTENCES[`${entry.kind} ${String(verdict)}`];
   const [zh, en] = exact ?? SENTENCES[entry.kind] ?? [`执行了“${name}”`, `carried out “${name}”`];
   return [actor, ...fill(t(`${zh}[。]`, ` ${en}[.]`), fields)];

@@ -1,8 +1,9 @@
 <script setup lang="ts">
-// The market of one day, from its totals down to each trade. Visitors see only the public offers.
+// The market of one day, from its totals down to each trade. Visitors see only public offers and assets.
 import { ElButton } from 'element-plus';
 import { computed, ref } from 'vue';
 import { askSignIn, me, t } from '../../frame';
+import AssetList from '../asset/AssetList.vue';
 import AlertList from './AlertList.vue';
 import MarketReport from './MarketReport.vue';
 import OfferList from './OfferList.vue';
@@ -43,10 +44,14 @@ function pick(event: Event): void {
     <TradeList :key="`trades ${refreshes}`" />
   </template>
   <div v-else class="card page-head">
-    <span>{{ t('挂牌信息对所有人公开。成交数据仅对交易各方和监管部门可见。', 'Everybody can see public offers. Trades are shown only to their parties and to supervisors.') }}</span>
+    <span>{{ t('公开资产及其挂牌无需登录即可查看。成交数据仅对交易各方和监管部门可见。', 'Everybody can see public assets and their offers. Trades are shown only to their parties and to supervisors.') }}</span>
     <ElButton type="primary" @click="askSignIn()">{{ t('登录查看成交', 'Sign in to see trades') }}</ElButton>
   </div>
   <OfferList :key="`offers ${refreshes}`" />
+  <section v-if="!me" class="card" :aria-label="t('公开资产', 'Public assets')">
+    <h2>{{ t('公开资产', 'Public assets') }}</h2>
+    <AssetList :sector="view.sector" />
+  </section>
 </template>
 
 <style scoped>

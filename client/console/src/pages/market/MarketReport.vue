@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // The report `market-day`, one currency at a time, because currencies are never added together.
 import { computed, ref } from 'vue';
-import { LoadState, NoticeBar, count, dateTime, explain, get, money, partyName, sectorName, t, useLoad } from '../../frame';
+import { LoadState, NoticeBar, count, dateTime, explain, get, money, sectorName, t, text, useLoad } from '../../frame';
 import BarList, { type Bar } from './BarList.vue';
 import ExportButton from './ExportButton.vue';
 import { type Sheet, rowsOf } from './sheet';
@@ -22,6 +22,7 @@ const totals = computed(() => [...rowsOf<Turnover>(report.data, 'totals')].sort(
 const wanted = ref('CNY');
 const total = computed(() => totals.value.find((row) => (row.currency ?? '') === wanted.value) ?? totals.value[0]);
 const amount = (minor?: string): string => (minor && total.value?.currency ? money(minor, total.value.currency) : '–');
+const partyName = (id: string): string => text(report.data?.names[id]) || id;
 
 function ranking(table: string, column: 'sector' | 'party', nameOf: (id: string) => string): Bar[] {
   return rowsOf<Turnover>(report.data, table).filter((row) => row.currency === total.value?.currency).map((row) => {

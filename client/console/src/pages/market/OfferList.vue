@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The licences that can be ordered now.
-import { AssetName, type Money, PartyName, date, duration, link, money, sectorName, t } from '../../frame';
+import { AssetName, type Money, PartyName, date, duration, link, me, money, sectorName, t } from '../../frame';
 import PagedList from './PagedList.vue';
 import { usePages } from './pages';
 import { view } from './view';
@@ -27,7 +27,7 @@ const offers = usePages(
       <h2>{{ t('当前挂牌', 'On offer now') }}</h2>
       <a :href="link('asset')">{{ t('浏览资产目录', 'Browse the catalogue') }}</a>
     </div>
-    <PagedList :of="offers" :empty="t('暂无可购买的挂牌。', 'Nothing is on offer.')">
+    <PagedList :of="offers" :empty="me ? t('暂无可购买的挂牌。', 'Nothing is on offer.') : t('暂无公开挂牌，登录后可查看全部挂牌。', 'There are no public offers. Sign in to see all offers.')">
       <ul>
         <li v-for="{ id, seller, sector, terms } in offers.items" :key="id">
           <strong><AssetName :code="terms.asset" /></strong>

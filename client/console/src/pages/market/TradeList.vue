@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// The trades or refusals behind the figures, newest first.
+// The trades or refusals behind the figures, in all currencies.
 import { ElButton } from 'element-plus';
 import { computed, ref, watch } from 'vue';
 import { AssetName, PartyName, assetTitle, dateTime, explain, partyName, t } from '../../frame';
@@ -13,7 +13,8 @@ import { linkTo, scope, show, view } from './view';
 const isRefusals = computed(() => view.kind === 'refusal' || view.code !== '');
 const title = computed(() => (isRefusals.value ? t('被拒绝的操作', 'Refused operations') : t('成交明细', 'Trades')));
 const query = () => ({ ...scope(), kind: isRefusals.value ? 'refusal' : 'trade', party: view.party, asset: view.asset, code: view.code });
-const rows = usePages('/v1/journal', () => ({ ...query(), order: 'desc' }), (sheet: Sheet) => rowsOf<JournalRow>(sheet, 'journal'), 15);
+const order = ref('asc');
+const rows = usePages('/v1/journal', () => ({ ...query(), order: order.value }), (sheet: Sheet) => rowsOf<JournalRow>(sheet, 'journal'), 15);
 const parties = computed(() => (isRefusals.value ? (['sender'] as const) : (['seller', 'buyer'] as const)));
 const filters = computed(() => ([['party', partyName], ['asset', assetTitle], ['code', explain]] as const)
   .filter(([name]) => view[name]).map(([name, describe]) => ({ name, label: describe(view[name]) })));
@@ -42,7 +43,12 @@ watch(() => view.party + view.code, (filter) => filter && section.value?.scrollI
         <table class="table">
           <thead>
             <tr>
-              <th>{{ t('时间', 'Time') }}</th>
+              <th>
+                <select v-model="order" class="button" :aria-label="t('时间顺序', 'Order in time')">
+                  <option value="asc">{{ t('最早在前', 'Oldest first') }}</option>
+                  <option value="desc">{{ t('最新在前', 'Newest first') }}</option>
+                </select>
+              </th>
               <th>{{ t('资产', 'Asset') }}</th>
               <th>{{ isRefusals ? t('发起方', 'Sender') : t('卖方', 'Seller') }}</th>
               <th v-if="!isRefusals">{{ t('买方', 'Buyer') }}</th>

@@ -1,10 +1,11 @@
 // The tables of the journal, the market report and the alerts (docs/JOURNAL.md). The node leaves out empty cells.
-import { money, t, word } from '../../frame';
+import { type Text, money, t, word } from '../../frame';
 
 export interface Sheet {
   height: string;
   time_ms: string;
   tables: { name: string; rows: unknown[] }[];
+  names: Record<string, Text>;
   next_cursor?: string;
 }
 

@@ -1,0 +1,35 @@
+<script setup lang="ts">
+// A table of assets with their owners and present state.
+import { link, t, text, word } from '../../frame';
+import PagedList from '../market/PagedList.vue';
+import { usePages } from '../market/pages';
+import OwnerList from './OwnerList.vue';
+import type { AssetEntry } from './answers';
+import { toneOf } from './tone';
+
+const props = defineProps<{ sector: string; owner?: string }>();
+const assets = usePages('/v1/assets', () => ({ ...props }), (answer: { assets: Required<AssetEntry>[] }) => answer.assets, 20);
+</script>
+
+<template>
+  <PagedList :of="assets" :empty="t('没有符合条件的资产。', 'No assets match.')">
+    <div class="scroll">
+      <table class="table">
+        <thead>
+          <tr>
+            <th>{{ t('资产', 'Asset') }}</th>
+            <th>{{ t('所有权人', 'Owners') }}</th>
+            <th>{{ t('状态', 'State') }}</th>
+          </tr>
+        </thead>
+        <tbody>
+          <tr v-for="{ code, title, asset, effective_status } in assets.items" :key="code">
+            <td><a :href="link('asset', code)">{{ text(title) || code }}</a><div class="mono muted">{{ code }}</div></td>
+            <td><OwnerList :owners="asset.owners" /></td>
+            <td><span class="badge" :class="toneOf(effective_status)">{{ word(effective_status) }}</span></td>
+          </tr>
+        </tbody>
+      </table>
+    </div>
+  </PagedList>
+</template>
