@@ -20,7 +20,7 @@ from lint.tools import HERE, complaints, node_modules, python_programs, workspac
 EXEMPT = "scripts/lint/exempt.txt"
 PYTHON = (".py", ".pyi")
 JAVASCRIPT = (".js", ".mjs", ".cjs", ".ts", ".mts", ".cts", ".vue")
-UNTYPED = re.compile(r"(^|/)tests?/|eslint\.config\.cjs$")
+UNTYPED = re.compile(r"(^|/)tests/|eslint\.config\.cjs$")
 
 Tool = Callable[[argparse.Namespace, list[str]], list[str]]
 
