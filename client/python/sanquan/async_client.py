@@ -175,7 +175,7 @@ class AsyncClient:
             for item in page[member]:
                 yield item
 
-    async def journal(self, **query: object) -> Table:
+    async def journal(self, /, **query: object) -> Table:
         """All matching rows, such as `journal(kind="trade", from_="2026-12-01")`. Use `pages` to stream a long journal."""
         return next(iter((await self.report("journal", **query)).values()))
 

@@ -43,7 +43,7 @@ class Profile:
     @classmethod
     def load(cls, path: str | Path | None = None) -> Self:
         """Reads a client.toml or the folder that holds it. The default is $SANQUAN_PROFILE."""
-        file = Path(path or os.environ.get("SANQUAN_PROFILE", ".")).absolute()
+        file = Path(path or os.environ.get("SANQUAN_PROFILE") or ".").absolute()
         file = file / "client.toml" if file.is_dir() else file
 
         def beside(name: str | None) -> Path | None:
