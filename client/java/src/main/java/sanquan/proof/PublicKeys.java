@@ -30,6 +30,32 @@ public final class PublicKeys {
         return Hash.SHA256.of(encode(key)).substring(0, 16);
     }
 
+    static boolean isWellFormed(PublicKey key) {
+        return switch (key.getAlgorithm()) {
+            case ED25519 -> key.getKey().size() == 32;
+            case SM2, ECDSA_P256 -> key.getKey().size() == 65;
+            default -> false;
+        };
+    }
+
+    /** Whether the key is a point of prime order in its one permitted spelling. */
+    static boolean isAdmissible(PublicKey key) {
+        byte[] point = key.getKey().toByteArray();
+        return isWellFormed(key) && switch (key.getAlgorithm()) {
+            case SM2 -> isOnCurve("sm2p256v1", point);
+            case ECDSA_P256 -> isOnCurve("secp256r1", point);
+            default -> Ed25519.validatePublicKeyFull(point, 0);
+        };
+    }
+
+    private static boolean isOnCurve(String curveName, byte[] point) {
+        try {
+            return point[0] == 4 && CustomNamedCurves.getByName(curveName).getCurve().decodePoint(point).isValid();
+        } catch (IllegalArgumentException offCurve) {
+            return false;
+        }
+    }
+
     static boolean verify(PublicKey key, ByteString signed, ByteString signatureBytes) {
         byte[] point = key.getKey().toByteArray();
         byte[] message = signed.toByteArray();

@@ -4,6 +4,7 @@ import static sanquan.proof.InvalidProofException.require;
 
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import sanquan.wire.BlockOuterClass.Certificate;
 import sanquan.wire.BlockOuterClass.ValidatorSet;
@@ -16,6 +17,7 @@ import sanquan.wire.Proof.TrustFile;
 
 /** The validator sets of a network, each certified by the one before it, back to genesis. */
 public final class Trust {
+    static final int VALIDATORS_MAX = 128;
     private static final int BYTES_MAX = 15 << 20;
 
     private final Chain chain;
@@ -97,9 +99,20 @@ public final class Trust {
     }
 
     private void add(ValidatorSet set) throws InvalidProofException {
-        long keys = set.getValidatorsList().stream().map(validator -> validator.getVoteKey()).distinct().count();
-        require(set.getEpoch() == sets.size() && keys == set.getValidatorsCount() && keys >= 1 && keys <= 128,
-                "a validator set is malformed");
+        int size = set.getValidatorsCount();
+        require(set.getEpoch() == sets.size() && size >= 1 && size <= VALIDATORS_MAX, "a validator set is malformed");
+        var seen = new HashSet<Object>();
+        for (var validator : set.getValidatorsList()) {
+            require(validator.getOrganisationBytes().size() <= 64 && validator.getNameBytes().size() <= 64
+                    && !validator.getName().isEmpty() && validator.getTlsKey().size() == Hash.BYTES
+                    && PublicKeys.isAdmissible(validator.getVoteKey()), "a validator is malformed");
+            require(seen.add(validator.getName()) && seen.add(validator.getVoteKey()) && seen.add(validator.getTlsKey()),
+                    "two validators share a name or a key");
+        }
+        var members = set.getLeadingGroup().getMembersList();
+        require(set.hasLeadingGroup() != members.isEmpty()
+                && members.stream().flatMap(member -> member.getKeysList().stream()).allMatch(PublicKeys::isWellFormed),
+                "the leading group is malformed");
         sets.add(set);
     }
 }
