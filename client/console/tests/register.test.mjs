@@ -47,7 +47,7 @@ test('a file becomes a listing', async (context) => {
   await owner.follow('Steps to a listing');
   await owner.sees('Your turn');
   await stage.shot(owner.page, 'register-steps');
-  await owner.act('Appoint an operator', { Holder: { party: ownerId }, 'Owners’ share': '60' });
+  await owner.act('Appoint an operator', { Holder: { party: ownerId }, "Owners' share": '60' });
   await partner.desk('Waiting');
   await partner.act('Read the draft', {});
   await owner.act('Sell it as it is', { Reason: 'one source, no personal data' });

@@ -52,7 +52,7 @@ const groups = computed(() => {
             <span>{{ t('授权方', 'From') }} <PartyName :id="item.grant.grantor" /></span>
             <span>{{ t('被授权方', 'To') }} <PartyName :id="item.grant.holder" /></span>
             <span>{{ t('期限至', 'Until') }} {{ date(item.effective_until_ms ?? item.grant.valid_until_ms) }}</span>
-            <span v-if="item.owners_basis_points">{{ t('所有权人分成', 'Owners’ share') }} {{ percent(item.owners_basis_points) }}</span>
+            <span v-if="item.owners_basis_points">{{ t('所有权人分成', "Owners' share") }} {{ percent(item.owners_basis_points) }}</span>
           </p>
           <p v-if="item.state !== 'OK'">{{ explain(item.state) }}</p>
         </div>

@@ -5,11 +5,12 @@ import { AssetName, dateTime, isoDay, link, money, PartyName, t, word, zone } fr
 import ExportButton from '../market/ExportButton.vue';
 import PagedList from '../market/PagedList.vue';
 import { usePages } from '../market/pages';
+import { inDays } from './forms/form';
 import type { Tables } from './records';
 
 type Line = { kind: string } & Partial<Record<'time' | 'counterparty' | 'asset' | 'reference' | 'currency' | 'debit' | 'credit' | 'balance' | 'transaction', string>>;
 
-const from = ref(`${isoDay(Date.now()).slice(0, 8)}01`);
+const from = ref(isoDay(inDays(-30)));
 const to = ref(isoDay(Date.now()));
 const query = computed(() => ({ from: from.value || undefined, to: to.value || undefined, zone: zone.value }));
 const lines = usePages('/v1/statement', () => query.value, (answer: Tables<Line>) => answer.tables[0].rows, 50);
@@ -72,6 +73,6 @@ const kinds = computed<Record<string, string>>(() => ({
 
 <style scoped>
 td:not(.name) { white-space: nowrap; }
-.name { min-width: 10em; }
+.name { min-width: 12em; }
 .total { background: var(--wash); font-weight: 600; }
 </style>

@@ -31,7 +31,7 @@ const fieldsFor = ({ name, sectors }: Registrant): Field[] => [
     name: 'access',
     label: t('开放程度', 'Access'),
     choices: choicesOf('PUBLIC', 'RESTRICTED_PUBLIC', 'NON_PUBLIC'),
-    hint: t('公开数据的登记信息无须登录即可查看。', 'Anybody can read the entry of a public dataset without signing in.'),
+    hint: t('公开数据的登记信息无须登录即可查看。', 'Anybody can read the entry of a public dataset.'),
   },
   { name: 'catalogue', label: t('所属目录', 'Catalogue'), initial: myId().toLowerCase() },
   { name: 'identifier', label: t('目录内编号', 'Identifier'), hint: t('同一目录内不得重复。', 'It must be unique in the catalogue.') },

@@ -44,7 +44,7 @@ const forRole = (role: string, action: Action) => (me.value?.roles.includes(role
 
 function certificationSteps({ entry, isOwner }: Progress): Step[] {
   const { code, asset, sector } = entry;
-  const actor = t('行业主管部门', 'The sector’s authority');
+  const actor = t('行业主管部门', "The sector's authority");
   const noticeEnds = dateTime(asset.notice_ends_ms);
   return [
     {
@@ -95,7 +95,7 @@ function reviewSteps({ entry: { code, asset }, needsSecurityReview }: Progress):
     const mark = asset.reviews.find((one) => one.kind === kind);
     const advice = mark && !mark.passed
       ? t('审查未通过，重新审查通过前不能出售。', 'The data failed its review, and cannot be sold until it passes a new one.')
-      : t('审查通过后方可出售，此事已列入主管部门的待办。', 'The data cannot be sold without this review. The task is already on the authority’s desk.');
+      : t('审查通过后方可出售，此事已列入主管部门的待办。', "The data cannot be sold without this review. The task is already on the authority's desk.");
     return { title, actor, advice, isDone: Boolean(mark?.passed) && Number(mark?.valid_until_ms) > Date.now(), actions: forRole(role, review(code, kind)) };
   };
   const secrecy = step('SECRECY', 'secrecy-authority', t('保密审查', 'Secrecy review'), t('保密主管部门', 'The secrecy authority'));

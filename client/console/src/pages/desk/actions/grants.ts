@@ -22,7 +22,7 @@ export function operationForm(asset: Asset): Form {
   const share: Field = {
     name: 'share',
     kind: 'number',
-    label: t('所有权人分成（%）', 'Owners’ share (%)'),
+    label: t('所有权人分成（%）', "Owners' share (%)"),
     hint: t('适用于此后每笔收入，含衍生产品。', 'It applies to every later price, including those of products.'),
     check: (answer) => !(basisPoints(answer) > 0 && basisPoints(answer) <= 10_000) && t('请输入 0.01 至 100。', 'Enter a number from 0.01 to 100.'),
   };

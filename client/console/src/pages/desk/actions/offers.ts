@@ -7,6 +7,7 @@ import { orderForm } from './orders';
 
 const proposePrice = (currency: string, message: wire.Negotiate): Form => ({
   fields: [priceField(currency)],
+  tab: 'offers',
   operations: ({ price }) => [{ negotiate: { ...message, price: parseMoney(price, currency) } }],
 });
 

@@ -17,7 +17,7 @@ export function orderForm({ id, terms, acceptance_ms_max }: Listing, negotiation
   const [title, term] = [assetTitle(terms.asset), duration(Number(terms.licence_term_ms))];
   const escrow = price ? t(`下单后 ${money(price)} 转入托管，结算时才付给卖方。`, ` ${money(price)} stays in escrow until the order is settled.`) : '';
   return {
-    note: t(`订购“${title}”的使用权，期限 ${term}。`, `You order a licence to use “${title}” for ${term}.`) + escrow,
+    note: t(`订购“${title}”的使用权，期限 ${term}。`, `You order a licence to use "${title}" for ${term}.`) + escrow,
     record: terms.constraints.length ? { constraints: terms.constraints } : undefined,
     fields: [
       purposeField(terms.purposes),
@@ -25,6 +25,7 @@ export function orderForm({ id, terms, acceptance_ms_max }: Listing, negotiation
       daysField('delivery', t('交付期限', 'Time to deliver'), 3, 300),
       daysField('acceptance', t('此后的验收期限', 'Further time to accept'), 7, Number(acceptance_ms_max ?? 30 * DAY_MS) / DAY_MS),
     ],
+    tab: 'orders',
     operations({ purpose, reference, delivery, acceptance }) {
       const due = inDays(delivery);
       const deadlines = { delivery_deadline_ms: due, acceptance_deadline_ms: String(Number(due) + daysMs(acceptance)) };

@@ -36,7 +36,7 @@ onUnmounted(() => (chosen.value = undefined));
 
 <template>
   <div role="group">
-    <FileDrop :label="chosen?.name ?? t('选择文件，或拖放到此处', 'Choose a file, or drop it here')" @file="hash" />
+    <FileDrop :label="chosen?.name ?? t('选择文件', 'Choose a file')" @file="hash" />
     <p class="desk-hint" role="status">
       <template v-if="isUnreadable">{{ t('无法读取该文件，请重新选择。', 'This file cannot be read. Choose it again.') }}</template>
       <template v-else-if="digest">{{ t('指纹', 'Fingerprint') }} (SHA-256) <span class="mono">{{ digest }}</span></template>

@@ -1,7 +1,7 @@
 // An action is a button that asks a few questions and turns the answers into operations.
 import type { wire } from '@sanquan/client';
 import { shallowRef } from 'vue';
-import { parseMoney, t, transact, word } from '../../../frame';
+import { go, parseMoney, t, transact, word } from '../../../frame';
 import { myId } from '../records';
 
 export type Answers = Record<string, string>;
@@ -32,6 +32,8 @@ export interface Form {
   drafted?: wire.Operation[];
   fields?: Field[];
   shares?: { label: string; initial: Share[]; parts?: readonly string[] };
+  /** The tab of the desk that shows the result. */
+  tab?: string;
   operations(answers: Answers, shares: Share[]): wire.Operation[];
   /** Everybody who must agree. When that includes others, the operations reach their desks as a draft. */
   signers?(answers: Answers, shares: Share[]): string[];
@@ -88,5 +90,6 @@ export async function send(form: Form, answers: Answers = {}, shares: Share[] = 
   const receipt = await transact(
     isDraft ? [{ submit_draft: { reference: makeReference(), signers, operations, expires_ms: inDays(DRAFT_DAYS) } }] : operations,
   );
+  if (receipt && form.tab) go('desk', form.tab);
   return receipt && { subject: receipt.results[0].subject ?? '', isDraft };
 }
