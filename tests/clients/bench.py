@@ -31,7 +31,7 @@ def main():
         print("Starting four validators and certifying 1,000 assets", flush=True)
         network.start()
         play = Play(network)
-        assets = [asset for _ in range(4) for asset in certified_assets(play, buyer, 250)]
+        assets = [asset for _ in range(8) for asset in certified_assets(play, buyer, 125)]
         buyer.acting_as(BANK).send({"issue_money": {"to": EX, "money": cny(len(assets)), "reference": "bench"}})
         buyer.get("/v1/status")  # decrypts the key file
         sales = [{"asset": asset, "seller": SELLER, "buyer": EX, "price": cny(1), "client_reference": asset} for asset in assets]
