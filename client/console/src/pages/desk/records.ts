@@ -1,0 +1,62 @@
+// The node's answers that the desk reads.
+import type { decoded } from '@sanquan/client';
+import { get, getAll, me } from '../../frame';
+
+export type Money = decoded.Money;
+export type Text = decoded.Text;
+export type Order = decoded.OrderRecord;
+export type Negotiation = Required<decoded.NegotiationRecord>;
+export type Listing = Required<decoded.ListingRecord> & {
+  effective_status: string;
+  blocked_by?: string;
+  acceptance_ms_max?: string;
+};
+
+export interface Asset {
+  code: string;
+  asset: decoded.AssetRecord;
+  effective_status: string;
+  blocked_by?: string;
+  title?: Text;
+}
+
+export interface Grant {
+  id: string;
+  grant: decoded.GrantRecord;
+  state: string;
+  effective_until_ms?: string;
+  owners_basis_points?: number;
+}
+
+export interface Tables<Row> {
+  tables: { rows: Row[] }[];
+  next_cursor?: string;
+}
+
+export const RECORDS_MAX = 5000;
+
+export const myId = () => me.value?.id ?? '';
+
+export const loadList = <T>(path: string, member: string, query: Record<string, string> = {}) =>
+  getAll<T>(path, member, query, RECORDS_MAX);
+
+export const loadRecords = <T>(prefix: string) => loadList<{ key: string; record: T }>('/v1/records', 'records', { key: prefix });
+
+export async function loadRecord<T>(key: string): Promise<T> {
+  return (await get<{ records: [{ record: T }] }>('/v1/records', { key })).records[0].record;
+}
+
+export const loadOrder = async (id: string) => (await get<{ order: Order }>(`/v1/market/orders/${id}`)).order;
+export const loadListing = async (id: string) => (await get<{ listing: Listing }>(`/v1/market/listings/${id}`)).listing;
+export const loadGrants = (asset: string) => getAll<Grant>('/v1/rights', 'grants', { asset, limit: undefined }, RECORDS_MAX);
+
+/** The newest come first. */
+export async function loadListings(query: Record<string, string> = {}): Promise<Listing[]> {
+  const listings = await loadList<Listing>('/v1/market/listings', 'listings', query);
+  return listings.sort((a, b) => Number(b.created_ms) - Number(a.created_ms));
+}
+
+export async function loadParameter(name: string, height: string): Promise<number> {
+  const { versions } = await loadRecord<decoded.ParameterRecord>(`parameter/${name}`);
+  return Number(versions.filter((version) => Number(version.activation_height) <= Number(height)).pop()?.value);
+}
