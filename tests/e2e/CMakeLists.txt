@@ -12,6 +12,11 @@ foreach(case agree kill_loop restart_all late_audit quorum_lost abstaining idle 
     set_tests_properties(e2e_${case} PROPERTIES ENVIRONMENT "ASAN_OPTIONS=quarantine_size_mb=1;SANQUAN_SANITIZED=1")
   endif()
 endforeach()
+# These mostly wait for one command after another, so two can run side by side.
+foreach(case guarantees alerts queries import_trades journal desk guides reports mirror notation console cover_sheet
+             usage bad_config bad_keys bad_directory printed_examples quick_start)
+  set_tests_properties(e2e_${case} PROPERTIES PROCESSORS 1)
+endforeach()
 set_tests_properties(e2e_guarantees PROPERTIES TIMEOUT 480)
 # Where this user may mount nothing, not even in a namespace of its own.
 set_tests_properties(e2e_disk_full e2e_read_only PROPERTIES SKIP_RETURN_CODE 77)
