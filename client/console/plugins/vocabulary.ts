@@ -4,6 +4,7 @@ import type { Plugin } from 'vite';
 
 const ROOT = new URL('../../../', import.meta.url);
 const MODULE = 'virtual:vocabulary';
+const TEST_CURRENCY = ['XTS', 18]; // ISO 4217 gives it no exponent, so client/cli/network/code_lists.cc does.
 const STRING = String.raw`\s*((?:"(?:[^"\\]|\\.)*"\s*)+)`;
 
 function read(path: string): string {
@@ -24,7 +25,7 @@ function tables(): Record<string, unknown[]> {
   return {
     words: [...rows('ledger/model/fact_names.cc', /\{@,@\}/), ...rows('client/cli/shell/words.def', /WORD\(@,@\)/)],
     codes: rows('ledger/base/codes/', /CODE\(\w+, \d+,@, \w+,@,@\)/).map(([name, en, zh]) => [name, { en, zh }]),
-    exponents: [...currencies].map(([, code, exponent]) => [code, Number(exponent)]),
+    exponents: [TEST_CURRENCY, ...Array.from(currencies, ([, code, exponent]) => [code, Number(exponent)])],
   };
 }
 

@@ -54,11 +54,17 @@ test('Verify', async (t) => {
   });
 
   await t.test('a genuine voucher of something else never reads as a purchase', async () => {
-    assert.match(await verdict(page, unsettled), /ordered a licence .* not as settled/);
+    assert.match(await verdict(page, unsettled), /ordered a licence .* As of height \d+ .* not as settled/);
     assert.match(await verdict(page, await prove('receipt', refused)), /refused this transaction/);
     assert.match(await verdict(page, await prove('state', `right/${asset}/X-STRANGER`)), /X-STRANGER had never been granted/);
     assert.match(await verdict(page, await prove('checkpoint')), /Block \d+ is final/);
     assert.match(await verdict(page, await prove('trust')), /proves no trade/);
+  });
+
+  await t.test('the absence of a misspelt key denies nobody a right', async () => {
+    for (const key of [`right/${asset}./${buyer}`, `right/${asset}/${buyer},`, `right/${asset}/${buyer.toLowerCase()}`]) {
+      assert.match(await verdict(page, await prove('state', key)), /the ledger had no record "right/);
+    }
   });
 
   await t.test('changed, short and empty files are refused', async () => {

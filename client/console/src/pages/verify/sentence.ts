@@ -1,8 +1,11 @@
 // Says in one sentence what a voucher proves, and no more than that.
 import type { wire } from '@sanquan/client';
+import { ASSET_CODE } from '../../frame/fields';
 import { date, money } from '../../frame/format';
 import { t, text, visible, word } from '../../frame/language';
 import { provenName, receiptOf, type Fact, type Records } from './check';
+
+const PARTY_ID = /^(X-[0-9A-Z-]*[0-9A-Z]|[0-9A-Z]{18})$/;
 
 /** Users choose names, so quotation marks set them apart, and a name cannot close the marks itself. */
 function named(records: Records, table: string, id = ''): string {
@@ -17,8 +20,7 @@ function trade(records: Records, order: wire.OrderRecord, settledMs?: string): s
   const day = date(settledMs ?? order.placed_ms);
   return settledMs
     ? t(`${day}，${buyer}以 ${price} 向${seller}购得${asset}的使用许可。`, `${buyer} bought a licence for ${asset} from ${seller} for ${price} on ${day}.`)
-    : t(`${day}，${buyer}以 ${price} 向${seller}订购${asset}的使用许可；凭证所示订单未成交，状态为“${word(order.status)}”。`,
-        `${buyer} ordered a licence for ${asset} from ${seller} for ${price} on ${day}. The voucher shows the order as “${word(order.status)}”, not as settled.`);
+    : t(`${day}，${buyer}以 ${price} 向${seller}订购${asset}的使用许可。`, `${buyer} ordered a licence for ${asset} from ${seller} for ${price} on ${day}.`);
 }
 
 function grant(records: Records, given: wire.GrantRecord): string {
@@ -35,11 +37,12 @@ function stateSentence(records: Records, { key = '', value, at, height, time_ms,
   const held = kind.startsWith('held');
   // A claim about the past proves that height, but not its date.
   const when = at ? t(`截至高度 ${at}，`, `As of height ${at}, `) : t(`截至高度 ${height}（${date(time_ms)}），`, `As of height ${height} (${date(time_ms)}), `);
-  if (table === 'right' && holder && rest.length === 0) {
+  // SECURITY: a misspelt key is always absent, and must not read as a statement about the real holder or asset.
+  if (table === 'right' && ASSET_CODE.test(id) && PARTY_ID.test(holder) && rest.length === 0) {
     const [who, asset] = [party(records, holder), title(records, id)];
     return when + (held
       ? t(`${who}曾获得${asset}的授权。授权是否仍然有效，须另行证明。`, `${who} had been granted a right to ${asset}. Whether it was still in force needs further vouchers.`)
-      : t(`${who}从未获得${asset}的授权。`, `${who} had never been granted a right to ${asset}.`));
+      : t(`${who}从未获得${asset}的授权。本凭证不涉及所有权。`, `${who} had never been granted a right to ${asset}. This says nothing about ownership.`));
   }
   if (!held) return when + t(`账本中没有记录 ${JSON.stringify(visible(key))}。`, `the ledger had no record ${JSON.stringify(visible(key))}.`);
   const order = value as wire.OrderRecord;
@@ -47,7 +50,8 @@ function stateSentence(records: Records, { key = '', value, at, height, time_ms,
     case 'voucher':
       return trade(records, order, order.settled_ms);
     case 'order':
-      return trade(records, order, order.status === 'SETTLED' ? order.settled_ms : undefined);
+      if (order.status === 'SETTLED') return trade(records, order, order.settled_ms);
+      return trade(records, order) + t('', ' ') + when + t(`订单未成交，状态为“${word(order.status)}”。`, `the order stood as “${word(order.status)}”, not as settled.`);
     case 'grant':
       return grant(records, value as wire.GrantRecord);
     case 'asset': {
