@@ -20,7 +20,7 @@ export function fieldText(name: string, value: unknown, currency?: string): stri
   if (typeof value === 'object' && value) {
     const hasOnly = (...names: string[]) => Object.keys(value).every((key) => names.includes(key));
     if ('currency' in value && hasOnly('currency', 'amount')) return money(value as { currency: string });
-    return hasOnly('zh', 'en') ? visible(Object.values(value).join(' / ')) : undefined;
+    return hasOnly('zh', 'en') ? visible(Object.values(value).filter(Boolean).join(' / ')) : undefined;
   }
   const written = String(value ?? '');
   if (written === '0' && /^(acceptance_ms_max|owners_basis_points)$/.test(name)) return t('按网络规则', 'As the network’s rules say');

@@ -8,6 +8,7 @@ import { connect, registration, type Registration } from './keys';
 import type { Receipt, SigningRequest } from './transact';
 
 const FILE_BYTES_MAX = 4 << 20;
+const VALIDITY_MS = 9 * 60_000; // A file needs time to reach another signer and come back.
 
 /** `sanquan sign` chooses its own nonce and end, and nothing else may differ. */
 const meaning = ({ content }: Transaction) => JSON.stringify({ ...content, nonce: '', valid_until_ms: '' });
@@ -35,7 +36,7 @@ export class Signing {
     if (!this.request.document) return;
     const { as, also, mode, operations } = this.request.document;
     const client = await this.connected();
-    const built = await client.build(operations as Operation[], { sender: as, cosigners: also, mode });
+    const built = await client.build(operations as Operation[], { sender: as, cosigners: also, mode, validUntilMs: Date.now() + VALIDITY_MS });
     await this.show(built);
     if (!this.signer.value || this.missing.value.length) return;
     const trial = await client.as(as, this.signer.value).dryRun(built);
