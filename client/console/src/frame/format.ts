@@ -11,9 +11,10 @@ export interface Money {
   amount: string;
 }
 
+// ISO 4217 comes first: a lying node could otherwise move the decimal point of what the user signs.
 function exponent(currency: string): number {
   const listed = genesis.value?.currencies.find(({ code }) => code === currency);
-  return (listed ? listed.exponent : exponents.get(currency)) ?? 0;
+  return exponents.get(currency) ?? listed?.exponent ?? 0;
 }
 
 const grouped = (digits: string) => digits.replace(/\B(?=(\d{3})+$)/g, ',');
