@@ -71,7 +71,7 @@ struct RowReader {
     }
     ByteView take(std::size_t length) {
         is_damaged = is_damaged || length > rest.size();
-        const ByteView taken(rest.data(), std::min(length, rest.size()));
+        const ByteView taken(rest.begin(), std::min(length, rest.size()));
         rest.remove_prefix(taken.size());
         return taken;
     }

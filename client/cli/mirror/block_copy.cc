@@ -72,8 +72,8 @@ std::string_view text_at(const json::value& object, std::string_view name) {
 
 Result<std::int64_t> parse_number(std::string_view digits) {
     std::int64_t number = 0;
-    const char* end = digits.data() + digits.size();
-    const auto [stop, error] = std::from_chars(digits.data(), end, number);
+    const char* end = digits.end();
+    const auto [stop, error] = std::from_chars(digits.begin(), end, number);
     if (error != std::errc() || stop != end) {
         return fail(Code::kBadAnswer, "a height or a time is not a number");
     }

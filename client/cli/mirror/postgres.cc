@@ -98,9 +98,10 @@ Status Postgres::copy(const std::string& sql, std::string_view lines) {
     SANQUAN_TRY(run(sql));
     bool is_sent = true;
     while (is_sent && !lines.empty()) {
-        const std::size_t bytes = std::min(lines.size(), kCopyPieceBytes);
-        is_sent = PQputCopyData(connection_.get(), lines.data(), static_cast<int>(bytes)) == 1;
-        lines.remove_prefix(bytes);
+        const std::string_view piece = lines.substr(0, kCopyPieceBytes);
+        is_sent =
+            PQputCopyData(connection_.get(), piece.data(), static_cast<int>(piece.size())) == 1;
+        lines.remove_prefix(piece.size());
     }
     is_sent = is_sent && PQputCopyEnd(connection_.get(), nullptr) == 1;
     SANQUAN_TRY(take(is_sent ? PQgetResult(connection_.get()) : nullptr));

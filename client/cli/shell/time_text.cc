@@ -146,8 +146,8 @@ std::string duration_text(std::uint64_t duration_ms, bool chinese) {
 
 std::optional<std::uint64_t> parse_duration_ms(std::string_view text) {
     std::uint64_t count = 0;
-    const char* end = text.data() + text.size();
-    const auto [stop, error] = std::from_chars(text.data(), end, count);
+    const char* end = text.end();
+    const auto [stop, error] = std::from_chars(text.begin(), end, count);
     const auto* unit = std::ranges::find(kTimeUnits, std::string_view(stop, end), &TimeUnit::typed);
     if (error != std::errc() || unit == kTimeUnits.end() ||
         count > std::numeric_limits<std::uint64_t>::max() / unit->length_ms) {
@@ -159,8 +159,8 @@ std::optional<std::uint64_t> parse_duration_ms(std::string_view text) {
 Result<TimeMs> parse_time(std::string_view text, Zone zone, DayEdge edge,
                           const std::function<TimeMs()>& now) {
     TimeMs number;
-    const char* end = text.data() + text.size();
-    if (const auto read = std::from_chars(text.data(), end, number.value);
+    const char* end = text.end();
+    if (const auto read = std::from_chars(text.begin(), end, number.value);
         read.ec == std::errc() && read.ptr == end) {
         return number;
     }
