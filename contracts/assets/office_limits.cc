@@ -18,11 +18,18 @@ TimeMs periods_after(TimeMs from, Parameter periods, const ReadView& view, const
 }
 
 // The asset's unratified freeze or suspension that ends last.
-std::optional<wire::FreezeRecord> last_unratified_stop(const ReadView& view,
+std::optional<wire::FreezeRecord> last_unratified_stop(const ReadView& view, const Context& context,
                                                        std::string_view code) {
     std::optional<wire::FreezeRecord> last;
     for (const Bytes& key : {keys::freeze(keys::asset(code)), keys::suspension(code)}) {
         auto stop = load<wire::FreezeRecord>(view, key);
+        // A friendly office could otherwise use a suspension to shorten or prevent a security authority's freeze.
+        if (stop && key == keys::suspension(code) && stop->by() != context.sender &&
+            require_any_role(view, context,
+                             {wire::SECRECY_AUTHORITY, wire::CYBER_SECURITY_AUTHORITY})
+                .passed()) {
+            continue;
+        }
         if (stop && !stop->ratified() && (!last || freeze_end(*last) < freeze_end(*stop))) {
             last = std::move(stop);
         }
@@ -33,7 +40,7 @@ std::optional<wire::FreezeRecord> last_unratified_stop(const ReadView& view,
 }  // namespace
 
 Verdict check_stop_renewal(const ReadView& view, const Context& context, std::string_view code) {
-    const auto last = last_unratified_stop(view, code);
+    const auto last = last_unratified_stop(view, context, code);
     if (!last || context.time.value < last->ratify_until_ms()) {
         return kPass;
     }
@@ -46,7 +53,7 @@ Verdict check_stop_renewal(const ReadView& view, const Context& context, std::st
 }
 
 TimeMs ratification_deadline(const ReadView& view, const Context& context, std::string_view code) {
-    const auto last = last_unratified_stop(view, code);
+    const auto last = last_unratified_stop(view, context, code);
     return last && context.time.value < last->ratify_until_ms()
                ? TimeMs{last->ratify_until_ms()}
                : periods_after(context.time, Parameter::kFreezeRatificationPeriods, view, context);
