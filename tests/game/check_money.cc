@@ -50,10 +50,16 @@ class Shares {
                                          fen(use.paid().amount())}));
         }
         const auto& sale = move.operation.trade_ownership();
-        return sale.has_price()
-                   ? find_unmet(board, claims_on(board, {sale.asset(), "", sale.buyer(),
-                                                         fen(sale.price().amount())}))
-                   : "";
+        if (!sale.has_price()) {
+            return "";
+        }
+        Claims claims =
+            claims_on(board, {sale.asset(), "", sale.buyer(), fen(sale.price().amount())});
+        // The seller of a product gets what the shares of its sources leave.
+        if (board.asset(sale.asset()).derived() && move.signers.contains(sale.seller())) {
+            claims.of_owners[sale.seller()].default_points = 0;
+        }
+        return find_unmet(board, claims);
     }
 
   private:

@@ -12,7 +12,8 @@ std::set<std::string> goods_of(const Board& board, const std::string& asset) {
     std::set<std::string> goods{literal(board.asset(asset).content())};
     for (const std::string& id : board.ids("grant")) {
         const auto grant = board.grant(id);
-        if (grant.asset() == asset && grant.order().empty() && grant.revoked_ms() == 0) {
+        if (grant.asset() == asset && grant.order().empty() && grant.revoked_ms() == 0 &&
+            board.now_ms() < grant.valid_until_ms()) {
             goods.insert(id);
         }
     }
