@@ -40,6 +40,7 @@ Context context_in_draft(const Context& context, const wire::DraftRecord& draft,
                          const std::set<std::string>& parties, int index) {
     Context inner{context.chain,     context.height, context.time, context.transaction, 0,
                   draft.submitter(), parties,        context.rules};
+    inner.rule_book = context.rule_book;
     inner.drafted = TimeMs{draft.submitted_ms()};
     // Ids are made of it: no other operation of the transaction, in a draft or not, has the same.
     inner.operation_index =

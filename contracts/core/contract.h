@@ -25,6 +25,8 @@
 
 namespace sanquan::contracts {
 
+class RuleBook;
+
 // What an accepted operation did.
 struct Outcome {
     std::string subject;      // id of what was created or changed
@@ -46,6 +48,8 @@ struct Context {
     // These two bound how long ago the signers may have signed.
     TimeMs valid_until = {};  // of the transaction; 0 in a draft, or when there is no transaction
     TimeMs drafted = {};      // when the draft was submitted; 0 outside a draft
+    // The requirements that this block has read so far. It saves time and affects no result.
+    RuleBook* rule_book = nullptr;
 
     [[nodiscard]] BlockContext block() const { return {chain, height, time, rules, is_restart}; }
     [[nodiscard]] bool has(Change change) const { return contracts::has(rules, change); }

@@ -178,6 +178,8 @@ void add_create(CLI::App& network, Context& context) {
                      context.say("Rules version to start with", "初始规则版本"))
         ->check(CLI::Range(kFirstRules, kNewestRules));
     command->add_flag("--strict", flags->options.strict, context.say(kStrictHelp, kStrictHelpZh));
+    command->add_option("--policy", flags->options.policy, context.say(kPolicyHelp, kPolicyHelpZh))
+        ->check(CLI::IsMember({"yunnan"}));
     command->add_option("--hash", flags->hash, context.say("Hash algorithm", "哈希算法"))
         ->check(CLI::IsMember({"sha256", "sm3"}));
     command

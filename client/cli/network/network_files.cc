@@ -250,6 +250,15 @@ Result<wire::Genesis> genesis_frame(const NetworkOptions& options, const Network
             duty.set_value(1);
         }
     }
+    if (!options.policy.empty()) {
+        if (options.rules == kFirstRules) {
+            return fail(Code::kGenesisInvalid,
+                        "--policy needs rules version 2; leave out --rules 1");
+        }
+        auto& policy = *genesis.add_parameters();
+        policy.set_name(std::string(kPolicyPrefix) + options.policy);
+        policy.set_value(1);
+    }
     if (options.rules != kFirstRules) {
         auto& rules = *genesis.add_parameters();
         rules.set_name(std::string(kRulesParameter));

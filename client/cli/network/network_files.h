@@ -39,6 +39,7 @@ struct NetworkOptions {
     fs::path codes;               // folder of code lists; empty: the embedded ones
     RulesVersion rules = kNewestRules;
     bool strict = false;
+    std::string policy = {};  // the named set of requirements, or none
 };
 
 // The public part of one node's key material.

@@ -40,6 +40,7 @@ struct Joined {
     std::size_t validators = 0;
     std::uint32_t leading_group_quorum = 0;
     bool strict = false;
+    std::string policy = {};            // the named set of requirements, or none
     RulesVersion rules = kFirstRules;   // of genesis
     std::optional<fs::path> signature;  // of an organisation of genesis, over the digest
     // The organisation's node in genesis whose part is not in the folder: then nothing is signed.

@@ -99,7 +99,8 @@ std::string next_steps(const Context& context, const JoinOptions& options, const
                     "；领导小组通过提案所需同意数：") +
         std::to_string(joined.leading_group_quorum) +
         context.say("\nRules version at genesis: ", "\n初始规则版本：") +
-        std::to_string(joined.rules) + (joined.strict ? " --strict" : "") + '\n';
+        std::to_string(joined.rules) + (joined.strict ? " --strict" : "") +
+        (joined.policy.empty() ? "" : " --policy " + joined.policy) + '\n';
     if (joined.signature) {
         text += joined.signature->string() +
                 context.say("  send it to the others\n", "  请交给其他各方\n");
@@ -191,6 +192,7 @@ Status join(Context& context, const JoinOptions& options) {
           {"region", joined.region},
           {"rules", joined.rules},
           {"strict", joined.strict},
+          {"policy", joined.policy},
           {"validators", joined.validators},
           {"leading_group_quorum", joined.leading_group_quorum},
           {"signature", joined.signature ? joined.signature->string() : std::string()},
@@ -292,6 +294,9 @@ void add_assemble(CLI::App& network, Context& context) {
         ->check(CLI::Range(kFirstRules, kNewestRules));
     assembler->add_flag("--strict", assembly->options.strict,
                         context.say(kStrictHelp, kStrictHelpZh));
+    assembler
+        ->add_option("--policy", assembly->options.policy, context.say(kPolicyHelp, kPolicyHelpZh))
+        ->check(CLI::IsMember({"yunnan"}));
     assembler->add_option("--hash", assembly->hash, context.say("Hash algorithm", "哈希算法"))
         ->check(CLI::IsMember({"sha256", "sm3"}));
     assembler->add_option("--name", assembly->options.network_name,

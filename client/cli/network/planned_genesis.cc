@@ -36,6 +36,7 @@ Result<wire::Genesis> plan_genesis(const wire::Genesis& present, std::size_t val
     options.codes = codes;
     options.rules = rules_of(present);
     options.strict = is_strict(present);
+    options.policy = policy_of(present);
     SANQUAN_TRY_ASSIGN(wire::Genesis genesis, genesis_frame(options, plan));
     genesis.set_time_ms(present.time_ms());
     std::map<std::string, wire::PublicKey> keys;
@@ -92,6 +93,15 @@ RulesVersion rules_of(const wire::Genesis& genesis) {
 
 bool is_strict(const wire::Genesis& genesis) {
     return !genesis.parameters().empty() && genesis.parameters(0).name() == kStrictParameters[0];
+}
+
+std::string policy_of(const wire::Genesis& genesis) {
+    for (const auto& parameter : genesis.parameters()) {
+        if (parameter.name() == std::string(kPolicyPrefix) + "yunnan") {
+            return parameter.name().substr(kPolicyPrefix.size());
+        }
+    }
+    return {};
 }
 
 Status check_planned(const Genesis& genesis, std::size_t validators,

@@ -17,6 +17,8 @@ namespace sanquan::cli {
 RulesVersion rules_of(const wire::Genesis& genesis);
 // Whether it was made with --strict; check_planned() then demands all of those duties.
 bool is_strict(const wire::Genesis& genesis);
+// What --policy named when it was made; empty without that flag.
+std::string policy_of(const wire::Genesis& genesis);
 
 // kGenesisInvalid names the first entry that differs, what stands there and what was expected. `codes`: the folder of
 // code lists that the members agreed on; empty: the embedded ones. kIo, kTooLong, kBadConfig of that folder.

@@ -1,4 +1,4 @@
-// The duties that `--strict` switches on. They are off by default, because programs of the first release do not meet them.
+// The duties that `--strict` and `--policy` switch on. They are off by default, because old programs do not meet them.
 #pragma once
 
 #include <array>
@@ -16,5 +16,11 @@ inline constexpr const char* kStrictHelp =
     "members run old programs";
 inline constexpr const char* kStrictHelpZh =
     "启用各项保障所需的全部义务（docs/GUARANTEES.md）；成员不再使用旧版程序时建议启用";
+
+// `--policy NAME` sets the parameter policy.NAME.
+inline constexpr std::string_view kPolicyPrefix = "policy.";
+inline constexpr const char* kPolicyHelp =
+    "Switch on the requirements of this policy (docs/POLICY.md)";
+inline constexpr const char* kPolicyHelpZh = "启用该政策规定的各项要求（docs/POLICY.md）";
 
 }  // namespace sanquan::cli
