@@ -5,6 +5,8 @@ sanquan_protobuf(
   operations_party.proto
   operations_asset.proto
   operations_market.proto
+  operations_policy.proto
+  state_policy.proto
   state_asset.proto
   state_market.proto
   state_party.proto

@@ -8,6 +8,7 @@
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
+#include "ledger/codec/state_policy.pb.h"
 
 namespace sanquan {
 namespace {
@@ -78,7 +79,14 @@ constexpr RecordType kTypes[] = {
     {"review", &make<wire::ReviewRecord>, 1},
     {"right", &make<wire::HolderRecord>, 1},
     {"role", &make<wire::RoleRecord>, 1},
+    {"rule", &make<wire::RuleRowRecord>, 2},
+    {"rule-index", &make<wire::RuleIndexRecord>, 2},
     {"sector", &make<wire::SectorRecord>, 1},
+    {"statement", &make<wire::StatementRecord>, 2},
+    {"statement-due", &make<wire::StatementLinkRecord>, 2},
+    {"statement-of", &make<wire::StatementLinkRecord>, 2},
+    {"statement-sum", &make<wire::YearlySumRecord>, 2},
+    {"statements", &make<wire::StatementIndexRecord>, 2},
     {"stops", &make<wire::StopsRecord>, 2},
     {"supply", &make<wire::SupplyRecord>, 1},
     {"tender", &make<wire::TenderRecord>, 1},

@@ -116,7 +116,7 @@ TEST_CASE("every field and value of operations and records has a Chinese name", 
     context.chinese = true;
     for (const std::string name :
          {"transaction", "operations_asset", "operations_market", "operations_party", "state_asset",
-          "state_market", "state_party"}) {
+          "state_market", "state_party", "operations_policy", "state_policy"}) {
         const auto* file = google::protobuf::DescriptorPool::generated_pool()->FindFileByName(
             "ledger/codec/" + name + ".proto");
         REQUIRE(file != nullptr);
