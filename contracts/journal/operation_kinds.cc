@@ -5,6 +5,8 @@ namespace sanquan::journal {
 namespace {
 
 constexpr Kind kOfTradeOwnership = Kind::kSale;
+constexpr Kind kOfTransferShares = Kind::kShares;
+constexpr Kind kOfSetChannel = Kind::kAsset;
 constexpr Kind kOfSettleOrder = Kind::kSettlement;
 constexpr Kind kOfPlaceOrder = Kind::kOrder;
 constexpr Kind kOfDeliver = Kind::kDelivery;

@@ -121,6 +121,11 @@ inline Bytes order_negotiation(ByteView order) { return join({"order-negotiation
 inline Bytes acceptance(ByteView listing) { return join({"acceptance", listing}); }
 inline Bytes collection(ByteView asset) { return join({"collection", asset}); }
 inline Bytes stops(ByteView subject_key) { return join({"stops", subject_key}); }
+inline Bytes channel(ByteView asset) { return join({"channel", asset}); }
+inline Bytes stakes(ByteView company) { return join({"stakes", company}); }
+inline Bytes contribution(ByteView valuation) { return join({"contribution", valuation}); }
+inline Bytes in_kind(ByteView grant) { return join({"in-kind", grant}); }
+inline Bytes dispute(ByteView order) { return join({"dispute", order}); }
 inline Bytes application(ByteView id) { return join({"application", id}); }
 inline Bytes voucher(ByteView number) { return join({"voucher", number}); }
 

@@ -38,7 +38,7 @@ constexpr auto kAlwaysWalks = std::to_array<wire::Operation::KindCase>(
      wire::Operation::kCancelOrder, wire::Operation::kResolveComplaint,
      wire::Operation::kRecordApplication, wire::Operation::kGrantMandate,
      wire::Operation::kCancelDraft, wire::Operation::kCastVote, wire::Operation::kRevokeRight,
-     wire::Operation::kRatifyFreeze});
+     wire::Operation::kRatifyFreeze, wire::Operation::kSetChannel});
 
 bool walks(const wire::Operation& operation) {
     if (std::find(kAlwaysWalks.begin(), kAlwaysWalks.end(), operation.kind_case()) !=
@@ -57,6 +57,9 @@ bool walks(const wire::Operation& operation) {
 std::size_t reads_of(const wire::Operation& operation) {
     if (operation.has_grant_right() && operation.grant_right().exclusive()) {
         return kExclusiveGrantWeight;
+    }
+    if (operation.has_transfer_shares()) {  // a licence is judged like an order, on a second asset
+        return kWalkWeight * (operation.transfer_shares().has_licence() ? 3 : 1);
     }
     if (operation.has_sign_draft()) {
         return 1 + 2 * kDraftWeightMax;
