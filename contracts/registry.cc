@@ -24,6 +24,7 @@ constexpr auto kContracts = std::to_array<Registration>({
      [](const wire::Operation& operation, const Context& context, Overlay& overlay) { \
          return Gate::run<Message##Contract>(operation.field(), context, overlay);    \
      }},
+#include "contracts/agreements/agreement_rules.h"
 #include "contracts/operations.def"
 #undef SANQUAN_OPERATION
 });
@@ -37,6 +38,7 @@ Refusal unsupported(const wire::Operation& operation) {
 Verdict apply_common_rules(const wire::Operation& operation, const Outcome& outcome,
                            const Context& context, Overlay& overlay) {
     SANQUAN_TRY_PASS(check_identities(operation, context, overlay));
+    SANQUAN_TRY_PASS(check_not_on_hold(operation, context, overlay));
     return track_open_items(operation, outcome.subject, context, overlay);
 }
 

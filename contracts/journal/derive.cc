@@ -5,6 +5,8 @@
 #include <set>
 #include <utility>
 
+#include "contracts/agreements/agreement_rules.h"
+#include "contracts/agreements/settlement.h"
 #include "contracts/core/records.h"
 #include "contracts/drafts.h"
 #include "contracts/journal/describe.h"
@@ -92,6 +94,7 @@ class BlockRows {
                 }
             } else if (replays_) {
                 SANQUAN_TRY(replay_draft(operation, context, row.place, drafted));
+                SANQUAN_TRY(replay_legs(operation, context, row.place, drafted));
                 SANQUAN_TRY(replay(operation, context, row));
             } else {
                 row.subject = transaction.receipt.results(i).subject();
@@ -130,7 +133,8 @@ class BlockRows {
     Status replay(const wire::Operation& operation, const contracts::Context& context, Row& row) {
         overlay_.begin();
         const auto execution = contracts::execute(operation, context, overlay_);
-        if (!operation.has_sign_draft()) {  // the draft's own rows carry its money
+        // The rows of a draft's or an agreement's steps carry its money.
+        if (!operation.has_sign_draft() && !operation.has_sign_agreement()) {
             row.movements = movements_in(overlay_);
         }
         overlay_.commit();
@@ -174,6 +178,30 @@ class BlockRows {
         }
         overlay_.rollback();
         return {};
+    }
+
+    // The same for the orders of the agreement that `operation` signs.
+    Status replay_legs(const wire::Operation& operation, const contracts::Context& context,
+                       Place place, std::vector<Row>& rows) {
+        if (!operation.has_sign_agreement()) {
+            return {};
+        }
+        auto agreement =
+            contracts::find_agreement(overlay_, operation.sign_agreement().agreement()).record;
+        Status replayed;
+        const auto run = [&](const wire::Operation& step, const contracts::Context& inner) {
+            ++place.step;
+            Row& row = rows.emplace_back(begin_row(place, inner));
+            replayed = replay(step, inner, row);
+            row.reference = agreement.id();
+            finish_row(row, inner.signers, /*is_batch=*/false);
+            return replayed ? contracts::kPass : contracts::refuse(Code::kStateMismatch);
+        };
+        overlay_.begin();
+        const contracts::Verdict verdict =
+            contracts::settle_legs(agreement, context, overlay_, run);
+        overlay_.rollback();
+        return verdict.passed() ? Status() : replayed;
     }
 
     const Chain& chain_;

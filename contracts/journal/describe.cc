@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <initializer_list>
 
+#include "contracts/agreements/agreement_rules.h"
+#include "contracts/core/checks.h"
 #include "contracts/core/records.h"
 #include "contracts/drafts.h"
 #include "ledger/codec/state_asset.pb.h"
@@ -85,7 +87,7 @@ void read_text(const FieldDescriptor& field, std::string value, Row& row) {
         row.reference = std::move(value);
     } else if (row.subject.empty() &&
                is_named(field, {"order", "listing", "negotiation", "grant", "draft", "proposal",
-                                "tender", "mandate", "subject"})) {
+                                "tender", "mandate", "subject", "agreement"})) {
         row.subject = std::move(value);
     }
 }
@@ -166,6 +168,22 @@ void read_record(const Message& terms, const ReadView& state, Row& row) {
     }
 }
 
+void read_agreement(const wire::Operation& operation, const ReadView& state, Row& row) {
+    const auto agreement = contracts::find_agreement(state, row.subject).record;
+    const wire::AgreedLicence* licence = contracts::cooperation_of(agreement);
+    if (operation.has_share_revenue() && licence != nullptr) {
+        const wire::Money& revenue = operation.share_revenue().revenue();
+        row.asset = licence->asset();
+        row.seller = licence->seller();
+        row.buyer = licence->holder();
+        row.currency = revenue.currency();
+        row.amount =
+            contracts::amount_of(revenue).share_rounded_up(licence->revenue_basis_points());
+    }
+    add_party(row, agreement.proposer());
+    add_party(row, agreement.counterparty());
+}
+
 // SECURITY: anybody can name any record in a refused operation, so its row tells the sender nothing new.
 std::string asset_known_to_sender(const ReadView& state, const Row& row) {
     if (const auto listing = load<wire::ListingRecord>(state, keys::listing(row.subject))) {
@@ -208,6 +226,9 @@ void describe_any(const wire::Operation& operation, const ReadView& state, Row& 
         }
     } else if (row.kind == Kind::kFreeze) {
         read_frozen(row);
+    } else if (row.kind == Kind::kAgreement || row.kind == Kind::kCounterEntry ||
+               (row.kind == Kind::kPaidUse && operation.has_share_revenue())) {
+        read_agreement(operation, state, row);
     } else if (row.kind != Kind::kRefusal) {
         read_record(terms, state, row);
     } else if (row.asset.empty() && !row.subject.empty()) {

@@ -13,8 +13,10 @@
 #include "contracts/market/market_rules.h"
 #include "contracts/market/order_terms.h"
 #include "contracts/odrl/odrl.h"
+#include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/offers.h"
+#include "contracts/rights/revenue_terms.h"
 #include "contracts/rights/sources.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/state_asset.pb.h"
@@ -102,6 +104,17 @@ Verdict check_payees(const ReadView& view, const Context& context,
     return check_owners_paid(view, context, listing, context.sender);
 }
 
+// An exchange pays the seller in data, which no split can divide, so the owners must agree to it.
+Verdict check_owners_allow_exchange(const ReadView& view, const Context& context,
+                                    const wire::CreateListing& listing) {
+    if (listing.mode() == wire::EXCHANGE_MODE) {
+        for (const Stake& stake : stakes_in(view, listing.asset(), listing.grant())) {
+            SANQUAN_TRY_PASS(require_owner_signatures(view, context, stake.record));
+        }
+    }
+    return kPass;
+}
+
 }  // namespace
 
 Verdict check_owners_paid(const ReadView& view, const Context& context,
@@ -144,8 +157,10 @@ Verdict CreateListingContract::preflight(const Operation& operation, const Conte
     if (trade) {
         SANQUAN_TRY_PASS(check_price(operation.price()));
         SANQUAN_TRY_PASS(check_split(operation));
-    } else if (operation.mode() != wire::AUTHORISE_MODE) {
-        // An exchange's second leg and a cooperation's revenue share have no operation yet.
+    } else if (context.has(Change::kAgreements) && operation.mode() == wire::COOPERATION_MODE) {
+        SANQUAN_TRY_PASS(check_split(operation));
+    } else if (operation.mode() != wire::AUTHORISE_MODE &&
+               (!context.has(Change::kAgreements) || operation.mode() != wire::EXCHANGE_MODE)) {
         return refuse(Code::kUnsupported,
                       {fact("mode", static_cast<std::uint64_t>(operation.mode()))},
                       {fact("mode", "AUTHORISE_MODE or TRADE_MODE")});
@@ -188,6 +203,7 @@ Verdict CreateListingContract::check(const Preflighted<Operation>& stage, const 
         SANQUAN_TRY_PASS(check_payees(view, context, operation));
     }
     SANQUAN_TRY_PASS(check_fair_split(view, context, operation, context.sender, operation.price()));
+    SANQUAN_TRY_PASS(check_owners_allow_exchange(view, context, operation));
     return require_new(view, keys::listing(make_id("L", context)));
 }
 

@@ -11,10 +11,12 @@
 #include "contracts/market/order_terms.h"
 #include "contracts/money/balances.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/consideration.h"
 #include "contracts/rights/grants.h"
 #include "contracts/rights/offers.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/state_party.pb.h"
+#include "ledger/model/agreement_keys.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -99,6 +101,12 @@ Verdict PlaceOrderContract::check(const Preflighted<Operation>& stage, const Rea
         return verdict;
     }
     SANQUAN_TRY_PASS(require_open(view, context, listing));
+    if (needs_agreement(listing.terms()) &&
+        !exists(view, keys::order_agreement(make_id("O", context)))) {
+        return refuse(Code::kAgreementRequired,
+                      {fact("mode", wire::AgreementMode_Name(listing.terms().mode()))},
+                      {fact("operation", "propose_agreement")});
+    }
     SANQUAN_TRY_PASS(check_acceptance_time(view, context, operation));
     if (listing.seller() == context.sender) {
         return refuse(Code::kSelfDeal, {{"seller", listing.seller()}});

@@ -7,6 +7,7 @@
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/consideration.h"
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/rights_table.h"
@@ -60,7 +61,8 @@ bool outlasts_operator(const ReadView& view, const Context& context,
                        const wire::GrantRecord& licence) {
     return parameter(view, context, Parameter::kUsageEndsWithOperation) == 0 ||
            (context.has(Change::kPaidLicenceOutlastsSeller) && !licence.order().empty() &&
-            load_existing<wire::OrderRecord>(view, keys::order(licence.order())).has_price());
+            is_paid_for(view, context,
+                        load_existing<wire::OrderRecord>(view, keys::order(licence.order()))));
 }
 
 bool allows(const wire::GrantRecord& grant, wire::Action action) {

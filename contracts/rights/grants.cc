@@ -9,6 +9,7 @@
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/consideration.h"
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/exclusive_scan.h"
 #include "contracts/rights/grant_chain.h"
@@ -362,7 +363,8 @@ void add_to_index(const GrantRequest& request, const std::string& id, const Cont
     }
     // What was given away binds no owner.
     if (!request.order.empty() &&
-        load_existing<wire::OrderRecord>(overlay, keys::order(request.order)).has_price()) {
+        is_paid_for(overlay, context,
+                    load_existing<wire::OrderRecord>(overlay, keys::order(request.order)))) {
         index.set_sold_until_ms(std::max(index.sold_until_ms(), terms.valid_until_ms()));
     }
     if (terms.exclusive()) {

@@ -8,6 +8,7 @@
 #include "contracts/core/checks.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/consideration.h"
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/standing.h"
 #include "ledger/codec/state_market.pb.h"
@@ -128,7 +129,7 @@ std::uint64_t paid_until(const ReadView& view, const Context& context,
         return end;
     }
     const auto order = load_existing<wire::OrderRecord>(view, keys::order(grant.order()));
-    if (!order.has_price()) {
+    if (!is_paid_for(view, context, order)) {
         return end;
     }
     // Overlapping stops count once.

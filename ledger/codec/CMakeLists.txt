@@ -5,6 +5,7 @@ sanquan_protobuf(
   operations_party.proto
   operations_asset.proto
   operations_market.proto
+  agreement.proto
   operations_policy.proto
   state_policy.proto
   state_asset.proto

@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "ledger/base/limits.h"
+#include "ledger/codec/agreement.pb.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
@@ -28,6 +29,7 @@ struct RecordType {
 
 constexpr RecordType kTypes[] = {
     {"acceptance", &make<wire::AcceptanceRecord>, 2},
+    {"agreement", &make<wire::AgreementRecord>, 2},
     {"application", &make<wire::ApplicationRecord>, 1},
     {"asset", &make<wire::AssetRecord>, 1},
     {"asset-serial", &make<wire::AssetSerialRecord>, 1},
@@ -70,6 +72,7 @@ constexpr RecordType kTypes[] = {
     {"objection", &make<wire::ObjectionRecord>, 1},
     {"offers", &make<wire::OffersRecord>, 2},
     {"order", &make<wire::OrderRecord>, 1},
+    {"order-agreement", &make<wire::ReferenceRecord>, 2},
     {"order-negotiation", &make<wire::ReferenceRecord>, 2},
     {"organisation", &make<wire::OrganisationRecord>, 1},
     {"parameter", &make<wire::ParameterRecord>, 1},

@@ -25,6 +25,9 @@ std::size_t keys_of(const wire::Operation& operation) {
 // asset and their grants, all grants of a holder or all mandates of a party, or read a draft, a proposal or validator sets.
 constexpr std::size_t kExclusiveGrantWeight = 64;
 constexpr std::size_t kWalkWeight = 16;
+// Each licence is ordered, delivered, accepted and settled, first on trial and then for good.
+constexpr std::size_t kSignAgreementWeight = 2 * kAgreementLicencesMax * 4 * kWalkWeight;
+static_assert(kSignAgreementWeight > kDraftWeightMax, "inside a draft, its ids would collide");
 
 // Whether the listing becomes open to orders, for which its asset must be tradable.
 bool opens(const wire::ChangeListing& operation) {
@@ -60,6 +63,13 @@ std::size_t reads_of(const wire::Operation& operation) {
     }
     if (operation.has_transfer_shares()) {  // a licence is judged like an order, on a second asset
         return kWalkWeight * (operation.transfer_shares().has_licence() ? 3 : 1);
+    }
+    if (operation.has_sign_agreement()) {
+        return kSignAgreementWeight;
+    }
+    if (operation.has_propose_agreement() || operation.has_change_agreement() ||
+        operation.has_share_revenue() || operation.has_make_counter_entry()) {
+        return kAgreementLicencesMax * kWalkWeight;
     }
     if (operation.has_sign_draft()) {
         return 1 + 2 * kDraftWeightMax;

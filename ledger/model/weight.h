@@ -13,4 +13,7 @@ std::size_t weight_of(const wire::Operation& operation);
 // each counts for twice as much.
 constexpr std::size_t kDraftWeightMax = 256;
 
+// BOUND: licences in one agreement. Its signature weighs as much as ordering them all.
+constexpr std::size_t kAgreementLicencesMax = 4;
+
 }  // namespace sanquan

@@ -20,6 +20,7 @@ struct KeyPattern {
 // A digest is not secret when the value holds only ids, counters or provenance, or cannot be guessed without
 // a digest of evidence or a commitment.
 constexpr auto kKeyPatterns = std::to_array<KeyPattern>({
+    {"agreement/ID", SecretPart::kDigest},
     {"application/ID", SecretPart::kDigest},
     {"asset/ASSET", SecretPart::kNeither},
     {"asset-serial/*/*", SecretPart::kNeither},
@@ -51,6 +52,7 @@ constexpr auto kKeyPatterns = std::to_array<KeyPattern>({
     {"not-needed/ASSET/*", SecretPart::kNeither},
     {"objection/ASSET/PARTY", SecretPart::kKey},
     {"offers/ASSET", SecretPart::kDigest},
+    {"order-agreement/ID", SecretPart::kNeither},
     {"order-negotiation/ID", SecretPart::kNeither},
     {"order/ID", SecretPart::kDigest},
     {"processing/ASSET/*", SecretPart::kNeither},
