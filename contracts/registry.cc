@@ -6,8 +6,10 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
+#include "contracts/market/dispute_steps.h"
 #include "contracts/parties/identity.h"
 #include "contracts/quotas/open_items.h"
+#include "contracts/rights/channels.h"
 #include "contracts/rights/stops.h"
 
 namespace sanquan::contracts {
@@ -38,6 +40,8 @@ Refusal unsupported(const wire::Operation& operation) {
 Verdict apply_common_rules(const wire::Operation& operation, const Outcome& outcome,
                            const Context& context, Overlay& overlay) {
     SANQUAN_TRY_PASS(check_identities(operation, context, overlay));
+    SANQUAN_TRY_PASS(check_channels(operation, context, overlay));
+    SANQUAN_TRY_PASS(take_dispute_step(operation, outcome, context, overlay));
     SANQUAN_TRY_PASS(check_not_on_hold(operation, context, overlay));
     return track_open_items(operation, outcome.subject, context, overlay);
 }
@@ -64,7 +68,9 @@ Execution execute(const wire::Operation& operation, const Context& context, Over
     Verdict verdict = require_active(overlay, context, context.sender);
     // A frozen buyer may still complain: it moves no money, and silence past the deadline would pay the seller.
     const bool may_complain = verdict.refused() && verdict.refusal().code == Code::kPartyFrozen;
-    if (verdict.refused() && !(may_complain && operation.has_complain())) {
+    const bool complains =
+        operation.has_complain() || operation.make_statement().form() == "dispute-appeal";
+    if (verdict.refused() && !(may_complain && complains)) {
         return {kSenderRule, std::move(verdict.refusal())};
     }
     Execution execution{contract->rule, contract->run(operation, context, overlay)};

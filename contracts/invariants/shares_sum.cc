@@ -1,19 +1,21 @@
-// Invariant shares_sum: the ownership shares of every asset sum to 10,000 basis points, each owner
+// Invariant shares_sum: the ownership shares of every asset and company sum to 10,000 basis points, each owner
 // named once.
 #include "contracts/invariants/all.h"
 #include "ledger/base/amount.h"
 #include "ledger/base/assert.h"
 #include "ledger/codec/state_asset.pb.h"
+#include "ledger/codec/state_market.pb.h"
 
 namespace sanquan::contracts {
 namespace {
 
 // An asset that is gone counts as one without owners.
-std::optional<std::string> flaw_of(const wire::AssetRecord& asset) {
+template <typename Record>
+std::optional<std::string> flaw_of_shares(const Record& record) {
     std::uint64_t sum = 0;
     std::string_view previous;
     bool ordered = true;
-    for (const wire::OwnershipShare& owner : asset.owners()) {
+    for (const wire::OwnershipShare& owner : record.owners()) {
         sum += owner.basis_points();
         ordered = ordered && previous < owner.organisation() && owner.basis_points() > 0;
         previous = owner.organisation();
@@ -30,13 +32,10 @@ class SharesSum final : public Invariant {
 
     void visit(ByteView key, const std::optional<Bytes>& /*before*/,
                const std::optional<Bytes>& after) override {
-        if (!is_record(key, "asset")) {
-            return;
-        }
-        wire::AssetRecord asset;
-        SANQUAN_ASSERT(!after || asset.ParseFromString(*after));
-        if (const auto flaw = flaw_of(asset)) {
-            breach_ = std::string(key) + " " + *flaw;
+        if (is_record(key, "asset")) {
+            judge<wire::AssetRecord>(key, after);
+        } else if (is_record(key, "stakes")) {
+            judge<wire::StakesRecord>(key, after);
         }
     }
 
@@ -45,6 +44,15 @@ class SharesSum final : public Invariant {
     }
 
   private:
+    template <typename Record>
+    void judge(ByteView key, const std::optional<Bytes>& after) {
+        Record record;
+        SANQUAN_ASSERT(!after || record.ParseFromString(*after));
+        if (const auto flaw = flaw_of_shares(record)) {
+            breach_ = std::string(key) + " " + *flaw;
+        }
+    }
+
     std::optional<std::string> breach_;
 };
 
@@ -53,12 +61,12 @@ class SharesSum final : public Invariant {
 std::unique_ptr<Invariant> make_shares_sum() { return std::make_unique<SharesSum>(); }
 
 MaybeFlaw whole_shares_sum(const WholeState& state) {
-    return walk_records<wire::AssetRecord>(
-        state, "asset/",
-        [](const Bytes& key, const Bytes& /*id*/, const wire::AssetRecord& asset) -> MaybeFlaw {
-            auto what = flaw_of(asset);
-            return what ? MaybeFlaw(Flaw{key, *std::move(what)}) : std::nullopt;
-        });
+    const auto check = [](const Bytes& key, const Bytes& /*id*/, const auto& record) -> MaybeFlaw {
+        auto what = flaw_of_shares(record);
+        return what ? MaybeFlaw(Flaw{key, *std::move(what)}) : std::nullopt;
+    };
+    MaybeFlaw flaw = walk_records<wire::AssetRecord>(state, "asset/", check);
+    return flaw ? flaw : walk_records<wire::StakesRecord>(state, "stakes/", check);
 }
 
 }  // namespace sanquan::contracts

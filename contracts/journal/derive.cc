@@ -224,7 +224,7 @@ Code BlockTransaction::code_of(int operation) const {
 }
 
 bool registers_shared_asset(const Row& row) {
-    return row.kind == Kind::kDerivation ||
+    return row.kind == Kind::kDerivation || (row.kind == Kind::kShares && !row.asset.empty()) ||
            (row.kind == Kind::kRegistration && row.detail == kCoOwned);
 }
 

@@ -62,7 +62,7 @@ void add_named_parties(const Message& message, Row& row) {
             field->type() == FieldDescriptor::TYPE_STRING &&
             is_named(*field, {"organisation", "id", "to", "from", "holder", "buyer", "seller",
                               "broker", "exchange", "winner", "objector", "signers", "lead",
-                              "operator", "responsible_officer"});
+                              "operator", "responsible_officer", "company"});
         for (int i = 0; i < count; ++i) {
             if (is_party) {
                 add_party(row, is_list ? reflection.GetRepeatedString(message, field, i)
@@ -224,6 +224,10 @@ void describe_any(const wire::Operation& operation, const ReadView& state, Row& 
         for (const auto& input : operation.aggregate_assets().inputs()) {
             row.sources.push_back(input.asset());
         }
+    } else if (row.kind == Kind::kShares) {
+        row.seller = operation.transfer_shares().seller();
+        row.buyer = operation.transfer_shares().buyer();
+        row.detail = std::to_string(operation.transfer_shares().basis_points()) + "/10000";
     } else if (row.kind == Kind::kFreeze) {
         read_frozen(row);
     } else if (row.kind == Kind::kAgreement || row.kind == Kind::kCounterEntry ||

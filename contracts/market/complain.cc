@@ -3,6 +3,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
+#include "contracts/market/disputes.h"
 #include "contracts/market/market_rules.h"
 #include "ledger/model/state_keys.h"
 
@@ -29,6 +30,12 @@ Outcome ComplainContract::apply(const Checked<Operation>& stage, Overlay& overla
     order.set_status(wire::COMPLAINED);
     order.set_complaint(stage.operation.evidence());
     store(overlay, keys::order(order.id()), order);
+    if (stage.context.has(Change::kDisputePanels)) {
+        wire::DisputeRecord dispute = dispute_of(overlay, order);
+        dispute.mutable_complaint()->set_reason(stage.operation.reason());
+        dispute.mutable_complaint()->set_time_ms(stage.context.time.value);
+        store(overlay, keys::dispute(order.id()), dispute);
+    }
     return {order.id(), {fact("status", "COMPLAINED"), fact("reason", stage.operation.reason())}};
 }
 

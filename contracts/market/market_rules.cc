@@ -30,13 +30,6 @@ Verdict require_party(const Context& context, Code code, const std::string& want
                : refuse(code, {fact("sender", context.sender)}, {fact("sender", part)});
 }
 
-// Whether the decision on a complaint is one in a case of its own.
-bool is_party(const ReadView& view, const wire::OrderRecord& order,
-              const std::string& organisation) {
-    return organisation == order.buyer() || organisation == order.seller() ||
-           owners_with_sources(view, order.asset()).contains(organisation);
-}
-
 }  // namespace
 
 Found<wire::ListingRecord> find_listing(const ReadView& view, const std::string& id) {
@@ -81,6 +74,12 @@ Verdict require_exchange(const ReadView& view, const Context& context,
     }
     return refuse(Code::kNotTheExchange, {fact("exchange", order.exchange())},
                   {fact("exchange", "an organisation with the role exchange")});
+}
+
+bool is_party(const ReadView& view, const wire::OrderRecord& order,
+              const std::string& organisation) {
+    return organisation == order.buyer() || organisation == order.seller() ||
+           owners_with_sources(view, order.asset()).contains(organisation);
 }
 
 Verdict require_arbiter(const ReadView& view, const Context& context,

@@ -35,6 +35,10 @@ Verdict require_exchange(const ReadView& view, const Context& context,
 Verdict require_arbiter(const ReadView& view, const Context& context,
                         const wire::OrderRecord& order);
 
+// Whether `organisation` buys, sells or owns the data of the order.
+bool is_party(const ReadView& view, const wire::OrderRecord& order,
+              const std::string& organisation);
+
 // kOrderDeadline when `time` lies after the deadline.
 Verdict require_before(std::string_view name, TimeMs deadline, TimeMs time);
 

@@ -4,6 +4,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
+#include "contracts/market/disputes.h"
 #include "contracts/market/market_rules.h"
 #include "ledger/model/state_keys.h"
 
@@ -20,7 +21,14 @@ Verdict ResolveComplaintContract::check(const Preflighted<Operation>& stage, con
         return verdict;
     }
     SANQUAN_TRY_PASS(require_arbiter(view, stage.context, order));
-    return require_order_status(order, wire::COMPLAINED);
+    SANQUAN_TRY_PASS(require_order_status(order, wire::COMPLAINED));
+    const std::string& loser = stage.operation.refund() ? order.seller() : order.buyer();
+    if (needs_panel(view, stage.context, order) &&
+        require_signer(view, stage.context, loser).refused()) {
+        return refuse(Code::kPanelRequired, {fact("missing_signature_of", loser)},
+                      {fact("form", "dispute-panel"), fact("subject", keys::order(order.id()))});
+    }
+    return kPass;
 }
 
 Outcome ResolveComplaintContract::apply(const Checked<Operation>& stage, Overlay& overlay) {

@@ -6,6 +6,7 @@
 
 #include "contracts/core/explain.h"
 #include "contracts/core/rules.h"
+#include "contracts/money/balances.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/grant_chain.h"
 #include "ledger/crypto/digest.h"
@@ -42,6 +43,23 @@ std::vector<std::string> grants_of_sellers(const ReadView& view, const wire::Tra
         }
     }
     return ids;
+}
+
+std::uint64_t end_unordered(Overlay& overlay, const Context& context,
+                            const std::vector<std::string>& ids) {
+    std::uint64_t ended = 0;
+    for (const std::string& id : ids) {
+        const wire::GrantRecord term = load_term(overlay, id);
+        if (term.revoked_ms() == 0 && term.order().empty() &&
+            context.time.value < term.valid_until_ms()) {
+            auto grant = load_existing<wire::GrantRecord>(overlay, keys::grant(id));
+            grant.set_revoked_ms(context.time.value);
+            grant.set_revoked_by(grant.holder());
+            store(overlay, keys::grant(id), grant);
+            ++ended;
+        }
+    }
+    return ended;
 }
 
 }  // namespace
@@ -90,19 +108,24 @@ Verdict check_sellers_grants(const ReadView& view, const wire::TradeOwnership& s
 
 std::uint64_t end_sellers_grants(Overlay& overlay, const Context& context,
                                  const wire::TradeOwnership& sale, const wire::AssetRecord& asset) {
-    std::uint64_t ended = 0;
-    for (const std::string& id : grants_of_sellers(overlay, sale, asset)) {
-        const wire::GrantRecord term = load_term(overlay, id);
-        if (term.revoked_ms() == 0 && term.order().empty() &&
-            context.time.value < term.valid_until_ms()) {
-            auto grant = load_existing<wire::GrantRecord>(overlay, keys::grant(id));
-            grant.set_revoked_ms(context.time.value);
-            grant.set_revoked_by(grant.holder());
-            store(overlay, keys::grant(id), grant);
-            ++ended;
-        }
+    return end_unordered(overlay, context, grants_of_sellers(overlay, sale, asset));
+}
+
+void end_own_grants(Overlay& overlay, const Context& context, const std::string& code,
+                    const std::string& seller) {
+    if (const auto held = load<wire::HolderRecord>(overlay, keys::right(code, seller))) {
+        end_unordered(overlay, context, {held->grants().begin(), held->grants().end()});
     }
-    return ended;
+}
+
+Verdict require_buyers_funds(const ReadView& view, const Context& context, const std::string& buyer,
+                             const wire::Money& price) {
+    Verdict verdict = require_funds(view, buyer, price);
+    if (verdict.refused() && context.has(Change::kSaleHidesBalance)) {
+        std::erase_if(verdict.refusal().facts,
+                      [](const Fact& one) { return one.name == "balance"; });
+    }
+    return verdict;
 }
 
 }  // namespace sanquan::contracts

@@ -31,5 +31,12 @@ Verdict check_sellers_grants(const ReadView& view, const wire::TradeOwnership& s
 // Ends the sellers' grants on the asset, except licences that they ordered like any customer. Returns how many ended.
 std::uint64_t end_sellers_grants(Overlay& overlay, const Context& context,
                                  const wire::TradeOwnership& sale, const wire::AssetRecord& asset);
+// The same for one owner that has passed on its last share.
+void end_own_grants(Overlay& overlay, const Context& context, const std::string& code,
+                    const std::string& seller);
+
+// kInsufficientFunds, without the balance: the seller and the broker read the receipt too.
+Verdict require_buyers_funds(const ReadView& view, const Context& context, const std::string& buyer,
+                             const wire::Money& price);
 
 }  // namespace sanquan::contracts

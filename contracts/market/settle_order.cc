@@ -7,6 +7,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
+#include "contracts/market/disputes.h"
 #include "contracts/market/fair_split.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/stranded_orders.h"
@@ -37,13 +38,34 @@ Verdict check_ripe(const wire::OrderRecord& order, const Context& context) {
     return kPass;
 }
 
+Verdict check_ruling_final(const Ruling& ruling, TimeMs time) {
+    if (time < ruling.final_from) {
+        return refuse(Code::kOrderTooEarly, {fact("block_time", time)},
+                      {fact("not_before", ruling.final_from)});
+    }
+    return ruling.refund_basis_points < kBasisPointsWhole
+               ? kPass
+               : refuse(Code::kDisputeStatus,
+                        {fact("refund_basis_points", ruling.refund_basis_points)},
+                        {fact("operation", "cancel_order")});
+}
+
 // Pays every part and notes it in the order; the facts for the receipt.
 std::vector<Fact> pay_out(Overlay& overlay, const Context& context, wire::OrderRecord& order,
                           const wire::ListingRecord& listing) {
     std::vector<Fact> facts;
-    const Amount total = release_escrow(overlay, order);
+    Amount total = release_escrow(overlay, order);
     if (total.is_zero()) {
         return facts;
+    }
+    // A ruling lowers the price, so that the voucher, the journal and the reports all show what was paid.
+    if (const auto ruling = pending_ruling(overlay, context, order)) {
+        const Amount kept = total.share_rounded_up(kBasisPointsWhole - ruling->refund_basis_points);
+        const Amount returned = *total.minus(kept);
+        credit(overlay, order.buyer(), order.price().currency(), returned);
+        facts.push_back(fact("refund", order.price().currency() + " " + returned.to_string()));
+        order.mutable_price()->set_amount(kept.encode());
+        total = kept;
     }
     const auto parts =
         divide_price(total, split_portions(context, listing.terms(), order.seller()));
@@ -81,7 +103,9 @@ Verdict SettleOrderContract::check(const Preflighted<Operation>& stage, const Re
     if (!is_settler && require_arbiter(view, context, order).refused()) {
         return require_exchange(view, context, order);
     }
-    SANQUAN_TRY_PASS(check_ripe(order, context));
+    const auto ruling = pending_ruling(view, context, order);
+    SANQUAN_TRY_PASS(ruling ? check_ruling_final(*ruling, context.time)
+                            : check_ripe(order, context));
     SANQUAN_TRY_PASS(require_usable(view, context, order));
     // The delivery was judged when it was made: nobody who could have its money back by what came later may decide it.
     SANQUAN_TRY_PASS(require_not_frozen(view, context, keys::asset(order.asset())));

@@ -4,6 +4,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/periods.h"
 #include "contracts/core/rules.h"
+#include "contracts/market/disputes.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/stops.h"
@@ -20,13 +21,13 @@ bool buyer_judges_asset(const ReadView& view, const Context& context,
                       sector_of(order.asset()));
 }
 
+}  // namespace
+
 TimeMs decision_deadline(const ReadView& view, const Context& context,
                          const wire::OrderRecord& order) {
     return add_periods(context.chain.profile, TimeMs{order.acceptance_deadline_ms()},
                        parameter(view, context, Parameter::kComplaintPeriods));
 }
-
-}  // namespace
 
 Verdict require_usable(const ReadView& view, const Context& context,
                        const wire::OrderRecord& order) {
@@ -66,6 +67,11 @@ std::optional<TimeMs> refundable_after(const ReadView& view, const Context& cont
     }
     if (order.status() != wire::COMPLAINED) {
         return std::nullopt;
+    }
+    if (const auto ruling = pending_ruling(view, context, order)) {
+        return ruling->refund_basis_points == kBasisPointsWhole
+                   ? std::optional(TimeMs{ruling->final_from.value - 1})
+                   : std::nullopt;
     }
     // The seller chose the exchange, so it bears the risk of the exchange's silence.
     return decision_deadline(view, context, order);

@@ -9,11 +9,15 @@
 
 namespace sanquan::contracts {
 
+// The last moment for the first decision on a complaint.
+TimeMs decision_deadline(const ReadView& view, const Context& context,
+                         const wire::OrderRecord& order);
+
 // Refuses the settlement of a paid order while its buyer could not use the data: the codes of certified().
 Verdict require_usable(const ReadView& view, const Context& context,
                        const wire::OrderRecord& order);
 
-// The moment after which a stranded order can be refunded; nothing for any other order.
+// The moment after which a stranded order, or one that a panel refunds in full, can be refunded; nothing for any other order.
 std::optional<TimeMs> refundable_after(const ReadView& view, const Context& context,
                                        const wire::OrderRecord& order);
 

@@ -1,8 +1,7 @@
 // TradeOwnership: the owners sell a whole asset; ownership and money change hands in one operation.
 //
 // Of several owners one is named as the seller and enough others sign; the price is paid out by their
-// shares. A share alone is not sold: the message names none, and whoever buys one would have to agree
-// with the others on every grant.
+// shares. TransferShares sells a part.
 //
 // The order of the questions is a promise to those who replay sales: the sender's reference, then
 // ownership, then the counterparty, then both parties' consent, then the asset, then the funds.
@@ -123,17 +122,6 @@ Deal deal_of(const wire::TradeOwnership& operation, const wire::AssetRecord& ass
                 parameter(view, context, Parameter::kMandateLimitsRequired) != 0};
 }
 
-// The seller and the broker read the receipt too.
-Verdict check_buyers_funds(const wire::TradeOwnership& operation, const Context& context,
-                           const ReadView& view) {
-    Verdict verdict = require_funds(view, operation.buyer(), operation.price());
-    if (verdict.refused() && context.has(Change::kSaleHidesBalance)) {
-        std::erase_if(verdict.refusal().facts,
-                      [](const Fact& one) { return one.name == "balance"; });
-    }
-    return verdict;
-}
-
 // An owner that the majority binds did not choose the price, so the largest owner bears the rounding.
 void pay_sellers(Overlay& overlay, const Context& context, const wire::TradeOwnership& sale,
                  const wire::AssetRecord& asset) {
@@ -219,7 +207,7 @@ Verdict TradeOwnershipContract::check(const Preflighted<Operation>& preflighted,
     }
     SANQUAN_TRY_PASS(require_no_appeal_possible(view, context, operation.asset()));
     SANQUAN_TRY_PASS(require_currency(view, operation.price().currency()));
-    return check_buyers_funds(operation, context, view);
+    return require_buyers_funds(view, context, operation.buyer(), operation.price());
 }
 
 Outcome TradeOwnershipContract::apply(const Checked<Operation>& checked, Overlay& overlay) {

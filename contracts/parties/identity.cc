@@ -46,6 +46,10 @@ Verdict check_identities(const wire::Operation& operation, const Context& contex
     if (operation.has_trade_ownership()) {
         return require_confirmed(view, context, operation.trade_ownership().buyer());
     }
+    if (operation.has_transfer_shares()) {
+        SANQUAN_TRY_PASS(require_confirmed(view, context, operation.transfer_shares().seller()));
+        return require_confirmed(view, context, operation.transfer_shares().buyer());
+    }
     if (operation.has_register_asset()) {
         return check_owners_identities(operation.register_asset(), context, view);
     }

@@ -49,7 +49,8 @@ bool has_office_quota(const ReadView& view, const Context& context, ByteView sec
 }
 
 bool is_free_of_quota(const wire::Operation& operation) {
-    return std::ranges::find(kFreeOfQuota, operation.kind_case()) != kFreeOfQuota.end();
+    return std::ranges::find(kFreeOfQuota, operation.kind_case()) != kFreeOfQuota.end() ||
+           operation.make_statement().form() == "dispute-appeal";
 }
 
 void DailyQuota::load_today() {

@@ -1,7 +1,10 @@
 // Whose turn it is in listings, negotiations and orders.
 #include <algorithm>
+#include <optional>
 
 #include "contracts/core/checks.h"
+#include "contracts/market/dispute_steps.h"
+#include "contracts/market/disputes.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/stranded_orders.h"
 #include "contracts/reports/agenda.h"
@@ -54,6 +57,37 @@ void add_negotiation(Agenda& agenda, const std::string& id,
     }
 }
 
+void add_dispute(Agenda& agenda, const wire::OrderRecord& order,
+                 const std::optional<contracts::Ruling>& ruling) {
+    const auto dispute = contracts::dispute_of(agenda.state, order);
+    const TimeMs ends =
+        ruling ? ruling->final_from : decision_deadline(agenda.state, agenda.source.context, order);
+    Item item{keys::order(order.id()), order.id(), order.asset(), ends.value, {}, order.price()};
+    if (agenda.now_ms >= ends.value) {
+        return;
+    }
+    if (ruling && !dispute.has_appeal()) {
+        item.detail = std::to_string(ruling->refund_basis_points);
+        agenda.add(Duty::kRuling, order.buyer(), item);
+        agenda.add(Duty::kRuling, order.seller(), item);
+        return;
+    }
+    for (const std::string& party :
+         std::set{order.exchange(), agenda.governance.informatisation_authority()}) {
+        if (may_convene(agenda.state, agenda.as(party), order, dispute).passed()) {
+            agenda.add(Duty::kPanel, party, item);
+        }
+    }
+    const wire::Panel& panel = contracts::sitting_panel(dispute);
+    item.key = keys::dispute(order.id());
+    item.deadline_ms = panel.opinions_due_ms();
+    for (const wire::PanelSeat& seat : panel.seats()) {
+        if (seat.opinion().empty()) {
+            agenda.add(Duty::kOpinion, seat.organisation(), item);
+        }
+    }
+}
+
 void add_order(Agenda& agenda, const std::string& id, const wire::OrderRecord& order) {
     if (order.status() == wire::SETTLED || order.status() == wire::REFUNDED) {
         return;
@@ -71,7 +105,12 @@ void add_order(Agenda& agenda, const std::string& id, const wire::OrderRecord& o
     if (is_stranded) {
         add(Duty::kRefund, {order.buyer()}, refundable->value);
     }
-    if (order.status() == wire::COMPLAINED) {
+    const auto ruling = pending_ruling(agenda.state, now, order);
+    const bool is_disputed =
+        order.status() == wire::COMPLAINED && (!ruling || now.time < ruling->final_from);
+    if (is_disputed && needs_panel(agenda.state, now, order)) {
+        add_dispute(agenda, order, ruling);
+    } else if (is_disputed) {
         for (const std::string& party :
              std::set{order.exchange(), agenda.governance.informatisation_authority()}) {
             if (require_arbiter(agenda.state, agenda.as(party), order).passed()) {

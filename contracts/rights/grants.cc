@@ -9,6 +9,7 @@
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/channels.h"
 #include "contracts/rights/consideration.h"
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/exclusive_scan.h"
@@ -412,6 +413,7 @@ Verdict check_grant(const GrantRequest& request, const Context& context, const R
     }
     SANQUAN_TRY_PASS(terms.parent().empty() ? check_owner(request, context, view)
                                             : check_delegate(request, context, view));
+    SANQUAN_TRY_PASS(check_channel_of_grant(view, context, terms, request.grantor));
     if (request.order.empty()) {
         SANQUAN_TRY_PASS(check_paid_usage(request, context, view));
         SANQUAN_TRY_PASS(check_revenue_terms(terms, context, view));

@@ -19,12 +19,12 @@ namespace sanquan::contracts {
 namespace {
 
 bool may_revoke(const ReadView& view, const Context& context, const wire::GrantRecord& grant,
-                bool is_owner) {
+                bool is_paid, bool is_owner) {
     const std::string& sender = context.sender;
     const bool passed_it_on = !grant.parent().empty() && sender == grant.grantor();
     if (is_owner || passed_it_on) {
         // What was sold and paid for is not taken back by those who sold it.
-        if (!grant.order().empty() || context.signers.contains(grant.holder())) {
+        if (is_paid || context.signers.contains(grant.holder())) {
             return context.signers.contains(grant.holder());
         }
         // Nor is anything by who has lost the right since, but for cause.
@@ -73,14 +73,15 @@ Verdict RevokeRightContract::check(const Preflighted<Operation>& stage, const Re
     const Context& context = stage.context;
     const bool is_owner =
         owner_may(view, context, context.sender, grant.asset(), wire::VETO).passed();
-    if (!may_revoke(view, context, grant, is_owner)) {
+    const bool is_paid = !grant.order().empty() || exists(view, keys::in_kind(id));
+    if (!may_revoke(view, context, grant, is_paid, is_owner)) {
         return refuse(Code::kNotRevoker,
                       {fact("sender", stage.context.sender), fact("order", grant.order())},
-                      {grant.order().empty() ? fact("sender", "an owner of the asset")
-                                             : fact("signature_of", "the grant's holder")});
+                      {!is_paid ? fact("sender", "an owner of the asset")
+                                : fact("signature_of", "the grant's holder")});
     }
     if (is_owner && !context.signers.contains(grant.holder()) &&
-        !may_revoke(view, context, grant, /*is_owner=*/false)) {
+        !may_revoke(view, context, grant, is_paid, /*is_owner=*/false)) {
         SANQUAN_TRY_PASS(require_blocking_share(view, context, load_asset(view, grant.asset())));
     }
     if (grant.revoked_ms() != 0) {

@@ -1,0 +1,220 @@
+#include "contracts/market/dispute_steps.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <string>
+#include <string_view>
+#include <system_error>
+#include <utility>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/periods.h"
+#include "contracts/core/records.h"
+#include "contracts/core/rules.h"
+#include "contracts/market/disputes.h"
+#include "contracts/market/market_rules.h"
+#include "contracts/market/stranded_orders.h"
+#include "contracts/policy/statements.h"
+#include "contracts/rights/sources.h"
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::contracts {
+namespace {
+
+constexpr int kPanelSeatsMin = 3;
+constexpr int kPanelSeatsMax = 7;
+
+struct Hearing {
+    const ReadView& view;
+    const Context& context;
+    const wire::OrderRecord& order;
+    const std::string& statement;
+    const wire::MakeStatement& terms;
+
+    [[nodiscard]] TimeMs after(Parameter periods) const {
+        return add_periods(context.chain.profile, context.time, parameter(view, context, periods));
+    }
+};
+
+TimeMs hearing_ends(const ReadView& view, const Context& context, const wire::OrderRecord& order,
+                    const wire::DisputeRecord& dispute) {
+    return dispute.has_appeal() ? TimeMs{dispute.appeal_lapses_ms()}
+                                : decision_deadline(view, context, order);
+}
+
+Verdict require_undecided(const ReadView& view, const Context& context,
+                          const wire::OrderRecord& order, const wire::DisputeRecord& dispute) {
+    const auto status = dispute_status(order, dispute, context.chain.profile, context.time);
+    if (status == DisputeStatus::kDecided || status == DisputeStatus::kFinal) {
+        return refuse(Code::kDisputeStatus, {fact("status", name_of(status))});
+    }
+    return require_before("deadline", hearing_ends(view, context, order, dispute), context.time);
+}
+
+Verdict enter_plea(const Hearing& hearing, wire::Plea& plea) {
+    const std::string& sender = hearing.context.sender;
+    if (sender != hearing.order.buyer() && sender != hearing.order.seller()) {
+        return refuse(Code::kStatementSigner, {fact("sender", sender)},
+                      {fact("signers", "buyer, seller")});
+    }
+    plea.set_organisation(sender);
+    plea.set_reason(std::string(statement_value(hearing.terms, "reason")));
+    plea.set_evidence(hearing.terms.evidence());
+    plea.set_time_ms(hearing.context.time.value);
+    return kPass;
+}
+
+Verdict hear_evidence(const Hearing& hearing, wire::DisputeRecord& dispute) {
+    SANQUAN_TRY_PASS(require_undecided(hearing.view, hearing.context, hearing.order, dispute));
+    return enter_plea(hearing, hearing.context.sender == hearing.order.buyer()
+                                   ? *dispute.mutable_buyer_evidence()
+                                   : *dispute.mutable_seller_evidence());
+}
+
+Verdict hear_appeal(const Hearing& hearing, wire::DisputeRecord& dispute) {
+    const Context& context = hearing.context;
+    const auto status = dispute_status(hearing.order, dispute, context.chain.profile, context.time);
+    if (status != DisputeStatus::kDecided) {
+        return refuse(Code::kDisputeStatus, {fact("status", name_of(status))},
+                      {fact("status", name_of(DisputeStatus::kDecided))});
+    }
+    dispute.set_appeal_lapses_ms(hearing.after(Parameter::kComplaintPeriods).value);
+    return enter_plea(hearing, *dispute.mutable_appeal());
+}
+
+bool has_seat(const wire::Panel& panel, const std::string& organisation) {
+    return std::any_of(panel.seats().begin(), panel.seats().end(),
+                       [&](const auto& seat) { return seat.organisation() == organisation; });
+}
+
+wire::Panel& mutable_sitting_panel(wire::DisputeRecord& dispute) {
+    return dispute.has_appeal() ? *dispute.mutable_appeal_panel() : *dispute.mutable_panel();
+}
+
+Verdict convene_panel(const Hearing& hearing, wire::DisputeRecord& dispute) {
+    const auto& [view, context, order, statement, terms] = hearing;
+    SANQUAN_TRY_PASS(may_convene(view, context, order, dispute));
+    const int seats = terms.addressees_size();
+    if (seats < kPanelSeatsMin || seats > kPanelSeatsMax || seats % 2 == 0) {
+        return refuse(Code::kPanelInvalid, {fact("seats", static_cast<std::uint64_t>(seats))},
+                      {fact("seats", "3, 5, 7")});
+    }
+    const auto owners = owners_with_sources(view, order.asset());
+    wire::Panel panel;
+    for (const std::string& member : terms.addressees()) {
+        SANQUAN_TRY_PASS(require_active(view, context, member));
+        if (member == order.buyer() || member == order.seller() || member == order.exchange() ||
+            owners.contains(member) || has_seat(panel, member) ||
+            (dispute.has_appeal() && has_seat(dispute.panel(), member))) {
+            return refuse(Code::kPanelInvalid, {fact("organisation", member)});
+        }
+        panel.add_seats()->set_organisation(member);
+    }
+    panel.set_convened_by(context.sender);
+    panel.set_opinions_due_ms(std::min(hearing.after(Parameter::kOpinionPeriods),
+                                       hearing_ends(view, context, order, dispute))
+                                  .value);
+    if (!dispute.has_appeal()) {
+        panel.set_appeal_periods(parameter(view, context, Parameter::kRulingAppealPeriods));
+    }
+    mutable_sitting_panel(dispute) = std::move(panel);
+    return kPass;
+}
+
+Verdict hear_opinion(const Hearing& hearing, wire::DisputeRecord& dispute) {
+    const Context& context = hearing.context;
+    SANQUAN_TRY_PASS(require_undecided(hearing.view, context, hearing.order, dispute));
+    const std::string text(statement_value(hearing.terms, "refund_basis_points"));
+    std::uint32_t refund_points = 0;
+    if (std::from_chars(text.data(), text.data() + text.size(), refund_points).ec != std::errc() ||
+        refund_points > kBasisPointsWhole) {
+        return refuse(Code::kBadShares, {fact("basis_points", text)},
+                      {fact("at_most", kBasisPointsWhole)});
+    }
+    wire::Panel& panel = mutable_sitting_panel(dispute);
+    for (wire::PanelSeat& seat : *panel.mutable_seats()) {
+        if (seat.organisation() == context.sender && seat.opinion().empty()) {
+            seat.set_opinion(hearing.statement);
+            seat.set_refund_basis_points(refund_points);
+            panel.set_last_opinion_ms(context.time.value);
+            return kPass;
+        }
+    }
+    return refuse(Code::kNotOnPanel, {fact("sender", context.sender)});
+}
+
+struct DisputeStep {
+    std::string_view form;
+    Verdict (*take)(const Hearing&, wire::DisputeRecord&);
+};
+
+constexpr auto kDisputeSteps = std::to_array<DisputeStep>({{"dispute-evidence", hear_evidence},
+                                                           {"dispute-panel", convene_panel},
+                                                           {"dispute-opinion", hear_opinion},
+                                                           {"dispute-appeal", hear_appeal}});
+
+const DisputeStep* find_dispute_step(std::string_view form) {
+    const auto* step = std::ranges::find(kDisputeSteps, form, &DisputeStep::form);
+    return step == kDisputeSteps.end() ? nullptr : step;
+}
+
+}  // namespace
+
+Verdict may_convene(const ReadView& view, const Context& context, const wire::OrderRecord& order,
+                    const wire::DisputeRecord& dispute) {
+    const std::string& sender = context.sender;
+    // The exchange chooses only the first panel. Otherwise it could try panels until one pleased it.
+    const bool is_convener =
+        sender == order.exchange()
+            ? !dispute.has_panel() && holds_role(view, context, sender, wire::EXCHANGE)
+            : require_any_role(view, context,
+                               {wire::INFORMATISATION_AUTHORITY, wire::LEADING_GROUP})
+                  .passed();
+    if (!is_convener || is_party(view, order, sender)) {
+        return refuse(Code::kStatementSigner, {fact("sender", sender)},
+                      {fact("signers", "informatisation-authority, leading-group"),
+                       fact("sender", "neither buyer nor seller nor an owner of the data")});
+    }
+    if (!order.has_price()) {
+        return refuse(Code::kDisputeStatus, {fact("price", "none")},
+                      {fact("operation", "resolve_complaint")});
+    }
+    SANQUAN_TRY_PASS(require_undecided(view, context, order, dispute));
+    const TimeMs due{sitting_panel(dispute).opinions_due_ms()};
+    return context.time >= due ? kPass
+                               : refuse(Code::kDisputeStatus, {fact("block_time", context.time)},
+                                        {fact("not_before", due)});
+}
+
+Verdict take_dispute_step(const wire::Operation& operation, const Outcome& outcome,
+                          const Context& context, Overlay& overlay) {
+    if (operation.has_end_statement()) {
+        const auto ended = find_statement(overlay, operation.end_statement().statement());
+        return ended && find_dispute_step(ended->terms().form()) != nullptr
+                   ? refuse(Code::kStatementIrrevocable, {fact("form", ended->terms().form())})
+                   : kPass;
+    }
+    const wire::MakeStatement& terms = operation.make_statement();
+    const DisputeStep* step = find_dispute_step(terms.form());
+    if (step == nullptr) {
+        return kPass;
+    }
+    if (terms.valid_until_ms() != 0) {  // a panel's members could not sign after its end
+        return refuse(Code::kStatementTerm, {fact("until", TimeMs{terms.valid_until_ms()})},
+                      {fact("until", "none")});
+    }
+    const auto [order, verdict] =
+        find_order(overlay, terms.subject().substr(terms.subject().find('/') + 1));
+    if (verdict.refused()) {
+        return verdict;
+    }
+    SANQUAN_TRY_PASS(require_order_status(order, wire::COMPLAINED));
+    wire::DisputeRecord dispute = dispute_of(overlay, order);
+    SANQUAN_TRY_PASS(step->take({overlay, context, order, outcome.subject, terms}, dispute));
+    store(overlay, keys::dispute(order.id()), dispute);
+    return kPass;
+}
+
+}  // namespace sanquan::contracts
