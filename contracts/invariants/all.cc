@@ -15,6 +15,7 @@ constexpr auto kMakers = std::to_array({
     &make_exclusive_grants,
     &make_escrow_of_orders,
     &make_one_settlement,
+    &make_statements_listed,
     &make_legs_together,
 });
 

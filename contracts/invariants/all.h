@@ -16,6 +16,7 @@ std::unique_ptr<Invariant> make_exclusive_grants();
 std::unique_ptr<Invariant> make_grant_within_parent();
 std::unique_ptr<Invariant> make_escrow_of_orders();
 std::unique_ptr<Invariant> make_one_settlement();
+std::unique_ptr<Invariant> make_statements_listed();
 std::unique_ptr<Invariant> make_legs_together();
 
 MaybeFlaw whole_money_conserved(const WholeState& state);
@@ -29,5 +30,6 @@ MaybeFlaw whole_escrow_of_orders(const WholeState& state);
 MaybeFlaw whole_one_settlement(const WholeState& state);
 MaybeFlaw whole_legs_together(const WholeState& state);
 MaybeFlaw whole_objections_counted(const WholeState& state);
+MaybeFlaw whole_statements_listed(const WholeState& state);
 
 }  // namespace sanquan::contracts

@@ -26,6 +26,7 @@ constexpr auto kChecks = std::to_array<WholeCheck>({
     {"one_settlement", &whole_one_settlement},
     {"legs_together", &whole_legs_together},
     {"objections_counted", &whole_objections_counted},
+    {"statements_listed", &whole_statements_listed},
 });
 
 template <typename Record>

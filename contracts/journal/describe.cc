@@ -12,8 +12,10 @@
 #include "contracts/drafts.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
+#include "ledger/codec/state_policy.pb.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/organisation_id.h"
+#include "ledger/model/policy_keys.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::journal {
@@ -209,6 +211,25 @@ void read_frozen(Row& row) {
     }
 }
 
+void read_attestation(const ReadView& state, Row& row) {
+    const auto statement = record_at<wire::StatementRecord>(state, keys::statement(row.subject));
+    const wire::MakeStatement& terms = statement.terms();
+    row.detail = terms.negative() ? terms.form() + " negative" : terms.form();
+    row.sector = statement.sector();
+    row.until.value = terms.valid_until_ms();
+    const std::string id = terms.subject().substr(terms.subject().find('/') + 1);
+    if (terms.subject() == keys::asset(id)) {
+        row.asset = id;
+    } else if (terms.subject() == keys::organisation(id)) {
+        add_party(row, id);
+    }
+    add_party(row, statement.signer());
+    add_party(row, statement.asker());
+    for (const std::string& addressee : terms.addressees()) {
+        add_party(row, addressee);
+    }
+}
+
 void describe_any(const wire::Operation& operation, const ReadView& state, Row& row) {
     const FieldDescriptor* field =
         wire::Operation::descriptor()->FindFieldByNumber(operation.kind_case());
@@ -230,6 +251,8 @@ void describe_any(const wire::Operation& operation, const ReadView& state, Row& 
         row.detail = std::to_string(operation.transfer_shares().basis_points()) + "/10000";
     } else if (row.kind == Kind::kFreeze) {
         read_frozen(row);
+    } else if (row.kind == Kind::kAttestation) {
+        read_attestation(state, row);
     } else if (row.kind == Kind::kAgreement || row.kind == Kind::kCounterEntry ||
                (row.kind == Kind::kPaidUse && operation.has_share_revenue())) {
         read_agreement(operation, state, row);

@@ -39,11 +39,11 @@ std::string_view statement_value(const wire::MakeStatement& terms, std::string_v
 struct StatementQuery {
     std::string_view form;
     std::string_view subject;  // a state key
-    // Without a key, a form that has a key field shows only each signer's newest statements. Questions have no key.
+    // Without a key, a form that has a key field shows at most 64 statements per signer: those that end last.
     std::string_view key = {};
 };
 
-// The live statements, positive and negative, oldest first. It reads one record, and the asset if a change ends them.
+// The live statements, positive and negative, oldest first. It reads at most three records.
 std::vector<wire::StatementMark> live_statements(const ReadView& view, TimeMs now,
                                                  const StatementQuery& query);
 // The same for a form that record_review makes. These marks have neither id nor signer.

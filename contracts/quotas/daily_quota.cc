@@ -9,7 +9,7 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "ledger/model/asset_code.h"
-#include "ledger/model/state_keys.h"
+#include "ledger/model/policy_keys.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -27,7 +27,8 @@ constexpr auto kFreeOfQuota = std::to_array<wire::Operation::KindCase>(
 
 // The state has no list of an organisation's sectors, so the asset that it works on says where to look for its role.
 std::string sector_worked_in(const Changes& changes) {
-    for (const Bytes& prefix : {keys::asset(""), keys::grants("")}) {
+    for (const Bytes& prefix :
+         {keys::asset(""), keys::grants(""), keys::statement_of("asset", "")}) {
         const auto found = changes.lower_bound(prefix);
         if (found != changes.end() && found->first.starts_with(prefix)) {
             const ByteView rest = ByteView(found->first).substr(prefix.size());

@@ -41,7 +41,7 @@ constexpr auto kAlwaysWalks = std::to_array<wire::Operation::KindCase>(
      wire::Operation::kCancelOrder, wire::Operation::kResolveComplaint,
      wire::Operation::kRecordApplication, wire::Operation::kGrantMandate,
      wire::Operation::kCancelDraft, wire::Operation::kCastVote, wire::Operation::kRevokeRight,
-     wire::Operation::kRatifyFreeze, wire::Operation::kSetChannel});
+     wire::Operation::kRatifyFreeze, wire::Operation::kEndStatement, wire::Operation::kSetChannel});
 
 bool walks(const wire::Operation& operation) {
     if (std::find(kAlwaysWalks.begin(), kAlwaysWalks.end(), operation.kind_case()) !=
@@ -70,6 +70,12 @@ std::size_t reads_of(const wire::Operation& operation) {
     if (operation.has_propose_agreement() || operation.has_change_agreement() ||
         operation.has_share_revenue() || operation.has_make_counter_entry()) {
         return kAgreementLicencesMax * kWalkWeight;
+    }
+    // It walks its signer's grants and rewrites its lists. Each value and addressee is looked up too.
+    if (operation.has_make_statement()) {
+        const wire::MakeStatement& statement = operation.make_statement();
+        return 2 * kWalkWeight + static_cast<std::size_t>(statement.values_size()) +
+               static_cast<std::size_t>(statement.addressees_size());
     }
     if (operation.has_sign_draft()) {
         return 1 + 2 * kDraftWeightMax;
