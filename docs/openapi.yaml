@@ -218,6 +218,8 @@ paths:
                   asset: {$ref: "#/components/schemas/AssetRecord"}
                   effective_status: {type: string, description: "The status as the rules see it now, which may be ASSET_FROZEN or ASSET_BLOCKED (docs/QUERIES.md)"}
                   blocked_by: {type: string, description: "For members: the code that stops the asset"}
+                  channel: {type: string, enum: [CHANNEL_EXCHANGE, CHANNEL_SHARE, CHANNEL_OPEN], description: "Absent for an asset that may be traded"}
+                  bodies: {type: array, items: {type: string}, description: "The authorised bodies of a shared asset; for them, its owners and its supervisors"}
                   freeze: {$ref: "#/components/schemas/ActiveFreeze"}
                   dataset: {$ref: "#/components/schemas/DatasetRecord"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
@@ -813,6 +815,15 @@ paths:
                 required: [order, stamp]
                 properties:
                   order: {$ref: "#/components/schemas/OrderRecord"}
+                  dispute: {$ref: "#/components/schemas/DisputeRecord"}
+                  dispute_status: {type: string, enum: [OPENED, PANEL, DECIDED, APPEALED, FINAL, CLOSED]}
+                  ruling:
+                    title: Ruling
+                    type: object
+                    required: [refund_basis_points, appeal_ends_ms]
+                    properties:
+                      refund_basis_points: {type: integer}
+                      appeal_ends_ms: {type: string, description: "The ruling is final from then on"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -867,6 +878,7 @@ paths:
                   organisation: {$ref: "#/components/schemas/OrganisationRecord"}
                   roles: {type: array, items: {$ref: "#/components/schemas/HeldRole"}}
                   keys: {type: array, items: {$ref: "#/components/schemas/HeldKey"}}
+                  shareholders: {type: array, items: {$ref: "#/components/schemas/OwnershipShare"}}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}

@@ -29,7 +29,8 @@ constexpr int kOperationsShownMax = 20;
 // The least that admission.validity_window_ms can be.
 constexpr std::uint64_t kShortestWindowMs = 600'000;
 
-std::string sale_target(const wire::TradeOwnership& sale) {
+template <typename Sale>
+std::string sale_target(const Sale& sale) {
     return "/v1/assets/" + client::percent_encode(sale.asset()) + "/sale";
 }
 
@@ -138,6 +139,14 @@ void SigningTerms::name_sales(Operations& operations, bool in_draft) {
             name_sales(*operation.mutable_submit_draft()->mutable_operations(), /*in_draft=*/true);
             continue;
         }
+        if (!operation.transfer_shares().asset().empty()) {
+            wire::TransferShares& transfer = *operation.mutable_transfer_shares();
+            if (const auto* now =
+                    transfer.grants().empty() ? look_up(sale_target(transfer)) : nullptr) {
+                transfer.set_grants(from_hex(member_text(*now, "grants")).value_or(Bytes()));
+            }
+            continue;
+        }
         if (!operation.has_trade_ownership()) {
             return;  // it may change the asset, and today's terms would then be wrong
         }
@@ -200,6 +209,27 @@ std::string SigningTerms::text_of(const wire::TradeOwnership& sale) {
     return text;
 }
 
+std::string SigningTerms::text_of(const wire::TransferShares& transfer) {
+    std::string text = total_line(context_, transfer.price());
+    if (transfer.asset().empty()) {
+        return text;
+    }
+    const auto* now = look_up(sale_target(transfer));
+    if (now == nullptr || to_hex(transfer.grants()) != member_text(*now, "grants")) {
+        return text +
+               term_line(context_.say("content and grants not checked; run sanquan asset sale ",
+                                      "未核对内容与授权；请执行 sanquan asset sale "),
+                         visible(transfer.asset()));
+    }
+    text +=
+        term_line(context_.say("content: ", "内容指纹："), visible(member_text(*now, "content")));
+    return text + burden_lines(context_, *now) +
+           term_line(
+               context_.say("besides, owners' own grants, which stay while they own a share: ",
+                            "另有所有权人自有授权（持有份额期间继续有效）："),
+               visible(member_text(*now, "grants_ending")));
+}
+
 std::string SigningTerms::text_of(const wire::SignDraft& signature) {
     const auto* answer = look_up("/v1/drafts/" + client::percent_encode(signature.draft()));
     const auto* record = answer == nullptr ? nullptr : answer->if_contains("draft");
@@ -256,6 +286,9 @@ std::string SigningTerms::text_of(const wire::Operation& operation) {
     }
     if (operation.has_trade_ownership()) {
         return text_of(operation.trade_ownership());
+    }
+    if (operation.has_transfer_shares()) {
+        return text_of(operation.transfer_shares());
     }
     if (operation.has_place_order()) {
         return text_of(operation.place_order());

@@ -35,6 +35,7 @@ class SigningTerms {
     void name_sales(Operations& operations, bool in_draft);
     std::string text_of(const wire::Operation& operation);
     std::string text_of(const wire::TradeOwnership& sale);
+    std::string text_of(const wire::TransferShares& transfer);
     std::string text_of(const wire::PlaceOrder& order);
     std::string text_of(const wire::LiftFreeze& lifting);
     std::string text_of(const wire::SignDraft& signature);

@@ -7,6 +7,7 @@
 #include "ledger/codec/block.pb.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/json_format.h"
+#include "ledger/codec/state_market.pb.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
 #include "node/gateway/routes/routes.h"
@@ -111,6 +112,12 @@ Result<Answer> show_asset(const RouteContext& context, const Call& call,
     EffectiveStatus effective(context.ledger.chain(), viewer);
     effective.add(state, code, asset, body);
     effective.add_freeze(state, code, viewer, body);
+    if (const auto channel = load<wire::ChannelRecord>(state, keys::channel(code))) {
+        body["channel"] = wire::Channel_Name(channel->channel());
+        if (!channel->bodies().empty() && may_read(state, keys::channel(code), viewer)) {
+            body["bodies"] = to_json(*channel).at("bodies");
+        }
+    }
     const auto dataset = load<wire::DatasetRecord>(state, keys::dataset(code));
     body["dataset"] = dataset ? json::value(to_json(*dataset)) : json::value(json::object());
     return json_answer(stamp_of(state), std::move(body));

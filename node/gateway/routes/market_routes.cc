@@ -1,6 +1,8 @@
 // Listings and orders.
 #include <boost/json/object.hpp>
+#include <type_traits>
 
+#include "contracts/market/disputes.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/json_format.h"
@@ -52,7 +54,10 @@ Shown show(const StateSnapshot& now, const StateSnapshot& state, const wire::Lis
 
 Shown show(const StateSnapshot& now, const StateSnapshot& /*state*/, const wire::OrderRecord& order,
            const MaybeViewer& viewer, EffectiveStatus& /*effective*/) {
-    return sees(now, order, order.asset(), viewer) ? Shown(to_json(order)) : std::nullopt;
+    const bool is_on_panel = viewer && !order.complaint().empty() &&
+                             names(contracts::dispute_of(*now.view, order), viewer->organisation);
+    return is_on_panel || sees(now, order, order.asset(), viewer) ? Shown(to_json(order))
+                                                                  : std::nullopt;
 }
 
 // One page as {name: [...]} of the records under `prefix` that have ?status=, that `fits` takes, and that the viewer may
@@ -98,6 +103,21 @@ Result<Answer> list_orders(const RouteContext& context, const Call& call, const 
         });
 }
 
+void add_dispute(const StateSnapshot& state, ChainProfile profile, const wire::OrderRecord& order,
+                 json::object& body) {
+    if (!state.view->get(keys::dispute(order.id()))) {
+        return;
+    }
+    const wire::DisputeRecord dispute = contracts::dispute_of(*state.view, order);
+    body["dispute"] = to_json(dispute);
+    body["dispute_status"] =
+        std::string(name_of(contracts::dispute_status(order, dispute, profile, state.time)));
+    if (const auto ruling = contracts::standing_ruling(dispute, profile, state.time)) {
+        body["ruling"] = json::object{{"refund_basis_points", ruling->refund_basis_points},
+                                      {"appeal_ends_ms", std::to_string(ruling->final_from.value)}};
+    }
+}
+
 // One record as {name: {...}}; `closed` is said to those who may not see it.
 template <typename Record>
 Result<Answer> show_record(const RouteContext& context, const Bytes& key, const MaybeViewer& viewer,
@@ -115,6 +135,9 @@ Result<Answer> show_record(const RouteContext& context, const Bytes& key, const 
     }
     json::object body;
     body[name] = *std::move(shown);
+    if constexpr (std::is_same_v<Record, wire::OrderRecord>) {
+        add_dispute(state, context.ledger.chain().profile, record, body);
+    }
     return json_answer(stamp_of(state), std::move(body));
 }
 

@@ -4,12 +4,14 @@
 #include <charconv>
 #include <set>
 
+#include "contracts/core/records.h"
 #include "contracts/rights/rights_query.h"
 #include "contracts/rights/stops.h"
 #include "ledger/base/amount.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/json_format.h"
+#include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/organisation_id.h"
 #include "ledger/model/state_keys.h"
@@ -75,6 +77,9 @@ Result<Answer> show_organisation(const RouteContext& context, const Call& call,
     body["organisation"] = to_json(record);
     body["roles"] = std::move(roles);
     body["keys"] = std::move(key_list);
+    if (const auto stakes = contracts::load<wire::StakesRecord>(*state.view, keys::stakes(id))) {
+        body["shareholders"] = to_json(*stakes).at("owners");
+    }
     return json_answer(stamp_of(state), std::move(body));
 }
 

@@ -39,15 +39,21 @@ Result<std::optional<json::object>> payment(const LedgerService& ledger, const H
                                             const wire::Operation& operation,
                                             const std::string& asset, bool sees_all,
                                             const Viewer& viewer) {
-    if (operation.has_trade_ownership()) {
-        const auto& trade = operation.trade_ownership();
-        if (trade.asset() == asset && (sees_all || names(trade, viewer.organisation))) {
-            json::object shown = head_of(entry, "trade_ownership");
-            shown["payer"] = trade.buyer();
-            shown["payee"] = trade.seller();
-            shown["price"] = to_json(trade.price());
-            return std::optional(std::move(shown));
+    const auto sale = [&](const auto& trade, const char* kind) -> std::optional<json::object> {
+        if (trade.asset() != asset || (!sees_all && !names(trade, viewer.organisation))) {
+            return std::nullopt;
         }
+        json::object shown = head_of(entry, kind);
+        shown["payer"] = trade.buyer();
+        shown["payee"] = trade.seller();
+        shown["price"] = to_json(trade.price());
+        return shown;
+    };
+    if (operation.has_trade_ownership()) {
+        return sale(operation.trade_ownership(), "trade_ownership");
+    }
+    if (operation.has_transfer_shares()) {
+        return sale(operation.transfer_shares(), "transfer_shares");
     }
     if (operation.has_settle_order()) {
         SANQUAN_TRY_ASSIGN(const auto order, settled_order(ledger, operation));

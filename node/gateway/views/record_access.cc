@@ -16,9 +16,9 @@ namespace sanquan::node {
 namespace {
 
 constexpr std::string_view kPublic[] = {
-    "network",  "governance", "sector", "region",      "currency",  "parameter",    "node",
-    "node-key", "nodes",      "epoch",  "epochs",      "role",      "organisation", "key",
-    "supply",   "franchise",  "tender", "unconfirmed", "acceptance"};
+    "network",  "governance", "sector", "region",      "currency",   "parameter",    "node",
+    "node-key", "nodes",      "epoch",  "epochs",      "role",       "organisation", "key",
+    "supply",   "franchise",  "tender", "unconfirmed", "acceptance", "stakes"};
 
 // As for reading it: an open asset's record is everybody's, another one any registered organisation's. That a code is
 // not in use is no secret.

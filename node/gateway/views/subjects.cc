@@ -97,7 +97,8 @@ std::set<std::string> subjects_of(const ReadView& view, const Message& message,
 std::vector<wire::Operation> payments_in(const ReadView& view, const wire::Operation& operation,
                                          const wire::OperationResult& result) {
     const auto pays = [](const wire::Operation& one) {
-        return one.has_trade_ownership() || one.has_settle_order();
+        return one.has_trade_ownership() || one.has_settle_order() ||
+               one.transfer_shares().has_price();
     };
     if (pays(operation)) {
         return {operation};

@@ -37,7 +37,8 @@ void hide_deal(journal::Row& row) {
 
 // The shares of such a price follow from the terms of other parties' grants. An order's record shows its own split.
 bool has_private_split(const journal::Row& row) {
-    return (row.kind == journal::Kind::kSale || row.kind == journal::Kind::kPaidUse) &&
+    return (row.kind == journal::Kind::kSale || row.kind == journal::Kind::kShares ||
+            row.kind == journal::Kind::kPaidUse) &&
            std::ranges::any_of(row.movements, [&](const journal::Movement& one) {
                return !one.is_debit && one.party != row.seller;
            });

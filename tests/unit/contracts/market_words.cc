@@ -43,6 +43,28 @@ Vocabulary market_words() {
         return load_existing<wire::AssetRecord>(world.state(), keys::asset(arguments.at(0)))
             .responsible_officer();
     };
+    // KEY: "OW1:7500,OW2:2500" for an asset or a company's stakes.
+    vocabulary.questions["holders"] = [](const World& world,
+                                         const std::vector<std::string>& arguments) {
+        const std::string& key = arguments.at(0);
+        const auto holders = key.starts_with("asset/")
+                                 ? load_existing<wire::AssetRecord>(world.state(), key).owners()
+                                 : load_existing<wire::StakesRecord>(world.state(), key).owners();
+        std::string text;
+        for (const wire::OwnershipShare& holder : holders) {
+            text.append(text.empty() ? "" : ",")
+                .append(holder.organisation())
+                .append(":")
+                .append(std::to_string(holder.basis_points()));
+        }
+        return text;
+    };
+    vocabulary.functions["newest_grant"] =
+        [](const World& world, const std::vector<std::string>& arguments) -> std::string {
+        return *load_existing<wire::GrantIndexRecord>(world.state(), keys::grants(arguments.at(0)))
+                    .grants()
+                    .rbegin();
+    };
     return vocabulary;
 }
 

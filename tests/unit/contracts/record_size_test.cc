@@ -197,6 +197,10 @@ const std::map<std::string, std::size_t> kCounts = {
     {"FreezeRecord.ratifications", kVotes},
     {"ContentVerdictsRecord.assets", 16},  // record_verdicts.cc
     {"CollectionRecord.contents", 32},
+    {"ChannelRecord.bodies", 128},
+    {"StakesRecord.owners", limits::kOwnersMax},
+    {"ContributedLicence.constraints", 0},  // the record leaves the licence out
+    {"Panel.seats", 7},
     {"StopsRecord.stops", 64},
     {"AssetRecord.owners", limits::kOwnersMax},
     {"AssetRecord.reviews", 3 + kSectors},

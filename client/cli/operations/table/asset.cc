@@ -226,16 +226,30 @@ OperationEntry process_asset() {
     return {.sample = {"process_asset", kPlatform, "", kExample}};
 }
 
+OperationEntry set_channel() {
+    constexpr auto kExample = R"({"asset": "530000S0100000001S", "channel": "CHANNEL_OPEN"})";
+    return {.sample = {"set_channel", kSector, "", kExample},
+            .command = "channel",
+            .about = "Owners and authority: trade, exchange, share or open an asset",
+            .about_zh = "所有权人会同主管部门：确定资产用于交易、交换、共享或开放",
+            .fields = {
+                kAsset,
+                {"channel", "channel", K::kText, kMust, "How the asset may circulate", "流通渠道"},
+                {"body", "bodies", K::kSigners, kMay,
+                 "Authorised body of CHANNEL_SHARE; name all of them each time",
+                 "CHANNEL_SHARE 的共享单位；每次须列出全部单位"}}};
+}
+
 }  // namespace
 
 OperationGroup asset() {
-    return {
-        "asset",
-        "Register, review and inspect data assets",
-        "数据资产：登记、审查、查询",
-        {register_asset(), object_to_asset(), resolve_objection(), appeal_objection(),
-         certify_asset(), review_grading(), record_review(), amend_asset(), change_asset_status(),
-         license_asset(), declare_stage_not_needed(), aggregate_assets(), process_asset()}};
+    return {"asset",
+            "Register, review and inspect data assets",
+            "数据资产：登记、审查、查询",
+            {register_asset(), object_to_asset(), resolve_objection(), appeal_objection(),
+             certify_asset(), review_grading(), record_review(), amend_asset(),
+             change_asset_status(), license_asset(), declare_stage_not_needed(), aggregate_assets(),
+             process_asset(), set_channel()}};
 }
 
 }  // namespace sanquan::cli::groups

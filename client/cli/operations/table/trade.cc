@@ -173,6 +173,47 @@ OperationEntry trade_ownership() {
                  "Your own reference, unique per sender", "业务编号，同一发送方不得重复"}}};
 }
 
+OperationEntry transfer_shares() {
+    constexpr auto kExample = R"({
+        "company": "X-PLATFORM-COMPANY", "seller": "X-PLATFORM-COMPANY",
+        "buyer": "X-INFORMATISATION-AUTHORITY", "basis_points": 2500,
+        "price": {"currency": "CNY", "amount": "9900"}, "client_reference": "shares-1"})";
+    return {
+        .sample = {"transfer_shares", kPlatform, "X-INFORMATISATION-AUTHORITY", kExample},
+        .command = "shares",
+        .about = "Transfer a share of an asset or a company",
+        .about_zh = "转让资产份额或公司股权",
+        .fields = {
+            {"asset", "asset", K::kText, kMay, "Asset code; the majority of its owners signs too",
+             "资产编码；须由多数份额的所有权人会签"},
+            {"company", "company", K::kOrganisation, kMay,
+             "Company, instead of --asset; it signs too",
+             "公司（与 --asset 二选一）；须由该公司会签"},
+            {"seller", "seller", K::kOrganisation, kMust,
+             "Present holder (signs); a company begins with all of its shares",
+             "转让方（须签名）；公司最初持有自身全部股权"},
+            {"buyer", "buyer", K::kOrganisation, kMust, "New holder (signs)", "受让方（须签名）"},
+            {"basis-points", "basis_points", K::kText, kMust,
+             "Part of the whole: 2500 is a quarter", "占整体的万分比：2500 即四分之一"},
+            {"price", "price", K::kMoney, kMay, "Money that the buyer pays", "受让方支付的价款"},
+            {"licence", "licence.asset", K::kText, kMay,
+             "Asset of the buyer that the seller may use in return",
+             "受让方许可转让方使用、作为对价的资产"},
+            {"licence-until", "licence.valid_until_ms", K::kTime, kMay,
+             "End of that licence, such as +365d", "该许可的截止时间，如 +365d"},
+            {"constraint", "licence.constraints", K::kConstraints, kMay,
+             "Constraint of that licence, as in `right grant`",
+             "该许可的限制条件，写法同 `right grant`"},
+            {"valuation", "valuation", K::kText, kMay,
+             "Id of the statement that values a contribution in kind",
+             "作价入股所依据的评估声明编号"},
+            {"grants", "grants", K::kText, kMay,
+             "Digest of the grants that the buyer saw in `asset sale` (default: as they are now)",
+             "受让方在 `asset sale` 中所见的授权状况指纹（默认以当前为准）"},
+            {"reference", "client_reference", K::kText, kMust,
+             "Your own reference, unique per sender", "业务编号，同一发送方不得重复"}}};
+}
+
 }  // namespace
 
 OperationGroup trade() {
@@ -181,7 +222,7 @@ OperationGroup trade() {
             "订单、交付、结算、所有权买卖",
             {place_order(), record_collection(), deliver(), accept_delivery(), complain(),
              resolve_complaint(), settle_order(), cancel_order(), record_application(),
-             issue_voucher(), trade_ownership()}};
+             issue_voucher(), trade_ownership(), transfer_shares()}};
 }
 
 }  // namespace sanquan::cli::groups
