@@ -155,3 +155,37 @@ class TradeOwnership(typing.TypedDict, total=False):
     client_reference: str
     content: bytes | str
     grants: bytes | str
+
+
+class TransferShares(typing.TypedDict, total=False):
+    asset: str
+    company: str
+    seller: str
+    buyer: str
+    basis_points: int
+    client_reference: str
+    grants: bytes | str
+    price: Money
+    licence: ContributedLicence
+    valuation: str
+
+
+class ContributedLicence(typing.TypedDict, total=False):
+    asset: str
+    valid_until_ms: int | str
+    constraints: list[Constraint]
+
+
+Channel = typing.Literal[
+    "CHANNEL_UNSPECIFIED",
+    "CHANNEL_TRADE",
+    "CHANNEL_EXCHANGE",
+    "CHANNEL_SHARE",
+    "CHANNEL_OPEN",
+]
+
+
+class SetChannel(typing.TypedDict, total=False):
+    asset: str
+    channel: Channel
+    bodies: list[str]

@@ -7,6 +7,7 @@ import typing
 from .common import PublicKey
 from .common import Money
 from .common import Text
+from .operations_policy import SetRuleRow
 
 
 OrganisationKind = typing.Literal[
@@ -196,6 +197,7 @@ class SubmitProposal(typing.TypedDict, total=False):
     remove_node: RemoveNode
     set_validators: SetValidators
     upgrade_rules: UpgradeRules
+    set_rule_row: SetRuleRow
 
 
 class UpgradeRules(typing.TypedDict, total=False):

@@ -4,6 +4,11 @@ from __future__ import annotations
 
 import typing
 
+from .agreement import ProposeAgreement
+from .agreement import SignAgreement
+from .agreement import ChangeAgreement
+from .agreement import ShareRevenue
+from .agreement import MakeCounterEntry
 from .common import Signature
 from .operations_party import RegisterOrganisation
 from .operations_party import ClaimOrganisation
@@ -64,6 +69,10 @@ from .operations_market import SettleOrder
 from .operations_market import RecordApplication
 from .operations_market import IssueVoucher
 from .operations_market import TradeOwnership
+from .operations_market import TransferShares
+from .operations_market import SetChannel
+from .operations_policy import MakeStatement
+from .operations_policy import EndStatement
 
 
 Mode = typing.Literal[
@@ -153,6 +162,15 @@ class Operation(typing.TypedDict, total=False):
     record_application: RecordApplication
     issue_voucher: IssueVoucher
     trade_ownership: TradeOwnership
+    propose_agreement: ProposeAgreement
+    sign_agreement: SignAgreement
+    change_agreement: ChangeAgreement
+    share_revenue: ShareRevenue
+    make_counter_entry: MakeCounterEntry
+    transfer_shares: TransferShares
+    set_channel: SetChannel
+    make_statement: MakeStatement
+    end_statement: EndStatement
 
 
 class TransactionBody(typing.TypedDict, total=False):
