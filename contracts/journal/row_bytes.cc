@@ -6,6 +6,12 @@
 namespace sanquan::journal {
 namespace {
 
+constexpr Kind kLastKind = std::max({
+#define SANQUAN_ROW_KIND(Name, word, zh) Kind::k##Name,
+#include "contracts/journal/kinds.def"
+#undef SANQUAN_ROW_KIND
+});
+
 // grammar: rows = *text(row); text = number(length) bytes; list = number(count) *item; numbers are LEB128.
 // Both directions share this order. The kind comes first, so that a walk skips other kinds unread.
 template <typename AnyRow, typename Coder>
@@ -154,7 +160,7 @@ Result<bool> walk_encoded(ByteView rows, const Filter& filter, const Visitor& vi
     for (const ByteView bytes : candidates) {
         RowReader one{bytes};
         code_row(row, one);
-        if (one.is_damaged || !one.rest.empty() || row.kind > Kind::kRefusal ||
+        if (one.is_damaged || !one.rest.empty() || row.kind > kLastKind ||
             (row.code != Code::kOk && !code_from_number(static_cast<std::uint32_t>(row.code)))) {
             return fail(Code::kCorrupt, "a row of the journal is damaged");
         }

@@ -68,6 +68,17 @@ std::string constraint_text(const json::object& constraint) {
            values + (unit == nullptr ? "" : ":" + plain(*unit));
 }
 
+std::string legs_text(const json::array& legs) {
+    std::string text;
+    for (const json::value& leg : legs) {
+        SANQUAN_ASSERT(leg.at("kind") != "MONEY_LEG");
+        const auto* share = leg.as_object().if_contains("basis_points");
+        text.append(text.empty() ? "" : " ").append(share == nullptr ? "licence:" : "revenue:");
+        text.append(plain(leg.at("listing"))).append(share == nullptr ? "" : ":" + plain(*share));
+    }
+    return text;
+}
+
 // What a person types after the flag for this value.
 std::string typed_value(FieldKind kind, const json::value& value, const json::object& fields) {
     std::string text;
@@ -85,6 +96,8 @@ std::string typed_value(FieldKind kind, const json::value& value, const json::ob
         case FieldKind::kMoney:
             SANQUAN_ASSERT(value.at("currency") == "CNY");
             return decimal_text(plain(value.at("amount")), /*exponent=*/2) + ":CNY";
+        case FieldKind::kLegs:
+            return legs_text(value.as_array());
         case FieldKind::kKeys:
             return plain(fields.at("id"));
         case FieldKind::kOperations:

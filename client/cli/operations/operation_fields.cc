@@ -92,6 +92,33 @@ Result<json::value> parse_constraint(Context& context, const client::Profile& pr
     return json::value(std::move(constraint));
 }
 
+Result<json::value> parse_leg(const Context& context, const std::string& text) {
+    std::string rest = text;
+    const auto take = [&rest] {
+        std::string word = rest.substr(0, rest.find(':'));
+        rest.erase(0, word.size() + 1);
+        return word;
+    };
+    const std::string kind = take();
+    json::object leg;
+    leg["listing"] = take();
+    if (kind == "licence" || kind == "license") {
+        leg["kind"] = "LICENCE_LEG";
+        leg["content"] = rest;
+    } else if (kind == "money" && !rest.empty()) {
+        leg["kind"] = "MONEY_LEG";
+        SANQUAN_TRY_ASSIGN(leg["price"], parse_money(context, rest));
+    } else if (kind == "revenue" && !rest.empty()) {
+        leg["kind"] = "REVENUE_LEG";
+        leg["basis_points"] = rest;
+    } else {
+        return fail(Code::kBadRequest,
+                    "'" + text + context.say("': write one of ", "'：请写作 ") +
+                        "licence:LISTING, money:LISTING:99.00:CNY, revenue:LISTING:BASIS_POINTS");
+    }
+    return json::value(std::move(leg));
+}
+
 Result<json::value> parse_value(Context& context, const client::Profile& profile,
                                 const FieldFlag& field, const std::string& text) {
     const auto as_json = [](const std::string& code) { return json::value(json::string(code)); };
@@ -120,6 +147,8 @@ Result<json::value> parse_value(Context& context, const client::Profile& profile
             SANQUAN_TRY_ASSIGN(const auto time, parse_time_ms(context, text, day_edge_of(field)));
             return json::value(json::string(std::to_string(time)));
         }
+        case FieldKind::kLegs:
+            return parse_leg(context, text);
         case FieldKind::kShares:
             return parse_share(profile, text);
         case FieldKind::kConstraints:
@@ -174,7 +203,7 @@ Result<json::array> parse_values(Context& context, const client::Profile& profil
 bool is_list(FieldKind kind) {
     return kind == FieldKind::kTexts || kind == FieldKind::kShares || kind == FieldKind::kKeys ||
            kind == FieldKind::kSigners || kind == FieldKind::kConstraints ||
-           kind == FieldKind::kOperations;
+           kind == FieldKind::kLegs || kind == FieldKind::kOperations;
 }
 
 Result<std::uint64_t> parse_time_ms(Context& context, const std::string& text, DayEdge edge) {

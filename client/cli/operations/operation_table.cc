@@ -11,8 +11,8 @@ namespace sanquan::cli {
 namespace {
 
 constexpr std::string_view kPlaceholders[] = {
-    "CONTENT",    "DRAFT",    "GRANT",      "KEY-ID",       "LISTING", "MANDATE", "ORDER",
-    "POSSESSION", "PROPOSAL", "PUBLIC-KEY", "SECOND-GRANT", "TENDER",  "TLS-PIN"};
+    "AGREEMENT-ID", "CONTENT",    "DRAFT",    "GRANT",      "KEY-ID",       "LISTING", "MANDATE",
+    "ORDER",        "POSSESSION", "PROPOSAL", "PUBLIC-KEY", "SECOND-GRANT", "TENDER",  "TLS-PIN"};
 
 // The field at the dotted path; nullptr when there is none.
 const google::protobuf::FieldDescriptor* field_at(const OperationCommand& command,
@@ -34,7 +34,7 @@ const google::protobuf::FieldDescriptor* field_at(const OperationCommand& comman
 const std::vector<OperationGroup>& operation_groups() {
     static const std::vector<OperationGroup> kAll = {
         groups::org(),   groups::govern(), groups::node(),   groups::draft(), groups::tender(),
-        groups::asset(), groups::right(),  groups::market(), groups::trade()};
+        groups::asset(), groups::right(),  groups::market(), groups::trade(), groups::agreement()};
     return kAll;
 }
 

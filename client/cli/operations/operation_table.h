@@ -23,6 +23,7 @@ enum class FieldKind {
     kDuration,      // 30d, or milliseconds
     kShares,        // ORG:BASIS_POINTS, or PART:ORG:BASIS_POINTS
     kConstraints,   // OPERAND:OPERATOR:VALUE[,VALUE], payAmount with :CURRENCY (ODRL)
+    kLegs,          // licence:LISTING[:DIGEST], money:LISTING:MONEY, revenue:LISTING:BASIS_POINTS
     kKeys,          // an organisation whose keys in the profile's folder are registered
     kOperations,    // a file of operations, as `sanquan submit` takes it
 };

@@ -23,6 +23,12 @@ struct ListColumn {
 };
 
 constexpr auto kListColumns = std::to_array<ListColumn>({
+    {"agreement", "record", "id", "agreement", "协议编号"},
+    {"agreement", "record", "mode", "mode", "方式"},
+    {"agreement", "record", "proposer", "from", "要约方"},
+    {"agreement", "record", "counterparty", "to", "对方"},
+    {"agreement", "record", "status", "status", "状态"},
+    {"agreement", "record", "ends_ms", "ends", "截止时间"},
     {"assets", "", "code", "asset", "资产编码"},
     {"assets", "", "title", "title", "名称"},
     {"assets", "", "status", "status", "状态"},
@@ -126,6 +132,10 @@ std::string answer_text(const Context& context, json::object answer) {
 
 std::string list_text(const Context& context, std::string_view name,
                       const std::vector<json::object>& items) {
+    if (name == "records" && !items.empty() &&
+        member_text(items.front(), "key").starts_with("agreement/")) {
+        name = "agreement";
+    }
     std::vector<std::vector<std::string>> rows(items.size() + 1);
     for (const ListColumn& column : kListColumns) {
         if (column.list == name) {

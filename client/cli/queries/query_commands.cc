@@ -146,6 +146,19 @@ Status ask_rights(Context& context, const QueryFlags& flags) {
     return {};
 }
 
+Status ask_agreement(Context& context, const QueryFlags& flags) {
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
+    SANQUAN_TRY_ASSIGN(
+        const auto page,
+        ledger.get("/v1/records?key=" + client::percent_encode("agreement/" + flags.first)));
+    for (const json::object& item : member_objects(page, "records")) {
+        json::object agreement = member_object(item, "record");
+        agreement["effective_status"] = member_text(item, "effective_status");
+        show(context, agreement, context.json ? "" : answer_text(context, agreement));
+    }
+    return {};
+}
+
 void add_at_flag(CLI::App* command, const Context& context, QueryFlags& flags) {
     command->add_option("--at", flags.at,
                         context.say("Height, time, or the end of a date (default: now)",
@@ -298,6 +311,10 @@ void add_lists(CLI::App& app, Context& context) {
          context.say("List your orders (auditors see all); for sales too, see `sanquan trades`",
                      "本方订单（审计方可见全部）；全部交易见 `sanquan trades`"),
          "/v1/market/orders?", "orders", "--as data-exchange"});
+    add_list(
+        app, context,
+        {"agreement", context.say("List the agreements that concern you", "与查询方有关的协议"),
+         "/v1/records?key=agreement%2F&", "records", "--as platform-company"});
 }
 
 // What is asked for by an id alone, at the end of `path`.
@@ -310,6 +327,16 @@ void add_record_queries(CLI::App& app, Context& context) {
     add_query(app, context,
               {"trade", "show", context.say("Show an order", "查看一个订单"), "order",
                "ORDER --as data-exchange", at("/v1/market/orders/")});
+    add_query(
+        app, context,
+        {"agreement",
+         "show",
+         context.say("Show an agreement, its legs and its payments", "查看协议及其给付和收付款"),
+         "agreement",
+         "AGREEMENT-ID --as platform-company",
+         {},
+         nullptr,
+         ask_agreement});
     add_query(app, context,
               {"market", "show", context.say("Show a listing", "查看一个挂牌"), "listing",
                "LISTING", at("/v1/market/listings/")});

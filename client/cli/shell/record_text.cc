@@ -73,9 +73,9 @@ constexpr auto kWordFields = std::to_array<std::string_view>(
      "operation", "part",   "profile",        "provider_kind", "right",
      "role",      "roles",  "security_level", "source_class",  "sources_level",
      "stage",     "state",  "status",         "status_before"});
-constexpr auto kDurationFields =
-    std::to_array<std::string_view>({"acceptance_ms", "acceptance_ms_max", "anchor_age_ms",
-                                     "at_most_ms", "franchise_term_ms", "licence_term_ms"});
+constexpr auto kDurationFields = std::to_array<std::string_view>(
+    {"acceptance_ms", "acceptance_ms_max", "anchor_age_ms", "at_most_ms", "franchise_term_ms",
+     "licence_term_ms", "notice_ms"});
 
 bool is_listed(const auto& fields, std::string_view field) {
     return std::ranges::find(fields, field) != fields.end();

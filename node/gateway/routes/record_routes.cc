@@ -1,6 +1,7 @@
 // Any record of the state: one by its key, or all that stand below one.
 #include <boost/json/object.hpp>
 
+#include "contracts/agreements/agreement_rules.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/state_record.h"
@@ -23,6 +24,10 @@ Result<json::value> record_json(const StateSnapshot& state, const Bytes& key, co
     json::object shown{{"key", key}, {"record", to_json(*record)}};
     if (key.starts_with("grant/")) {
         add_revenue_terms(state, shape_of(key).id, viewer, shown);
+    }
+    if (const auto* agreement = dynamic_cast<const wire::AgreementRecord*>(record.get())) {
+        shown["effective_status"] =
+            wire::AgreementStatus_Name(contracts::agreement_status(*agreement, state.time));
     }
     return json::value(std::move(shown));
 }

@@ -7,6 +7,7 @@
 #include <array>
 #include <iterator>
 
+#include "contracts/agreements/agreement_rules.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/state_asset.pb.h"
@@ -82,6 +83,12 @@ std::set<std::string> subjects_of(const ReadView& view, const Message& message,
     std::erase_if(subjects, [](const std::string& subject) { return !is_subject(subject); });
     std::set<std::string> assets;
     for (const auto& subject : subjects) {
+        if (subject.starts_with("AG-")) {
+            const auto agreement = contracts::find_agreement(view, subject).record;
+            for (const wire::AgreedLicence& licence : agreement.licences()) {
+                assets.insert(licence.asset());
+            }
+        }
         for (const auto& asset : {asset_of<wire::GrantRecord>(view, keys::grant(subject)),
                                   asset_of<wire::OrderRecord>(view, keys::order(subject)),
                                   asset_of<wire::ListingRecord>(view, keys::listing(subject))}) {
@@ -102,6 +109,15 @@ std::vector<wire::Operation> payments_in(const ReadView& view, const wire::Opera
     };
     if (pays(operation)) {
         return {operation};
+    }
+    if (operation.has_sign_agreement()) {
+        std::vector<wire::Operation> settlements;
+        for (const auto& fact : result.facts()) {
+            if (fact.name() == "order" && result.code() == 0) {
+                settlements.emplace_back().mutable_settle_order()->set_order(fact.value());
+            }
+        }
+        return settlements;
     }
     const bool completes_draft =
         operation.has_sign_draft() &&

@@ -155,6 +155,12 @@ const std::map<std::string, std::size_t> kBytes = {
     {"voucher", kId},
     {"winner", kId},
     {"zh", kName},
+    {"accused", kId},
+    {"counterparty", kId},
+    {"notice_by", kId},
+    {"payee", kId},
+    {"payer", kId},
+    {"registered_content", kDigest},
     // The catalogue entry of an asset.
     {"Dataset.identifier", kName},
     {"Dataset.catalogue", kReference},
@@ -221,6 +227,9 @@ const std::map<std::string, std::size_t> kCounts = {
     {"CreateListing.constraints", limits::kConstraintsMax},
     {"CreateListing.purposes", 32},
     {"OrderRecord.paid", 32},
+    {"AgreementRecord.licences", 4},
+    {"AgreementRecord.breaches", 2},
+    {"AgreementRecord.entries", 256},
 };
 
 std::size_t bound(const std::map<std::string, std::size_t>& bounds, const FieldDescriptor& field) {
@@ -301,7 +310,7 @@ TEST_CASE("the largest record of each kind fits into a state value", "[contracts
     std::size_t records = 0;
     for (const auto* file :
          {wire::OrganisationRecord::descriptor()->file(), wire::AssetRecord::descriptor()->file(),
-          wire::OrderRecord::descriptor()->file()}) {
+          wire::OrderRecord::descriptor()->file(), wire::AgreementRecord::descriptor()->file()}) {
         for (int i = 0; i < file->message_type_count(); ++i) {
             const auto* type = file->message_type(i);
             if (!type->name().ends_with("Record")) {

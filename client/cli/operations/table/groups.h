@@ -19,6 +19,7 @@ OperationGroup asset();
 OperationGroup right();
 OperationGroup market();
 OperationGroup trade();
+OperationGroup agreement();
 
 using K = FieldKind;
 

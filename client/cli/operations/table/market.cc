@@ -27,8 +27,9 @@ OperationEntry create_listing() {
             {"grant", "grant", K::kText, kMust, "Grant with LIST and PRICE",
              "含 LIST 与 PRICE 的授权编号"},
             {"mode", "mode", K::kText, kMust,
-             "Kind of agreement; EXCHANGE_MODE and COOPERATION_MODE are not supported",
-             "交易方式；EXCHANGE_MODE 与 COOPERATION_MODE 目前会被拒绝"},
+             "Kind of agreement; EXCHANGE_MODE and COOPERATION_MODE are taken with `sanquan "
+             "agreement`",
+             "交易方式；EXCHANGE_MODE 与 COOPERATION_MODE 须通过 `sanquan agreement` 成交"},
             {"price", "price", K::kMoney, kMay, "Price", "价格"},
             {"split", "split", K::kShares, kMay,
              "PART:ORG:BASIS_POINTS, parts in the order TAX EXCHANGE_FEE SERVICE_FEE OPERATOR "
