@@ -1,5 +1,5 @@
 sanquan_library(
   contracts
-  FOLDERS . core odrl parties money tenders governance rights assets market agreements invariants quotas journal reports alerts
+  FOLDERS . core odrl parties money tenders rights policy governance assets market agreements invariants quotas journal reports alerts
   DEPENDS sanquan_model sanquan_state_view
   PURE)

@@ -6,6 +6,7 @@
 #include "contracts/admission.h"
 #include "contracts/core/explain.h"
 #include "contracts/invariants/invariant.h"
+#include "contracts/policy/rule_book.h"
 #include "contracts/quotas/daily_quota.h"
 #include "contracts/registry.h"
 #include "ledger/base/assert.h"
@@ -66,7 +67,8 @@ class TransactionRun {
     // `unsigned_now` refuses every operation.
     TransactionRun(const BlockContext& block, const TransactionId& id,
                    const wire::TransactionBody& body, std::set<std::string> signers,
-                   Verdict unsigned_now, Overlay& overlay, std::vector<std::string>& alarms)
+                   Verdict unsigned_now, Overlay& overlay, RuleBook& rule_book,
+                   std::vector<std::string>& alarms)
         : signers_(std::move(signers)),
           unsigned_now_(std::move(unsigned_now)),
           context_{block.chain, block.height, block.time,      id, 0, body.sender(),
@@ -75,6 +77,7 @@ class TransactionRun {
           overlay_(overlay),
           alarms_(alarms) {
         context_.valid_until = TimeMs{body.valid_until_ms()};
+        context_.rule_book = &rule_book;
     }
 
     wire::Receipt run(std::uint32_t index) {
@@ -214,11 +217,13 @@ BlockResult apply_block(const BlockContext& context,
     BlockResult block;
     const ReadCache before(parent);
     Overlay overlay(before);
+    RuleBook rule_book;
     std::uint32_t index = 0;
     for (const Transaction* transaction : transactions) {
-        TransactionRun run(
-            context, transaction->id, transaction->body, signers_of(transaction->body),
-            check_still_signed(*transaction, context.time, overlay), overlay, block.alarms);
+        TransactionRun run(context, transaction->id, transaction->body,
+                           signers_of(transaction->body),
+                           check_still_signed(*transaction, context.time, overlay), overlay,
+                           rule_book, block.alarms);
         block.receipts.push_back(encode(run.run(index)));
         ++index;
     }
@@ -232,8 +237,10 @@ Bytes dry_run(const BlockContext& context, const TransactionId& id,
               const ReadView& view) {
     const ReadCache before(view);
     Overlay overlay(before);
+    RuleBook rule_book;
     std::vector<std::string> alarms;
-    return encode(TransactionRun(context, id, body, signers, kPass, overlay, alarms).run(0));
+    return encode(
+        TransactionRun(context, id, body, signers, kPass, overlay, rule_book, alarms).run(0));
 }
 
 }  // namespace sanquan::contracts

@@ -28,6 +28,7 @@ constexpr auto kContracts = std::to_array<Registration>({
      }},
 #include "contracts/agreements/agreement_rules.h"
 #include "contracts/operations.def"
+#include "contracts/policy/requirements.h"
 #undef SANQUAN_OPERATION
 });
 
@@ -43,6 +44,9 @@ Verdict apply_common_rules(const wire::Operation& operation, const Outcome& outc
     SANQUAN_TRY_PASS(check_channels(operation, context, overlay));
     SANQUAN_TRY_PASS(take_dispute_step(operation, outcome, context, overlay));
     SANQUAN_TRY_PASS(check_not_on_hold(operation, context, overlay));
+    if (!operation.has_process_asset()) {
+        SANQUAN_TRY_PASS(check_requirements(operation, outcome.subject, context, overlay));
+    }
     return track_open_items(operation, outcome.subject, context, overlay);
 }
 
@@ -73,8 +77,14 @@ Execution execute(const wire::Operation& operation, const Context& context, Over
     if (verdict.refused() && !(may_complain && complains)) {
         return {kSenderRule, std::move(verdict.refusal())};
     }
+    // Processing ends the statements about the old content, so its requirements are read first.
+    Verdict unmet =
+        operation.has_process_asset() ? check_requirements(operation, {}, context, overlay) : kPass;
     Execution execution{contract->rule, contract->run(operation, context, overlay)};
     if (const auto* outcome = std::get_if<Outcome>(&execution.result)) {
+        if (unmet.refused()) {
+            return {contract->rule, std::move(unmet.refusal())};
+        }
         note_stops(operation, context, overlay);
         if (Verdict common = apply_common_rules(operation, *outcome, context, overlay);
             common.refused()) {

@@ -11,6 +11,7 @@
 #include "contracts/governance/nodes.h"
 #include "contracts/governance/upgrade_rules.h"
 #include "contracts/parties/roles.h"
+#include "contracts/policy/row_changes.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -75,7 +76,8 @@ void set_parameter(const wire::SetRuleParameter& change, const Context& context,
                                       [&](const auto& one) { return names_version(change, one); }),
                        versions.end());
     } else {
-        add_version(record, change.value(), Height{change.activation_height()}, context.height);
+        add_version(record, change.value(), activation_of(change, overlay, context),
+                    context.height);
     }
     if (versions.empty()) {
         overlay.erase(key);
@@ -95,6 +97,9 @@ std::vector<Fact> enact_action(const wire::SubmitProposal& proposal, const std::
     }
     if (proposal.has_set_validators()) {
         return enact(proposal.set_validators(), id, context, overlay);
+    }
+    if (proposal.has_set_rule_row()) {
+        return enact_row_change(proposal.set_rule_row(), context, overlay);
     }
     if (proposal.has_upgrade_rules()) {
         return enact_upgrade(proposal.upgrade_rules(), context, overlay);

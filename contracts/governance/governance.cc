@@ -10,6 +10,7 @@
 #include "contracts/governance/upgrade_rules.h"
 #include "contracts/parties/key_records.h"
 #include "contracts/parties/roles.h"
+#include "contracts/policy/row_changes.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -70,9 +71,9 @@ Verdict check_parameter(const wire::SetRuleParameter& change, const ReadView& vi
                       {fact("at_least", bounds.least), fact("at_most", bounds.most)});
     }
     const std::uint64_t delay = parameter(view, context, Parameter::kActivationDelayBlocks);
+    const std::uint64_t begins = activation_of(change, view, context).value;
     // Subtracted, not added: the height that was asked for may be the largest number.
-    if (change.activation_height() <= context.height.value ||
-        change.activation_height() - context.height.value < delay) {
+    if (begins <= context.height.value || begins - context.height.value < delay) {
         return refuse(Code::kActivationTooEarly,
                       {fact("activation_height", change.activation_height()),
                        fact("height", context.height.value)},
@@ -92,6 +93,15 @@ Verdict check_parameter(const wire::SetRuleParameter& change, const ReadView& vi
 }
 
 }  // namespace
+
+Height activation_of(const wire::SetRuleParameter& change, const ReadView& view,
+                     const Context& context) {
+    if (change.activation_height() == 0 && context.has(Change::kRuleRows)) {
+        return Height{context.height.value +
+                      parameter(view, context, Parameter::kActivationDelayBlocks)};
+    }
+    return Height{change.activation_height()};
+}
 
 std::uint64_t governance_quorum(const ReadView& view, const BlockContext& block,
                                 const wire::GovernanceRecord& governance) {
@@ -147,6 +157,9 @@ Verdict check_action(const wire::SubmitProposal& proposal, const ReadView& view,
     }
     if (proposal.has_set_validators()) {
         return check_action(proposal.set_validators(), view, context);
+    }
+    if (proposal.has_set_rule_row()) {
+        return check_row_change(proposal.set_rule_row(), view, context);
     }
     if (proposal.has_upgrade_rules()) {
         return check_upgrade(proposal.upgrade_rules(), context);

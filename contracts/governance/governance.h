@@ -29,6 +29,10 @@ bool has_new_keys(const ReadView& view, const std::string& member, std::uint64_t
 Verdict check_action(const wire::SubmitProposal& proposal, const ReadView& view,
                      const Context& context);
 
+// The height that the change names. From rules version 2, 0 means as soon as the delay allows.
+Height activation_of(const wire::SetRuleParameter& change, const ReadView& view,
+                     const Context& context);
+
 // Whether a withdrawal means this version.
 inline bool names_version(const wire::SetRuleParameter& change,
                           const wire::ParameterVersion& version) {

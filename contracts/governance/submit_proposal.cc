@@ -1,4 +1,5 @@
 // SubmitProposal: a member of the leading group, or its office, puts one action to the vote.
+// A sector's authority may do so with a rule row for its own sector.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
@@ -7,6 +8,7 @@
 #include "contracts/governance/governance.h"
 #include "contracts/governance/nodes.h"
 #include "contracts/parties/roles.h"
+#include "contracts/policy/row_changes.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -18,6 +20,7 @@ constexpr ByteView kProposalReference = "proposal";
 Verdict check_actions(const wire::SubmitProposal& proposal) {
     std::uint64_t actions = proposal.has_set_rule_parameter() ? 1 : 0;
     actions += proposal.has_upgrade_rules() ? 1U : 0U;
+    actions += proposal.has_set_rule_row() ? 1U : 0U;
     Verdict verdict;
     const auto add = [&](bool stands, const auto& action) {
         if (stands) {
@@ -49,7 +52,9 @@ Verdict SubmitProposalContract::preflight(const Operation& operation, const Cont
 Verdict SubmitProposalContract::check(const Preflighted<Operation>& preflighted,
                                       const ReadView& view) {
     const auto& [operation, context] = preflighted;
-    SANQUAN_TRY_PASS(require_any_role(view, context, {wire::LEADING_GROUP, wire::OFFICE}));
+    if (!proposes_for_own_sector(operation.set_rule_row(), view, context)) {
+        SANQUAN_TRY_PASS(require_any_role(view, context, {wire::LEADING_GROUP, wire::OFFICE}));
+    }
     SANQUAN_TRY_PASS(
         require_unused_reference(view, context, kProposalReference, operation.reference()));
     const std::uint64_t longest = parameter(view, context, Parameter::kVotingPeriodMsMax);

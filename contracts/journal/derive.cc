@@ -10,6 +10,7 @@
 #include "contracts/core/records.h"
 #include "contracts/drafts.h"
 #include "contracts/journal/describe.h"
+#include "contracts/policy/rule_book.h"
 #include "contracts/registry.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/model/state_keys.h"
@@ -78,6 +79,7 @@ class BlockRows {
             0,           body.sender(),
             signers,     replays_ ? contracts::rules_at(parent_, block_.height) : kNewestRules};
         context.valid_until = TimeMs{body.valid_until_ms()};
+        context.rule_book = &rule_book_;
         for (int i = 0; i < body.operations_size(); ++i) {
             const wire::Operation& operation = body.operations(i);
             context.operation_index = static_cast<std::uint32_t>(i);
@@ -207,6 +209,7 @@ class BlockRows {
     const Chain& chain_;
     const FinalBlock& block_;
     const ReadCache parent_;
+    contracts::RuleBook rule_book_;
     Overlay overlay_{parent_};
     const bool replays_;
 };

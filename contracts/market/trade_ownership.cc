@@ -16,6 +16,7 @@
 #include "contracts/money/balances.h"
 #include "contracts/money/mandate.h"
 #include "contracts/money/portions.h"
+#include "contracts/policy/requirements.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/majority.h"
@@ -207,6 +208,7 @@ Verdict TradeOwnershipContract::check(const Preflighted<Operation>& preflighted,
     }
     SANQUAN_TRY_PASS(require_no_appeal_possible(view, context, operation.asset()));
     SANQUAN_TRY_PASS(require_currency(view, operation.price().currency()));
+    SANQUAN_TRY_PASS(check_sale_requirements(operation, *asset, context, view));
     return require_buyers_funds(view, context, operation.buyer(), operation.price());
 }
 

@@ -127,6 +127,8 @@ Status check_unit(Operand operand, std::string_view unit) {
 
 }  // namespace
 
+std::optional<Operator> find_operator(std::string_view name) { return find(kOperators, name); }
+
 bool is_name(Operand operand, std::string_view name) {
     if (operand == Operand::kSpatial) {
         return is_region_shape(name) || is_country(name);

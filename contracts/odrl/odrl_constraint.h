@@ -39,6 +39,8 @@ inline bool is_numeric(Operand operand) {
            operand == Operand::kPayAmount;
 }
 
+std::optional<Operator> find_operator(std::string_view name);
+
 // kConstraintUnsupported, kConstraintMalformed, kConstraintLimit.
 Result<Parsed> parse(const wire::Constraint& constraint);
 

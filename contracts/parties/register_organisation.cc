@@ -4,6 +4,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
+#include "contracts/core/rows.h"
 #include "contracts/core/rules.h"
 #include "contracts/core/wire_versions.h"
 #include "contracts/parties/key_records.h"
@@ -29,6 +30,14 @@ Verdict check_names(const Operation& operation) {
     }
     SANQUAN_TRY_PASS(check_optional_name("name.zh", name.zh(), limits::kNameBytesMax));
     return check_optional_name("name.en", name.en(), limits::kNameBytesMax);
+}
+
+// No rule can tell whether a digest was salted. This shape keeps out names, and telephone and identity-card numbers.
+bool has_digest_shape(std::string_view id) {
+    constexpr std::string_view kPrefix = "X-P";
+    constexpr std::size_t kDigitsMin = 20;
+    return id.starts_with(kPrefix) && id.size() >= kPrefix.size() + kDigitsMin &&
+           id.find_first_not_of("0123456789ABCDEF", kPrefix.size()) == std::string_view::npos;
 }
 
 bool may_be_member(wire::OrganisationKind kind) {
@@ -79,6 +88,10 @@ Verdict RegisterOrganisationContract::check(const Preflighted<Operation>& prefli
                        fact("keys", static_cast<std::uint64_t>(operation.keys_size()))});
     }
     SANQUAN_TRY_PASS(require_region(view, operation.region()));
+    if (operation.kind() == wire::INDIVIDUAL && !has_digest_shape(operation.id()) &&
+        policy_applies(view, context.height)) {
+        return refuse(Code::kNotAPseudonym);
+    }
     if (exists(view, keys::organisation(operation.id()))) {
         std::vector<Fact> would_pass;
         if (context.has(Change::kEntriesConfirmed) &&

@@ -4,7 +4,9 @@
 #include <array>
 
 #include "contracts/core/checks.h"
+#include "contracts/core/ethics_purposes.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/rows.h"
 #include "contracts/core/rules.h"
 #include "contracts/odrl/odrl_constraint.h"
 #include "contracts/rights/asset_records.h"
@@ -19,17 +21,25 @@ namespace sanquan::contracts {
 
 namespace {
 
-// Purposes that touch people closely enough to need an ethics review (row 65); each covers what
-// lies below it.
-constexpr std::array<std::string_view, 5> kEthicsPurposes = {
-    "behaviour-prediction", "biometric-identification", "credit-scoring",
-    "genetic-research",     "minors-profiling",
-};
-
-bool needs_ethics(std::string_view purpose) {
-    return std::any_of(kEthicsPurposes.begin(), kEthicsPurposes.end(), [&](auto listed) {
-        const auto relation = odrl::relate(odrl::Operand::kPurpose, purpose, listed);
-        return relation == odrl::Relation::kSame || relation == odrl::Relation::kInside;
+// Whether a purpose touches people closely enough to need an ethics review. A listed one covers what lies below it.
+bool needs_ethics(const ReadView& view, const Context& context, std::string_view code,
+                  const std::vector<std::string>& purposes) {
+    const auto is_named = [&](std::string_view listed) {
+        return std::ranges::any_of(purposes, [&](const std::string& purpose) {
+            const auto relation = odrl::relate(odrl::Operand::kPurpose, purpose, listed);
+            return relation == odrl::Relation::kSame || relation == odrl::Relation::kInside;
+        });
+    };
+    if (std::ranges::any_of(kEthicsPurposes, is_named, &EthicsPurpose::code)) {
+        return true;
+    }
+    if (purposes.empty() || !context.has(Change::kRuleRows)) {
+        return false;
+    }
+    const wire::RuleIndexRecord added = load_rule_index(view, kPurposeTable);
+    return std::any_of(added.keys().begin(), added.keys().end(), [&](const std::string& key) {
+        return is_named(key) &&
+               require_listed(view, context, kPurposeTable, key, sector_of(code)).passed();
     });
 }
 
@@ -96,7 +106,7 @@ Verdict reviews_in_force(const ReadView& view, const Context& context, std::stri
     if (static_cast<std::uint64_t>(asset.level()) >= from_level) {
         SANQUAN_TRY_PASS(review_in_force(context, code, asset, wire::SECURITY_REVIEW));
     }
-    if (std::any_of(purposes.begin(), purposes.end(), needs_ethics)) {
+    if (needs_ethics(view, context, code, purposes)) {
         SANQUAN_TRY_PASS(review_in_force(context, code, asset, wire::ETHICS));
     }
     return kPass;
@@ -203,7 +213,7 @@ Verdict tradable(const ReadView& view, const Context& context, std::string_view 
 
 Verdict ethics_reviewed(const ReadView& view, const Context& context, std::string_view code,
                         std::string_view purpose) {
-    return needs_ethics(purpose)
+    return needs_ethics(view, context, code, {std::string(purpose)})
                ? review_in_force(context, code, load_asset(view, code), wire::ETHICS)
                : kPass;
 }

@@ -53,7 +53,8 @@ bool walks(const wire::Operation& operation) {
     }
     const wire::SubmitProposal& proposal = operation.submit_proposal();
     return operation.has_record_use() || operation.amend_asset().has_source() ||
-           proposal.has_remove_node() || proposal.has_set_validators() ||
+           proposal.has_remove_node() || proposal.has_set_rule_row() ||
+           proposal.has_set_validators() ||
            (operation.has_change_listing() && opens(operation.change_listing()));
 }
 

@@ -5,6 +5,7 @@
 //   INDEPENDENT trades,
 //            10 transactions a block; the figure counts settled trades only
 //   versions the same trades under the newest rules and under version 1, in alternating blocks
+//   policy   the same trades with and without the default requirements; the goal is 0.95
 // Figures are per second of processor time. The ceiling is what the reads and writes of those trades cost alone: the same keys got and put,
 // nothing decided.
 #include <CLI/CLI.hpp>
@@ -81,6 +82,7 @@ void add_asset(MapView& state, std::size_t index, const std::string& owner) {
     wire::AssetRecord asset;
     asset.set_status(wire::ASSET_CERTIFIED);
     asset.set_level(wire::GENERAL);
+    asset.set_source_class(wire::ENTERPRISE_DATA);
     asset.set_content(Bytes(hash(HashAlgorithm::kSha256, {asset_id(index)}).view()));
     asset.set_level_reviewed(true);
     asset.set_certificate_until_ms(~0ULL);
@@ -90,8 +92,13 @@ void add_asset(MapView& state, std::size_t index, const std::string& owner) {
     state.values[keys::asset(asset_id(index))] = encode(asset);
 }
 
-Genesis genesis_under(RulesVersion rules) {
+Genesis genesis_under(RulesVersion rules, bool with_policy) {
     wire::Genesis message = testing::sample_genesis();
+    if (with_policy) {
+        auto& policy = *message.add_parameters();
+        policy.set_name("policy.yunnan");
+        policy.set_value(1);
+    }
     if (rules != kFirstRules) {
         auto& version = *message.add_parameters();
         version.set_name(std::string(kRulesParameter));
@@ -104,7 +111,8 @@ Genesis genesis_under(RulesVersion rules) {
 
 class TradeBench {
   public:
-    explicit TradeBench(RulesVersion rules) : rules_(rules), genesis_(genesis_under(rules)) {
+    explicit TradeBench(RulesVersion rules, bool with_policy = false)
+        : rules_(rules), genesis_(genesis_under(rules, with_policy)) {
         auto writes = contracts::genesis_state(genesis_);
         SANQUAN_ASSERT(writes.has_value());
         state_.values = std::move(*writes);
@@ -227,9 +235,11 @@ int main(int argc, char** argv) {
     CLI11_PARSE(app, argc, argv);
     sanquan::bench::TradeBench bench(sanquan::kNewestRules);
     sanquan::bench::TradeBench first(sanquan::kFirstRules);
+    sanquan::bench::TradeBench policy(sanquan::kNewestRules, true);
     for (std::size_t i = 0; i < blocks; ++i) {
         bench.run_block();
         first.run_block();
+        policy.run_block();
     }
     const double trades = bench.rate();
     sanquan::bench::print_figure({"ownership trades under mandates", trades, "trades/s",
@@ -239,5 +249,8 @@ int main(int argc, char** argv) {
         {"the same under rules version " + std::to_string(sanquan::kNewestRules), trades,
          "trades/s", first.rate(), "rules version 1"},
         json);
-    return trades > 0 && first.rate() > 0 ? 0 : 1;
+    sanquan::bench::print_figure({"the same with the default requirements", policy.rate(),
+                                  "trades/s", trades, "no requirements"},
+                                 json);
+    return trades > 0 && policy.rate() > 0 && first.rate() > 0 ? 0 : 1;
 }

@@ -1,0 +1,224 @@
+#include "contracts/policy/occasion.h"
+
+#include "contracts/core/checks.h"
+#include "contracts/core/records.h"
+#include "contracts/rights/content_verdicts.h"
+#include "ledger/codec/state_market.pb.h"
+#include "ledger/codec/state_policy.pb.h"
+#include "ledger/model/asset_code.h"
+#include "ledger/model/policy_keys.h"
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::contracts::policy {
+namespace {
+
+template <typename Record>
+Record record_or_blank(const ReadView& view, ByteView key) {
+    return load<Record>(view, key).value_or(Record());
+}
+
+// Whether the sender is an authority of a sector that another one leads.
+bool is_co_authority(const ReadView& view, const Context& context, std::string_view sector) {
+    const auto record = record_or_blank<wire::SectorRecord>(view, keys::sector(sector));
+    return record.lead() != context.sender &&
+           holds_role(view, context, context.sender, wire::SECTOR_AUTHORITY, sector) &&
+           holds_role(view, context, record.lead(), wire::SECTOR_AUTHORITY, sector);
+}
+
+}  // namespace
+
+Occasion::Occasion(const ReadView& view, const Context& context, std::string_view gate,
+                   const wire::Operation& operation, std::string_view created)
+    : view_(view), context_(context) {
+    set("sender", context.sender);
+    describe_asset_step(operation, created);
+    describe_trade(operation, created);
+    describe_oversight(operation, created);
+    if (const auto& transfer = operation.transfer_shares();
+        transfer.has_licence() && gate == "grant") {
+        // The licence that pays for shares goes the other way.
+        set_deal(transfer.licence().asset(), transfer.buyer(), transfer.seller());
+        values_["purpose"] = named_purposes(transfer.licence().constraints());
+    }
+    if (!first("asset").empty()) {
+        set("sector", sector_of(first("asset")));
+    }
+}
+
+const Values& Occasion::values(std::string_view operand) {
+    const auto [entry, is_new] = values_.try_emplace(operand);
+    if (is_new) {
+        read(operand);
+    }
+    return entry->second;
+}
+
+std::string_view Occasion::first(std::string_view operand) const {
+    const auto found = values_.find(operand);
+    return found == values_.end() || found->second.empty() ? std::string_view()
+                                                           : found->second.front();
+}
+
+void Occasion::set(std::string_view operand, std::string_view value) {
+    values_[operand].assign(value.empty() ? 0 : 1, std::string(value));
+}
+
+void Occasion::set_step(const wire::ProcessingStep& step) {
+    const std::string& worker = step.operator_().empty() ? context_.sender : step.operator_();
+    set("step", wire::ProcessingKind_Name(step.kind()));
+    set("operator", worker);
+    set_flag("outsourced", worker != context_.sender);
+    // A missing standard is kept as a value, so that no list accepts it.
+    values_["standard"] = {step.standard()};
+}
+
+void Occasion::set_price(const wire::Money& price) {
+    const Amount amount = Amount::decode(price.amount()).value_or(Amount());
+    set("price", amount.to_string().append(" ").append(price.currency()));
+}
+
+void Occasion::set_deal(std::string_view asset, std::string_view seller, std::string_view buyer) {
+    set("asset", asset);
+    set("seller", seller);
+    set("buyer", buyer);
+}
+
+void Occasion::set_listing(std::string_view id) {
+    const auto listing = record_or_blank<wire::ListingRecord>(view_, keys::listing(id));
+    const wire::CreateListing& terms = listing.terms();
+    set("listing", id);
+    set_deal(terms.asset(), listing.seller(), {});
+    set("mode", wire::AgreementMode_Name(terms.mode()));
+    set_price(terms.price());
+    Values& purposes = values_["purpose"] = named_purposes(terms.constraints());
+    purposes.insert(purposes.end(), terms.purposes().begin(), terms.purposes().end());
+}
+
+void Occasion::set_order(std::string_view id) {
+    const auto order = record_or_blank<wire::OrderRecord>(view_, keys::order(id));
+    set("order", id);
+    set("listing", order.listing());
+    set_deal(order.asset(), order.seller(), order.buyer());
+    set_price(order.price());
+    set("purpose", order.purpose());
+}
+
+void Occasion::set_use(const wire::RecordUse& use) {
+    const auto grant = record_or_blank<wire::GrantRecord>(view_, keys::grant(use.grant()));
+    set_deal(grant.asset(), grant.grantor(), grant.holder());
+    set_price(use.paid());
+    set("purpose", use.purpose());
+    if (!use.spatial().empty()) {
+        // The stated place adds to the holder's region, so that naming one at home hides no export.
+        read("destination");
+        values_["destination"].push_back(use.spatial());
+    }
+}
+
+void Occasion::describe_asset_step(const wire::Operation& operation, std::string_view created) {
+    if (operation.has_register_asset() || operation.has_aggregate_assets()) {
+        set("asset", created);
+    } else if (operation.has_certify_asset()) {
+        set("asset", operation.certify_asset().asset());
+    } else if (operation.has_license_asset()) {
+        set("asset", operation.license_asset().asset());
+    } else if (operation.has_process_asset()) {
+        set("asset", operation.process_asset().asset());
+    } else if (operation.has_record_collection()) {
+        set("asset", operation.record_collection().asset());
+    } else if (operation.has_grant_right()) {
+        const wire::GrantRight& grant = operation.grant_right();
+        set_deal(grant.asset(), context_.sender, grant.holder());
+        values_["purpose"] = named_purposes(grant.constraints());
+    } else if (operation.has_record_use()) {
+        set_use(operation.record_use());
+    }
+}
+
+void Occasion::describe_trade(const wire::Operation& operation, std::string_view created) {
+    if (operation.has_trade_ownership()) {
+        const wire::TradeOwnership& sale = operation.trade_ownership();
+        set_deal(sale.asset(), sale.seller(), sale.buyer());
+        set_price(sale.price());
+    } else if (operation.has_transfer_shares()) {
+        const wire::TransferShares& sale = operation.transfer_shares();
+        set_deal(sale.asset(), sale.seller(), sale.buyer());
+        set_price(sale.price());
+    } else if (operation.has_create_listing()) {
+        set_listing(created);
+    } else if (operation.has_place_order()) {
+        set_order(created);
+        set_price(operation.place_order().price());
+    } else if (operation.has_deliver()) {
+        set_order(operation.deliver().order());
+    } else if (operation.has_record_application()) {
+        set_order(operation.record_application().order());
+        set("purpose", operation.record_application().purpose());
+    }
+}
+
+void Occasion::describe_oversight(const wire::Operation& operation, std::string_view created) {
+    if (operation.has_submit_bid()) {
+        const Bytes key = keys::tender(operation.submit_bid().tender());
+        set("sector", record_or_blank<wire::TenderRecord>(view_, key).terms().sector());
+    } else if (operation.has_make_statement()) {
+        const auto made = record_or_blank<wire::StatementRecord>(view_, keys::statement(created));
+        set("form", made.terms().form());
+        set("subject", made.terms().subject());
+        set("asset", made.asset());
+        set("sector", made.sector());
+    } else if (operation.has_revoke_role()) {
+        set("target", operation.revoke_role().organisation());
+        set("sector", operation.revoke_role().sector());
+    } else if (operation.has_change_listing()) {
+        set_listing(operation.change_listing().listing());
+    }
+}
+
+void Occasion::read_dataset() {
+    const auto record = record_or_blank<wire::DatasetRecord>(view_, keys::dataset(first("asset")));
+    set_flag("real_time", record.dataset().real_time());
+    for (const std::string_view prefix : {"label:", "class:", "schema:"}) {
+        Values& codes = values_[prefix.substr(0, prefix.size() - 1)];
+        for (const std::string& keyword : record.dataset().keywords()) {
+            if (keyword.starts_with(prefix)) {
+                codes.push_back(keyword.substr(prefix.size()));
+            }
+        }
+    }
+}
+
+void Occasion::read(std::string_view operand) {
+    if (operand == "co_authority") {
+        set_flag(operand, is_co_authority(view_, context_, first("sector")));
+    } else if (operand == "mode") {
+        const auto listing =
+            record_or_blank<wire::ListingRecord>(view_, keys::listing(first("listing")));
+        set(operand, wire::AgreementMode_Name(listing.terms().mode()));
+    } else if (operand == "destination" || operand.ends_with("_kind")) {
+        const auto party = record_or_blank<wire::OrganisationRecord>(
+            view_, keys::organisation(first(operand == "sender_kind" ? "sender" : "buyer")));
+        set(operand,
+            operand == "destination" ? party.region() : wire::OrganisationKind_Name(party.kind()));
+    } else if (operand == "real_time" || operand == "label" || operand == "class" ||
+               operand == "schema") {
+        read_dataset();
+    } else if (const auto asset = load<wire::AssetRecord>(view_, keys::asset(first("asset")))) {
+        if (operand == "level") {
+            set(operand, wire::Level_Name(
+                             with_all_verdicts(view_, context_, first("asset"), *asset).level()));
+        } else if (operand == "source_class") {
+            set(operand, wire::SourceClass_Name(asset->source_class()));
+        } else if (operand == "access") {
+            set(operand, wire::AccessLevel_Name(asset->access()));
+        } else if (operand == "derived") {
+            set_flag(operand, asset->derived());
+        } else if (operand == "owner") {
+            for (const wire::OwnershipShare& owner : asset->owners()) {
+                values_[operand].push_back(owner.organisation());
+            }
+        }
+    }
+}
+
+}  // namespace sanquan::contracts::policy

@@ -1,0 +1,45 @@
+// One operation at a gate: the values of its operands. Records are read only when a requirement asks for them.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <string_view>
+
+#include "contracts/policy/comparison.h"
+#include "ledger/codec/transaction.pb.h"
+
+namespace sanquan::contracts::policy {
+
+class Occasion {
+  public:
+    // `created` is the subject of the operation's outcome.
+    Occasion(const ReadView& view, const Context& context, std::string_view gate,
+             const wire::Operation& operation, std::string_view created);
+
+    // Empty when the operation has no such thing.
+    const Values& values(std::string_view operand);
+    // The same for an id that the operation itself determines, such as its asset or sector.
+    [[nodiscard]] std::string_view first(std::string_view operand) const;
+
+    void set_step(const wire::ProcessingStep& step);
+
+  private:
+    void set(std::string_view operand, std::string_view value);
+    void set_flag(std::string_view operand, bool value) { set(operand, value ? "true" : "false"); }
+    void set_price(const wire::Money& price);
+    void set_deal(std::string_view asset, std::string_view seller, std::string_view buyer);
+    void set_listing(std::string_view id);
+    void set_order(std::string_view id);
+    void set_use(const wire::RecordUse& use);
+    void describe_asset_step(const wire::Operation& operation, std::string_view created);
+    void describe_trade(const wire::Operation& operation, std::string_view created);
+    void describe_oversight(const wire::Operation& operation, std::string_view created);
+    void read(std::string_view operand);
+    void read_dataset();
+
+    const ReadView& view_;
+    const Context& context_;
+    std::map<std::string_view, Values> values_;  // the names outlive the occasion
+};
+
+}  // namespace sanquan::contracts::policy

@@ -1,0 +1,244 @@
+#include "contracts/policy/requirement_check.h"
+
+#include <algorithm>
+
+#include "contracts/core/explain.h"
+#include "contracts/core/rows.h"
+#include "contracts/policy/actors.h"
+#include "contracts/policy/statements.h"
+#include "contracts/policy/vocabulary.h"
+
+namespace sanquan::contracts::policy {
+namespace {
+
+// A proposal cannot change how a default form is indexed, so those need no read.
+const wire::Form& indexed_form(const ReadView& view, Height height, const std::string& name,
+                               wire::Form& storage) {
+    const RowsByKey& defaults = default_rows(kFormTable);
+    if (const auto found = defaults.find(name); found != defaults.end()) {
+        return found->second.form();
+    }
+    storage = find_row_version(view, height, kFormTable, name)
+                  .value_or(wire::RuleRowVersion())
+                  .row()
+                  .form();
+    return storage;
+}
+
+bool counts_for(Need need, const wire::StatementMark& mark, TimeMs now) {
+    if (need == Need::kNoOverdue) {
+        return is_overdue(mark, now);
+    }
+    return need == Need::kNoUnanswered ? mark.due_ms() != 0
+                                       : mark.negative() == (need == Need::kNoNegative);
+}
+
+Verdict statement_missing(const std::string& name, const wire::Form& form,
+                          const std::string& subject) {
+    std::string command;
+    if (form.review() == wire::REVIEW_KIND_UNSPECIFIED) {
+        command.append("sanquan attest ").append(name).append(" --of ").append(subject);
+    } else {
+        command.append("sanquan asset review --kind ").append(wire::ReviewKind_Name(form.review()));
+    }
+    const Actors& signers = form.signers();
+    return refuse(Code::kStatementMissing, {},
+                  {fact("form", name), fact("subject", subject),
+                   fact("signers", signers.empty() ? "addressee" : word_list(signers)),
+                   fact("command", command)});
+}
+
+Verdict statement_in_the_way(Need need, const std::string& form, const wire::StatementMark& mark) {
+    std::vector<Fact> facts = {fact("form", form), fact("statement", mark.id())};
+    if (need == Need::kNoStatement || need == Need::kNoNegative) {
+        return refuse(Code::kStatementForbids, std::move(facts));
+    }
+    facts.push_back(fact("deadline", TimeMs{mark.due_ms()}));
+    return refuse(Code::kAnswerOverdue, std::move(facts),
+                  {fact("command", "sanquan statements answer " + mark.id())});
+}
+
+}  // namespace
+
+Values RequirementCheck::subjects(const Term& term) {
+    Values found = occasion_.values(term.name);
+    const std::string_view kind = find_operand(term.name)->subject;
+    if (kind != kAnySubject) {
+        for (std::string& id : found) {
+            id = std::string(kind).append("/").append(id);
+        }
+    }
+    return found;
+}
+
+Values RequirementCheck::field_values(const wire::StatementMark& mark, const std::string& field) {
+    if (field == "signer") {
+        return {mark.signer()};
+    }
+    Values found;
+    if (const auto statement = may_read() ? find_statement(view_, mark.id()) : std::nullopt) {
+        for (const wire::Fact& value : statement->terms().values()) {
+            if (value.name() == field) {
+                found.push_back(value.value());
+            }
+        }
+    }
+    return found;
+}
+
+Values RequirementCheck::values(const Term& term) {
+    if (term.form.empty()) {
+        return occasion_.values(term.name);
+    }
+    Values found;
+    for (const std::string& about : term.yearly ? occasion_.values(term.name) : subjects(term)) {
+        if (!may_read()) {
+            break;
+        }
+        if (term.yearly) {
+            found.push_back(
+                std::to_string(yearly_sum(view_, context_.time, about, term.form, term.field)));
+            continue;
+        }
+        for (const auto& mark : live_statements(view_, context_.time, {term.form, about})) {
+            const Values stated = mark.negative() ? Values() : field_values(mark, term.field);
+            found.insert(found.end(), stated.begin(), stated.end());
+        }
+    }
+    return found;
+}
+
+Values RequirementCheck::bounds(const Comparison& comparison) {
+    return comparison.right ? values(*comparison.right) : comparison.constants;
+}
+
+bool RequirementCheck::any_holds(const Comparison& comparison, const Values& left,
+                                 bool if_unknown) {
+    const Values right = left.empty() ? Values() : bounds(comparison);
+    return std::ranges::any_of(left, [&](const std::string& value) {
+        const Truth result = compare(comparison, value, right);
+        return result == Truth::kUnknown ? if_unknown : result == Truth::kTrue;
+    });
+}
+
+bool RequirementCheck::all_hold(const Comparison& comparison) {
+    const Values left = values(comparison.left);
+    const Values right = bounds(comparison);
+    return !left.empty() && std::ranges::all_of(left, [&](const std::string& value) {
+        return compare(comparison, value, right) == Truth::kTrue;
+    });
+}
+
+std::vector<wire::StatementMark> RequirementCheck::candidates(const Requirement& requirement,
+                                                              const std::string& name,
+                                                              const std::string& subject) {
+    if (!may_read()) {
+        return {};
+    }
+    wire::Form storage;
+    const wire::Form& form = indexed_form(view_, context_.height, name, storage);
+    if (form.review() != wire::REVIEW_KIND_UNSPECIFIED) {
+        return live_reviews(view_, context_.time, form.review(), subject);
+    }
+    const auto by_key = std::ranges::find_if(requirement.condition, [&](const Comparison& one) {
+        return one.left.name == form.key_field() && one.relation == odrl::Operator::kEq;
+    });
+    if (by_key == requirement.condition.end() || form.has_answer()) {
+        return live_statements(view_, context_.time, {name, subject});
+    }
+    std::vector<wire::StatementMark> marks;
+    for (const std::string& key : bounds(*by_key)) {
+        if (may_read()) {
+            const auto keyed = live_statements(view_, context_.time, {name, subject, key});
+            marks.insert(marks.end(), keyed.begin(), keyed.end());
+        }
+    }
+    return marks;
+}
+
+std::optional<wire::StatementMark> RequirementCheck::find(const Requirement& requirement,
+                                                          const std::string& form,
+                                                          const std::string& subject) {
+    const auto marks = candidates(requirement, form, subject);
+    // The newest comes first, so a fresh statement is always found within the limit on reads.
+    const auto found = std::find_if(marks.rbegin(), marks.rend(), [&](const auto& mark) {
+        return counts_for(requirement.need, mark, context_.time) &&
+               std::ranges::all_of(requirement.condition, [&](const Comparison& one) {
+                   return any_holds(one, field_values(mark, one.left.name),
+                                    requirement.need != Need::kStatement);
+               });
+    });
+    return found == marks.rend() ? std::nullopt : std::optional(*found);
+}
+
+Verdict RequirementCheck::check_statements(const Requirement& requirement,
+                                           const std::string& subject) {
+    const bool wanted = requirement.need == Need::kStatement;
+    for (const std::string& form : requirement.forms) {
+        if (const auto mark = find(requirement, form, subject)) {
+            return wanted ? kPass : statement_in_the_way(requirement.need, form, *mark);
+        }
+    }
+    if (!wanted) {
+        return kPass;
+    }
+    const std::string& name = requirement.forms.front();
+    wire::Form storage;
+    return statement_missing(name, indexed_form(view_, context_.height, name, storage), subject);
+}
+
+Verdict RequirementCheck::check_listed(const Requirement& requirement) {
+    Values codes = values(requirement.operand);
+    if (codes.empty() && requirement.need == Need::kSomeListed) {
+        codes.emplace_back();
+    }
+    for (const std::string& code : codes) {
+        if (may_read()) {
+            SANQUAN_TRY_PASS(
+                require_listed(view_, context_, requirement.list, code, occasion_.first("sector")));
+        }
+    }
+    return kPass;
+}
+
+Verdict RequirementCheck::check_need(const Requirement& requirement) {
+    if (requirement.need == Need::kListed || requirement.need == Need::kSomeListed) {
+        return check_listed(requirement);
+    }
+    if (requirement.forms.empty()) {
+        const bool met = requirement.need == Need::kCondition &&
+                         std::ranges::all_of(requirement.condition,
+                                             [&](const Comparison& one) { return all_hold(one); });
+        return met ? kPass : refuse(Code::kRequirementUnmet);
+    }
+    for (const std::string& subject : subjects(requirement.operand)) {
+        SANQUAN_TRY_PASS(check_statements(requirement, subject));
+    }
+    return kPass;
+}
+
+Verdict RequirementCheck::check(const Requirement& requirement) {
+    const wire::RuleRow& row = requirement.row;
+    const bool applies = (row.sector().empty() || row.sector() == occasion_.first("sector")) &&
+                         std::ranges::all_of(requirement.when, [&](const Comparison& one) {
+                             return any_holds(one, values(one.left), true);
+                         });
+    Verdict verdict = applies ? check_need(requirement) : kPass;
+    if (reads_ > reads_max_) {
+        verdict =
+            refuse(Code::kRequirementsTooHeavy, {}, {fact("at_most", std::uint64_t{reads_max_})});
+    }
+    if (verdict.refused()) {
+        // SECURITY: the row is public. The values that it compared may not be, so they are left out.
+        std::vector<Fact>& facts = verdict.refusal().facts;
+        facts.insert(facts.begin(),
+                     {fact("requirement", row.key()), fact("version", requirement.version)});
+        if (!requirement.when.empty()) {
+            facts.push_back(fact("when", row.requirement().when()));
+        }
+        facts.push_back(fact("needs", row.requirement().needs()));
+    }
+    return verdict;
+}
+
+}  // namespace sanquan::contracts::policy

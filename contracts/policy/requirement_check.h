@@ -1,0 +1,48 @@
+// Decides requirements for one occasion. It fails closed: what is unknown makes a requirement apply, and never meets one.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "contracts/policy/occasion.h"
+#include "contracts/policy/requirement_syntax.h"
+#include "ledger/codec/state_policy.pb.h"
+
+namespace sanquan::contracts::policy {
+
+class RequirementCheck {
+  public:
+    // All checks together read at most `reads_max` statements, indexes, sums and codes.
+    RequirementCheck(const ReadView& view, const Context& context, Occasion& occasion,
+                     std::size_t reads_max)
+        : view_(view), context_(context), occasion_(occasion), reads_max_(reads_max) {}
+
+    Verdict check(const Requirement& requirement);
+
+  private:
+    bool may_read() { return ++reads_ <= reads_max_; }
+    Values subjects(const Term& term);
+    Values values(const Term& term);
+    Values bounds(const Comparison& comparison);
+    Values field_values(const wire::StatementMark& mark, const std::string& field);
+    bool any_holds(const Comparison& comparison, const Values& left, bool if_unknown);
+    bool all_hold(const Comparison& comparison);
+    std::vector<wire::StatementMark> candidates(const Requirement& requirement,
+                                                const std::string& name,
+                                                const std::string& subject);
+    std::optional<wire::StatementMark> find(const Requirement& requirement, const std::string& form,
+                                            const std::string& subject);
+    Verdict check_statements(const Requirement& requirement, const std::string& subject);
+    Verdict check_listed(const Requirement& requirement);
+    Verdict check_need(const Requirement& requirement);
+
+    const ReadView& view_;
+    const Context& context_;
+    Occasion& occasion_;
+    std::size_t reads_max_;
+    std::size_t reads_ = 0;
+};
+
+}  // namespace sanquan::contracts::policy

@@ -1,0 +1,22 @@
+// Holds an operation against the requirements of its gates. It only reads, and it can only refuse.
+#pragma once
+
+#include <string_view>
+
+#include "contracts/core/contract.h"
+#include "ledger/codec/state_asset.pb.h"
+#include "ledger/codec/transaction.pb.h"
+
+namespace sanquan::contracts {
+
+// `view` is the state after the operation, and `created` the subject of its outcome. Processing ends statements about
+// the old content, so it is checked on the state before. Refusals: ledger/base/codes/row_rules.def.
+Verdict check_requirements(const wire::Operation& operation, std::string_view created,
+                           const Context& context, const ReadView& view);
+
+// The gate of trade_ownership. Its contract calls this with the record that it has read anyway, which is enough to
+// clear most sales.
+Verdict check_sale_requirements(const wire::TradeOwnership& sale, const wire::AssetRecord& asset,
+                                const Context& context, const ReadView& view);
+
+}  // namespace sanquan::contracts

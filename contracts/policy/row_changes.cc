@@ -1,0 +1,245 @@
+#include "contracts/policy/row_changes.h"
+
+#include <algorithm>
+#include <map>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
+#include "contracts/core/rows.h"
+#include "contracts/core/rules.h"
+#include "contracts/policy/row_validity.h"
+#include "contracts/policy/rule_book.h"
+#include "contracts/policy/vocabulary.h"
+#include "ledger/model/policy_keys.h"
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::contracts {
+namespace {
+
+// BOUND: each index and each row's record stays below the largest state value.
+constexpr int kIndexKeysMax = 900;
+constexpr int kRowVersionsMax = 5;
+// BOUND: besides its defaults, a gate has this many rows for each sector and as many for all sectors together.
+constexpr std::size_t kGateRowsPerSectorMax = 8;
+constexpr std::size_t kGateRowsMax = 192;
+
+wire::RuleRowRecord load_row_record(const ReadView& view, std::string_view table,
+                                    std::string_view key) {
+    return load<wire::RuleRowRecord>(view, keys::rule_row(table, key))
+        .value_or(wire::RuleRowRecord());
+}
+
+// The newest version, even if it is pending, retired, or a default that does not apply yet.
+std::optional<wire::RuleRow> latest_row(const ReadView& view, const wire::RuleRow& row) {
+    const auto record = load_row_record(view, row.table(), row.key());
+    if (!record.versions().empty()) {
+        return record.versions().rbegin()->row();
+    }
+    const RowsByKey& defaults = default_rows(row.table());
+    const auto found = defaults.find(row.key());
+    return found == defaults.end() ? std::nullopt : std::optional(found->second);
+}
+
+// Regions and currencies put no duty on anybody and never change, so they need no delay.
+bool is_permanent(const wire::RuleRow& row) {
+    return row.table() == kRegionTable || row.table() == kCurrencyTable;
+}
+
+wire::RuleRowRecord record_after(const wire::SetRuleRow& change, const ReadView& view,
+                                 const Context& context) {
+    const wire::RuleRow& row = change.row();
+    const std::uint64_t now = context.height.value;
+    const std::uint64_t delay = parameter(view, context, Parameter::kActivationDelayBlocks);
+    const std::uint64_t begins =
+        is_permanent(row) ? now : std::max(change.activation_height(), now + delay);
+    const wire::RuleRowRecord before = load_row_record(view, row.table(), row.key());
+    wire::RuleRowRecord after;
+    std::uint64_t latest = 0;
+    for (const wire::RuleRowVersion& version : before.versions()) {
+        latest = version.version();
+        if (version.activation_height() <= now) {
+            after.clear_versions();
+        }
+        if (version.activation_height() < begins) {
+            *after.add_versions() = version;
+        }
+    }
+    wire::RuleRowVersion& added = *after.add_versions();
+    // A retired row keeps its content, which old records still refer to.
+    *added.mutable_row() = row.retired() ? latest_row(view, row).value_or(row) : row;
+    added.mutable_row()->set_retired(row.retired());
+    added.set_version(latest + 1);
+    added.set_activation_height(begins);
+    return after;
+}
+
+// Contracts rely on who signs a default form and on what it holds.
+bool only_tunes(const wire::Form& original, wire::Form form) {
+    const bool longer = original.term_ms_max() != 0 &&
+                        (form.term_ms_max() == 0 || form.term_ms_max() > original.term_ms_max());
+    form.set_term_ms_max(original.term_ms_max());
+    if (form.has_answer()) {
+        form.mutable_answer()->set_within_periods(original.answer().within_periods());
+    }
+    return !longer && encode(form) == encode(original);
+}
+
+Verdict check_built_in(const wire::RuleRow& row) {
+    const RowsByKey& defaults = default_rows(row.table());
+    const auto original = defaults.find(row.key());
+    if (original == defaults.end()) {
+        return row.form().review() == wire::REVIEW_KIND_UNSPECIFIED
+                   ? kPass
+                   : row_malformed("review", "only default forms stand for reviews");
+    }
+    if (row.retired() && policy::has_word("form purpose stand-in", row.table())) {
+        return row_malformed("retired",
+                             "default forms, ethics purposes and stand-ins cannot be retired");
+    }
+    if (row.table() == kFormTable && !only_tunes(original->second.form(), row.form())) {
+        return row_malformed("form",
+                             "a default form can only get a shorter term or another answer period");
+    }
+    return kPass;
+}
+
+Verdict check_succession(const wire::RuleRow& row, const ReadView& view) {
+    if (is_permanent(row) && (exists(view, keys::join({row.table(), row.key()})) ||
+                              default_rows(row.table()).contains(row.key()))) {
+        return row_malformed("key", "it exists already, and regions and currencies never change");
+    }
+    const auto latest = latest_row(view, row);
+    if (!latest) {
+        return row.retired() ? row_malformed("key", "there is no such row to retire") : kPass;
+    }
+    // SECURITY: otherwise one sector's authority could propose to take over a row of another sector, or of all.
+    if (latest->sector() != row.sector() && !(row.retired() && row.sector().empty())) {
+        return row_malformed("sector", "a row keeps its sector; choose another name");
+    }
+    if (!row.retired() && (latest->requirement().gate() != row.requirement().gate() ||
+                           latest->form().key_field() != row.form().key_field())) {
+        return row_malformed(
+            "key", "a requirement keeps its gates, and a form its key field; choose another name");
+    }
+    return kPass;
+}
+
+// The other proposed requirements of a gate that apply now or will: key to sector.
+std::map<std::string, std::string> gate_neighbours(const wire::RuleRow& row, std::string_view gate,
+                                                   const ReadView& view, Height height) {
+    std::map<std::string, std::string> sectors;
+    const auto index = load_rule_index(view, policy::gate_index(gate));
+    for (const std::string& key : index.keys()) {
+        const auto record = load_row_record(view, kRequirementTable, key);
+        const wire::RuleRowVersion& last = *record.versions().rbegin();
+        const bool gone = last.row().retired() && last.activation_height() <= height.value;
+        if (!gone && key != row.key() && !default_rows(kRequirementTable).contains(key)) {
+            sectors[key] = last.row().sector();
+        }
+    }
+    return sectors;
+}
+
+Verdict check_gate_room(const wire::RuleRow& row, std::string_view gate, const ReadView& view,
+                        Height height) {
+    const auto others = gate_neighbours(row, gate, view, height);
+    const auto alike = static_cast<std::size_t>(std::ranges::count_if(
+        others, [&](const auto& other) { return other.second == row.sector(); }));
+    if (alike < kGateRowsPerSectorMax && others.size() < kGateRowsMax) {
+        return kPass;
+    }
+    return refuse(
+        Code::kRowsFull, {fact("gate", gate)},
+        {fact("at_most", std::uint64_t{alike < kGateRowsPerSectorMax ? kGateRowsMax
+                                                                     : kGateRowsPerSectorMax})});
+}
+
+wire::RuleIndexRecord index_with(const ReadView& view, std::string_view name,
+                                 const std::string& key) {
+    wire::RuleIndexRecord index = load_rule_index(view, name);
+    if (!std::binary_search(index.keys().begin(), index.keys().end(), key)) {
+        insert_ascending(*index.mutable_keys(), key);
+    }
+    return index;
+}
+
+// Retired rows give up their place, except those that hide a default.
+void enter_at_gate(const wire::RuleRow& row, std::string_view gate, Height height,
+                   Overlay& overlay) {
+    const std::string name = policy::gate_index(gate);
+    const auto others = gate_neighbours(row, gate, overlay, height);
+    const wire::RuleIndexRecord all = index_with(overlay, name, row.key());
+    wire::RuleIndexRecord kept;
+    for (const std::string& key : all.keys()) {
+        if (key == row.key() || others.contains(key) ||
+            default_rows(kRequirementTable).contains(key)) {
+            kept.add_keys(key);
+        }
+    }
+    store(overlay, keys::rule_index(name), kept);
+}
+
+}  // namespace
+
+bool proposes_for_own_sector(const wire::SetRuleRow& change, const ReadView& view,
+                             const Context& context) {
+    const std::string& sector = change.row().sector();
+    return !sector.empty() &&
+           holds_role(view, context, context.sender, wire::SECTOR_AUTHORITY, sector);
+}
+
+Verdict check_row_change(const wire::SetRuleRow& change, const ReadView& view,
+                         const Context& context) {
+    const wire::RuleRow& row = change.row();
+    SANQUAN_TRY_PASS(check_row(row, view, context.height));
+    SANQUAN_TRY_PASS(check_built_in(row));
+    SANQUAN_TRY_PASS(check_succession(row, view));
+    if (is_permanent(row) && change.activation_height() != 0) {
+        return row_malformed("activation_height",
+                             "leave it out: the deciding vote adds a region or currency at once");
+    }
+    const wire::RuleRowRecord after = record_after(change, view, context);
+    if (after.versions_size() > kRowVersionsMax) {
+        return refuse(Code::kTooManyPending, {fact("name", row.key())});
+    }
+    if (index_with(view, row.table(), row.key()).keys_size() > kIndexKeysMax ||
+        index_with(view, kTablesIndex, row.table()).keys_size() > kIndexKeysMax) {
+        return refuse(Code::kRowsFull, {fact("list", row.table())},
+                      {fact("at_most", std::uint64_t{kIndexKeysMax})});
+    }
+    if (!default_rows(row.table()).contains(row.key())) {
+        const wire::RuleRow& stored = after.versions().rbegin()->row();
+        for (const std::string_view gate : policy::words_of(stored.requirement().gate())) {
+            SANQUAN_TRY_PASS(check_gate_room(stored, gate, view, context.height));
+        }
+    }
+    return kPass;
+}
+
+std::vector<Fact> enact_row_change(const wire::SetRuleRow& change, const Context& context,
+                                   Overlay& overlay) {
+    const wire::RuleRowRecord record = record_after(change, overlay, context);
+    const wire::RuleRowVersion& added = *record.versions().rbegin();
+    const wire::RuleRow& row = added.row();
+    store(overlay, keys::rule_row(row.table(), row.key()), record);
+    store(overlay, keys::rule_index(row.table()), index_with(overlay, row.table(), row.key()));
+    store(overlay, keys::rule_index(kTablesIndex), index_with(overlay, kTablesIndex, row.table()));
+    for (const std::string_view gate : policy::words_of(row.requirement().gate())) {
+        enter_at_gate(row, gate, context.height, overlay);
+    }
+    if (row.table() == kRegionTable) {
+        wire::RegionRecord region;
+        region.set_level(row.key().size() == 2 ? "country" : "region");
+        region.set_name_zh(row.title().zh());
+        store(overlay, keys::region(row.key()), region);
+    } else if (row.table() == kCurrencyTable) {
+        wire::CurrencyRecord currency;
+        currency.set_exponent(row.exponent());
+        currency.set_name(row.title().en().empty() ? row.key() : row.title().en());
+        store(overlay, keys::currency(row.key()), currency);
+    }
+    return {fact("version", added.version()), fact("activation_height", added.activation_height())};
+}
+
+}  // namespace sanquan::contracts

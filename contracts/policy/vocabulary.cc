@@ -1,0 +1,104 @@
+#include "contracts/policy/vocabulary.h"
+
+#include <algorithm>
+#include <array>
+
+namespace sanquan::contracts::policy {
+namespace {
+
+constexpr std::string_view kOrderOperands =
+    "asset listing order seller buyer mode price purpose destination";
+
+// Settlement, refunds, complaints and votes have no gate, so no row can trap money or prevent its own repeal.
+constexpr auto kGates = std::to_array<GateInfo>({
+    {"register", "asset"},
+    {"certify", "asset"},
+    {"license", "asset"},
+    {"aggregate", "asset"},
+    {"process", "asset step standard operator outsourced"},
+    {"collect", "asset"},
+    {"grant", "asset seller buyer purpose destination"},
+    {"use", "asset seller buyer price purpose destination"},
+    {"list", "asset listing seller mode price purpose"},
+    {"order", kOrderOperands},
+    {"deliver", kOrderOperands},
+    {"apply", kOrderOperands},
+    {"publish", kOrderOperands},
+    {"sell", "asset seller buyer price destination"},
+    {"bid", "sector"},
+    {"attest", "asset form subject"},
+    {"revoke-role", "sector target"},
+    {"revoke-listing", "asset listing seller mode price purpose"},
+});
+
+constexpr auto kOperandInfos = std::to_array<OperandInfo>({
+    {"asset", "", "asset"},
+    {"listing", "", "listing"},
+    {"order", "", "order"},
+    {"sector", "asset", "sector"},
+    {"subject", "", kAnySubject},
+    {"sender", "sender", "organisation"},
+    {"seller", "", "organisation"},
+    {"buyer", "", "organisation"},
+    {"owner", "asset", "organisation"},
+    {"operator", "", "organisation"},
+    {"target", "", "organisation"},
+    {"level", "asset", "", "GENERAL IMPORTANT CORE"},
+    {"source_class", "asset", "", "PUBLIC_DATA ENTERPRISE_DATA PERSONAL_DATA"},
+    {"access", "asset", "", "PUBLIC RESTRICTED_PUBLIC NON_PUBLIC"},
+    {"derived", "asset", "", "true false"},
+    {"real_time", "asset", "", "true false"},
+    {"label", "asset"},
+    {"class", "asset"},
+    {"schema", "asset"},
+    {"mode", "", "", "AUTHORISE_MODE EXCHANGE_MODE TRADE_MODE COOPERATION_MODE"},
+    {"price"},
+    {"purpose"},
+    {"destination"},
+    {"step", "", "",
+     "STEP_DECRYPTION STEP_DESENSITISING STEP_CLEANING STEP_ANNOTATION STEP_LABELLING "
+     "STEP_TRANSFORMATION"},
+    {"standard"},
+    {"co_authority", "asset", "", "true false"},
+    {"outsourced", "", "", "true false"},
+    {"form"},
+    {"sender_kind", "sender"},
+    {"buyer_kind", "buyer"},
+});
+
+}  // namespace
+
+std::span<const GateInfo> all_gates() { return kGates; }
+
+const GateInfo* find_gate(std::string_view name) {
+    const auto* found = std::ranges::find(kGates, name, &GateInfo::name);
+    return found == kGates.end() ? nullptr : found;
+}
+
+const OperandInfo* find_operand(std::string_view name) {
+    const auto* found = std::ranges::find(kOperandInfos, name, &OperandInfo::name);
+    return found == kOperandInfos.end() ? nullptr : found;
+}
+
+bool knows(const GateInfo& gate, const OperandInfo& operand) {
+    return operand.source == "sender" || has_word(gate.operands, operand.name) ||
+           has_word(gate.operands, operand.source);
+}
+
+std::vector<std::string_view> words_of(std::string_view text) {
+    std::vector<std::string_view> words;
+    while (!text.empty()) {
+        const std::size_t end = std::min(text.find(' '), text.size());
+        if (end > 0) {
+            words.push_back(text.substr(0, end));
+        }
+        text.remove_prefix(std::min(end + 1, text.size()));
+    }
+    return words;
+}
+
+bool has_word(std::string_view text, std::string_view word) {
+    return std::ranges::count(words_of(text), word) != 0;
+}
+
+}  // namespace sanquan::contracts::policy
