@@ -1,6 +1,7 @@
 #include "contracts/alerts/detector.h"
 
 #include <algorithm>
+#include <charconv>
 #include <set>
 
 namespace sanquan::alerts {
@@ -29,6 +30,13 @@ std::uint16_t number_of(const Finding& finding) {
 }  // namespace
 
 std::vector<Alert> Detector::inspect(const journal::Row& row, const Thresholds& limits) {
+    if (row.kind == journal::Kind::kShares && row.asset.empty()) {
+        std::uint64_t basis_points = 0;
+        std::from_chars(row.detail.data(), row.detail.data() + row.detail.size(), basis_points);
+        const Name company = name_of(row.subject);
+        const Name seller = name_of(row.seller);
+        relations_.transfer(company, seller, name_of(row.buyer), basis_points);
+    }
     if (!row.is_trade() || (!row.amount && row.kind != journal::Kind::kSale)) {
         return {};
     }
@@ -51,6 +59,7 @@ std::vector<Alert> Detector::inspect(const journal::Row& row, const Thresholds& 
     round_trips_.inspect(now);
     prices_.inspect(now);
     dormancy_.inspect(now);
+    relations_.inspect(now);
 
     std::vector<Alert> alerts;
     alerts.reserve(now.findings.size());

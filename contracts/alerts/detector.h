@@ -7,6 +7,7 @@
 
 #include "contracts/alerts/dormancy.h"
 #include "contracts/alerts/prices.h"
+#include "contracts/alerts/relations.h"
 #include "contracts/alerts/round_trips.h"
 
 namespace sanquan::alerts {
@@ -25,6 +26,7 @@ class Detector {
     RoundTrips round_trips_;
     Prices prices_;
     Dormancy dormancy_;
+    Relations relations_;
     Reported reported_;
     TimeMs swept_;
 };

@@ -28,6 +28,7 @@ constexpr auto kThresholdSources = std::to_array<ThresholdSource>({
     {&Thresholds::window_trades, Parameter::kAlertWindowTrades},
     {&Thresholds::window_trades_min, Parameter::kAlertWindowTradesMin},
     {&Thresholds::share, Parameter::kAlertShare},
+    {&Thresholds::related, Parameter::kAlertRelated},
     {&Thresholds::dormant_ms, Parameter::kAlertDormantMs},
     {&Thresholds::busy_trades, Parameter::kAlertBusyTrades},
     {&Thresholds::busy_ms, Parameter::kAlertBusyMs},

@@ -19,7 +19,8 @@ struct Thresholds {
     std::uint64_t median_factor = 0;
     std::uint64_t window_trades = 0;
     std::uint64_t window_trades_min = 0;
-    std::uint64_t share = 0;  // basis points
+    std::uint64_t share = 0;    // basis points
+    std::uint64_t related = 0;  // basis points
     std::uint64_t dormant_ms = 0;
     std::uint64_t busy_trades = 0;
     std::uint64_t busy_ms = 0;

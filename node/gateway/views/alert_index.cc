@@ -110,7 +110,8 @@ void AlertIndex::follow(const std::stop_token& stop) {
 // Inspects a bounded number of rows, and returns the last block that is complete.
 Result<Height> AlertIndex::advance(Height from, Height to) {
     using enum journal::Kind;
-    journal::Filter filter{.from = from, .to = to, .kinds = {kSale, kSettlement, kPaidUse, kVote}};
+    journal::Filter filter{
+        .from = from, .to = to, .kinds = {kSale, kSettlement, kPaidUse, kShares, kVote}};
     if (inspected_ && inspected_->height >= from) {
         filter.after = inspected_;
     }
