@@ -10,6 +10,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"
+#include "ledger/codec/state_market.pb.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -39,6 +40,28 @@ class ActorCandidate {
             return word == "public";
         }
         return has_standing(word, argument) || has_relation(word) || is_named(word, argument);
+    }
+
+    // Whether it holds a stake in an organisation that the subject names, or that organisation holds one in it.
+    [[nodiscard]] bool shares_a_stake() const {
+        const auto holders_of = [&](std::string_view company) {
+            const auto stakes = load<wire::StakesRecord>(view_, keys::stakes(company))
+                                    .value_or(wire::StakesRecord());
+            std::vector<std::string> holders;
+            for (const wire::OwnershipShare& share : stakes.owners()) {
+                holders.push_back(share.organisation());
+            }
+            return holders;
+        };
+        std::vector<std::string_view> named{subject_.organisation, subject_.seller, subject_.buyer};
+        for (const wire::OwnershipShare& owner : asset_.owners()) {
+            named.emplace_back(owner.organisation());
+        }
+        const auto own_holders = holders_of(id_);
+        return std::ranges::any_of(named, [&](std::string_view other) {
+            return !other.empty() &&
+                   (has_word(own_holders, other) || has_word(holders_of(other), id_));
+        });
     }
 
   private:
@@ -171,7 +194,7 @@ bool has_interest(const ReadView& view, const Context& context,
                   const wire::StatementRecord& statement, std::string_view organisation) {
     ActorCandidate candidate(view, context, statement, organisation);
     return candidate.is("party") || candidate.is("owner") || candidate.is("operator") ||
-           candidate.is("officer");
+           candidate.is("officer") || candidate.shares_a_stake();
 }
 
 AnswerDuty answer_duty(const ReadView& view, const Context& context,

@@ -35,7 +35,7 @@ std::vector<std::string_view> provider_words();
 bool is_actor(const ReadView& view, const Context& context, const wire::StatementRecord& statement,
               const Actors& actors, std::string_view organisation);
 
-// Whether `organisation` is a party to the subject, or owns, operates or answers for its asset.
+// Whether `organisation` is a party to the subject, owns, operates or answers for its asset, or is tied by a stake.
 bool has_interest(const ReadView& view, const Context& context,
                   const wire::StatementRecord& statement, std::string_view organisation);
 
