@@ -9,6 +9,7 @@
 #include "contracts/core/operations.h"
 #include "contracts/market/fair_split.h"
 #include "contracts/money/balances.h"
+#include "contracts/policy/requirements.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/dues.h"
 #include "ledger/model/state_keys.h"
@@ -95,6 +96,11 @@ Verdict ShareRevenueContract::check(const Preflighted<Operation>& stage, const R
     }
     RevenuePayment payment;
     SANQUAN_TRY_PASS(book_revenue(operation.revenue(), context, view, agreement, payment));
+    // The total so far is the licence's price. Otherwise a cooperation would escape every fee ceiling.
+    wire::Operation order;
+    order.mutable_place_order()->set_listing(licence->listing());
+    *order.mutable_place_order()->mutable_price() = agreement.shared();
+    SANQUAN_TRY_PASS(check_requirements(order, licence->order(), context, view));
     return require_funds(view, context.sender, payment.share);
 }
 

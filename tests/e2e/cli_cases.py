@@ -195,6 +195,18 @@ def order(cli, number):
     return cli.run("trade", "order", **{"order-1": f"order-{number}"})["subject"]
 
 
+def cooperation(cli):
+    """The printed listing without its price, and an agreement on it."""
+    words = [cli.filled(word, {"listing-1": "listing-joint", "TRADE_MODE": "COOPERATION_MODE"})
+             for word in cli.printed("market", "offer")]
+    del words[words.index("--price"):words.index("--price") + 2]
+    listing = cli.accepted("a cooperation", cli.answer([*words, "--wait", "final"]))["subject"]
+    cli.run("market", "change", LISTING=listing)
+    cli.ids["AGREEMENT-ID"] = cli.run("agreement", "propose", LISTING=listing)["subject"]
+    for command in ("sign", "share-revenue", "counter-entry", "change"):
+        cli.run("agreement", command)
+
+
 def market(cli):
     """Answers the transaction that settled a sale."""
     cli.ids["LISTING"] = cli.run("market", "offer")["subject"]
@@ -280,7 +292,7 @@ def printed_examples(bin_dir):
         node_register(cli)
         drafts(cli)
         commands = set()
-        for group in ("org", "govern", "node", "draft", "tender", "asset", "right", "market", "trade"):
+        for group in ("org", "govern", "node", "draft", "tender", "asset", "right", "market", "trade", "agreement"):
             page = network.cli(group, "--help", profile=False).stdout
             listed = page[page.index("Subcommands:"):page.index("Example:")].splitlines()
             commands |= {(group, line.split()[0]) for line in listed if line.startswith("  ") and line[2] != " "}
