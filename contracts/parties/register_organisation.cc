@@ -87,7 +87,10 @@ Verdict RegisterOrganisationContract::check(const Preflighted<Operation>& prefli
                       {fact("kind", static_cast<std::uint64_t>(operation.kind())),
                        fact("keys", static_cast<std::uint64_t>(operation.keys_size()))});
     }
-    SANQUAN_TRY_PASS(require_region(view, operation.region()));
+    if (!context.has(Change::kRuleRows) ||
+        !default_rows(kRegionTable).contains(operation.region())) {
+        SANQUAN_TRY_PASS(require_region(view, operation.region()));
+    }
     if (operation.kind() == wire::INDIVIDUAL && !has_digest_shape(operation.id()) &&
         policy_applies(view, context.height)) {
         return refuse(Code::kNotAPseudonym);
