@@ -419,7 +419,7 @@ paths:
         - {$ref: "#/components/parameters/Lang"}
         - {$ref: "#/components/parameters/Cursor"}
         - {name: limit, in: query, description: "Alerts per page; more than 1,000 counts as 1,000", schema: {type: integer, minimum: 1, default: 1000}}
-        - {name: rule, in: query, description: "The rule that raised the alert", schema: {type: string, enum: [return, to-and-fro, mutual, circle, price-jump, price-outlier, concentration, dormant]}}
+        - {name: rule, in: query, description: "The rule that raised the alert", schema: {type: string, enum: [return, to-and-fro, mutual, circle, price-jump, price-outlier, concentration, dormant, related]}}
         - {name: sector, in: query, description: "The sector that its trades share", schema: {type: string}}
         - {name: party, in: query, description: "A buyer or seller in its trades", schema: {type: string}}
         - {name: asset, in: query, description: "The asset that its trades share", schema: {type: string}}
@@ -445,7 +445,7 @@ paths:
         - {$ref: "#/components/parameters/Lang"}
         - {name: cursor, in: query, description: "The last next_cursor, or the id of the last alert handled", schema: {type: string}}
         - {name: limit, in: query, description: "Alerts per page; more than 1,000 counts as 1,000", schema: {type: integer, minimum: 1, default: 1000}}
-        - {name: rule, in: query, description: "The rule that raised the alert", schema: {type: string, enum: [return, to-and-fro, mutual, circle, price-jump, price-outlier, concentration, dormant]}}
+        - {name: rule, in: query, description: "The rule that raised the alert", schema: {type: string, enum: [return, to-and-fro, mutual, circle, price-jump, price-outlier, concentration, dormant, related]}}
         - {name: sector, in: query, description: "The sector that its trades share", schema: {type: string}}
         - {name: party, in: query, description: "A buyer or seller in its trades", schema: {type: string}}
         - {name: asset, in: query, description: "The asset that its trades share", schema: {type: string}}
@@ -1894,10 +1894,63 @@ components:
       properties:
         asset: {type: string}
         grant: {type: string, description: "live grant with AGGREGATE, held by the sender"}
+    AgreedLicence:
+      type: object
+      description: "A licence leg together with the legs that pay for it."
+      required: [listing, asset, seller, holder, content, registered_content, revenue_basis_points, order, grant]
+      properties:
+        listing: {type: string}
+        asset: {type: string}
+        seller: {type: string}
+        holder: {type: string}
+        content: {$ref: "#/components/schemas/Hex"}
+        registered_content: {$ref: "#/components/schemas/Hex", description: "of the asset, when the agreement was proposed"}
+        price: {$ref: "#/components/schemas/Money"}
+        revenue_basis_points: {type: integer, format: int64, minimum: 0}
+        order: {type: string, description: "this and the grant exist once the agreement is signed"}
+        grant: {type: string}
+    AgreementChange:
+      type: string
+      description: "WITHDRAW_AGREEMENT: either party, before it is signed · SUSPEND_AGREEMENT: both parties · RESUME_AGREEMENT: either party · COMPLETE_AGREEMENT: both parties: nothing more is owed · RETIRE_AGREEMENT: both parties: the licences end now · GIVE_NOTICE: either party · CLAIM_BREACH: either party, against the other · UPHOLD_BREACH: an authority, or the accused · DISMISS_BREACH: an authority, or the claimant · REVOKE_AGREEMENT: an authority"
+      enum: [AGREEMENT_CHANGE_UNSPECIFIED, WITHDRAW_AGREEMENT, SUSPEND_AGREEMENT, RESUME_AGREEMENT, COMPLETE_AGREEMENT, RETIRE_AGREEMENT, GIVE_NOTICE, CLAIM_BREACH, UPHOLD_BREACH, DISMISS_BREACH, REVOKE_AGREEMENT]
+    AgreementEntry:
+      type: object
+      description: "The totals between one payer and one payee in one currency."
+      required: [payer, payee]
+      properties:
+        payer: {type: string}
+        payee: {type: string}
+        paid: {$ref: "#/components/schemas/Money"}
+        returned: {$ref: "#/components/schemas/Money"}
     AgreementMode:
       type: string
       description: "AUTHORISE_MODE: 授权: no consideration · EXCHANGE_MODE: 交换: two data legs, no money · TRADE_MODE: 交易: data against money · COOPERATION_MODE: 合作: revenue share, no price"
       enum: [AGREEMENT_MODE_UNSPECIFIED, AUTHORISE_MODE, EXCHANGE_MODE, TRADE_MODE, COOPERATION_MODE]
+    AgreementRecord:
+      type: object
+      description: "agreement/<id>. Each of its orders points back to it from order-agreement/<order>."
+      required: [id, status, mode, proposer, counterparty, licences, purpose, notice_ms, proposed_ms, signed_ms, ends_ms, notice_by, breaches, entries, reason]
+      properties:
+        id: {type: string}
+        status: {$ref: "#/components/schemas/AgreementStatus"}
+        mode: {$ref: "#/components/schemas/AgreementMode"}
+        proposer: {type: string}
+        counterparty: {type: string}
+        licences: {type: array, items: {$ref: "#/components/schemas/AgreedLicence"}}
+        purpose: {type: string}
+        notice_ms: {$ref: "#/components/schemas/Number64"}
+        proposed_ms: {$ref: "#/components/schemas/Number64"}
+        signed_ms: {$ref: "#/components/schemas/Number64"}
+        ends_ms: {$ref: "#/components/schemas/Number64", description: "of the offer; once signed, of the agreement"}
+        notice_by: {type: string}
+        breaches: {type: array, items: {$ref: "#/components/schemas/BreachClaim"}, description: "the open claims, or the one that was upheld"}
+        entries: {type: array, items: {$ref: "#/components/schemas/AgreementEntry"}}
+        reason: {type: string, description: "of the last change of status"}
+        shared: {$ref: "#/components/schemas/Money", description: "the total paid as a share of revenue"}
+    AgreementStatus:
+      type: string
+      description: "AGREEMENT_LAPSED: Time alone leads to these, so they are never stored."
+      enum: [AGREEMENT_STATUS_UNSPECIFIED, AGREEMENT_PROPOSED, AGREEMENT_WITHDRAWN, AGREEMENT_IN_FORCE, AGREEMENT_SUSPENDED, AGREEMENT_COMPLETED, AGREEMENT_RETIRED, AGREEMENT_TERMINATED_FOR_BREACH, AGREEMENT_REVOKED, AGREEMENT_LAPSED, AGREEMENT_EXPIRED, AGREEMENT_TERMINATED_BY_NOTICE]
     AmendAsset:
       type: object
       description: "Adds what the registration left out, as imported catalogues do. An officer may also be replaced by another, who signs too, and the ended licence of a source by a new one."
@@ -1906,6 +1959,19 @@ components:
         responsible_officer: {type: string, description: "empty: as it is"}
         content: {$ref: "#/components/schemas/Hex", description: "as in RegisterAsset, once, before PROCESSED; empty: as it is"}
         source: {$ref: "#/components/schemas/AggregationInput", description: "one that the asset was made from, with the grant that it is used under from now on"}
+    AnswerEffect:
+      type: string
+      description: "What a statement does to the one that it answers. · ANSWER_CLOSES: it is the answer that was due, so only those who must answer can give it · ANSWER_ADDS: the other statement stays as it is, as with a claim under a cover · ANSWER_ENDS: the other statement ends, as with a withdrawal of consent · ANSWER_DECIDES: it settles a question once, after all its answers or after its deadline"
+      enum: [ANSWER_EFFECT_UNSPECIFIED, ANSWER_CLOSES, ANSWER_ADDS, ANSWER_ENDS, ANSWER_DECIDES]
+    AnswerRule:
+      type: object
+      description: "Makes a statement a question: somebody must answer it by a deadline."
+      properties:
+        by: {type: array, items: {type: string}, description: "actors"}
+        within_periods: {type: integer, format: int64, minimum: 0}
+        stand_ins: {type: array, items: {type: string}, description: "actors who may also answer once it is overdue"}
+        every_addressee: {type: boolean, description: "it stays open until each addressee has answered"}
+        signer_sets_due: {type: boolean, description: "the signer may set another deadline"}
     AppealObjection:
       type: object
       properties:
@@ -2023,6 +2089,14 @@ components:
         state_root: {$ref: "#/components/schemas/Hex", description: "after the parent's execution"}
         receipts_root: {$ref: "#/components/schemas/Hex", description: "of the parent: RFC 6962 over Receipt bytes"}
         proposer: {type: integer, format: int64, minimum: 0, description: "index in the validator set"}
+    BreachClaim:
+      type: object
+      required: [accused, reason, evidence, claimed_ms]
+      properties:
+        accused: {type: string}
+        reason: {type: string}
+        evidence: {$ref: "#/components/schemas/Hex"}
+        claimed_ms: {$ref: "#/components/schemas/Number64"}
     CancelDraft:
       type: object
       properties:
@@ -2047,6 +2121,14 @@ components:
       type: object
       properties:
         asset: {type: string}
+    ChangeAgreement:
+      type: object
+      properties:
+        agreement: {type: string}
+        change: {$ref: "#/components/schemas/AgreementChange"}
+        reason: {type: string}
+        evidence: {$ref: "#/components/schemas/Hex", description: "with CLAIM_BREACH and REVOKE_AGREEMENT"}
+        accused: {type: string, description: "with UPHOLD_BREACH and DISMISS_BREACH"}
     ChangeAssetStatus:
       type: object
       properties:
@@ -2066,6 +2148,17 @@ components:
       properties:
         node: {type: string}
         address: {type: string, description: "host:port; empty: it dials the others"}
+    Channel:
+      type: string
+      description: "CHANNEL_TRADE: 交易: no restriction; every asset begins here · CHANNEL_EXCHANGE: 交换: for other data or for free, never for money · CHANNEL_SHARE: 共享: for free, between authorised bodies · CHANNEL_OPEN: 开放: for free, and never exclusively"
+      enum: [CHANNEL_UNSPECIFIED, CHANNEL_TRADE, CHANNEL_EXCHANGE, CHANNEL_SHARE, CHANNEL_OPEN]
+    ChannelRecord:
+      type: object
+      description: "channel/<asset>: absent for CHANNEL_TRADE."
+      required: [channel, bodies]
+      properties:
+        channel: {$ref: "#/components/schemas/Channel"}
+        bodies: {type: array, items: {type: string}, description: "strictly ascending"}
     ClaimOrganisation:
       type: object
       properties:
@@ -2109,6 +2202,22 @@ components:
         secrecy_negative: {type: boolean}
         security_negative: {type: boolean}
         assets: {type: array, items: {$ref: "#/components/schemas/AssetVerdict"}, description: "ascending since_ms"}
+    ContributedLicence:
+      type: object
+      description: "A usage right in an asset of the buyer, which the seller holds from the transfer on."
+      properties:
+        asset: {type: string}
+        valid_until_ms: {$ref: "#/components/schemas/Number64"}
+        constraints: {type: array, items: {$ref: "#/components/schemas/Constraint"}}
+    ContributionRecord:
+      type: object
+      description: "contribution/<valuation>: the transfer that a valuation backs."
+      required: [appraiser, time_ms]
+      properties:
+        terms: {$ref: "#/components/schemas/TransferShares"}
+        value: {$ref: "#/components/schemas/Money"}
+        appraiser: {type: string}
+        time_ms: {$ref: "#/components/schemas/Number64"}
     CreateListing:
       type: object
       properties:
@@ -2196,6 +2305,22 @@ components:
         appeal_ends_ms: {$ref: "#/components/schemas/Number64", description: "no dismissal can be appealed from then on"}
         open_appeals: {type: integer, format: int64, minimum: 0, description: "undecided appeals against dismissals"}
         not_appealed: {type: integer, format: int64, minimum: 0, description: "dismissals that nobody has appealed"}
+    DisputeRecord:
+      type: object
+      description: "dispute/<order>"
+      required: [buyer, seller, exchange, appeal_lapses_ms]
+      properties:
+        buyer: {type: string}
+        seller: {type: string}
+        exchange: {type: string}
+        price: {$ref: "#/components/schemas/Money", description: "as ordered; after a partial refund, the order holds the price that was paid"}
+        complaint: {$ref: "#/components/schemas/Plea"}
+        buyer_evidence: {$ref: "#/components/schemas/Plea", description: "the latest of each side"}
+        seller_evidence: {$ref: "#/components/schemas/Plea"}
+        panel: {$ref: "#/components/schemas/Panel"}
+        appeal: {$ref: "#/components/schemas/Plea"}
+        appeal_lapses_ms: {$ref: "#/components/schemas/Number64", description: "the first ruling stands if there is no second one by then"}
+        appeal_panel: {$ref: "#/components/schemas/Panel"}
     DowngradeRecord:
       type: object
       description: "downgrade/<asset>: a security authority graded a product below its sources."
@@ -2217,6 +2342,11 @@ components:
     DraftStatus:
       type: string
       enum: [DRAFT_STATUS_UNSPECIFIED, DRAFT_OPEN, DRAFT_DONE, DRAFT_CANCELLED]
+    EndStatement:
+      type: object
+      properties:
+        statement: {type: string, description: "id from the receipt"}
+        reason: {type: string}
     EpochRecord:
       type: object
       description: "\"epoch/<number>\": which validators certify the blocks from `first_height` on, until the next epoch's first."
@@ -2236,6 +2366,50 @@ components:
       description: "\"escrow/<order>\": money of one open order; absent when released."
       properties:
         money: {$ref: "#/components/schemas/Money"}
+    FieldType:
+      type: string
+      description: "Every value is text, in the notation shown here. · FIELD_TEXT: one line · FIELD_NUMBER: \"120000\" · FIELD_MONEY: \"500000 CNY\", in minor units · FIELD_DATE: \"2027-03-31\" · FIELD_FLAG: \"yes\" or \"no\" · FIELD_CODE: an entry of a code list · FIELD_DIGEST: 64 lower-case hexadecimal digits; a person appears only as a salted digest · FIELD_ORGANISATION: its id · FIELD_RECORD: a state key, such as \"order/O-…\""
+      enum: [FIELD_TYPE_UNSPECIFIED, FIELD_TEXT, FIELD_NUMBER, FIELD_MONEY, FIELD_DATE, FIELD_FLAG, FIELD_CODE, FIELD_DIGEST, FIELD_ORGANISATION, FIELD_RECORD]
+    Form:
+      type: object
+      properties:
+        subjects: {type: array, items: {type: string}, description: "kinds of subject: ledger/model/actors.def"}
+        signers: {type: array, items: {type: string}, description: "actors; may be empty with ANSWER_CLOSES"}
+        cosigners: {type: array, items: {type: string}, description: "actors, one of whom signs the transaction too; empty: nobody has to"}
+        unrelated: {type: boolean, description: "the signer has no interest in the subject"}
+        fields: {type: array, items: {$ref: "#/components/schemas/FormField"}}
+        key_field: {type: string, description: "A statement replaces its signer's earlier one on the same form and subject, unless they differ in this field. Questions replace nothing, and an answer replaces only an answer to the same statement."}
+        term_ms_max: {$ref: "#/components/schemas/Number64", description: "0: it may last until somebody ends it"}
+        ends_on_change: {type: boolean, description: "of the asset's content"}
+        may_be_negative: {type: boolean}
+        evidence_optional: {type: boolean}
+        addressees: {type: array, items: {type: string}, description: "actors; when set, a statement names at least one organisation that is such an actor"}
+        answer: {$ref: "#/components/schemas/AnswerRule"}
+        answers: {type: array, items: {type: string}, description: "forms; when set, a statement answers one of them and shares its subject"}
+        effect: {$ref: "#/components/schemas/AnswerEffect", description: "set exactly when `answers` is"}
+        enders: {type: array, items: {type: string}, description: "actors who may end it, besides its signer"}
+        irrevocable: {type: boolean, description: "its signer can neither end nor replace it"}
+        readers: {type: array, items: {type: string}, description: "Actors who may read it, besides supervisors, its signer, its addressees, those who may answer it and the parties to its subject. \"public\" needs no account."}
+        review: {$ref: "#/components/schemas/ReviewKind", description: "set when record_review makes it, instead of make_statement"}
+        description: {$ref: "#/components/schemas/Text"}
+        clauses: {type: array, items: {type: integer, format: int64, minimum: 0}, description: "rows of docs/POLICY.md"}
+    FormField:
+      type: object
+      properties:
+        name: {type: string}
+        title: {$ref: "#/components/schemas/Text"}
+        type: {$ref: "#/components/schemas/FieldType"}
+        optional: {type: boolean}
+        many: {type: boolean, description: "may be given several times"}
+        list: {type: string, description: "code: the code list"}
+        least: {$ref: "#/components/schemas/Number64", description: "number"}
+        most: {$ref: "#/components/schemas/Number64", description: "number; 0: no limit"}
+        at_most: {type: string, description: "number: another field, which it cannot exceed"}
+        summed: {type: boolean, description: "number: adds to the signer's sum for the year"}
+        kinds: {type: array, items: {type: string}, description: "record: the first words of the keys that it may cite; empty: any that can be cited"}
+        form: {type: string, description: "Record: the cited statement has this form and is in force. Digest: the signer's organisation is the subject of a statement in force that has this form and this digest as its key, such as a staff credential."}
+        actors: {type: array, items: {type: string}, description: "organisation: what it must be"}
+        past: {type: boolean, description: "date: today at the latest, in China Standard Time"}
     FranchiseRecord:
       type: object
       description: "\"franchise/<id>\""
@@ -2473,6 +2647,19 @@ components:
         possession: {$ref: "#/components/schemas/Hex", description: "by the key, over domain_message(\"key-possession\", chain, organisation id || 0x00 || tag || key bytes)"}
         valid_from_ms: {$ref: "#/components/schemas/Number64", description: "0: at once"}
         valid_until_ms: {$ref: "#/components/schemas/Number64", description: "0: until revoked"}
+    Leg:
+      type: object
+      description: "Every leg names a listing, so that all money passes through a split that pays the owners."
+      properties:
+        kind: {$ref: "#/components/schemas/LegKind"}
+        listing: {type: string}
+        content: {$ref: "#/components/schemas/Hex", description: "LICENCE_LEG: SHA-256 of what is handed over; empty: the registered content"}
+        price: {$ref: "#/components/schemas/Money", description: "MONEY_LEG"}
+        basis_points: {type: integer, format: int64, minimum: 0, description: "REVENUE_LEG"}
+    LegKind:
+      type: string
+      description: "LICENCE_LEG: the listing's seller gives the other party a usage right · MONEY_LEG: the price of that licence · REVENUE_LEG: a share of what its holder earns with that licence"
+      enum: [LEG_KIND_UNSPECIFIED, LICENCE_LEG, MONEY_LEG, REVENUE_LEG]
     Level:
       type: string
       description: "GB/T 43697-2024 · GENERAL: 一般 · IMPORTANT: 重要 · CORE: 核心: never tradable"
@@ -2505,6 +2692,29 @@ components:
       type: string
       description: "LISTING_REVOKED: by an authority"
       enum: [LISTING_STATUS_UNSPECIFIED, COMPLIANCE_CHECK, LISTED, PAUSED, DELISTED, LISTING_REVOKED]
+    MakeCounterEntry:
+      type: object
+      description: "A payee returns money that it received under the agreement. The original payment stays on record."
+      properties:
+        agreement: {type: string}
+        reference: {type: string, description: "unique per sender"}
+        to: {type: string, description: "the party that paid"}
+        money: {$ref: "#/components/schemas/Money"}
+        reason: {type: string}
+    MakeStatement:
+      type: object
+      properties:
+        form: {type: string}
+        subject: {type: string, description: "a state key, such as \"asset/…\"; an answer may leave it empty"}
+        evidence: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the report or other document"}
+        values: {type: array, items: {$ref: "#/components/schemas/Fact"}, description: "by field name, in any order"}
+        valid_until_ms: {$ref: "#/components/schemas/Number64", description: "0: the form's longest term"}
+        answers: {type: string, description: "id of a statement"}
+        negative: {type: boolean, description: "failed, refused or suspended"}
+        addressees: {type: array, items: {type: string}, description: "organisations"}
+        due_ms: {$ref: "#/components/schemas/Number64", description: "0: the form's deadline"}
+        reference: {type: string, description: "optional; unique per sender, so that sending it again cannot count twice"}
+        content: {$ref: "#/components/schemas/Hex", description: "optional; the asset's content that the signer examined, which must still be current"}
     MandateIndexRecord:
       type: object
       description: "\"mandates/<grantor>/<broker>\""
@@ -2743,6 +2953,15 @@ components:
         record_application: {$ref: "#/components/schemas/RecordApplication"}
         issue_voucher: {$ref: "#/components/schemas/IssueVoucher"}
         trade_ownership: {$ref: "#/components/schemas/TradeOwnership"}
+        propose_agreement: {$ref: "#/components/schemas/ProposeAgreement"}
+        sign_agreement: {$ref: "#/components/schemas/SignAgreement"}
+        change_agreement: {$ref: "#/components/schemas/ChangeAgreement"}
+        share_revenue: {$ref: "#/components/schemas/ShareRevenue"}
+        make_counter_entry: {$ref: "#/components/schemas/MakeCounterEntry"}
+        transfer_shares: {$ref: "#/components/schemas/TransferShares"}
+        set_channel: {$ref: "#/components/schemas/SetChannel"}
+        make_statement: {$ref: "#/components/schemas/MakeStatement"}
+        end_statement: {$ref: "#/components/schemas/EndStatement"}
     OrderRecord:
       type: object
       required: [id, listing, asset, buyer, seller, exchange, status, purpose, delivery_deadline_ms, acceptance_deadline_ms, delivered, complaint, usage_grant, placed_ms, settled_ms, paid, voucher, applications]
@@ -2794,6 +3013,22 @@ components:
       properties:
         organisation: {type: string}
         basis_points: {type: integer, format: int64, minimum: 0}
+    Panel:
+      type: object
+      required: [convened_by, seats, opinions_due_ms, last_opinion_ms, appeal_periods]
+      properties:
+        convened_by: {type: string}
+        seats: {type: array, items: {$ref: "#/components/schemas/PanelSeat"}}
+        opinions_due_ms: {$ref: "#/components/schemas/Number64"}
+        last_opinion_ms: {$ref: "#/components/schemas/Number64"}
+        appeal_periods: {$ref: "#/components/schemas/Number64", description: "as the rule stood when the panel was convened"}
+    PanelSeat:
+      type: object
+      required: [organisation, opinion, refund_basis_points]
+      properties:
+        organisation: {type: string}
+        opinion: {type: string, description: "id of the statement; empty until the member gives it"}
+        refund_basis_points: {type: integer, format: int64, minimum: 0}
     ParameterRecord:
       type: object
       description: "\"parameter/<name>\": the version in force and those that will follow, ascending by activation height."
@@ -2817,6 +3052,15 @@ components:
         delivery_deadline_ms: {$ref: "#/components/schemas/Number64"}
         acceptance_deadline_ms: {$ref: "#/components/schemas/Number64"}
         purpose: {type: string}
+    Plea:
+      type: object
+      description: "What one side says in a dispute."
+      required: [organisation, reason, evidence, time_ms]
+      properties:
+        organisation: {type: string}
+        reason: {type: string}
+        evidence: {$ref: "#/components/schemas/Hex"}
+        time_ms: {$ref: "#/components/schemas/Number64"}
     ProcessAsset:
       type: object
       properties:
@@ -2865,6 +3109,15 @@ components:
     ProposalStatus:
       type: string
       enum: [PROPOSAL_STATUS_UNSPECIFIED, PROPOSAL_OPEN, PROPOSAL_ENACTED, PROPOSAL_REJECTED]
+    ProposeAgreement:
+      type: object
+      properties:
+        reference: {type: string, description: "unique per sender"}
+        to: {type: string, description: "the other party"}
+        legs: {type: array, items: {$ref: "#/components/schemas/Leg"}}
+        purpose: {type: string}
+        expires_ms: {$ref: "#/components/schemas/Number64", description: "of the offer"}
+        notice_ms: {$ref: "#/components/schemas/Number64", description: "either party may end the agreement with this notice; 0: neither may"}
     ProviderKind:
       type: string
       description: "COLLECTION: 数据采集 · DECRYPTION: 解密 · DESENSITISING: 脱敏 · CLEANING: 清洗 · ANNOTATION: 资产标注 · LABELLING: 数据标签 · VALUATION: 价值评估 · QUALITY: 质量管理 · LIABILITY_INSURANCE: 责任保险 · SECURITY: 安全保护"
@@ -2979,6 +3232,14 @@ components:
         node: {type: string}
         height: {$ref: "#/components/schemas/Number64"}
         state_root: {$ref: "#/components/schemas/Hex", description: "after that block"}
+    Requirement:
+      type: object
+      description: "What an operation needs besides what its contract asks."
+      properties:
+        gate: {type: string, description: "\"list\", \"order\", \"deliver\", …"}
+        when: {type: string, description: "such as \"level gteq IMPORTANT\"; empty: always"}
+        needs: {type: string, description: "such as \"risk-assessment of asset\""}
+        clause: {type: integer, format: int64, minimum: 0, description: "row of docs/POLICY.md"}
     ResolveComplaint:
       type: object
       properties:
@@ -3110,6 +3371,37 @@ components:
         granted_ms: {$ref: "#/components/schemas/Number64"}
         valid_until_ms: {$ref: "#/components/schemas/Number64", description: "0: until revoked"}
         lead: {type: boolean}
+    RuleIndexRecord:
+      type: object
+      description: "rule-index/<name>: the rows that have a record."
+      required: [keys]
+      properties:
+        keys: {type: array, items: {type: string}}
+    RuleRow:
+      type: object
+      properties:
+        table: {type: string, description: "\"form\", \"requirement\", or the name of a code list"}
+        key: {type: string}
+        sector: {type: string, description: "the only sector in which it applies; empty: all"}
+        title: {$ref: "#/components/schemas/Text"}
+        retired: {type: boolean, description: "old records keep it, and new ones cannot use it"}
+        form: {$ref: "#/components/schemas/Form"}
+        requirement: {$ref: "#/components/schemas/Requirement"}
+        exponent: {type: integer, format: int64, minimum: 0, description: "of a currency"}
+        document: {$ref: "#/components/schemas/Hex", description: "SHA-256 of a standard or schema, or empty"}
+    RuleRowRecord:
+      type: object
+      description: "rule/<table>/<key>: the version in force and those that will follow, ascending by activation height."
+      required: [versions]
+      properties:
+        versions: {type: array, items: {$ref: "#/components/schemas/RuleRowVersion"}}
+    RuleRowVersion:
+      type: object
+      required: [version, activation_height]
+      properties:
+        row: {$ref: "#/components/schemas/RuleRow"}
+        version: {$ref: "#/components/schemas/Number64"}
+        activation_height: {$ref: "#/components/schemas/Number64"}
     SectorRecord:
       type: object
       description: "\"sector/<code>\""
@@ -3120,6 +3412,13 @@ components:
         lead: {type: string, description: "organisation; empty: none yet"}
         franchises: {type: array, items: {type: string}, description: "awarded and perhaps not yet ended, in order of award"}
         approved_by: {type: string, description: "pilot sectors"}
+    SetChannel:
+      type: object
+      description: "The owners and the sector's authority decide how an asset may circulate."
+      properties:
+        asset: {type: string}
+        channel: {$ref: "#/components/schemas/Channel"}
+        bodies: {type: array, items: {type: string}, description: "CHANNEL_SHARE: the authorised bodies besides the owners"}
     SetRuleParameter:
       type: object
       properties:
@@ -3127,6 +3426,12 @@ components:
         value: {$ref: "#/components/schemas/Number64"}
         activation_height: {$ref: "#/components/schemas/Number64"}
         withdraw: {type: boolean, description: "removes the pending version with this value and height instead of adding one"}
+    SetRuleRow:
+      type: object
+      description: "A proposal's action: the next version of a row."
+      properties:
+        row: {$ref: "#/components/schemas/RuleRow"}
+        activation_height: {$ref: "#/components/schemas/Number64", description: "The earliest height. The version never begins sooner than governance.activation_delay_blocks after the deciding vote."}
     SetThreshold:
       type: object
       description: "Signatures that an organisation needs from now on; signed by as many as it needed before."
@@ -3149,6 +3454,18 @@ components:
         part: {$ref: "#/components/schemas/SplitPart"}
         organisation: {type: string}
         amount: {$ref: "#/components/schemas/Amount"}
+    ShareRevenue:
+      type: object
+      description: "The holder of a cooperation's licence declares revenue and pays the agreed share of it."
+      properties:
+        agreement: {type: string}
+        reference: {type: string, description: "unique per sender"}
+        revenue: {$ref: "#/components/schemas/Money"}
+        evidence: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the accounts"}
+    SignAgreement:
+      type: object
+      properties:
+        agreement: {type: string}
     SignDraft:
       type: object
       properties:
@@ -3171,6 +3488,60 @@ components:
       type: string
       description: "五阶段 · LICENSED: 授权许可 · AGGREGATED: 整合汇集 · PROCESSED: 处理加工 · TRADED: 交换或交易 · APPLIED: 应用与发布"
       enum: [STAGE_UNSPECIFIED, REGISTERED, LICENSED, AGGREGATED, PROCESSED, TRADED, APPLIED]
+    StakesRecord:
+      type: object
+      description: "stakes/<company>: exists once the company has passed on a share."
+      required: [owners]
+      properties:
+        owners: {type: array, items: {$ref: "#/components/schemas/OwnershipShare"}, description: "ascending organisation, sum 10,000"}
+    StatementIndexRecord:
+      type: object
+      description: "statements/<form>/<subject>[/<digest of key>]: statements that nobody has ended, replaced or closed, oldest first."
+      required: [marks]
+      properties:
+        marks: {type: array, items: {$ref: "#/components/schemas/StatementMark"}}
+    StatementLinkRecord:
+      type: object
+      description: "statement-of/<subject>/<id>: every statement ever made about a subject. statement-due/<addressee, or \"-\" for none>/<id>: questions that nobody has closed or ended."
+      required: [statement, form]
+      properties:
+        statement: {type: string}
+        form: {type: string}
+    StatementMark:
+      type: object
+      description: "What a gate needs to know of a statement."
+      required: [id, signer, negative, valid_until_ms, due_ms, asset_version]
+      properties:
+        id: {type: string}
+        signer: {type: string}
+        negative: {type: boolean}
+        valid_until_ms: {$ref: "#/components/schemas/Number64"}
+        due_ms: {$ref: "#/components/schemas/Number64"}
+        asset_version: {$ref: "#/components/schemas/Hex"}
+    StatementRecord:
+      type: object
+      description: "statement/<id>"
+      required: [id, signer, made_ms, form_version, key, sector, asset, asset_version, asker, answered_by, answered_ms, answer, decision, ended_ms, ended_by, end_reason, successor]
+      properties:
+        id: {type: string}
+        signer: {type: string}
+        terms: {$ref: "#/components/schemas/MakeStatement", description: "As signed, with subject, valid_until_ms (0: no end) and due_ms (0: no question) filled in."}
+        made_ms: {$ref: "#/components/schemas/Number64"}
+        form_version: {$ref: "#/components/schemas/Number64"}
+        key: {type: string, description: "the value of the form's key field"}
+        sector: {type: string, description: "of the subject, or else the value of a field named \"sector\""}
+        asset: {type: string, description: "of the subject, if it has one"}
+        asset_version: {$ref: "#/components/schemas/Hex", description: "set when a change of the asset's content ends the statement"}
+        asker: {type: string, description: "who signed the statement that this one answers"}
+        answer_rule: {$ref: "#/components/schemas/AnswerRule", description: "as the form had it when the question was asked"}
+        answered_by: {type: array, items: {type: string}, description: "strictly ascending"}
+        answered_ms: {$ref: "#/components/schemas/Number64", description: "when the question was closed"}
+        answer: {type: string, description: "the statement that closed it"}
+        decision: {type: string, description: "the statement that decided it"}
+        ended_ms: {$ref: "#/components/schemas/Number64"}
+        ended_by: {type: string}
+        end_reason: {type: string}
+        successor: {type: string, description: "the statement that replaced or ended it"}
     StopsRecord:
       type: object
       description: "stops/asset/<code>, stops/organisation/<id>"
@@ -3203,6 +3574,7 @@ components:
         remove_node: {$ref: "#/components/schemas/RemoveNode"}
         set_validators: {$ref: "#/components/schemas/SetValidators"}
         upgrade_rules: {$ref: "#/components/schemas/UpgradeRules"}
+        set_rule_row: {$ref: "#/components/schemas/SetRuleRow"}
     SupplyRecord:
       type: object
       description: "\"supply/<currency>\""
@@ -3242,6 +3614,20 @@ components:
         client_reference: {type: string, description: "unique per sender"}
         content: {$ref: "#/components/schemas/Hex", description: "What the buyer saw, from GET /v1/assets/{code}/sale. Without `grants`, the sale is refused if the asset changed after the buyer could have signed."}
         grants: {$ref: "#/components/schemas/Hex", description: "digest of what rests on that content"}
+    TransferShares:
+      type: object
+      description: "A part of an asset or of a company passes from seller to buyer, together with what the buyer gives for it."
+      properties:
+        asset: {type: string, description: "exactly one of these two is set"}
+        company: {type: string, description: "it holds all of its own shares until it passes some on"}
+        seller: {type: string}
+        buyer: {type: string}
+        basis_points: {type: integer, format: int64, minimum: 0, description: "of the whole"}
+        client_reference: {type: string, description: "unique per sender"}
+        grants: {$ref: "#/components/schemas/Hex", description: "what the buyer saw in GET /v1/assets/{code}/sale; required once the asset has changed or has grants"}
+        price: {$ref: "#/components/schemas/Money", description: "The buyer gives at least one of these. A gift names a price of 0."}
+        licence: {$ref: "#/components/schemas/ContributedLicence"}
+        valuation: {type: string, description: "Id of a valuation statement about the licensed asset or, for technology and patents, about the buyer."}
     UnconfirmedRecord:
       type: object
       description: "unconfirmed/<organisation>: an exchange entered this company, and no authority has seen its evidence yet."
@@ -3345,6 +3731,15 @@ components:
         record_application: {oneOf: [{$ref: "#/components/schemas/RecordApplication"}, {type: "null"}]}
         issue_voucher: {oneOf: [{$ref: "#/components/schemas/IssueVoucher"}, {type: "null"}]}
         trade_ownership: {oneOf: [{$ref: "#/components/schemas/TradeOwnership"}, {type: "null"}]}
+        propose_agreement: {oneOf: [{$ref: "#/components/schemas/ProposeAgreement"}, {type: "null"}]}
+        sign_agreement: {oneOf: [{$ref: "#/components/schemas/SignAgreement"}, {type: "null"}]}
+        change_agreement: {oneOf: [{$ref: "#/components/schemas/ChangeAgreement"}, {type: "null"}]}
+        share_revenue: {oneOf: [{$ref: "#/components/schemas/ShareRevenue"}, {type: "null"}]}
+        make_counter_entry: {oneOf: [{$ref: "#/components/schemas/MakeCounterEntry"}, {type: "null"}]}
+        transfer_shares: {oneOf: [{$ref: "#/components/schemas/TransferShares"}, {type: "null"}]}
+        set_channel: {oneOf: [{$ref: "#/components/schemas/SetChannel"}, {type: "null"}]}
+        make_statement: {oneOf: [{$ref: "#/components/schemas/MakeStatement"}, {type: "null"}]}
+        end_statement: {oneOf: [{$ref: "#/components/schemas/EndStatement"}, {type: "null"}]}
     VoucherRecord:
       type: object
       required: [number, order, asset, buyer, seller, delivered, settled_ms, issued_ms, profile]
@@ -3359,3 +3754,9 @@ components:
         settled_ms: {$ref: "#/components/schemas/Number64"}
         issued_ms: {$ref: "#/components/schemas/Number64"}
         profile: {type: string, description: "\"demo\" or \"production\""}
+    YearlySumRecord:
+      type: object
+      description: "statement-sum/<organisation>/<year>/<form>/<field>: ending a statement subtracts nothing."
+      required: [sum]
+      properties:
+        sum: {$ref: "#/components/schemas/Number64"}

@@ -99,6 +99,26 @@ TEST_CASE_METHOD(WatchedMarket, "mutual sales need both directions within the pe
     CHECK(found(Rule::kMutual, &Alert::sector) == ";");
 }
 
+TEST_CASE_METHOD(WatchedMarket, "a large stake relates parties until it is sold") {
+    const auto transfer = [&](const char* company, const char* seller, const char* buyer,
+                              const char* part) {
+        journal::Row shares;
+        shares.kind = journal::Kind::kShares;
+        shares.subject = company;
+        shares.seller = seller;
+        shares.buyer = buyer;
+        shares.detail = part;
+        CHECK(detector.inspect(shares, limits).empty());
+    };
+    transfer("A", "A", "H", "2001/10000");
+    transfer("B", "B", "H", "5000/10000");
+    transfer("C", "C", "H", "2000/10000");
+    sell("HABCH");
+    transfer("B", "H", "X", "3000/10000");
+    sell("HBXB");
+    CHECK(found(Rule::kRelated) == "H A;A B;B X;");
+}
+
 TEST_CASE_METHOD(WatchedMarket, "refusals are not trades, and licences move no ownership") {
     row.kind = journal::Kind::kRefusal;
     sell("ABAB");
