@@ -7,6 +7,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/periods.h"
 #include "contracts/core/rules.h"
+#include "contracts/policy/stand_ins.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 
@@ -126,9 +127,7 @@ TimeMs record_ruling(Overlay& overlay, const Context& context,
 bool replaces_silent_office(const ReadView& view, const Context& context,
                             const wire::AssetRecord& asset, TimeMs due) {
     return context.has(Change::kAssetOfficesHaveStandIns) && share_of(asset, context.sender) == 0 &&
-           context.time >= periods_after(due, Parameter::kReviewPeriods, view, context) &&
-           require_any_role(view, context, {wire::INFORMATISATION_AUTHORITY, wire::LEADING_GROUP})
-               .passed();
+           stands_in(view, context, "registration", due);
 }
 
 }  // namespace sanquan::contracts

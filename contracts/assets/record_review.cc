@@ -1,12 +1,16 @@
 // RecordReview 审查: secrecy, security, ethics, and the review by a foreign sector whose data went
 // into the asset. A sector that stays silent for the review period leaves its review to the asset's own
 // sector, which leads (rows 63 and 73 of the mission); its word counts again as soon as it is given.
+#include <array>
+
 #include "contracts/assets/record_verdicts.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
-#include "contracts/core/periods.h"
+#include "contracts/core/rows.h"
 #include "contracts/core/rules.h"
+#include "contracts/policy/actors.h"
+#include "contracts/policy/stand_ins.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "ledger/model/asset_code.h"
@@ -25,9 +29,8 @@ bool is_silent(const wire::RecordReview& operation, const Context& context, cons
     const wire::AssetRecord asset = load_asset(view, operation.asset());
     const auto* last = find_review(asset, wire::SECTOR_REVIEW, operation.sector());
     const TimeMs asked{last == nullptr ? derivation->time_ms() : last->valid_until_ms()};
-    const auto periods = parameter(view, context, Parameter::kReviewPeriods);
     return (last == nullptr || last->passed()) &&
-           context.time >= add_periods(context.chain.profile, asked, periods);
+           stands_in(view, context, "sector-review", asked, sector_of(operation.asset()));
 }
 
 bool is_reviewer(const wire::RecordReview& operation, const Context& context,
@@ -47,14 +50,55 @@ bool is_reviewer(const wire::RecordReview& operation, const Context& context,
             return holds(wire::INFORMATISATION_AUTHORITY) ||
                    speaks_for(sector_of(operation.asset()));
         case wire::SECTOR_REVIEW:
-            return speaks_for(operation.sector()) || (speaks_for(sector_of(operation.asset())) &&
-                                                      is_silent(operation, context, view));
+            return speaks_for(operation.sector());
         case wire::REVIEW_KIND_UNSPECIFIED:
         case wire::ReviewKind_INT_MIN_SENTINEL_DO_NOT_USE_:
         case wire::ReviewKind_INT_MAX_SENTINEL_DO_NOT_USE_:
             break;
     }
     return false;
+}
+
+bool reviews_as_stand_in(const wire::RecordReview& operation, const wire::AssetRecord& asset,
+                         const Context& context, const ReadView& view) {
+    if (operation.kind() != wire::SECTOR_REVIEW) {
+        return replaces_silent_reviewer(view, context, operation.asset(), asset, operation.kind());
+    }
+    return authority_of_sector(view, context, context.sender, sector_of(operation.asset()))
+               .passed() &&
+           is_silent(operation, context, view);
+}
+
+// A review's form can only ask for more than this file does: fewer signers or a shorter term.
+Verdict check_review_form(const wire::RecordReview& operation, const Context& context,
+                          const ReadView& view) {
+    constexpr auto kForms = std::to_array<std::string_view>(
+        {"secrecy-review", "security-review", "ethics-review", "sector-review"});
+    const std::string_view name =
+        kForms[static_cast<std::size_t>(operation.kind() - wire::SECRECY)];
+    const auto row = find_row(view, context.height, kFormTable, name);
+    // No row can keep an authority from giving a negative verdict.
+    if (!row || !operation.passed()) {
+        return kPass;
+    }
+    const wire::Form& form = row->form();
+    wire::StatementRecord review;
+    review.set_sector(std::string(sector_of(operation.asset())));
+    review.mutable_terms()->set_subject(keys::asset(operation.asset()));
+    wire::Fact& source = *review.mutable_terms()->add_values();
+    source.set_name("sector");
+    source.set_value(operation.sector());
+    if (is_reviewer(operation, context, view) &&
+        !is_actor(view, context, review, form.signers(), context.sender)) {
+        return refuse(Code::kNotReviewAuthority,
+                      {fact("sender", context.sender), fact("form", name)},
+                      {fact("signers", word_list(form.signers()))});
+    }
+    const TimeMs latest{context.time.value + form.term_ms_max()};
+    return form.term_ms_max() == 0 || operation.valid_until_ms() <= latest.value
+               ? kPass
+               : refuse(Code::kReviewTermInvalid, {fact("form", name)},
+                        {fact("valid_until", latest)});
 }
 
 bool is_source_sector(const wire::RecordReview& operation, const ReadView& view) {
@@ -105,7 +149,9 @@ Verdict RecordReviewContract::check(const Preflighted<Operation>& stage, const R
     SANQUAN_TRY_PASS(require_asset(view, operation.asset()));
     const wire::AssetRecord asset = load_asset(view, operation.asset());
     // Nobody reviews what is its own.
-    if (share_of(asset, stage.context.sender) > 0 || !is_reviewer(operation, stage.context, view)) {
+    if (share_of(asset, stage.context.sender) > 0 ||
+        !(is_reviewer(operation, stage.context, view) ||
+          reviews_as_stand_in(operation, asset, stage.context, view))) {
         return refuse(Code::kNotReviewAuthority, {fact("sender", stage.context.sender),
                                                   fact("review", name_of(operation.kind()))});
     }
@@ -116,7 +162,9 @@ Verdict RecordReviewContract::check(const Preflighted<Operation>& stage, const R
     if (has_ended(asset.status())) {
         return refuse(Code::kAssetEnded, {fact("status", name_of(asset.status()))});
     }
-    return check_term(operation, stage.context, view);
+    SANQUAN_TRY_PASS(check_term(operation, stage.context, view));
+    return stage.context.has(Change::kRuleRows) ? check_review_form(operation, stage.context, view)
+                                                : kPass;
 }
 
 Outcome RecordReviewContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
@@ -139,7 +187,11 @@ Outcome RecordReviewContract::apply(const Checked<Operation>& stage, Overlay& ov
     review.set_time_ms(stage.context.time.value);
     store(overlay, keys::review(operation.asset(), name_of(operation.kind()), operation.sector()),
           review);
-    record_content_review(overlay, stage.context, operation);
+    // A stand-in passes one asset, and never lifts an authority's verdict on the content.
+    if (!operation.passed() || operation.kind() == wire::SECTOR_REVIEW ||
+        is_reviewer(operation, stage.context, overlay)) {
+        record_content_review(overlay, stage.context, operation);
+    }
     return {operation.asset(),
             {fact("review", name_of(operation.kind())),
              fact("passed", operation.passed() ? "yes" : "no")}};

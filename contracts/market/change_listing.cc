@@ -4,6 +4,7 @@
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/policy/stand_ins.h"
 #include "contracts/rights/asset_rules.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/state_keys.h"
@@ -43,8 +44,9 @@ const ListingEdge* find_edge(wire::ListingChange change, wire::ListingStatus fro
 Verdict check_actor(const ReadView& view, const wire::ListingRecord& listing,
                     wire::ListingChange change, const Context& context) {
     if (change == wire::APPROVE) {
-        return context.sender == listing.terms().exchange() &&
-                       holds_role(view, context, context.sender, wire::EXCHANGE)
+        const bool is_venue = context.sender == listing.terms().exchange() &&
+                              holds_role(view, context, context.sender, wire::EXCHANGE);
+        return is_venue || replaces_silent_exchange(view, context, listing)
                    ? kPass
                    : refuse(Code::kNotTheExchange, {{"sender", context.sender}},
                             {{"sender", listing.terms().exchange()}});

@@ -2,6 +2,7 @@
 #include "contracts/assets/office_limits.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/rules.h"
+#include "contracts/policy/stand_ins.h"
 #include "contracts/reports/agenda.h"
 #include "contracts/reports/census.h"
 #include "contracts/rights/asset_records.h"
@@ -87,6 +88,10 @@ struct AssetCase {
             !(last->passed() && agenda.is_near_or_past(last->valid_until_ms()))) {
             return;
         }
+        const auto asked = review_asked(agenda.state, agenda.source.context, code, asset, kind);
+        if (asked) {
+            first_deadline = office_deadline(agenda.source, asked->value);
+        }
         Item about = item(last == nullptr ? first_deadline.value : last->valid_until_ms(),
                           wire::ReviewKind_Name(kind));
         if (!sector.empty()) {
@@ -96,6 +101,13 @@ struct AssetCase {
             if (contracts::share_of(asset, reviewer) == 0) {
                 agenda.add(Duty::kReview, reviewer, about);
             }
+        }
+        const auto may_replace = [&](const contracts::Context& office) {
+            return !reviewers.contains(office.sender) &&
+                   replaces_silent_reviewer(agenda.state, office, code, asset, kind);
+        };
+        for (const std::string& office : asked ? deciders(may_replace) : Offices()) {
+            agenda.add(Duty::kReview, office, about);
         }
         if (last != nullptr && agenda.ends_soon(last->valid_until_ms())) {
             tell_owners(Duty::kReviewEnds, about);

@@ -3,11 +3,14 @@
 #include <optional>
 
 #include "contracts/core/checks.h"
+#include "contracts/core/rows.h"
 #include "contracts/market/dispute_steps.h"
 #include "contracts/market/disputes.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/stranded_orders.h"
+#include "contracts/policy/stand_ins.h"
 #include "contracts/reports/agenda.h"
+#include "contracts/reports/census.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::reports {
@@ -26,7 +29,16 @@ void add_listing(Agenda& agenda, const std::string& id, const wire::ListingRecor
     const Item item{keys::listing(id),      id, terms.asset(),
                     terms.valid_until_ms(), {}, terms.price()};
     if (listing.status() == wire::COMPLIANCE_CHECK) {
-        agenda.add(Duty::kApprove, terms.exchange(), item);
+        Item check = item;
+        if (contracts::policy_applies(agenda.state, agenda.source.context.height)) {
+            check.deadline_ms = std::min(
+                item.deadline_ms, office_deadline(agenda.source, listing.created_ms()).value);
+        }
+        agenda.add(Duty::kApprove, terms.exchange(), check);
+        const std::string& supervisor = agenda.governance.informatisation_authority();
+        if (replaces_silent_exchange(agenda.state, agenda.as(supervisor), listing)) {
+            agenda.add(Duty::kApprove, supervisor, check);
+        }
     } else if (agenda.ends_soon(terms.valid_until_ms())) {
         agenda.add(Duty::kListingEnds, listing.seller(), item);
     }

@@ -78,7 +78,8 @@ Result<std::unique_ptr<BenchWorld>> BenchWorld::make(Context& context, const Ben
 }
 
 std::string BenchWorld::party(std::size_t index) const {
-    return "X-BENCH-" + run_ + "-" + std::to_string(index);
+    // A pseudonym has at least 20 digits, and the run gives ten.
+    return "X-P" + run_ + std::to_string(1'000'000'000 + index);
 }
 
 Status BenchWorld::prepare(Context& context, Progress& progress) {

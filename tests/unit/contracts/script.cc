@@ -190,11 +190,12 @@ class Runner {
         }
     }
 
-    // Splits "… = CODE [as NAME]" off the end of a line.
+    // Splits "… = CODE [as NAME] [for REQUIREMENT]" off the end of a line.
     struct Expected {
         std::string head;
         std::string code;
         std::string name;
+        std::string requirement;
     };
     Expected split(const std::string& text) {
         const auto at = text.rfind(" = ");
@@ -202,8 +203,10 @@ class Runner {
         Expected expected;
         expected.head = text.substr(0, at);
         std::istringstream tail(text.substr(at + 3));
-        std::string as;
-        tail >> expected.code >> as >> expected.name;
+        tail >> expected.code;
+        for (std::string word; tail >> word;) {
+            tail >> (word == "for" ? expected.requirement : expected.name);
+        }
         seen_.insert(expected.code);
         return expected;
     }
@@ -242,6 +245,9 @@ class Runner {
         }
         INFO("facts:" << facts);
         CHECK(std::string(sanquan::text(ran.code)) == expected.code);
+        if (!expected.requirement.empty() && ran.code != Code::kOk) {
+            CHECK(facts.find(" requirement=" + expected.requirement + " ") != std::string::npos);
+        }
         if (!expected.name.empty()) {
             names_[expected.name] = ran.subject;
         }

@@ -15,6 +15,7 @@
 //   repeat N LINE
 //   crowd N LINE                          % in LINE is a new organisation each time
 //   SENDER[+SIGNER…]: operation { fields in protobuf text format } = CODE [as NAME]
+//   … = CODE for REQUIREMENT              the line tests that requirement, and a refusal must name it
 //   ask FUNCTION ARGUMENTS = CODE         a question of the table's own
 //   COMMAND ARGUMENTS                     a command of the table's own
 //
