@@ -27,7 +27,7 @@ set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/build_id.cc PROPERTIES S
 
 sanquan_library(
   cli
-  FOLDERS shell queries operations operations/table network sheets catalogue trades proofs bench desk watch mirror
+  FOLDERS shell queries operations operations/table policy network sheets catalogue trades proofs bench desk watch mirror
   SOURCES ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc
           ${CMAKE_CURRENT_BINARY_DIR}/embedded_migrations.cc
   DEPENDS sanquan_client

@@ -33,12 +33,16 @@ constexpr Wording kWordings[] = {
 
 const Wording& wording_of(Duty duty) { return kWordings[static_cast<std::size_t>(duty)]; }
 
-std::string fill_in(std::string_view pattern, const Item& item) {
+std::string fill_in(std::string_view pattern, const Item& item, bool chinese = false) {
     std::string text;
     for (auto at = pattern.find('%'); at != std::string_view::npos; at = pattern.find('%')) {
         const char field = pattern[at + 1];
         text.append(pattern.substr(0, at));
-        text.append(field == 's' ? item.subject : (field == 'a' ? item.asset : item.detail));
+        if (field == 't') {
+            text.append(chinese && !item.title.zh.empty() ? item.title.zh : item.title.text);
+        } else {
+            text.append(field == 's' ? item.subject : (field == 'a' ? item.asset : item.detail));
+        }
         pattern.remove_prefix(at + 2);
     }
     return text.append(pattern);
@@ -79,17 +83,18 @@ void Agenda::add(Duty duty, const std::string& party, const Item& item) {
         pile.earliest.upper_bound(place) == pile.earliest.end()) {
         return;
     }
-    pile.earliest[place] = {id,
-                            party,
-                            Cell(wording.word, wording.name_zh),
-                            item.subject,
-                            item.asset,
-                            TimeMs{item.deadline_ms},
-                            yes_or_no(is_late),
-                            currency,
-                            currency.empty() ? Cell() : Cell(contracts::amount_of(item.price)),
-                            Cell(fill_in(wording.english, item), fill_in(wording.chinese, item)),
-                            fill_in(wording.command, item)};
+    pile.earliest[place] = {
+        id,
+        party,
+        Cell(wording.word, wording.name_zh),
+        item.subject,
+        item.asset,
+        TimeMs{item.deadline_ms},
+        yes_or_no(is_late),
+        currency,
+        currency.empty() ? Cell() : Cell(contracts::amount_of(item.price)),
+        Cell(fill_in(wording.english, item), fill_in(wording.chinese, item, true)),
+        fill_in(wording.command, item)};
     if (pile.earliest.size() > rows_max_) {
         pile.earliest.erase(std::prev(pile.earliest.end()));
     }

@@ -27,6 +27,7 @@ struct Item {
     std::uint64_t deadline_ms = 0;  // 0: none
     std::string detail = {};
     wire::Money price = {};
+    Cell title = {};
 };
 
 class Agenda {
@@ -38,6 +39,8 @@ class Agenda {
     // The items, earliest deadline first, and their counts.
     [[nodiscard]] Tables tables(std::string name, std::string zh) const;
 
+    // Empty when the question is about everybody.
+    [[nodiscard]] const std::string& party_in_question() const { return party_; }
     [[nodiscard]] bool asks_about(const std::string& party) const {
         return !party.empty() && (party_.empty() || party_ == party);
     }
@@ -79,6 +82,8 @@ Status add_asset_duties(Agenda& agenda);
 Status add_market_duties(Agenda& agenda);
 // Drafts, votes, freezes, tenders, franchises, mandates and keys.
 Status add_party_duties(Agenda& agenda);
+// Statements that want an answer or end soon.
+Status add_statement_duties(Agenda& agenda);
 
 // Calls `add(agenda, id, record)` for each record under `prefix`.
 template <typename Record>

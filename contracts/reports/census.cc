@@ -13,7 +13,8 @@
 
 namespace sanquan::reports {
 
-Result<std::map<std::string, Datasets>> count_datasets(const Source& source) {
+Result<std::map<std::string, Datasets>> count_datasets(const Source& source,
+                                                       const std::set<std::string>& punctual) {
     std::map<std::string, Datasets> sectors;
     SANQUAN_TRY(source.each<wire::SectorRecord>(
         "sector/", [&](const std::string& code, const auto&) { sectors.try_emplace(code); }));
@@ -34,6 +35,7 @@ Result<std::map<std::string, Datasets>> count_datasets(const Source& source) {
         const auto entry = contracts::load<wire::DatasetRecord>(source.state, keys::dataset(code));
         if (entry && entry->dataset().real_time()) {
             ++sector.real_time;
+            sector.punctual += punctual.count(code);
             sector.collected += contracts::exists(source.state, keys::collection(code)) ? 1U : 0U;
         }
     };

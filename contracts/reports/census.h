@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -22,10 +23,12 @@ struct Datasets {
     std::uint64_t active = 0;     // certified, not stopped, published and distinct
     std::uint64_t real_time = 0;  // active and declared real-time
     std::uint64_t collected = 0;  // real-time, with a recorded batch
+    std::uint64_t punctual = 0;   // real-time, and among the assets that the caller names
 };
 
 // By sector, including those without datasets.
-Result<std::map<std::string, Datasets>> count_datasets(const Source& source);
+Result<std::map<std::string, Datasets>> count_datasets(const Source& source,
+                                                       const std::set<std::string>& punctual = {});
 
 // The running franchises whose platform can act, by sector and then in order of award.
 Result<std::vector<contracts::Franchise>> live_franchises(const Source& source);

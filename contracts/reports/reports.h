@@ -24,6 +24,14 @@ Result<journal::Tables> market_day(const Source& source, const Options& options)
 Result<journal::Tables> catalogue(const Source& source, const Options& options);
 // Franchised platforms, against the policy's target.
 Result<journal::Tables> platforms(const Source& source, const Options& options);
+// The policy's targets against the ledger, and each sector's latest monitoring report.
+Result<journal::Tables> targets(const Source& source, const Options& options);
+// Yearly plans and their tasks.
+Result<journal::Tables> plan(const Source& source, const Options& options);
+// Requests for data, and the listings that were matched with them.
+Result<journal::Tables> requests(const Source& source, const Options& options);
+// Yearly disclosures and fee ceilings of public data, and the sellers that have not disclosed.
+Result<journal::Tables> disclosure(const Source& source, const Options& options);
 // Points out of 100 for each platform and sector authority.
 Result<journal::Tables> scorecard(const Source& source, const Options& options);
 // What ends or is late, for whom.

@@ -2,6 +2,7 @@ sanquan_library(
   model
   SOURCES asset_code.cc fact_names.cc
           block.cc
+          form_words.cc
           genesis.cc
           genesis_checks.cc
           header_rules.cc

@@ -15,13 +15,26 @@
 
 namespace sanquan::cli {
 
-Result<std::string> load_file_digest(const std::string& path, const std::string& progress_label) {
+// SECURITY: a salt of any length would let the opener move bytes between the salt and the data.
+Result<Bytes> parse_salt(const std::string& hex) {
+    auto salt = from_hex(hex);
+    if (!salt || salt->size() != kDigestBytes) {
+        return fail(
+            Code::kBadRequest,
+            "--salt takes the 64 hexadecimal digits that `sanquan commitment make` printed");
+    }
+    return salt;
+}
+
+Result<std::string> load_file_digest(const std::string& path, const std::string& progress_label,
+                                     ByteView salt) {
     constexpr std::streamsize kMebibyte = 1'048'576;
     constexpr std::chrono::seconds kProgressInterval{2};
     const std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> hasher(EVP_MD_CTX_new(),
                                                                          &EVP_MD_CTX_free);
     SANQUAN_ASSERT(hasher != nullptr &&
                    EVP_DigestInit_ex(hasher.get(), EVP_sha256(), nullptr) == 1);
+    SANQUAN_ASSERT(EVP_DigestUpdate(hasher.get(), salt.data(), salt.size()) == 1);
     std::ifstream file(path, std::ios::binary);
     std::vector<char> chunk(kMebibyte);
     auto reported = std::chrono::steady_clock::now();

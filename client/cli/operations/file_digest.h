@@ -3,11 +3,16 @@
 
 #include <string>
 
+#include "ledger/base/bytes.h"
 #include "ledger/base/result.h"
 
 namespace sanquan::cli {
 
-// SHA-256 of a file of any size, hexadecimal, with progress on standard error when it takes long; kIo.
-Result<std::string> load_file_digest(const std::string& path, const std::string& progress_label);
+// The bytes of --salt; kBadRequest.
+Result<Bytes> parse_salt(const std::string& hex);
+
+// SHA-256 of the salt and a file of any size, hexadecimal, with progress on standard error when it takes long; kIo.
+Result<std::string> load_file_digest(const std::string& path, const std::string& progress_label,
+                                     ByteView salt = {});
 
 }  // namespace sanquan::cli

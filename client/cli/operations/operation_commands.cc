@@ -28,6 +28,7 @@ struct Typed {
     TypedFields fields;
     SendOptions sending;
     std::string content_file;
+    std::vector<std::string> salt;  // at most one; an empty text must not pass for none
 };
 
 // The registrations of every key that the ring holds for an organisation.
@@ -46,9 +47,13 @@ Status fill_content(const Context& context, Typed& typed) {
     const auto& fields = typed.fields.command->fields;
     for (std::size_t i = 0; i < fields.size(); ++i) {
         if (fields[i].kind == FieldKind::kContent && !typed.content_file.empty()) {
-            SANQUAN_TRY_ASSIGN(auto digest, load_file_digest(typed.content_file,
-                                                             context.say("Hashing the file: ",
-                                                                         "正在计算文件摘要：")));
+            SANQUAN_TRY_ASSIGN(const Bytes salt, typed.salt.empty()
+                                                     ? Result<Bytes>()
+                                                     : parse_salt(typed.salt.front()));
+            SANQUAN_TRY_ASSIGN(
+                auto digest,
+                load_file_digest(typed.content_file,
+                                 context.say("Hashing the file: ", "正在计算文件摘要："), salt));
             typed.fields.values[i] = {std::move(digest)};
         }
     }
@@ -93,7 +98,8 @@ void add_field(CLI::App* app, const Context& context, const std::shared_ptr<Type
         app->add_flag_callback(flag, [typed, index] { typed->fields.flags[index] = 1; }, about);
         return;
     }
-    auto* option = app->add_option(flag, typed->fields.values[index], about);
+    auto* option = app->add_option(field.positional ? std::string(field.flag) + ',' + flag : flag,
+                                   typed->fields.values[index], about);
     option->expected(1, is_list(field.kind) ? 1'000 : 1)
         ->allow_extra_args(false)  // else CLI11 takes "[text]" for a list and drops its brackets
         ->required(field.required && !is_observed(command, field));
@@ -104,6 +110,11 @@ void add_field(CLI::App* app, const Context& context, const std::shared_ptr<Type
                             flag)
             ->excludes(option)
             ->each([option](const std::string& /*path*/) { option->required(false); });
+        app->add_option("--salt", typed->salt,
+                        context.say("Hash this salt before the file; see `sanquan commitment make`",
+                                    "计算文件摘要时加入的盐值；见 `sanquan commitment make`"))
+            ->expected(1)
+            ->needs("--file");
     }
     if (const auto choices = choices_of(command, field); !choices.empty()) {
         option->check(CLI::IsMember(choices))->transform([choices](const std::string& word) {

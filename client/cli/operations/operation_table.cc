@@ -11,8 +11,9 @@ namespace sanquan::cli {
 namespace {
 
 constexpr std::string_view kPlaceholders[] = {
-    "AGREEMENT-ID", "CONTENT",    "DRAFT",    "GRANT",      "KEY-ID",       "LISTING", "MANDATE",
-    "ORDER",        "POSSESSION", "PROPOSAL", "PUBLIC-KEY", "SECOND-GRANT", "TENDER",  "TLS-PIN"};
+    "AGREEMENT-ID", "CONTENT",      "DRAFT",     "GRANT",      "KEY-ID",
+    "LISTING",      "MANDATE",      "ORDER",     "POSSESSION", "PROPOSAL",
+    "PUBLIC-KEY",   "SECOND-GRANT", "STATEMENT", "TENDER",     "TLS-PIN"};
 
 // The field at the dotted path; nullptr when there is none.
 const google::protobuf::FieldDescriptor* field_at(const OperationCommand& command,
@@ -33,8 +34,9 @@ const google::protobuf::FieldDescriptor* field_at(const OperationCommand& comman
 
 const std::vector<OperationGroup>& operation_groups() {
     static const std::vector<OperationGroup> kAll = {
-        groups::org(),   groups::govern(), groups::node(),   groups::draft(), groups::tender(),
-        groups::asset(), groups::right(),  groups::market(), groups::trade(), groups::agreement()};
+        groups::org(),    groups::govern(),    groups::node(),      groups::draft(),
+        groups::tender(), groups::asset(),     groups::right(),     groups::market(),
+        groups::trade(),  groups::agreement(), groups::statements()};
     return kAll;
 }
 

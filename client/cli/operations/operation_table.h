@@ -39,6 +39,7 @@ struct FieldFlag {
     const char* about = "";
     const char* about_zh = "";
     std::string_view otherwise = "";  // the value when the flag is not given
+    bool positional = false;          // the value may also stand without its flag
 };
 
 struct OperationCommand {

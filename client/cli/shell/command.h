@@ -135,6 +135,7 @@ void add_completion_command(CLI::App& app, Context& context);
 // After add_operation_commands, whose groups it extends.
 void add_query_commands(CLI::App& app, Context& context);
 void add_node_commands(CLI::App& app, Context& context);
+void add_policy_commands(CLI::App& app, Context& context);
 void add_upgrade_command(CLI::App& app, Context& context);
 
 }  // namespace sanquan::cli

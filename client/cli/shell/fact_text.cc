@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <array>
 #include <optional>
+#include <sstream>
 
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
 #include "ledger/model/fact_names.h"
+#include "ledger/model/form_words.h"
 #include "ledger/model/organisation_id.h"
 
 namespace sanquan::cli {
@@ -19,8 +21,9 @@ namespace json = boost::json;
 constexpr auto kMoneyFacts = std::to_array<std::string_view>(
     {"amount", "balance", "escrow", "issued", "paid", "price", "refund", "total"});
 // These facts repeat what a user wrote, or name something that the user must type.
-constexpr auto kVerbatimFacts = std::to_array<std::string_view>(
-    {"catalogue", "field", "identifier", "name", "purpose", "reason", "reference"});
+constexpr auto kVerbatimFacts =
+    std::to_array<std::string_view>({"catalogue", "field", "form", "list", "requirement",
+                                     "identifier", "name", "purpose", "reason", "reference"});
 
 struct Reviewer {
     std::string_view kind;
@@ -136,6 +139,29 @@ std::string review_advice(const Context& context, const json::object& result) {
     return text + " --passed --evidence SHA256 --until DATE --as AUTHORITY\n";
 }
 
+// Refusals that come from a form or a requirement name it, whatever their code.
+std::string policy_advice(const Context& context, const json::object& result) {
+    std::string text;
+    const auto add = [&](const char* start, const std::string& value) {
+        if (!value.empty()) {
+            text.append("      ").append(start).append(visible(value)) += '\n';
+        }
+    };
+    const std::string wanted = fact_named(result, "would_pass", "form");
+    const std::string form = wanted.empty() ? fact_named(result, "facts", "form") : wanted;
+    google::protobuf::RepeatedPtrField<std::string> signers;
+    std::istringstream words(form.empty() ? "" : fact_named(result, "would_pass", "signers"));
+    for (std::string word; std::getline(words >> std::ws, word, ',');) {
+        *signers.Add() = word;
+    }
+    add(context.say("Who may sign: ", "签署方："), actors_text(signers, context.chinese));
+    add("", fact_named(result, "would_pass", "command"));
+    add("sanquan statements show ", fact_named(result, "facts", "statement"));
+    add("sanquan forms show ", form.find(' ') == std::string::npos ? form : "");
+    add("sanquan requirements show ", fact_named(result, "facts", "requirement"));
+    return text;
+}
+
 }  // namespace
 
 std::string fact_lines(const Context& context, const json::object& result, std::string_view list,
@@ -147,6 +173,9 @@ std::string fact_lines(const Context& context, const json::object& result, std::
     std::string text;
     for (const auto& fact : member_objects(result, list)) {
         const std::string name = member_text(fact, "name");
+        if (name == "command") {
+            continue;  // refusal_advice shows it
+        }
         text.append(indent, ' ').append(fact_label(context, name)).append(" = ");
         text.append(fact_value(context, name, member_text(fact, "value"), currency)).append("\n");
     }
@@ -172,7 +201,8 @@ std::string refusal_advice(const Context& context, Code code, const json::object
                "      purpose:isAnyOf:research,health  spatial:isPartOf:530000  "
                "recipient:eq:X-BUYER\n";
     }
-    return {};
+    return code == Code::kFormUnknown ? "      sanquan forms list\n"
+                                      : policy_advice(context, result);
 }
 
 }  // namespace sanquan::cli

@@ -274,6 +274,7 @@ void add_commands(CLI::App& app, Context& context) {
     add_query_commands(app, context);
     add_node_commands(app, context);
     add_upgrade_command(app, context);
+    add_policy_commands(app, context);
     add_prove_command(app, context);
     add_verify_command(app, context);
     add_import_commands(app, context);

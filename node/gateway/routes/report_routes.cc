@@ -107,6 +107,10 @@ void add_report_routes(Router& router, const RouteContextPtr& context) {
     route("/v1/reports/market-day", reports::market_day, {"sector", "top"});
     route("/v1/reports/catalogue", reports::catalogue, {});
     route("/v1/reports/platforms", reports::platforms, {});
+    route("/v1/reports/targets", reports::targets, {});
+    route("/v1/reports/plan", reports::plan, {"sector", "top"});
+    route("/v1/reports/requests", reports::requests, {"sector", "top"});
+    route("/v1/reports/disclosure", reports::disclosure, {"top"});
     route("/v1/reports/scorecard", reports::scorecard, {});
     route("/v1/reports/due", reports::due, {"party", "within", "top"});
     route("/v1/reports/descendants", reports::descendants, {"asset", "top"});

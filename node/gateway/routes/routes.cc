@@ -123,6 +123,8 @@ Result<std::unique_ptr<Router>> make_router(LedgerService& ledger, AdmissionGate
     add_journal_routes(*router, context);
     add_record_routes(*router, context);
     add_report_routes(*router, context);
+    add_rule_routes(*router, context);
+    add_statement_routes(*router, context);
     add_change_routes(*router, context);
     add_alert_routes(*router, context, config.index_dir);
     SANQUAN_TRY(add_console_routes(*router, context, config.console_dir));

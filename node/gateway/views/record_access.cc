@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "contracts/policy/statements.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/state_party.pb.h"
@@ -10,15 +11,17 @@
 #include "ledger/model/state_keys.h"
 #include "ledger/model/state_record.h"
 #include "node/gateway/views/asset_access.h"
+#include "node/gateway/views/statement_access.h"
 #include "node/gateway/views/subjects.h"
 
 namespace sanquan::node {
 namespace {
 
 constexpr std::string_view kPublic[] = {
-    "network",  "governance", "sector", "region",      "currency",   "parameter",    "node",
-    "node-key", "nodes",      "epoch",  "epochs",      "role",       "organisation", "key",
-    "supply",   "franchise",  "tender", "unconfirmed", "acceptance", "stakes"};
+    "network",      "governance", "sector", "region",    "currency", "parameter",
+    "node",         "node-key",   "nodes",  "epoch",     "epochs",   "role",
+    "organisation", "key",        "supply", "franchise", "tender",   "unconfirmed",
+    "acceptance",   "stakes",     "rule",   "rule-index"};
 
 // As for reading it: an open asset's record is everybody's, another one any registered organisation's. That a code is
 // not in use is no secret.
@@ -52,6 +55,10 @@ bool organises(const StateSnapshot& state, const std::string& tender, const View
 // Whether the record names the viewer, or concerns an asset that the viewer sees in full; `subject` is the id in its key.
 bool concerns(const StateSnapshot& state, const Bytes& key, const std::string& subject,
               const Viewer& viewer) {
+    // SECURITY: a statement's form alone says who reads it, and its indexes list other signers' statements too.
+    if (key.starts_with("statement")) {
+        return false;
+    }
     const auto value = state.view->get(key);
     const auto record = value ? decode_record(key, *value) : nullptr;
     if (record == nullptr) {
@@ -92,6 +99,12 @@ Status may_read(const StateSnapshot& state, const Bytes& key, const MaybeViewer&
     }
     if (shape.type == "asset" || shape.type == "dataset") {
         return may_read_asset(state, key, shape.asset, viewer);
+    }
+    if (shape.type == "statement") {
+        const auto statement = contracts::find_statement(*state.view, shape.id);
+        if (statement && sees_statement(state, *statement, viewer)) {
+            return {};
+        }
     }
     if (!viewer) {
         return fail(Code::kAuthenticationRequired, "key=" + key);

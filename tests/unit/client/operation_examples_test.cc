@@ -132,6 +132,7 @@ TEST_CASE("every operation has a document that a node takes", "[cli][examples]")
                                          "revoke_node_key",
                                          "replace_vote_key",
                                          "change_node_address",
+                                         "make_statement",
                                          "submit_draft"};
     std::vector<std::pair<std::string, Transaction>> signed_ones;
     // The asset that the others name comes first.
@@ -330,8 +331,8 @@ TEST_CASE("operations without a command of their own have a document", "[cli][ex
             without.insert(sample.operation);
         }
     }
-    CHECK(without ==
-          std::set<std::string_view>{"aggregate_assets", "process_asset", "restart_ledger"});
+    CHECK(without == std::set<std::string_view>{"aggregate_assets", "make_statement",
+                                                "process_asset", "restart_ledger"});
     CHECK_FALSE(example_document("no_such_operation"));
 }
 

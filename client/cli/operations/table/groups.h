@@ -20,6 +20,7 @@ OperationGroup right();
 OperationGroup market();
 OperationGroup trade();
 OperationGroup agreement();
+OperationGroup statements();
 
 using K = FieldKind;
 

@@ -1,0 +1,215 @@
+// `sanquan attest` and `statements answer`. They convert notation; the ledger judges everything else.
+#include <CLI/CLI.hpp>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "client/cli/operations/file_digest.h"
+#include "client/cli/operations/operation_fields.h"
+#include "client/cli/operations/send_transaction.h"
+#include "client/cli/policy/commands.h"
+#include "client/cli/policy/notation.h"
+#include "client/cli/policy/rows.h"
+#include "client/cli/shell/reader.h"
+#include "client/cli/shell/record_json.h"
+#include "ledger/model/form_words.h"
+
+namespace sanquan::cli {
+namespace {
+
+struct AttestFlags {
+    std::string form;
+    std::string subject;
+    std::string answers;
+    std::vector<std::string> values;
+    std::vector<std::string> addressees;
+    std::string evidence;
+    std::string file;
+    std::string content;
+    std::string until;
+    std::string due;
+    std::string reference;
+    bool negative = false;
+    SendOptions sending;
+};
+
+Status fill_values(Context& context, const AttestFlags& flags, const wire::Form& form,
+                   wire::MakeStatement& terms) {
+    for (const std::string& typed : flags.values) {
+        const auto equals = typed.find('=');
+        if (equals == std::string::npos) {
+            return fail(Code::kBadRequest,
+                        "--set " + typed + context.say(": write FIELD=VALUE", "：请写作 字段=值"));
+        }
+        wire::Fact& value = *terms.add_values();
+        value.set_name(typed.substr(0, equals));
+        value.set_value(typed.substr(equals + 1));
+        if (const auto* field = field_named(form, value.name())) {
+            SANQUAN_TRY_ASSIGN(*value.mutable_value(),
+                               ledger_value(context, *field, value.value()));
+        }
+    }
+    return {};
+}
+
+Status fill_terms(Context& context, const AttestFlags& flags, const wire::Form& form,
+                  wire::MakeStatement& terms) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    terms.set_form(flags.form);
+    terms.set_answers(flags.answers);
+    terms.set_negative(flags.negative);
+    terms.set_reference(flags.reference);
+    if (!flags.subject.empty()) {
+        SANQUAN_TRY_ASSIGN(*terms.mutable_subject(), subject_key(context, flags.subject, form));
+    } else if (is_about_network(form)) {
+        terms.set_subject("network");
+    }
+    for (const std::string& addressee : flags.addressees) {
+        terms.add_addressees(profile->organisation_id(addressee));
+    }
+    if (!flags.until.empty()) {
+        SANQUAN_TRY_ASSIGN(const auto until_ms, parse_time_ms(context, flags.until));
+        terms.set_valid_until_ms(until_ms);
+    }
+    if (!flags.due.empty()) {
+        SANQUAN_TRY_ASSIGN(const auto due_ms, parse_time_ms(context, flags.due));
+        terms.set_due_ms(due_ms);
+    }
+    SANQUAN_TRY_ASSIGN(*terms.mutable_evidence(),
+                       typed_digest(context, "--evidence", flags.evidence));
+    SANQUAN_TRY_ASSIGN(*terms.mutable_content(), typed_digest(context, "--content", flags.content));
+    return fill_values(context, flags, form, terms);
+}
+
+// The ledger refuses an unknown form itself, so that scripts get the same code from the CLI as from the API.
+Result<wire::RuleRow> load_form(client::LedgerClient& ledger, const std::string& name) {
+    auto versions = name.empty() ? fail(Code::kNotFound) : load_rows(ledger, "form", name);
+    if (!versions && versions.error().code == Code::kNotFound) {
+        return wire::RuleRow();
+    }
+    return versions.map([](const ListedRows& rows) { return rows.front().row; });
+}
+
+Status attest(Context& context, AttestFlags flags) {
+    if (!flags.file.empty()) {
+        SANQUAN_TRY_ASSIGN(
+            flags.evidence,
+            load_file_digest(flags.file, context.say("Hashing the file: ", "正在计算文件摘要：")));
+    }
+    // With --out, the sender's key may be on another machine.
+    SANQUAN_TRY_ASSIGN(auto ledger,
+                       open_ledger(context, flags.sending.out.empty() ? flags.sending.as : ""));
+    SANQUAN_TRY_ASSIGN(const auto row, load_form(ledger, flags.form));
+    wire::Operation operation;
+    wire::MakeStatement& terms = *operation.mutable_make_statement();
+    SANQUAN_TRY(fill_terms(context, flags, row.form(), terms));
+    const bool lacks_subject = terms.subject().empty() && terms.answers().empty();
+    if (row.has_form() &&
+        (lacks_subject || (terms.evidence().empty() && !row.form().evidence_optional()))) {
+        return fail(
+            Code::kMissingField,
+            (lacks_subject
+                 ? context.say("the subject is missing; write: ", "缺少对象，请写作：")
+                 : context.say("the evidence is missing; write: ", "缺少证据，请写作：")) +
+                visible(attest_command(row, lacks_subject ? "SUBJECT" : flags.subject,
+                                       flags.answers.empty() ? "STATEMENT" : flags.answers)));
+    }
+    return send_operation(context, std::move(operation), flags.sending);
+}
+
+Status answer_statement(Context& context, AttestFlags flags) {
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.sending.as));
+    SANQUAN_TRY_ASSIGN(const auto asked,
+                       ledger.get("/v1/statements/" + client::percent_encode(flags.answers)));
+    SANQUAN_TRY_ASSIGN(const auto forms, load_rows(ledger, "form"));
+    const std::string form =
+        member_text(member_object(member_object(asked, "statement"), "terms"), "form");
+    const auto names = answer_forms(forms, form, true);
+    if (names.size() != 1) {
+        // Another kind of answer may end the statement, so it is never chosen silently.
+        const std::string all = visible(comma_list(answer_forms(forms, form, false)));
+        return fail(
+            Code::kBadRequest,
+            all.empty()
+                ? context.say("this statement takes no answer", "该声明无需答复")
+                : context.say("use `sanquan attest FORM --answers ID` with one of these forms: ",
+                              "请用 `sanquan attest 表单 --answers 编号` 答复，可选表单：") +
+                      all);
+    }
+    flags.form = names.front();
+    return attest(context, std::move(flags));
+}
+
+void add_statement_flags(CLI::App* command, const Context& context, AttestFlags& flags) {
+    command->add_option("--set", flags.values,
+                        context.say("FIELD=VALUE; `sanquan forms show FORM` lists the fields",
+                                    "字段=值；字段见 `sanquan forms show 表单`"));
+    auto* evidence =
+        command->add_option("--evidence", flags.evidence,
+                            context.say("SHA-256 of the report or other evidence, hexadecimal",
+                                        "报告等证据的 SHA-256，十六进制"));
+    command
+        ->add_option("--file", flags.file,
+                     context.say("The evidence itself; only its SHA-256 is sent",
+                                 "证据文件；只发送其 SHA-256"))
+        ->excludes(evidence);
+    command->add_option(
+        "--until", flags.until,
+        context.say("When it ends, such as +180d (default: the form's longest term)",
+                    "有效期至，如 +180d（默认为表单的最长有效期）"));
+    command->add_flag(
+        "--negative", flags.negative,
+        context.say("The result is failed, refused or suspended", "结论为不合格、不同意或暂停"));
+    command->add_option("--to", flags.addressees,
+                        context.say("The organisations that it addresses", "接收方"));
+    command->add_option(
+        "--due", flags.due,
+        context.say("Deadline for the answer (default: the form's)", "答复期限（默认按表单规定）"));
+    command->add_option(
+        "--content", flags.content,
+        context.say("Digest of the data that you examined; it must still be the asset's content",
+                    "所审查数据的摘要，须与资产当前内容一致"));
+    command->add_option("--reference", flags.reference,
+                        context.say("Your own reference, so that a retry cannot count twice",
+                                    "业务编号，可防止重试时重复记账"));
+    add_send_flags(command, context, flags.sending);
+}
+
+}  // namespace
+
+void add_attest_commands(CLI::App& app, Context& context) {
+    const auto flags = std::make_shared<AttestFlags>();
+    auto* command = app.add_subcommand(
+        "attest", context.say("Sign a statement, such as a valuation, a finding or a consent",
+                              "签署声明，如估值、检查发现的问题或个人同意"));
+    command
+        ->add_option(
+            "form", flags->form,
+            context.say("A name from `sanquan forms list`", "表单名称，见 `sanquan forms list`"))
+        ->required();
+    command->add_option(
+        "--of", flags->subject,
+        context.say("The subject: an asset code, organisation, sector, id or state key",
+                    "对象：资产编码、机构、行业、编号或状态键"));
+    command->add_option("--answers", flags->answers,
+                        context.say("The statement that it answers", "所答复声明的编号"));
+    add_statement_flags(command, context, *flags);
+    command->footer(example_footer(context,
+                                   "sanquan attest key-enterprise --of platform-company --file "
+                                   "decision.pdf \\\n    --as informatisation-authority"));
+    on_call(command, context, [&context, flags] { return attest(context, *flags); });
+
+    auto* answer =
+        app.get_subcommand("statements")
+            ->add_subcommand("answer", context.say("Give the answer that a statement waits for",
+                                                   "答复一份待答复的声明"));
+    answer->add_option("statement", flags->answers, context.say("Statement id", "声明编号"))
+        ->required();
+    add_statement_flags(answer, context, *flags);
+    answer->footer(example_footer(
+        context, "sanquan statements answer STATEMENT --file remedy.pdf --as platform-company"));
+    on_call(answer, context, [&context, flags] { return answer_statement(context, *flags); });
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,13 @@
+#include "client/cli/policy/commands.h"
+
+namespace sanquan::cli {
+
+void add_policy_commands(CLI::App& app, Context& context) {
+    add_attest_commands(app, context);
+    add_statement_queries(app, context);
+    add_row_queries(app, context);
+    add_row_proposals(app, context);
+    add_commitment_commands(app, context);
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,19 @@
+// The parts of add_policy_commands.
+#pragma once
+
+#include "client/cli/shell/command.h"
+
+namespace sanquan::cli {
+
+// `attest` and `statements answer`.
+void add_attest_commands(CLI::App& app, Context& context);
+// `statements list` and `statements show`.
+void add_statement_queries(CLI::App& app, Context& context);
+// `forms`, `requirements` and `code-lists`.
+void add_row_queries(CLI::App& app, Context& context);
+// `govern require`, `govern code-list`, `govern form` and `govern policy`.
+void add_row_proposals(CLI::App& app, Context& context);
+// `commitment make` and `commitment check`.
+void add_commitment_commands(CLI::App& app, Context& context);
+
+}  // namespace sanquan::cli

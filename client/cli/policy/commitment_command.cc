@@ -1,0 +1,104 @@
+// `sanquan commitment`: SHA-256(salt || data). Without a salt, anybody could find a name or an identity number by guessing.
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <cctype>
+#include <memory>
+#include <string>
+
+#include "client/cli/operations/file_digest.h"
+#include "client/cli/policy/commands.h"
+#include "ledger/crypto/digest.h"
+#include "ledger/crypto/random.h"
+
+namespace sanquan::cli {
+namespace {
+
+constexpr std::size_t kPseudonymDigits = 32;
+
+struct CommitmentFlags {
+    std::string text;
+    std::string file;
+    std::string salt;
+    std::string expected;
+};
+
+Result<std::string> commitment_of(const Context& context, const CommitmentFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const Bytes salt, parse_salt(flags.salt));
+    if (flags.text.empty() == flags.file.empty()) {
+        return fail(Code::kBadRequest,
+                    context.say("give either --text or --file", "请给出 --text 或 --file 之一"));
+    }
+    if (flags.file.empty()) {
+        return hash(HashAlgorithm::kSha256, {salt, flags.text}).hex();
+    }
+    return load_file_digest(flags.file, context.say("Hashing the file: ", "正在计算文件摘要："),
+                            salt);
+}
+
+Status make_commitment(const Context& context, CommitmentFlags flags) {
+    if (flags.salt.empty()) {
+        flags.salt = to_hex(random_bytes(kDigestBytes));
+    }
+    SANQUAN_TRY_ASSIGN(const auto commitment, commitment_of(context, flags));
+    std::string pseudonym = "X-P" + commitment.substr(0, kPseudonymDigits);
+    std::ranges::transform(pseudonym, pseudonym.begin(), [](unsigned char letter) {
+        return static_cast<char>(std::toupper(letter));
+    });
+    show(context, {{"commitment", commitment}, {"salt", flags.salt}, {"pseudonym", pseudonym}},
+         context.say("commitment  ", "承诺值  ") + commitment +
+             context.say("\npseudonym   ", "\n假名    ") + pseudonym +
+             context.say("\nsalt        ", "\n盐值    ") + flags.salt +
+             context.say(
+                 "\nKeep the salt off the ledger. You need it for `sanquan commitment check`.\n",
+                 "\n请妥善保管盐值，切勿写入账本；`sanquan commitment check` 核验时需要它。\n"));
+    return {};
+}
+
+Status check_commitment(Context& context, const CommitmentFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto commitment, commitment_of(context, flags));
+    const bool matches = commitment == flags.expected;
+    context.exit = matches ? ExitCode::kOk : ExitCode::kRefused;
+    show(context, {{"matches", matches}},
+         matches ? context.say("The data and the salt match the commitment.\n",
+                               "数据和盐值与承诺值相符。\n")
+                 : context.say("The data and the salt do NOT match the commitment.\n",
+                               "数据和盐值与承诺值不符。\n"));
+    return {};
+}
+
+}  // namespace
+
+void add_commitment_commands(CLI::App& app, Context& context) {
+    auto* group = app.add_subcommand(
+        "commitment", context.say("Salted digests that stand for people and data on the ledger",
+                                  "在账本上代表个人或数据的加盐摘要"));
+    group->require_subcommand(1);
+    auto* make = group->add_subcommand(
+        "make",
+        context.say("Compute a commitment and a pseudonym, offline", "离线计算承诺值和假名"));
+    auto* check = group->add_subcommand(
+        "check", context.say("Check data and its salt against a commitment, offline",
+                             "离线核验数据和盐值是否与承诺值相符"));
+    const auto flags = std::make_shared<CommitmentFlags>();
+    for (auto* command : {make, check}) {
+        command->add_option("--text", flags->text,
+                            context.say("A text, such as a staff number", "文本，如员工编号"));
+        command->add_option("--file", flags->file,
+                            context.say("A file of any size", "任意大小的文件"));
+    }
+    make->add_option(
+        "--salt", flags->salt,
+        context.say("An earlier salt (default: a new random one)", "沿用的盐值（默认随机生成）"));
+    check->add_option("--salt", flags->salt, context.say("The commitment's salt", "该承诺值的盐值"))
+        ->required();
+    check->add_option("commitment", flags->expected, context.say("The commitment", "承诺值"))
+        ->required();
+    make->footer(example_footer(context, "sanquan commitment make --text 'staff 1042'"));
+    group->footer(make->get_footer());
+    check->footer(example_footer(
+        context, "sanquan commitment check COMMITMENT --salt SALT --text 'staff 1042'"));
+    on_call(make, context, [&context, flags] { return make_commitment(context, *flags); });
+    on_call(check, context, [&context, flags] { return check_commitment(context, *flags); });
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,164 @@
+#include "client/cli/policy/notation.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <iterator>
+#include <sstream>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "client/cli/operations/operation_fields.h"
+#include "client/cli/shell/directory.h"
+#include "client/cli/shell/money_text.h"
+#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/record_text.h"
+#include "ledger/model/asset_code.h"
+#include "ledger/model/organisation_id.h"
+
+namespace sanquan::cli {
+namespace {
+
+constexpr std::pair<std::string_view, const char*> kIdKinds[] = {
+    {"L-", "listing/"},   {"O-", "order/"},       {"G-", "grant/"},
+    {"F-", "franchise/"}, {"ST-", "statement/"},  {"T-", "tender/"},
+    {"GP-", "proposal/"}, {"A-", "application/"}, {"V-", "voucher/"}};
+
+// Replaces each word that stands before a currency with `rewrite(word, exponent)`.
+template <typename Rewrite>
+std::string rewrite_amounts(const Context& context, const std::string& condition,
+                            const Rewrite& rewrite) {
+    std::istringstream stream(condition);
+    const std::vector<std::string> words{std::istream_iterator<std::string>(stream), {}};
+    std::string text;
+    for (std::size_t i = 0; i < words.size(); ++i) {
+        const bool is_amount = i + 1 < words.size() && words[i + 1].size() == 3 &&
+                               words[i + 1] != "and" &&
+                               words[i].find_first_not_of("0123456789.,") == std::string::npos;
+        const auto exponent =
+            is_amount ? context.directory().exponent(words[i + 1]) : fail(Code::kBadAmount);
+        text.append(i == 0 ? "" : " ").append(exponent ? rewrite(words[i], *exponent) : words[i]);
+    }
+    return text;
+}
+
+}  // namespace
+
+Result<std::string> subject_key(Context& context, const std::string& typed,
+                                const wire::Form& form) {
+    if (typed == "network" || typed.find('/') != std::string::npos) {
+        return typed;
+    }
+    for (const auto& [start, kind] : kIdKinds) {
+        if (typed.starts_with(start)) {
+            return kind + typed;
+        }
+    }
+    if (parse_asset_code(typed)) {
+        return "asset/" + typed;
+    }
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    if (const std::string id = profile->organisation_id(typed); check_organisation_id(id)) {
+        return "organisation/" + id;
+    }
+    if (const auto sector = context.directory().sector_code(typed);
+        sector && is_sector_shape(*sector)) {
+        return "sector/" + *sector;
+    }
+    if (std::ranges::count(form.subjects(), "node") > 0) {
+        return "node/" + typed;
+    }
+    return fail(
+        Code::kBadRequest,
+        visible(typed) +
+            context.say(": give an asset code, an organisation, a sector, an id from a receipt, or "
+                        "a key such as node/NAME",
+                        "：请给出资产编码、机构、行业、回执中的编号，或形如 node/名称 的状态键"));
+}
+
+std::string subject_text(const Context& context, const std::string& key) {
+    const std::string id = key.substr(key.find('/') + 1);
+    Directory& directory = context.directory();
+    if (key.starts_with("asset/")) {
+        return directory.asset(id);
+    }
+    if (key.starts_with("organisation/")) {
+        return directory.organisation(id);
+    }
+    return key.starts_with("sector/") ? directory.sector(id) : visible(key);
+}
+
+const wire::FormField* field_named(const wire::Form& form, const std::string& name) {
+    const auto found = std::ranges::find(form.fields(), name, &wire::FormField::name);
+    return found == form.fields().end() ? nullptr : &*found;
+}
+
+Result<std::string> ledger_value(Context& context, const wire::FormField& field,
+                                 const std::string& typed) {
+    if (field.type() == wire::FIELD_MONEY) {
+        SANQUAN_TRY_ASSIGN(const auto money, context.directory().parse_money(typed));
+        return money.amount.to_string() + ' ' + money.currency;
+    }
+    // A bare number such as 20270131 is hardly meant as milliseconds.
+    if (field.type() == wire::FIELD_DATE && !Amount::parse(typed)) {
+        SANQUAN_TRY_ASSIGN(const auto time_ms, parse_time_ms(context, typed));
+        return date_text({time_ms}, context.zone);
+    }
+    if (field.type() == wire::FIELD_ORGANISATION) {
+        SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+        return profile->organisation_id(typed);
+    }
+    if (field.type() == wire::FIELD_RECORD) {
+        return subject_key(context, typed);
+    }
+    if (field.type() == wire::FIELD_FLAG && (typed == "是" || typed == "否")) {
+        return std::string(typed == "是" ? "yes" : "no");
+    }
+    if (field.list() == "sector") {
+        return context.directory().sector_code(typed);
+    }
+    return field.list() == "region" ? context.directory().region_code(typed).value_or(typed)
+                                    : typed;
+}
+
+std::string shown_value(const Context& context, const wire::FormField& field,
+                        const std::string& value) {
+    if (const auto gap = value.find(' ');
+        field.type() == wire::FIELD_MONEY && gap != std::string::npos) {
+        return context.directory().money(value.substr(0, gap), value.substr(gap + 1));
+    }
+    if (field.type() == wire::FIELD_ORGANISATION) {
+        return context.directory().organisation(value);
+    }
+    if (field.list() == "sector") {
+        return context.directory().sector(value);
+    }
+    return field.type() == wire::FIELD_FLAG ? word_text(context, value) : visible(value);
+}
+
+std::string ledger_condition(Context& context, const std::string& typed) {
+    return rewrite_amounts(context, typed, [](const std::string& word, unsigned exponent) {
+        const auto amount = parse_decimal(word, exponent);
+        return amount && word.find('.') != std::string::npos ? amount->to_string() : word;
+    });
+}
+
+std::string shown_condition(const Context& context, const std::string& condition) {
+    return visible(
+        rewrite_amounts(context, condition, [](const std::string& word, unsigned exponent) {
+            return exponent == 0 ? word : decimal_text(word, exponent);
+        }));
+}
+
+Result<Bytes> typed_digest(const Context& context, const std::string& flag,
+                           const std::string& hex) {
+    auto digest = from_hex(hex);
+    if (!digest || (!hex.empty() && digest->size() != kDigestBytes)) {
+        return fail(Code::kBadHex,
+                    flag + context.say(" takes a SHA-256: 64 lower-case hexadecimal digits",
+                                       " 应为 SHA-256：64 位小写十六进制数"));
+    }
+    return digest;
+}
+
+}  // namespace sanquan::cli

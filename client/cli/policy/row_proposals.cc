@@ -1,0 +1,267 @@
+// Proposes a rule row or the policy's set of requirements, with defaults for everything else that a proposal needs.
+#include <CLI/CLI.hpp>
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "client/cli/operations/operation_fields.h"
+#include "client/cli/operations/send_transaction.h"
+#include "client/cli/policy/commands.h"
+#include "client/cli/policy/notation.h"
+#include "client/cli/policy/rows.h"
+#include "client/cli/shell/directory.h"
+#include "client/cli/shell/reader.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/codec/strict_json.h"
+#include "ledger/crypto/random.h"
+
+namespace sanquan::cli {
+namespace {
+
+constexpr std::size_t kReferenceBytes = 8;
+
+struct RowFlags {
+    wire::RuleRow row;  // the fields that need no conversion
+    std::string sector;
+    std::vector<std::string> gates;
+    std::vector<std::string> conditions;
+    std::string needs;
+    std::string file;
+    std::string document;
+    std::uint32_t exponent = 0;
+    bool retire = false;
+    std::uint64_t height = 0;
+    std::string reason;
+    std::string reference;
+    std::string voting_ends;
+    SendOptions sending;
+};
+using SharedRowFlags = std::shared_ptr<RowFlags>;
+
+Status send_proposal(Context& context, const RowFlags& flags, wire::Operation operation) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    const char* usual_end = profile->chain.profile == ChainProfile::kDemo ? "+30m" : "+7d";
+    SANQUAN_TRY_ASSIGN(
+        const auto ends_ms,
+        parse_time_ms(context, flags.voting_ends.empty() ? usual_end : flags.voting_ends));
+    const char* verb =
+        flags.retire ? context.say("Retire ", "停用 ") : context.say("Adopt ", "采用 ");
+    auto& proposal = *operation.mutable_submit_proposal();
+    proposal.set_reference(flags.reference.empty() ? "rule-" + to_hex(random_bytes(kReferenceBytes))
+                                                   : flags.reference);
+    proposal.set_reason(flags.reason.empty() ? verb + flags.row.table() + ' ' + flags.row.key()
+                                             : flags.reason);
+    proposal.set_voting_ends_ms(ends_ms);
+    return send_operation(context, std::move(operation), flags.sending);
+}
+
+// The file holds a row, bare or as `forms show --json` prints it.
+Status read_row(const std::string& file, wire::RuleRow& row) {
+    SANQUAN_TRY_ASSIGN(const std::string text, read_input(file));
+    const auto document = parse_strict_json(text);
+    if (!document) {
+        return tl::unexpected(at_line_of(file, text, document.error()));
+    }
+    const auto* inner = document->is_object() ? document->get_object().if_contains("row") : nullptr;
+    return from_json(inner == nullptr ? *document : *inner, row);
+}
+
+Status fill_requirement(Context& context, const RowFlags& flags, wire::Requirement& requirement) {
+    if (flags.gates.empty() || flags.needs.empty()) {
+        return fail(Code::kMissingField,
+                    context.say("give --gate and --needs; see `sanquan govern require --help`",
+                                "请给出 --gate 和 --needs；见 `sanquan govern require --help`"));
+    }
+    for (const std::string& gate : flags.gates) {
+        requirement.mutable_gate()->append(requirement.gate().empty() ? "" : " ").append(gate);
+    }
+    for (const std::string& condition : flags.conditions) {
+        requirement.mutable_when()
+            ->append(requirement.when().empty() ? "" : " and ")
+            .append(ledger_condition(context, condition));
+    }
+    requirement.set_needs(ledger_condition(context, flags.needs));
+    return {};
+}
+
+Status fill_row(Context& context, const RowFlags& flags, wire::RuleRow& row) {
+    if (flags.retire) {
+        SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, ""));
+        SANQUAN_TRY_ASSIGN(const auto versions,
+                           load_rows(ledger, flags.row.table(), flags.row.key()));
+        row = versions.front().row;
+    } else if (flags.row.table() == "requirement") {
+        SANQUAN_TRY(fill_requirement(context, flags, *row.mutable_requirement()));
+    } else if (flags.row.table() != "form") {
+        row.set_exponent(flags.exponent);
+        SANQUAN_TRY_ASSIGN(*row.mutable_document(),
+                           typed_digest(context, "--document", flags.document));
+    } else if (flags.file.empty()) {
+        return fail(Code::kMissingField,
+                    context.say("give --file; see `sanquan govern form --help`",
+                                "请给出 --file；见 `sanquan govern form --help`"));
+    } else {
+        SANQUAN_TRY(read_row(flags.file, row));
+    }
+    row.MergeFrom(flags.row);
+    row.set_retired(flags.retire);
+    if (!flags.sector.empty()) {
+        SANQUAN_TRY_ASSIGN(*row.mutable_sector(), context.directory().sector_code(flags.sector));
+    }
+    if (row.title().en().empty() && row.title().zh().empty()) {
+        row.mutable_title()->set_en(row.key());
+    }
+    return {};
+}
+
+Status propose_row(Context& context, const RowFlags& flags) {
+    wire::Operation operation;
+    auto& change = *operation.mutable_submit_proposal()->mutable_set_rule_row();
+    SANQUAN_TRY(fill_row(context, flags, *change.mutable_row()));
+    change.set_activation_height(flags.height);
+    return send_proposal(context, flags, std::move(operation));
+}
+
+Status propose_policy(Context& context, const RowFlags& flags) {
+    wire::Operation operation;
+    auto& change = *operation.mutable_submit_proposal()->mutable_set_rule_parameter();
+    change.set_name("policy." + flags.row.key());
+    change.set_value(flags.retire ? 0 : 1);
+    change.set_activation_height(flags.height);
+    return send_proposal(context, flags, std::move(operation));
+}
+
+void add_proposal_flags(CLI::App* command, const Context& context, RowFlags& flags) {
+    command->add_flag("--retire", flags.retire,
+                      context.say("Propose to end it instead", "改为提议停用"));
+    command
+        ->add_option(
+            "--at-height", flags.height,
+            context.say("Activation height (default: as soon after the vote as the rules allow)",
+                        "生效高度（默认：表决通过后尽早生效）"))
+        ->check(CLI::NonNegativeNumber.description(""));
+    command->add_option("--voting-ends", flags.voting_ends,
+                        context.say("End of voting (default: +7d, or +30m on a demo network)",
+                                    "表决截止时间（默认 +7d，演示网络为 +30m）"));
+    command->add_option("--reason", flags.reason,
+                        context.say("Reason for the proposal", "提案理由"));
+    command->add_option("--reference", flags.reference,
+                        context.say("Your own unique reference (default: generated)",
+                                    "本机构内唯一的编号（默认自动生成）"));
+    add_send_flags(command, context, flags.sending);
+}
+
+void add_row_flags(CLI::App* command, Context& context, const SharedRowFlags& flags) {
+    wire::Text& title = *flags->row.mutable_title();
+    command
+        ->add_option("name", *flags->row.mutable_key(),
+                     context.say("Its name or code; an existing one gets a new version",
+                                 "名称或代码；已存在时生成新版本"))
+        ->required();
+    command->add_option("--sector", flags->sector,
+                        context.say("The only sector in which it applies (default: all)",
+                                    "仅适用于该行业（默认适用于全部行业）"));
+    command->add_option("--title-en", *title.mutable_en(),
+                        context.say("Title in English", "英文标题"));
+    command->add_option("--title-zh", *title.mutable_zh(),
+                        context.say("Title in Chinese", "中文标题"));
+    add_proposal_flags(command, context, *flags);
+    on_call(command, context, [&context, flags] { return propose_row(context, *flags); });
+}
+
+SharedRowFlags flags_for(const char* table_name) {
+    auto flags = std::make_shared<RowFlags>();
+    flags->row.set_table(table_name);
+    return flags;
+}
+
+void add_require(CLI::App& govern, Context& context) {
+    const auto flags = flags_for("requirement");
+    auto* command = govern.add_subcommand(
+        "require", context.say("Propose a requirement (docs/guides/policy.md)",
+                               "提议增设一项要求（见 docs/guides/policy.md）"));
+    command->add_option(
+        "--gate", flags->gates,
+        context.say("The operations that it guards, such as register, certify, license, list, "
+                    "order or deliver",
+                    "适用环节，如 register、certify、license、list、order、deliver"));
+    command->add_option(
+        "--when", flags->conditions,
+        context.say(
+            "Conditions that must all hold, such as 'price gteq 5000.00 CNY' (default: always)",
+            "适用条件，须同时成立，如 'price gteq 5000.00 CNY'（默认始终适用）"));
+    command->add_option(
+        "--needs", flags->needs,
+        context.say(
+            "Such as 'quality-report of asset' or 'no overdue finding of seller'",
+            "须具备的条件，如 'quality-report of asset' 或 'no overdue finding of seller'"));
+    add_row_flags(command, context, flags);
+    command->footer(
+        example_footer(context,
+                       "sanquan govern require tourism-quality --sector S01 --gate list \\\n"
+                       "    --when 'price gteq 5000.00 CNY' --needs 'quality-report of asset' --as "
+                       "sector-authority"));
+}
+
+void add_code_list(CLI::App& govern, Context& context) {
+    const auto flags = flags_for("");
+    auto* command = govern.add_subcommand(
+        "code-list", context.say("Propose an entry of a code list", "提议增设或修改代码表条目"));
+    command
+        ->add_option("list", *flags->row.mutable_table(),
+                     context.say("A list from `sanquan code-lists list`, or a new one",
+                                 "代码表名称，见 `sanquan code-lists list`；也可新建"))
+        ->required();
+    command->add_option(
+        "--document", flags->document,
+        context.say("SHA-256 of the standard or schema", "标准或规范文件的 SHA-256"));
+    command->add_option("--exponent", flags->exponent,
+                        context.say("Decimal places of a currency", "币种的小数位数"));
+    add_row_flags(command, context, flags);
+    command->footer(example_footer(context,
+                                   "sanquan govern code-list label hiking --sector S01 --title-en "
+                                   "Hiking --as sector-authority"));
+}
+
+void add_form(CLI::App& govern, Context& context) {
+    const auto flags = flags_for("form");
+    auto* command = govern.add_subcommand(
+        "form", context.say("Propose a form for statements", "提议增设或修改声明表单"));
+    command->add_option(
+        "--file", flags->file,
+        context.say("Its definition; start from `sanquan forms show NAME --json`",
+                    "表单定义；可在 `sanquan forms show 名称 --json` 的输出上修改"));
+    add_row_flags(command, context, flags);
+    command->footer(example_footer(
+        context,
+        "sanquan govern form site-visit --file form.json --sector S01 --as sector-authority"));
+}
+
+void add_policy(CLI::App& govern, Context& context) {
+    const auto flags = flags_for("policy");
+    auto* command = govern.add_subcommand(
+        "policy", context.say("Propose to switch on all requirements of the policy",
+                              "提议启用政策规定的全部要求"));
+    command
+        ->add_option("name", *flags->row.mutable_key(),
+                     context.say("The set of requirements", "要求集名称"))
+        ->required()
+        ->check(CLI::IsMember({"yunnan"}));
+    add_proposal_flags(command, context, *flags);
+    command->footer(example_footer(context, "sanquan govern policy yunnan --as leading-group-1"));
+    on_call(command, context, [&context, flags] { return propose_policy(context, *flags); });
+}
+
+}  // namespace
+
+void add_row_proposals(CLI::App& app, Context& context) {
+    CLI::App& govern = *app.get_subcommand("govern");
+    add_require(govern, context);
+    add_code_list(govern, context);
+    add_form(govern, context);
+    add_policy(govern, context);
+}
+
+}  // namespace sanquan::cli

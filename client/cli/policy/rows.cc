@@ -1,0 +1,48 @@
+#include "client/cli/policy/rows.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "client/cli/queries/pages.h"
+#include "client/cli/shell/record_json.h"
+#include "ledger/codec/json_format.h"
+
+namespace sanquan::cli {
+
+Result<ListedRows> load_rows(client::LedgerClient& ledger, const std::string& table,
+                             const std::string& key) {
+    SANQUAN_TRY_ASSIGN(
+        const auto answer,
+        get_page(ledger, "/v1/rules/" + client::percent_encode(table) +
+                             (key.empty() ? "" : "?key=" + client::percent_encode(key))));
+    ListedRows rows;
+    for (auto& item : member_objects(answer, "rows")) {
+        ListedRow& listed = rows.emplace_back();
+        SANQUAN_TRY(from_json(member_object(item, "row"), listed.row));
+        listed.status = member_text(item, "status");
+        listed.item = std::move(item);
+    }
+    if (rows.empty()) {
+        return fail(Code::kBadAnswer, "the answer has no rows");
+    }
+    return rows;
+}
+
+std::vector<std::string> answer_forms(const ListedRows& forms, const std::string& form,
+                                      bool closing) {
+    std::vector<std::string> names;
+    for (const ListedRow& one : forms) {
+        if (one.status == "in-force" && std::ranges::count(one.row.form().answers(), form) > 0 &&
+            (!closing || one.row.form().effect() == wire::ANSWER_CLOSES)) {
+            names.push_back(one.row.key());
+        }
+    }
+    return names;
+}
+
+std::string local_text(const Context& context, const wire::Text& text) {
+    return visible((context.chinese && !text.zh().empty()) || text.en().empty() ? text.zh()
+                                                                                : text.en());
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,201 @@
+// `sanquan statements list` and `show`.
+#include <CLI/CLI.hpp>
+#include <cstdint>
+#include <iostream>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "client/cli/policy/commands.h"
+#include "client/cli/policy/form_text.h"
+#include "client/cli/policy/notation.h"
+#include "client/cli/queries/pages.h"
+#include "client/cli/shell/directory.h"
+#include "client/cli/shell/reader.h"
+#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/record_text.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace json = boost::json;
+
+struct StatementFlags {
+    std::string id;
+    std::map<std::string, std::string> filters;  // by the route's parameter
+    std::size_t limit = 100;
+    std::string as;
+};
+
+std::string standing_text(const Context& context, const json::object& item) {
+    const auto* negative =
+        member_object(member_object(item, "statement"), "terms").if_contains("negative");
+    const std::string status = member_text(item, "status");
+    return (status == "OPEN" ? context.say("OPEN", "待答复") : word_text(context, status)) +
+           (negative != nullptr && *negative == true ? context.say(" (negative)", "（否定结论）")
+                                                     : "");
+}
+
+std::string moment_text(const Context& context, const json::object& object, const char* field) {
+    const std::uint64_t time_ms = member_number(object, field);
+    return time_ms == 0 ? std::string() : time_text({time_ms}, context.zone);
+}
+
+Result<std::string> statements_target(Context& context, const StatementFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    std::string target = "/v1/statements?";
+    for (const auto& [name, typed] : flags.filters) {
+        std::string value = name == "by" ? profile->organisation_id(typed) : typed;
+        if (name == "subject") {
+            SANQUAN_TRY_ASSIGN(value, subject_key(context, typed));
+        }
+        target.append(name).append("=").append(client::percent_encode(value)) += '&';
+    }
+    return target;
+}
+
+Status list_statements(Context& context, const StatementFlags& flags) {
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const auto target, statements_target(context, flags));
+    std::multimap<std::uint64_t, std::vector<std::string>> by_time;
+    const auto take = [&](const json::object& item) {
+        if (context.json) {
+            show(context, item, "");
+            return;
+        }
+        const auto& record = member_object(item, "statement");
+        const auto& terms = member_object(record, "terms");
+        const char* end = member_number(terms, "due_ms") == 0 ? "valid_until_ms" : "due_ms";
+        by_time.insert(
+            {member_number(record, "made_ms"),
+             {visible(member_text(item, "id")), visible(member_text(terms, "form")),
+              visible(member_text(terms, "subject")), visible(member_text(record, "signer")),
+              standing_text(context, item), moment_text(context, terms, end)}});
+    };
+    PageWalk walk{target, "statements", flags.limit};
+    SANQUAN_TRY(walk_pages(context, ledger, walk, take));
+    std::vector<std::vector<std::string>> rows = {
+        {context.say("id", "编号"), context.say("form", "表单"), context.say("subject", "对象"),
+         context.say("signer", "签署方"), context.say("status", "状态"),
+         context.say("due or ends", "答复期限或有效期")}};
+    for (const auto& entry : by_time) {
+        rows.push_back(entry.second);
+    }
+    if (!context.json) {
+        std::cout << (by_time.empty() ? context.say("No matching statements are visible to you.\n",
+                                                    "没有本方可见的相关声明。\n")
+                                      : table(context, rows));
+    }
+    if (!context.json && flags.as.empty()) {
+        std::cerr << context.say("Without --as, only public statements are listed.\n",
+                                 "未指定 --as 时只列出公开声明。\n");
+    }
+    if (!walk.cursor.empty()) {
+        std::cerr << context.say("More may follow. Use --all.\n",
+                                 "可能还有更多记录，请使用 --all。\n");
+    }
+    return {};
+}
+
+std::string statement_text(const Context& context, const json::object& item,
+                           const wire::RuleRow& row) {
+    const auto& record = member_object(item, "statement");
+    const auto& terms = member_object(record, "terms");
+    const auto parties = [&](const json::object& object, const char* field) {
+        const auto* value = object.if_contains(field);
+        return value == nullptr || *value == "" ? std::string()
+                                                : value_text(context, "party", *value);
+    };
+    LabelledLines lines(context);
+    lines.add("status", "状态", standing_text(context, item));
+    lines.add("form", "表单", row.key());
+    lines.add("subject", "对象", subject_text(context, member_text(terms, "subject")));
+    lines.add("signer", "签署方", parties(record, "signer"));
+    lines.add("signed", "签署时间", moment_text(context, record, "made_ms"));
+    lines.add("valid until", "有效期至", moment_text(context, terms, "valid_until_ms"));
+    lines.add("answers", "所答复声明", member_text(terms, "answers"));
+    for (const auto& value : member_objects(terms, "values")) {
+        const std::string name = visible(member_text(value, "name"));
+        const auto* found = field_named(row.form(), name);
+        const wire::FormField& field =
+            found == nullptr ? wire::FormField::default_instance() : *found;
+        const std::string title = field.has_title() ? local_text(context, field.title()) : name;
+        lines.add(name.c_str(), title.c_str(),
+                  shown_value(context, field, member_text(value, "value")));
+    }
+    lines.add("evidence", "证据", member_text(terms, "evidence"));
+    lines.add("content", "所审查内容", member_text(terms, "content"));
+    lines.add("reference", "业务编号", member_text(terms, "reference"));
+    lines.add("addressed to", "接收方", parties(terms, "addressees"));
+    lines.add("answer due", "答复期限", moment_text(context, terms, "due_ms"));
+    lines.add("answered by", "已答复方", parties(record, "answered_by"));
+    lines.add("answered", "答复时间", moment_text(context, record, "answered_ms"));
+    lines.add("answer", "答复", member_text(record, "answer"));
+    lines.add("decision", "决定", member_text(record, "decision"));
+    lines.add("ended", "终止时间", moment_text(context, record, "ended_ms"));
+    lines.add("ended by", "终止方", parties(record, "ended_by"));
+    lines.add("reason", "原因", member_text(record, "end_reason"));
+    lines.add("followed by", "后续声明", member_text(record, "successor"));
+    return paint(context, 'b', visible(member_text(item, "id"))) + "  " +
+           local_text(context, row.title()) + '\n' + lines.text();
+}
+
+Status show_statement(Context& context, const StatementFlags& flags) {
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const auto item,
+                       ledger.get("/v1/statements/" + client::percent_encode(flags.id)));
+    std::string text;
+    if (!context.json) {
+        const auto& terms = member_object(member_object(item, "statement"), "terms");
+        SANQUAN_TRY_ASSIGN(const auto versions,
+                           load_rows(ledger, "form", member_text(terms, "form")));
+        text = statement_text(context, item, versions.front().row);
+    }
+    show(context, item, text);
+    return {};
+}
+
+}  // namespace
+
+void add_statement_queries(CLI::App& app, Context& context) {
+    const auto flags = std::make_shared<StatementFlags>();
+    auto* group = app.get_subcommand("statements");
+    auto* list = group->add_subcommand(
+        "list", context.say("List the statements that you may read", "列出本方可查阅的声明"));
+    const auto filter = [&](const char* flag, const char* parameter, const char* english,
+                            const char* chinese) {
+        list->add_option_function<std::string>(
+            flag,
+            [flags, parameter](const std::string& value) { flags->filters[parameter] = value; },
+            context.say(english, chinese));
+    };
+    filter("--of", "subject", "Only about this asset, organisation, sector or record",
+           "仅限该资产、机构、行业或记录");
+    filter("--form", "form", "Only this form", "仅限该表单");
+    filter("--by", "by", "Only signed by this organisation", "仅限该签署方");
+    filter("--status", "status", "Only this status, such as IN_FORCE, OPEN or OVERDUE",
+           "仅限该状态，如 IN_FORCE、OPEN、OVERDUE");
+    auto* limit = list->add_option("--limit", flags->limit,
+                                   context.say("Stop after this many (default: 100)",
+                                               "最多列出的条数（默认 100）"))
+                      ->check(CLI::Range(1, 1'000'000'000));
+    list->add_flag_callback(
+            "--all", [flags] { flags->limit = SIZE_MAX; }, context.say("List them all", "列出全部"))
+        ->excludes(limit);
+    list->footer(
+        example_footer(context, "sanquan statements list --status OVERDUE --as regulator"));
+    on_call(list, context, [&context, flags] { return list_statements(context, *flags); });
+
+    auto* one = group->add_subcommand(
+        "show", context.say("Show a statement and its present status", "显示声明及其当前状态"));
+    one->add_option("statement", flags->id, context.say("Statement id", "声明编号"))->required();
+    one->footer(example_footer(context, "sanquan statements show STATEMENT --as regulator"));
+    on_call(one, context, [&context, flags] { return show_statement(context, *flags); });
+    for (auto* command : {list, one}) {
+        command->add_option("--as", flags->as,
+                            context.say("Ask as this organisation", "以该机构的身份查询"));
+    }
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,130 @@
+// Statements, with the status that they have now.
+#include <algorithm>
+#include <boost/json/object.hpp>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "contracts/core/rows.h"
+#include "contracts/policy/statements.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/model/policy_keys.h"
+#include "node/gateway/routes/routes.h"
+#include "node/gateway/views/listing.h"
+#include "node/gateway/views/record_access.h"
+#include "node/gateway/views/statement_access.h"
+
+namespace sanquan::node {
+namespace {
+
+namespace json = boost::json;
+
+constexpr std::size_t kStatementFilterBytesMax = 128;
+
+bool is_statement_id(const std::string& id) {
+    return id.starts_with('S') && given_id('T')(id.substr(1));
+}
+
+std::string status_word(const StateSnapshot& state, const wire::StatementRecord& statement) {
+    return std::string(name_of(contracts::statement_status(*state.view, state.time, statement)));
+}
+
+json::object statement_json(const StateSnapshot& state, const wire::StatementRecord& statement) {
+    return {{"id", statement.id()},
+            {"statement", to_json(statement)},
+            {"status", status_word(state, statement)}};
+}
+
+Status check_status_word(const std::string& word) {
+    std::string known;
+    for (int i = 0; i <= static_cast<int>(contracts::StatementStatus::kEnded); ++i) {
+        const std::string_view name = name_of(static_cast<contracts::StatementStatus>(i));
+        if (name == word) {
+            return {};
+        }
+        known.append(" ").append(name);
+    }
+    return fail(Code::kBadRequest, "status must be one of" + known);
+}
+
+// A mistyped filter must not look like a clean record.
+Status check_statement_filters(const StateSnapshot& state, const Call& call,
+                               const MaybeViewer& viewer) {
+    for (const char* name : {"subject", "form", "by"}) {
+        if (const auto value = call.parameter(name);
+            value && (value->empty() || value->size() > kStatementFilterBytesMax)) {
+            return fail(Code::kBadRequest, std::string(name) + " must be 1 to 128 bytes");
+        }
+    }
+    // SECURITY: only a reader of the subject may learn that it does not exist.
+    if (const auto subject = call.parameter("subject");
+        subject && may_read(state, *subject, viewer) && !state.view->get(*subject)) {
+        return fail(Code::kNotFound, *subject + "; a subject is a state key, such as asset/CODE");
+    }
+    if (const auto form = call.parameter("form");
+        form && !contracts::find_row_version(*state.view, state.height.next(),
+                                             contracts::kFormTable, *form)) {
+        return fail(Code::kNotFound, "form " + *form + "; see `sanquan forms list`");
+    }
+    if (const auto signer = call.parameter("by");
+        signer && !state.view->get(keys::organisation(*signer))) {
+        return fail(Code::kNotFound, "organisation " + *signer + "; see `sanquan org list`");
+    }
+    const auto status = call.parameter("status");
+    return status ? check_status_word(*status) : Status();
+}
+
+Result<Answer> list_statements(const RouteContext& context, const Call& call,
+                               const MaybeViewer& viewer) {
+    SANQUAN_TRY(check_statement_filters(context.ledger.state(), call, viewer));
+    const auto fits = [&](const char* name, const std::string& value) {
+        return call.parameter(name).value_or(value) == value;
+    };
+    const auto show_one = [&](const StateSnapshot& state, const std::string& id,
+                              const Bytes& /*value*/) -> Result<std::optional<json::value>> {
+        const auto statement = contracts::find_statement(*state.view, id);
+        if (statement && fits("form", statement->terms().form()) &&
+            fits("by", statement->signer()) && fits("status", status_word(state, *statement)) &&
+            sees_statement(state, *statement, viewer)) {
+            return std::optional<json::value>(statement_json(state, *statement));
+        }
+        return std::optional<json::value>();
+    };
+    const auto subject = call.parameter("subject");
+    // SECURITY: the cursor of a walk over a whole kind of subject would name subjects.
+    if (subject && *subject != keys::network() && std::ranges::count(*subject, '/') != 1) {
+        return fail(Code::kBadRequest, "subject must be a state key, such as asset/CODE");
+    }
+    const std::string prefix = subject ? "statement-of/" + *subject + '/' : "statement/";
+    SANQUAN_TRY_ASSIGN(auto page,
+                       read_page(context.ledger, call, prefix, is_statement_id, show_one));
+    return page_answer("statements", std::move(page));
+}
+
+Result<Answer> show_one_statement(const RouteContext& context, const Call& call,
+                                  const MaybeViewer& viewer) {
+    const StateSnapshot state = context.ledger.state();
+    const std::string& id = call.value("id");
+    const auto statement =
+        is_statement_id(id) ? contracts::find_statement(*state.view, id) : std::nullopt;
+    if (!statement) {
+        return fail(Code::kNotFound, "statement " + id + "; see `sanquan statements list`");
+    }
+    SANQUAN_TRY(may_read(state, keys::statement(id), viewer));
+    return json_answer(stamp_of(state), statement_json(state, *statement));
+}
+
+}  // namespace
+
+void add_statement_routes(Router& router, const RouteContextPtr& context) {
+    const auto open = [&](auto read) {
+        return public_read(context, [context, read](const Call& call, const MaybeViewer& viewer) {
+            return read(*context, call, viewer);
+        });
+    };
+    router.add("GET", "/v1/statements", {"subject", "form", "by", "status", "cursor", "limit"},
+               open(list_statements));
+    router.add("GET", "/v1/statements/{id}", {}, open(show_one_statement));
+}
+
+}  // namespace sanquan::node

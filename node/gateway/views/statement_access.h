@@ -1,0 +1,16 @@
+// Who may read a statement: supervisors, and those whom its form admits.
+#pragma once
+
+#include "contracts/core/contract.h"
+#include "ledger/codec/state_policy.pb.h"
+#include "node/gateway/views/viewer.h"
+
+namespace sanquan::node {
+
+// For asking the rules about roles and rows. It lacks the chain's id and hash, so it cannot check an operation.
+contracts::Context next_block_context(const StateSnapshot& state);
+
+bool sees_statement(const StateSnapshot& state, const wire::StatementRecord& statement,
+                    const MaybeViewer& viewer);
+
+}  // namespace sanquan::node
