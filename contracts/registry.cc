@@ -6,6 +6,7 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
+#include "contracts/governance/equivocation.h"
 #include "contracts/market/dispute_steps.h"
 #include "contracts/parties/identity.h"
 #include "contracts/quotas/open_items.h"
@@ -43,6 +44,7 @@ Verdict apply_common_rules(const wire::Operation& operation, const Outcome& outc
     SANQUAN_TRY_PASS(check_identities(operation, context, overlay));
     SANQUAN_TRY_PASS(check_channels(operation, context, overlay));
     SANQUAN_TRY_PASS(take_dispute_step(operation, outcome, context, overlay));
+    SANQUAN_TRY_PASS(check_equivocation(operation, context, overlay));
     SANQUAN_TRY_PASS(check_not_on_hold(operation, context, overlay));
     if (!operation.has_process_asset()) {
         SANQUAN_TRY_PASS(check_requirements(operation, outcome.subject, context, overlay));

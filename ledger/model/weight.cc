@@ -93,7 +93,8 @@ std::size_t reads_of(const wire::Operation& operation) {
 }  // namespace
 
 std::size_t weight_of(const wire::Operation& operation) {
-    return reads_of(operation) + limits::kKeyWeight * keys_of(operation);
+    const std::size_t signatures = operation.make_statement().form() == "equivocation" ? 2 : 0;
+    return reads_of(operation) + limits::kKeyWeight * (keys_of(operation) + signatures);
 }
 
 std::size_t weight_of(const wire::TransactionBody& body) {
