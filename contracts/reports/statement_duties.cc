@@ -20,7 +20,7 @@
 namespace sanquan::reports {
 namespace {
 
-using Parties = std::set<std::string>;
+using Candidates = std::set<std::string>;
 
 class StatementDuties {
   public:
@@ -80,13 +80,13 @@ class StatementDuties {
                 titles_[record.terms().form()]};
     }
 
-    Parties candidates(const Statement& statement) {
+    Candidates candidates(const Statement& statement) {
         if (!agenda_.party_in_question().empty()) {
             return {agenda_.party_in_question()};
         }
         const wire::StatementRecord& record = statement.record;
         const Bytes& subject = record.terms().subject();
-        Parties all = offices_;
+        Candidates all = offices_;
         const auto take = [&](const auto& more) { all.insert(more.begin(), more.end()); };
         take(record.terms().addressees());
         take(operators_[record.asset()]);
@@ -160,8 +160,8 @@ class StatementDuties {
     std::map<std::string, Cell> titles_;                 // by form
     std::multimap<std::string, wire::RuleRow> answers_;  // by the form that they close
     std::string needed_;                                 // the words of all that requirements need
-    Parties offices_;
-    std::map<std::string, Parties> operators_;  // by asset or sector
+    Candidates offices_;
+    std::map<std::string, Candidates> operators_;  // by asset or sector
 };
 
 }  // namespace

@@ -34,7 +34,9 @@ std::uint64_t heartbeats(const Statement& summary, std::string_view field) {
 // The assets whose collectors all met the objective on the latest recent day that they reported.
 Result<std::set<std::string>> punctual_assets(const Source& source) {
     const std::string oldest =
-        format_rfc3339(TimeMs{shortfall(kSummaryAgeMs, source.context.time.value)}).substr(0, 10);
+        format_rfc3339(
+            static_cast<std::int64_t>(shortfall(kSummaryAgeMs, source.context.time.value) / 1'000))
+            .substr(0, 10);
     std::map<std::string, LatestDay> latest;
     SANQUAN_TRY(each_statement(source, {"collection-day"}, [&](const Statement& summary) {
         const std::string day(summary.value("day"));

@@ -235,8 +235,7 @@ void add_form(CLI::App& govern, Context& context) {
                     "表单定义；可在 `sanquan forms show 名称 --json` 的输出上修改"));
     add_row_flags(command, context, flags);
     command->footer(example_footer(
-        context,
-        "sanquan govern form site-visit --file form.json --sector S01 --as sector-authority"));
+        context, "sanquan govern form site-visit --file form.json --as leading-group-1"));
 }
 
 void add_policy(CLI::App& govern, Context& context) {
