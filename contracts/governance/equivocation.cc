@@ -85,7 +85,7 @@ Verdict check_equivocation(const wire::Operation& operation, const Context& cont
                verify(validator.vote_key, first->signed_bytes, first->signature) &&
                verify(validator.vote_key, second->signed_bytes, second->signature);
     };
-    return std::ranges::any_of(load_epoch(view, first->epoch).validators.validators, signed_both)
+    return std::ranges::any_of(epoch_of(view, first->epoch).validators.validators, signed_both)
                ? kPass
                : refuse(Code::kEquivocationUnproven, {fact("subject", terms.subject())},
                         {fact("signature_of", terms.subject())});
