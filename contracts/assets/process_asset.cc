@@ -125,6 +125,16 @@ Verdict may_process(const wire::ProcessAsset& operation, const Context& context,
                                                : kPass;
 }
 
+// Verdicts follow the content, so an operator could otherwise stop the asset by naming banned data as its output.
+Verdict check_output_not_banned(const wire::ProcessAsset& operation, const wire::AssetRecord& asset,
+                                const Context& context, const ReadView& view) {
+    const Bytes& output = operation.steps().rbegin()->output();
+    const Verdict verdict =
+        output == asset.content() ? kPass : digest_not_banned(view, context, output);
+    return verdict.passed() || require_owner_signatures(view, context, asset).passed() ? kPass
+                                                                                       : verdict;
+}
+
 bool desensitises(const wire::ProcessAsset& operation) {
     for (const wire::ProcessingStep& step : operation.steps()) {
         if (step.kind() == wire::STEP_DESENSITISING) {
@@ -171,6 +181,7 @@ Verdict ProcessAssetContract::check(const Preflighted<Operation>& stage, const R
     const wire::AssetRecord asset = load_asset(view, operation.asset());
     SANQUAN_TRY_PASS(check_stage(operation, asset));
     SANQUAN_TRY_PASS(check_chain(operation, asset));
+    SANQUAN_TRY_PASS(check_output_not_banned(operation, asset, context, view));
     for (const wire::ProcessingStep& step : operation.steps()) {
         SANQUAN_TRY_PASS(check_operator(step, asset, context, view));
     }
