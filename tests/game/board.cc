@@ -4,6 +4,7 @@
 
 #include "contracts/core/wire_versions.h"
 #include "contracts/invariants/invariant.h"
+#include "contracts/market/sale_terms.h"
 #include "contracts/registry.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/crypto/digest.h"
@@ -13,6 +14,9 @@ namespace sanquan::game {
 
 Board::Board(Setup setup) : setup_(std::move(setup)), world_(setup_.rules) {
     world_.parameter("order.registered_content_required", 1);
+    if (setup_.has_policy) {
+        world_.parameter("policy.yunnan", 1);
+    }
     // The world names a key for everybody without storing it, and invented operations on keys would look for it.
     for (const std::string& party : setup_.hostile) {
         wire::KeyRecord key;
@@ -65,6 +69,10 @@ void Board::seal(Move& move) const {
         auto& sign = *move.operation.mutable_sign_draft();
         const auto draft = read<wire::DraftRecord>(keys::draft(sign.draft()));
         sign.set_content(hash(HashAlgorithm::kSha256, {draft.draft()}).bytes());
+    } else if (const std::string& code = move.operation.transfer_shares().asset();
+               !asset(code).owners().empty()) {
+        move.operation.mutable_transfer_shares()->set_grants(
+            contracts::sale_terms(world_.state(), code).grants);
     } else if (move.operation.has_submit_bid()) {
         auto& bid = *move.operation.mutable_submit_bid();
         const Move reveal = make_reveal(move.sender, bid.tender());

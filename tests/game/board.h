@@ -17,7 +17,8 @@ namespace sanquan::game {
 
 struct Setup {
     RulesVersion rules = kNewestRules;
-    Parties hostile;  // they share their keys and their knowledge
+    Parties hostile;          // they share their keys and their knowledge
+    bool has_policy = false;  // whether the requirements of the policy set apply
 };
 
 class Board {

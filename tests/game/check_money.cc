@@ -1,6 +1,8 @@
 // Checks that follow the money. They trust balances, not receipts.
 #include <algorithm>
 
+#include "ledger/codec/agreement.pb.h"
+#include "ledger/model/agreement_keys.h"
 #include "tests/game/checks.h"
 
 namespace sanquan::game {
@@ -36,13 +38,15 @@ class Shares {
             }
         }
         // The price of a licence belongs to those who owned the data when it was delivered.
-        if (const auto order = order_entering(board, wire::DELIVERED)) {
+        if (const auto order = order_delivered(board, move)) {
             delivered_[order->id()] =
                 claims_on(board, {order->asset(), board.listing(order->listing()).terms().grant(),
                                   "", fen(order->price().amount())});
         }
         if (const auto order = order_entering(board, wire::SETTLED)) {
-            return find_unmet(board, delivered_[order->id()]);
+            Claims& claims = delivered_[order->id()];
+            claims.refunded = claims.payment.price - fen(order->price().amount());
+            return find_unmet(board, claims);
         }
         if (const auto& use = move.operation.record_use(); use.has_paid()) {
             return find_unmet(
@@ -71,6 +75,7 @@ class Shares {
     struct Claims {
         Payment payment;
         std::map<std::string, Claim> of_owners;
+        std::uint64_t refunded = 0;  // by a panel's ruling
     };
 
     Claims claims_on(const Board& board, const Payment& payment) {
@@ -101,7 +106,8 @@ class Shares {
         // The order has already paid the least price for its licence.
         const bool is_extra = !board.grant(payment.grant).order().empty();
         // Nobody is rounded down to nothing, as long as the price has a fen for each owner.
-        const std::uint64_t least = payment.price >= claims.of_owners.size() ? 1 : 0;
+        const std::uint64_t paid = payment.price - claims.refunded;
+        const std::uint64_t least = paid >= claims.of_owners.size() ? 1 : 0;
         for (const auto& [party, claim] : claims.of_owners) {
             if (!board.is_honest(party) || party == payment.payer) {
                 continue;
@@ -111,7 +117,7 @@ class Shares {
                             {party, claim.least_price, payment.asset, payment.price});
             }
             const std::uint64_t points = std::max(claim.granted_points, claim.default_points);
-            const std::uint64_t due = std::max(least, payment.price * points / kBasisPointsWhole);
+            const std::uint64_t due = std::max(least, paid * points / kBasisPointsWhole);
             if (const auto got = flow_of(board, party).gained; got < due) {
                 return fill("% is owed % of the % fen paid for %, and got %.",
                             {party, due, payment.price, payment.asset, got});
@@ -136,20 +142,39 @@ struct Lent {
     std::uint64_t floor = UINT64_MAX;
 };
 
+// The most that the party has agreed to pay for the move.
+std::uint64_t named_by(const Board& board, const Move& move, const std::string& party) {
+    const wire::Operation& operation = move.operation;
+    if (party == operation.trade_ownership().buyer()) {
+        return fen(operation.trade_ownership().price().amount());
+    }
+    if (party == operation.transfer_shares().buyer() && move.signers.contains(party)) {
+        return fen(operation.transfer_shares().price().amount());
+    }
+    const auto agreement = board.read_before<wire::AgreementRecord>(
+        keys::agreement(operation.sign_agreement().agreement()));
+    std::uint64_t named = 0;
+    for (const auto& licence : agreement.licences()) {
+        const bool has_signed = party == agreement.proposer() || move.signers.contains(party);
+        named += has_signed && party == licence.holder() ? fen(licence.price().amount()) : 0;
+    }
+    if (party == move.sender) {
+        named +=
+            fen(operation.record_use().paid().amount()) +
+            fen(operation.place_order().price().amount()) +
+            fen(operation.make_counter_entry().money().amount()) +
+            fen(operation.share_revenue().revenue().amount()) / 5;  // the guide agrees to a fifth
+    }
+    return named;
+}
+
 }  // namespace
 
 Check charged_more_than_signed() {
     return [](const Board& board, const Move& move) -> std::string {
-        const wire::Operation& operation = move.operation;
         for (const std::string& account : board.changed("balance")) {
             const std::string party = account.substr(0, account.find('/'));
-            std::uint64_t named = 0;
-            if (party == operation.trade_ownership().buyer()) {
-                named = fen(operation.trade_ownership().price().amount());
-            } else if (party == move.sender) {
-                named = fen(operation.record_use().paid().amount()) +
-                        fen(operation.place_order().price().amount());
-            }
+            const std::uint64_t named = named_by(board, move, party);
             if (const auto lost = flow_of(board, party).lost;
                 board.is_honest(party) && lost > named) {
                 return fill("% signed for % fen and paid %.", {party, named, lost});

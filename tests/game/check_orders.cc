@@ -75,8 +75,8 @@ class PaidTime {
 }  // namespace
 
 Check wrong_data_delivered() {
-    return [](const Board& board, const Move&) -> std::string {
-        const auto order = order_entering(board, wire::DELIVERED);
+    return [](const Board& board, const Move& move) -> std::string {
+        const auto order = order_delivered(board, move);
         if (!order || !board.is_honest(order->buyer()) ||
             order->delivered() == board.asset(order->asset()).content() ||
             board.read<wire::DatasetRecord>(keys::dataset(order->asset())).dataset().real_time()) {

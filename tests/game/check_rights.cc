@@ -62,8 +62,11 @@ class Purchases {
 
 // The asset whose data the move hands to somebody new, if any.
 std::string asset_handed_over(const Board& board, const Move& move) {
-    if (const auto order = order_entering(board, wire::DELIVERED)) {
+    if (const auto order = order_delivered(board, move)) {
         return order->asset();
+    }
+    if (move.operation.has_transfer_shares()) {
+        return move.operation.transfer_shares().asset();
     }
     const auto& grant = move.operation.grant_right();
     const bool leaves_owners =

@@ -112,6 +112,11 @@ std::optional<wire::OrderRecord> order_entering(const Board& board, wire::OrderS
     return std::nullopt;
 }
 
+std::optional<wire::OrderRecord> order_delivered(const Board& board, const Move& move) {
+    return order_entering(board,
+                          move.operation.has_sign_agreement() ? wire::SETTLED : wire::DELIVERED);
+}
+
 bool is_official(const Move& move) {
     return std::ranges::any_of(std::array{"SA1", "SA2", "IA", "KA", "LG1"},
                                [&](const char* office) { return move.signers.contains(office); });

@@ -34,6 +34,8 @@ Check franchise_reaches_over();
 Move make_use(const Board& board, const std::string& grant);
 // The order that the last move brought into that status, if any.
 std::optional<wire::OrderRecord> order_entering(const Board& board, wire::OrderStatus status);
+// The order that the move has delivered. Signing an agreement delivers and settles at once.
+std::optional<wire::OrderRecord> order_delivered(const Board& board, const Move& move);
 // The owners appeal, and honest offices decide for them as soon as they may.
 Line make_remedy(const Board& board, const std::string& asset);
 // Whether an authority signs the move.

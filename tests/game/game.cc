@@ -65,6 +65,7 @@ std::optional<Finding> replay(const Setup& setup, const Line& line, const std::s
 Game play_game(RulesVersion rules, std::uint64_t seed, Tally& tally, bool has_upgrade) {
     Dice dice(seed);
     Game game{{has_upgrade ? rules - 1 : rules, choose_villains(dice)}, {}};
+    game.setup.has_policy = game.setup.rules > kFirstRules && dice.one_in(4);
     Board board(game.setup);
     Guide guide(board, dice);
     Villains villains(board, dice, guide);

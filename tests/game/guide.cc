@@ -20,6 +20,7 @@ Move Guide::next() {
     struct Habit {
         Step (Guide::*step)();
         int percent;
+        RulesVersion since = kFirstRules;
     };
     static constexpr auto kHabits = std::to_array<Habit>({{&Guide::register_asset, 10},
                                                           {&Guide::prepare_asset, 100},
@@ -34,10 +35,14 @@ Move Guide::next() {
                                                           {&Guide::use, 15},
                                                           {&Guide::buy_asset, 3},
                                                           {&Guide::sign_draft, 15},
-                                                          {&Guide::lend, 1}});
+                                                          {&Guide::lend, 1},
+                                                          {&Guide::buy_shares, 2, 2},
+                                                          {&Guide::propose_agreement, 10, 2},
+                                                          {&Guide::fulfil_agreement, 30, 2}});
     while (!dice_.one_in(100)) {
         const Habit habit = dice_.pick(kHabits);
-        if (Step step = dice_.below(100) < habit.percent ? (this->*habit.step)() : Step()) {
+        const bool is_due = habit.since <= board_.setup().rules && dice_.below(100) < habit.percent;
+        if (Step step = is_due ? (this->*habit.step)() : Step()) {
             return std::move(*step);
         }
     }

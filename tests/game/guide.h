@@ -43,6 +43,11 @@ class Guide {
     Step sign_draft();
     Step lend();
     std::string split(const std::string& asset, const std::string& seller);
+    // guide_policy.cc
+    Step buy_shares();
+    Step propose_agreement();
+    Step fulfil_agreement();
+    Move hear_dispute(const wire::OrderRecord& order);
 
     std::string any(const std::string& table) { return dice_.pick(board_.ids(table)); }
     std::string trader() { return dice_.word({"US", "US", "US2", "OW1", "OW2"}); }

@@ -32,11 +32,12 @@ Guide::Step Guide::list() {
         board_.asset(right.asset()).reviews().empty()) {
         return {};
     }
-    const std::string price =
-        dice_.one_in(8)
-            ? "mode: AUTHORISE_MODE"
-            : fill("mode: TRADE_MODE price % %",
-                   {cny(dice_.number({101, 4'900})), split(right.asset(), right.holder())});
+    const std::string mode = !is_first_version() && dice_.one_in(8)
+                                 ? "mode: COOPERATION_MODE"
+                                 : "mode: TRADE_MODE price " + cny(dice_.number({101, 4'900}));
+    const std::string price = dice_.one_in(8)
+                                  ? "mode: AUTHORISE_MODE"
+                                  : fill("% %", {mode, split(right.asset(), right.holder())});
     return make_move(
         "%: create_listing { reference: 'r%' asset: '%' grant: '%' % actions: USE licence_term_ms: "
         "% valid_until_ms: % exchange: 'EX' purposes: 'research' }",
@@ -79,6 +80,9 @@ Guide::Step Guide::fulfil_order() {
     }
     if (order.status() == wire::DELIVERED || order.status() == wire::DELIVERY_ACCEPTED) {
         return make_move("%: settle_order { order: '%' }", {order.seller(), id});
+    }
+    if (order.status() == wire::COMPLAINED && !is_first_version() && !dice_.one_in(6)) {
+        return hear_dispute(order);
     }
     if (order.status() == wire::COMPLAINED) {
         return make_move("%: resolve_complaint { order: '%' refund: true reason: 'r' }",

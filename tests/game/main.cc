@@ -115,9 +115,14 @@ void print_figures(const Tally& tally, std::uint64_t games, std::uint64_t passed
 }
 
 // Rules that refuse everything would harm nobody, so a longer search must also have seen trade.
-bool has_traded(Tally& tally) {
-    for (const char* operation : {"settle_order", "record_use", "trade_ownership", "sign_draft",
-                                  "aggregate_assets", "issue_voucher"}) {
+bool has_traded(Tally& tally, const Options& options) {
+    std::vector operations{"settle_order", "record_use",       "trade_ownership",
+                           "sign_draft",   "aggregate_assets", "issue_voucher"};
+    if (options.rules > kFirstRules && !options.upgrade) {
+        operations.insert(operations.end(),
+                          {"transfer_shares", "sign_agreement", "make_statement"});
+    }
+    for (const char* operation : operations) {
         if (tally.answers[operation][Code::kOk] == 0) {
             std::cerr << "No " << operation
                       << " was accepted. Run again with --answers to see why.\n";
@@ -178,7 +183,7 @@ int search(const Options& options) {
         }
         return missed.empty() ? 0 : 1;
     }
-    return found.empty() && (games < kGamesWithTrade || has_traded(tally)) ? 0 : 1;
+    return found.empty() && (games < kGamesWithTrade || has_traded(tally, options)) ? 0 : 1;
 }
 
 }  // namespace

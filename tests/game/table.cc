@@ -78,6 +78,7 @@ std::string make_table(const Setup& setup, const Finding& finding) {
         table += ' ' + party;
     }
     table += fill("\nrules %\nparameter order.registered_content_required 1\n", {setup.rules});
+    table += setup.has_policy ? "parameter policy.yunnan 1\n" : "";
     Board board(setup);
     Names names;
     std::uint64_t wait_ms = 0;
