@@ -3,12 +3,14 @@
 #include <algorithm>
 #include <array>
 
+#include "contracts/agreements/agreement_rules.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/governance/equivocation.h"
 #include "contracts/market/dispute_steps.h"
 #include "contracts/parties/identity.h"
+#include "contracts/policy/requirements.h"
 #include "contracts/quotas/open_items.h"
 #include "contracts/rights/channels.h"
 #include "contracts/rights/stops.h"
@@ -27,9 +29,7 @@ constexpr auto kContracts = std::to_array<Registration>({
      [](const wire::Operation& operation, const Context& context, Overlay& overlay) { \
          return Gate::run<Message##Contract>(operation.field(), context, overlay);    \
      }},
-#include "contracts/agreements/agreement_rules.h"
 #include "contracts/operations.def"
-#include "contracts/policy/requirements.h"
 #undef SANQUAN_OPERATION
 });
 
