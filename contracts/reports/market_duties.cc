@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "contracts/agreements/agreement_rules.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/rows.h"
 #include "contracts/market/dispute_steps.h"
@@ -11,6 +12,7 @@
 #include "contracts/policy/stand_ins.h"
 #include "contracts/reports/agenda.h"
 #include "contracts/reports/census.h"
+#include "ledger/model/agreement_keys.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::reports {
@@ -144,11 +146,42 @@ void add_order(Agenda& agenda, const std::string& id, const wire::OrderRecord& o
     }
 }
 
+void add_agreement(Agenda& agenda, const std::string& id, const wire::AgreementRecord& agreement) {
+    const auto add = [&](Duty duty, const std::string& party, const std::string& detail = {}) {
+        agenda.add(duty, party,
+                   {keys::agreement(id),
+                    id,
+                    agreement.licences(0).asset(),
+                    agreement.ends_ms(),
+                    detail,
+                    {}});
+    };
+    const auto status = contracts::agreement_status(agreement, TimeMs{agenda.now_ms});
+    if (status == wire::AGREEMENT_PROPOSED) {
+        add(Duty::kAgree, agreement.counterparty());
+    }
+    if (status != wire::AGREEMENT_IN_FORCE && status != wire::AGREEMENT_SUSPENDED) {
+        return;
+    }
+    const auto& authority = agenda.governance.informatisation_authority();
+    for (const wire::BreachClaim& claim : agreement.breaches()) {
+        add(Duty::kAccused, claim.accused());
+        if (!contracts::is_party_to(agreement, authority)) {
+            add(Duty::kBreach, authority, claim.accused());
+        }
+    }
+    if (!agreement.notice_by().empty() || agenda.ends_soon(agreement.ends_ms())) {
+        add(Duty::kAgreementEnds, agreement.proposer());
+        add(Duty::kAgreementEnds, agreement.counterparty());
+    }
+}
+
 }  // namespace
 
 Status add_market_duties(Agenda& agenda) {
     SANQUAN_TRY(add_each(agenda, "listing/", add_listing));
     SANQUAN_TRY(add_each(agenda, "negotiation/", add_negotiation));
+    SANQUAN_TRY(add_each(agenda, "agreement/", add_agreement));
     return add_each(agenda, "order/", add_order);
 }
 
