@@ -226,6 +226,9 @@ def market(cli):
     cli.run("trade", "complain")
     cli.run("trade", "resolve-complaint")
     cli.run("right", "revoke")
+    cli.run("asset", "channel")
+    cli.run("asset", "channel", CHANNEL_OPEN="CHANNEL_TRADE")
+    cli.run("trade", "shares")
     cli.run("trade", "ownership")
     cli.run("org", "revoke-role")
     return settlement
