@@ -22,9 +22,12 @@ function rows(path: string, pattern: RegExp): string[][] {
 
 function tables(): Record<string, unknown[]> {
   const currencies = read('network-config/codes/currencies.csv').matchAll(/^([A-Z]{3}),\d+,(\d)/gm);
+  const bilingual = ([name, en, zh]: string[]) => [name, { en, zh }];
   return {
     words: [...rows('ledger/model/fact_names.cc', /\{@,@\}/), ...rows('client/cli/shell/words.def', /WORD\(@,@\)/)],
-    codes: rows('ledger/base/codes/', /CODE\(\w+, \d+,@, \w+,@,@\)/).map(([name, en, zh]) => [name, { en, zh }]),
+    codes: rows('ledger/base/codes/', /CODE\(\w+, \d+,@, \w+,@,@\)/).map(bilingual),
+    actors: rows('ledger/model/actors.def', /\nSANQUAN_ACTOR\(@,@,@\)/).map(bilingual),
+    subjects: rows('ledger/model/actors.def', /\nSANQUAN_SUBJECT\(@,@,@\)/).map(bilingual),
     exponents: [TEST_CURRENCY, ...Array.from(currencies, ([, code, exponent]) => [code, Number(exponent)])],
   };
 }

@@ -20,6 +20,7 @@ const menu = computed<Record<string, string>>(() => ({
   asset: t('数据资产', 'Assets'),
   desk: t('我的工作台', 'My desk'),
   register: t('登记数据', 'Register data'),
+  policy: t('政策', 'Policy'),
   verify: t('验证凭证', 'Verify'),
   network: t('网络', 'Network'),
 }));

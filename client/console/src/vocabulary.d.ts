@@ -2,5 +2,7 @@
 declare module 'virtual:vocabulary' {
   export const words: Map<string, string>;
   export const codes: Map<string, { en: string; zh: string }>;
+  export const actors: typeof codes;
+  export const subjects: typeof codes;
   export const exponents: Map<string, number>;
 }

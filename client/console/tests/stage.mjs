@@ -38,9 +38,9 @@ function launch() {
 class Stage {
   faults = [];
 
-  async start({ validators = 1, forward = false }) {
+  async start({ validators = 1, forward = false, flags = [] }) {
     this.profile = env.SANQUAN_PROFILE;
-    if (!this.profile) this.ledger = converse('python3', [beside('stage.py'), validators, files], (child) => child.stdin.end());
+    if (!this.profile) this.ledger = converse('python3', [beside('stage.py'), validators, files, ...flags], (child) => child.stdin.end());
     this.browser = await launch();
     Object.assign(this, (await this.ledger?.ask())?.value);
     if (forward || !this.ledger) {

@@ -28,7 +28,7 @@ class Stage(Play):
 
 
 def main():
-    with Network(os.environ["SANQUAN_BIN"], validators=int(sys.argv[1]), kind="demo") as network:
+    with Network(os.environ["SANQUAN_BIN"], validators=int(sys.argv[1]), kind="demo", flags=sys.argv[3:]) as network:
         first = network.validators[0]
         first.edit("[client]\n", f"[client]\nconsole_dir = {json.dumps(sys.argv[2])}\n")
         network.start()

@@ -19,7 +19,7 @@ export const visible = (written: string) => written.replace(/\p{Bidi_Control}/gu
 /** A name or title in the reader's language, or in the only one that it has. */
 export const text = (both?: Text | null) => visible(t(both?.zh ?? '', both?.en ?? '') || both?.zh || both?.en || '');
 
-const ENUM_PREFIX = /^(ASSET|LISTING|DRAFT|STEP|PROPOSAL|TENDER|OBJECTION)_/;
+const ENUM_PREFIX = /^(ASSET|LISTING|DRAFT|STEP|PROPOSAL|TENDER|OBJECTION|AGREEMENT)_/;
 const ENGLISH = new Map(Object.entries({
   eq: 'equals', neq: 'is not', gt: 'more than', gteq: 'at least', lt: 'less than', lteq: 'at most',
   basis_points: 'Share', owners_basis_points: "Owners' share", acceptance_ms_max: 'Longest time to accept',

@@ -1,11 +1,15 @@
 <!-- Any record in words. It hides no field that has a value, because people sign what it shows. -->
 <script setup lang="ts">
-import { computed } from 'vue';
+import { computed, inject } from 'vue';
+import { PROVEN_NAMES } from '../fields';
 import { word } from '../language';
 import FieldValue from './FieldValue.vue';
+import StatementValues from './StatementValues.vue';
 
 const props = defineProps<{ fields?: object; currency?: string }>();
 const rows = computed(() => Object.entries(props.fields ?? {}).filter(([, value]) => (value ?? '').length !== 0));
+const proven = inject(PROVEN_NAMES, undefined);
+const form = computed(() => !proven && rows.value.find(([name]) => name === 'form')?.[1]);
 const unit = computed(() => {
   const own: { price?: { currency?: string }; currency?: string; unit?: string } = props.fields ?? {};
   return 'left_operand' in own ? own.unit : (own.price?.currency ?? own.currency ?? props.currency);
@@ -16,7 +20,8 @@ const unit = computed(() => {
   <dl class="field-list">
     <div v-for="[name, value] in rows" :key="name">
       <dt>{{ word(name) }}</dt>
-      <dd><FieldValue :name="name" :value="value" :currency="unit" /></dd>
+      <dd v-if="name === 'values' && typeof form === 'string' && Array.isArray(value)"><StatementValues :form="form" :values="value" /></dd>
+      <dd v-else><FieldValue :name="name" :value="value" :currency="unit" /></dd>
     </div>
   </dl>
 </template>

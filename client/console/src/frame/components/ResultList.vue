@@ -1,17 +1,28 @@
 <!-- What the rules said of each operation, or with `refusals` of the refused ones alone. -->
 <script setup lang="ts">
-import { computed } from 'vue';
-import { factFields } from '../fields';
+import { computed, inject } from 'vue';
+import { factFields, PROVEN_NAMES } from '../fields';
 import { explain, t, word } from '../language';
-import type { Receipt } from '../signing/transact';
+import { actorsText } from '../rules';
+import type { Fact, Receipt } from '../signing/transact';
 import FieldList from './FieldList.vue';
+import FormLinks from './FormLinks.vue';
 import NoticeBar from './NoticeBar.vue';
 
 const { receipt, refusals } = defineProps<{ receipt: Receipt; refusals?: boolean }>();
+const proven = inject(PROVEN_NAMES, undefined);
 const results = computed(() => {
   const all = receipt.results?.length ? receipt.results : [{ code: receipt.code }];
   return all.filter((result) => result && !(refusals && result.code === 'OK'));
 });
+
+/** Online, links replace the command, and a form's signers are put into words. */
+function remedy(wouldPass: Fact[] = []) {
+  const hasForm = wouldPass.some(({ name }) => name === 'form');
+  const inWords = (fact: Fact) => (hasForm && fact.name === 'signers' ? { ...fact, value: actorsText(fact.value?.split(/[, ]+/)) } : fact);
+  const shown = proven ? wouldPass : wouldPass.filter(({ name }) => !(hasForm && name === 'command')).map(inWords);
+  return shown.length ? factFields(shown) : undefined;
+}
 
 function outcome(code: string): string {
   if (code !== 'OK') return `${t('被拒绝。', 'Refused. ')}${explain(code)} (${code})`;
@@ -22,6 +33,7 @@ function outcome(code: string): string {
 <template>
   <NoticeBar v-for="(result, index) in results" :key="index" :kind="result.code === 'OK' && receipt.code === 'OK' ? 'info' : 'bad'"
              :title="[word(result.rule?.split('.').pop()), outcome(result.code)].filter(Boolean).join(' · ')">
-    <FieldList :fields="{ subject: result.subject, ...factFields(result.facts), would_pass: result.would_pass?.length ? factFields(result.would_pass) : undefined }" />
+    <FieldList :fields="{ subject: result.subject, ...factFields(result.facts), would_pass: remedy(result.would_pass) }" />
+    <FormLinks v-if="!proven && result.would_pass" :would-pass="result.would_pass" />
   </NoticeBar>
 </template>

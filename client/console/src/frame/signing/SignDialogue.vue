@@ -1,8 +1,8 @@
 <!-- Shows what a signature would cover, decoded from the bytes, and then signs and sends it. -->
 <script setup lang="ts">
 import { ElDialog, ElMessage } from 'element-plus';
-import { computed, ref } from 'vue';
-import { FieldList, FileDrop, NoticeBar, OperationList, partyName, t, useAttempt } from '..';
+import { computed, ref, watch } from 'vue';
+import { FieldList, FileDrop, NoticeBar, OperationList, partyName, route, t, useAttempt } from '..';
 import ResultList from '../components/ResultList.vue';
 import { Signing } from './signing';
 import type { SigningRequest } from './transact';
@@ -28,6 +28,8 @@ async function send() {
   request.finish(receipt);
 }
 
+// A refusal links to the form that would lift it, and must not cover that page.
+watch(route, () => refusal.value && request.finish());
 attempt(() => signing.build());
 </script>
 

@@ -3,6 +3,7 @@
 import { ElButton } from 'element-plus';
 import { computed, watch } from 'vue';
 import { FieldList, LoadState, askSignIn, date, get, link, me, revision, sectorName, t, text, useLoad, word } from '../../frame';
+import StatementList from '../policy/StatementList.vue';
 import FreezeButton from './FreezeButton.vue';
 import OwnerList from './OwnerList.vue';
 import ProvenancePicture from './ProvenancePicture.vue';
@@ -43,6 +44,7 @@ watch(() => shown.value?.effective_status, (_, before) => before && revision.val
           <div><dt>{{ t('行业', 'Sector') }}</dt><dd>{{ sectorName(shown.sector) }}</dd></div>
           <div><dt>{{ t('分级', 'Level') }}</dt><dd>{{ word(shown.asset.level) }}</dd></div>
           <div><dt>{{ t('阶段', 'Stage') }}</dt><dd>{{ word(shown.asset.stage) }}</dd></div>
+          <div v-if="shown.channel"><dt>{{ t('流通渠道', 'Channel') }}</dt><dd>{{ word(shown.channel) }}</dd></div>
           <div v-if="Number(shown.asset.certificate_until_ms)">
             <dt>{{ t('证书有效期至', 'Certified until') }}</dt><dd>{{ date(shown.asset.certificate_until_ms) }}</dd>
           </div>
@@ -66,6 +68,7 @@ watch(() => shown.value?.effective_status, (_, before) => before && revision.val
         <h2>{{ t('谁有权使用', 'Who may use it') }}</h2>
         <ElButton @click="askSignIn()">{{ t('登录查看授权', 'Sign in to see grants') }}</ElButton>
       </section>
+      <StatementList :subject="`asset/${code}`" />
       <TimeLine :path="`${path}/history`" :trades="provenance.data?.nodes[0]?.trades ?? []" />
     </div>
   </LoadState>

@@ -20,6 +20,7 @@ export interface Asset {
   asset: AssetRecord;
   effective_status: string;
   blocked_by?: string;
+  channel?: string;
   freeze?: { by: string; reason: string; ratified: boolean; until_ms: string };
   dataset: { dataset?: { title?: Text } };
 }

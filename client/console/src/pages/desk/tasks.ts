@@ -1,5 +1,7 @@
 // Turns a row of /v1/waiting into a sentence and buttons.
 import { link, t } from '../../frame';
+import { attest } from '../policy/statement';
+import { answerAgreement, decideBreach } from './actions/agreements';
 import * as decisions from './actions/decisions';
 import { approve } from './actions/offers';
 import { accept, cancel, complain, decideComplaint, deliver, settle } from './actions/orders';
@@ -21,6 +23,8 @@ export interface Task {
 export function taskActions({ kind, subject, command }: Task): Action[] {
   // Only the command carries a task's details, such as the kind of review.
   const flag = (name: string) => new RegExp(`--${name} (\\S+)`).exec(command)?.[1] ?? '';
+  const form = /^sanquan attest ([a-z0-9-]+)/.exec(command)?.[1];
+  if (form) return [attest(form, { of: flag('of'), answers: flag('answers') })];
   const actions: Record<string, () => Action[]> = {
     sign: () => decisions.answerDraft(subject),
     vote: () => decisions.vote(subject),
@@ -33,6 +37,8 @@ export function taskActions({ kind, subject, command }: Task): Action[] {
     deliver: () => [deliver(subject), cancel(subject)],
     accept: () => [accept(subject), complain(subject)],
     complaint: () => decideComplaint(subject),
+    agree: () => answerAgreement(subject),
+    breach: () => decideBreach(subject, flag('accused')),
     settle: () => [settle(subject)],
     refund: () => [cancel(subject)],
     objection: () => decisions.decideObjection(subject, flag('objector').replace(/^OBJECTOR$/, '')),
@@ -51,7 +57,8 @@ export const taskSentence = (task: Task) => (task.sentence_zh ?? task.sentence).
 export function taskLink({ kind, subject, command }: Task): string | undefined {
   if (kind === 'negotiate' || kind === 'listing-ends') return link('desk', 'offers');
   if (kind === 'grant-ends') return link('desk', 'licences');
-  const table = / --(order|listing|tender) /.exec(command)?.[1];
+  if (subject.startsWith('ST-')) return link('record', `statement/${subject}`);
+  const table = / --(?:of )?(order|listing|tender)[ /]/.exec(command)?.[1] ?? /^sanquan (agreement) /.exec(command)?.[1];
   const key = table ? `${table}/${subject}` : /record show (\S+)/.exec(command)?.[1];
   return key && link('record', key);
 }

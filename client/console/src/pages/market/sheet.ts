@@ -36,6 +36,7 @@ export function rowsOf<Row>(sheet: Sheet | undefined, table: string): Row[] {
 export function kindName(kind: string): string {
   const names: Record<string, string> = {
     sale: t('所有权转让', 'Sale of ownership'),
+    shares: t('份额转让', 'Transfer of shares'),
     settlement: t('订单结算', 'Settled order'),
     'paid-use': t('付费使用', 'Paid use'),
   };

@@ -1,8 +1,10 @@
 <!-- Any record of the state, a transaction or a block, with its voucher. -->
 <script setup lang="ts">
+import { subjects } from 'virtual:vocabulary';
 import { downloadProof, FieldList, get, link, LoadState, NoticeBar, OperationList, partyName, route, sectorName, t, useAttempt, useLoad, word } from '../../frame';
 import ResultList from '../../frame/components/ResultList.vue';
 import type { Receipt } from '../../frame/signing/transact';
+import StatementList from '../policy/StatementList.vue';
 
 const key = route.id;
 const [table, ...rest] = key.split('/');
@@ -54,5 +56,6 @@ function prove() {
       <OperationList v-if="record.data.operations" :operations="record.data.operations" />
       <ResultList v-if="record.data.receipt" :receipt="record.data.receipt" />
     </section>
+    <StatementList v-if="subjects.has(table)" :subject="key" />
   </LoadState>
 </template>

@@ -4,6 +4,7 @@ import { parseMoney, t } from '../../frame';
 import { action, basisPoints, choicesOf, daysField, daysMs, inDays, makeReference, priceField, primary, reasonField } from '../desk/forms/form';
 import type { Action, Field, Share } from '../desk/forms/form';
 import { loadRecords, myId, type Asset, type Grant } from '../desk/records';
+import { loadChoices } from '../policy/fields';
 
 /** The order in which the rules want a split. */
 const PARTS = ['TAX', 'EXCHANGE_FEE', 'SERVICE_FEE', 'OPERATOR', 'OWNER'] as const;
@@ -23,13 +24,14 @@ export function prepare(asset: Asset, grant: Grant): Action[] {
     fields: [reasonField()],
     operations: ({ reason }) => [...earlierStages(asset, grant, reason), { declare_stage_not_needed: { asset: asset.code, stage: 'PROCESSED', reason } }],
   }));
-  const process = action(t('登记处理加工', 'Record processing'), () => ({
+  const process = action(t('登记处理加工', 'Record processing'), async () => ({
     note: t('脱敏、解密和标注须由具备资质的第三方机构完成。', 'Desensitising, decryption and annotation need an accredited provider.'),
     fields: [
       { name: 'kind', label: t('处理方式', 'What was done'), choices: choicesOf(...kinds) },
       { name: 'operator', kind: 'party', label: t('处理方', 'Done by'), initial: isPersonal ? '' : myId() },
       { name: 'tool', label: t('工具', 'Tool') },
       { name: 'tool_version', label: t('工具版本', 'Version') },
+      { name: 'standard', label: t('所依标准', 'Standard followed'), choices: await loadChoices('standard'), optional: true },
       { name: 'output', kind: 'file', label: t('处理后的文件', 'The processed file') },
     ],
     signers: ({ operator }) => [operator],

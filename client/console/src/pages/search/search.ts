@@ -19,8 +19,8 @@ interface Page {
 }
 
 const TABLES: Record<string, string> = {
-  A: 'application', D: 'draft', F: 'franchise', G: 'grant', GP: 'proposal', L: 'listing',
-  M: 'mandate', N: 'negotiation', O: 'order', T: 'tender', V: 'voucher',
+  A: 'application', AG: 'agreement', D: 'draft', F: 'franchise', G: 'grant', GP: 'proposal', L: 'listing',
+  M: 'mandate', N: 'negotiation', O: 'order', ST: 'statement', T: 'tender', V: 'voucher',
 };
 const PAGES_PER_STEP = 20;
 const HITS_PER_STEP = 50;

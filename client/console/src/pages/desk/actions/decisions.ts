@@ -1,7 +1,7 @@
 // The decisions of authorities, of the leading group, and of those who are asked to sign a draft.
 import { digest, encode, toHex, type wire } from '@sanquan/client';
 import { get, parseMoney, partyName, t, word } from '../../../frame';
-import { action, choicesOf, daysField, evidenceField, inDays, just, priceField, primary, reasonField, withReason, type Field } from '../forms/form';
+import { action, choicesOf, daysField, evidenceField, inDays, just, priceField, primary, reasonField, withReason, type Field, type Form } from '../forms/form';
 import { loadRecord } from '../records';
 
 export const levelField = (initial: string): Field => ({ name: 'level', label: t('数据级别', 'Level'), initial, choices: choicesOf('GENERAL', 'IMPORTANT', 'CORE') });
@@ -14,19 +14,20 @@ export const grade = (asset: string, claimed: string) =>
     operations: ({ level, evidence, reason }) => [{ review_grading: { asset, level, evidence, reason } as wire.ReviewGrading }],
   }));
 
-export const review = (asset: string, kind: string, sector = '') =>
-  primary(t('出具审查结论', 'Record the review'), () => ({
-    note: word(kind),
-    fields: [
-      { name: 'result', label: t('结论', 'Result'), choices: [{ value: 'passed', label: t('通过', 'Passed') }, { value: 'failed', label: t('不通过', 'Failed') }] },
-      daysField('days', t('有效期', 'Valid for'), 365),
-      evidenceField(),
-      { ...reasonField(), optional: true, hint: t('不通过时必填。', 'Required when the data fails.') },
-    ],
-    operations: ({ result, days, evidence, reason }) => [
-      { record_review: { asset, kind, sector, passed: result === 'passed', evidence, reason, valid_until_ms: inDays(days) } as wire.RecordReview },
-    ],
-  }));
+export const reviewForm = (asset: string, kind: string, sector = ''): Form => ({
+  note: word(kind),
+  fields: [
+    { name: 'result', label: t('结论', 'Result'), choices: [{ value: 'passed', label: t('通过', 'Passed') }, { value: 'failed', label: t('不通过', 'Failed') }] },
+    daysField('days', t('有效期', 'Valid for'), 365),
+    evidenceField(),
+    { ...reasonField(), optional: true, hint: t('不通过时必填。', 'Required when the data fails.') },
+  ],
+  operations: ({ result, days, evidence, reason }) => [
+    { record_review: { asset, kind, sector, passed: result === 'passed', evidence, reason, valid_until_ms: inDays(days) } as wire.RecordReview },
+  ],
+});
+
+export const review = (asset: string, kind: string, sector = '') => primary(t('出具审查结论', 'Record the review'), () => reviewForm(asset, kind, sector));
 
 /** `known` is empty when the reader may not see who objected. */
 export function decideObjection(asset: string, known: string) {

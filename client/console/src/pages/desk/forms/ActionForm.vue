@@ -15,11 +15,20 @@ const id = useId();
 const root = ref<HTMLFormElement>();
 const answers = reactive<Answers>(Object.fromEntries((form.fields ?? []).map((field) => [field.name, field.initial ?? ''])));
 const shares = ref((form.shares?.initial ?? []).map((share) => ({ ...share })));
+const added = reactive<{ to: string; name: string }[]>([]);
+const fields = computed(() =>
+  (form.fields ?? []).flatMap((field) => [field, ...added.filter(({ to }) => to === field.name).map(({ name }) => ({ ...field, name, optional: true, many: false }))]));
 const wasTried = ref(false);
 const others = computed(() => [...new Set(form.signers?.(answers, shares.value))].filter((party) => party && party !== myId()).map(partyName));
 
+function addAnother({ name: to }: Field) {
+  const name = `${to}#${added.length}`;
+  answers[name] = '';
+  added.push({ to, name });
+}
+
 function mistakeIn(field: Field) {
-  const answer = answers[field.name].trim();
+  const answer = answers[field.name]?.trim();
   if (answer) return (wasTried.value || field.kind === 'file') && field.check?.(answer);
   return wasTried.value && !field.optional && t('此项必填。', 'This is required.');
 }
@@ -41,7 +50,7 @@ const attributes = (field: Field) => ({
 
 async function submit() {
   wasTried.value = true;
-  if (sharesMistake.value || form.fields?.some(mistakeIn)) {
+  if (sharesMistake.value || fields.value.some(mistakeIn)) {
     await nextTick();
     root.value?.querySelector('.desk-mistake')?.parentElement?.querySelector<HTMLElement>('input, select')?.focus();
     return;
@@ -56,19 +65,21 @@ async function submit() {
     <p v-if="form.note" class="wide">{{ form.note }}</p>
     <div v-if="form.record" class="wide"><FieldList :fields="form.record" /></div>
     <div v-if="form.drafted" class="wide"><OperationList :operations="form.drafted" /></div>
-    <div v-for="field in form.fields" :key="field.name" :class="{ wide: field.kind === 'file' || field.name === 'reason' }">
+    <div v-for="field in fields" :key="field.name" :class="{ wide: field.kind === 'file' || field.name === 'reason' }">
       <label class="desk-label" :for="id + field.name">
         {{ field.label }}<span v-if="field.optional" class="muted">{{ t('（选填）', ' (optional)') }}</span>
       </label>
       <FileDigest v-if="field.kind === 'file'" v-model="answers[field.name]" :aria-label="field.label" @file="emit('file', $event, answers)" />
       <PartyInput v-else-if="field.kind === 'party'" v-model="answers[field.name]" v-bind="attributes(field)" />
       <select v-else-if="field.choices" v-model="answers[field.name]" class="desk-input" v-bind="attributes(field)">
-        <option value="" disabled>{{ t('请选择', 'Choose') }}</option>
+        <option value="" :disabled="!field.optional">{{ t('请选择', 'Choose') }}</option>
         <option v-for="choice in field.choices" :key="choice.value" :value="choice.value">{{ choice.label }}</option>
       </select>
+      <ElInput v-else-if="field.kind === 'date'" v-model="answers[field.name]" type="date" v-bind="attributes(field)" />
       <ElInput v-else v-model="answers[field.name]" :inputmode="field.kind === 'number' ? 'decimal' : 'text'" v-bind="attributes(field)" />
       <p v-if="mistakeIn(field)" :id="`${id}${field.name}-hint`" class="desk-mistake" role="alert">{{ mistakeIn(field) }}</p>
       <p v-else :id="`${id}${field.name}-hint`" class="desk-hint">{{ field.hint }}</p>
+      <ElButton v-if="field.many" link type="primary" @click="addAnother(field)">{{ t('再添加一项', 'Add another') }}</ElButton>
     </div>
     <fieldset v-if="form.shares" class="wide">
       <legend class="desk-label">{{ form.shares.label }}</legend>

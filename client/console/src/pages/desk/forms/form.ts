@@ -10,10 +10,12 @@ export interface Field {
   name: string;
   label: string;
   /** A file's answer is its SHA-256 digest, and a party's is its id. */
-  kind?: 'number' | 'file' | 'party';
+  kind?: 'number' | 'date' | 'file' | 'party';
   choices?: { value: string; label: string }[];
   initial?: string;
   optional?: boolean;
+  /** The user may add further answers, which `answersTo` collects. */
+  many?: boolean;
   hint?: string;
   /** Says what is wrong with an answer that is not empty. */
   check?: (answer: string) => string | false;
@@ -58,6 +60,7 @@ export const just = (operation: wire.Operation): Form => ({ operations: () => [o
 export const daysMs = (days: string | number) => Math.round(Number(days) * DAY_MS);
 export const inDays = (days: string | number) => String(Date.now() + daysMs(days));
 export const basisPoints = (percent: string) => (/^\d{1,3}(\.\d{1,2})?$/.test(percent.trim()) ? Math.round(Number(percent) * 100) : NaN);
+export const answersTo = (answers: Answers, name: string) => Object.keys(answers).filter((key) => key.split('#')[0] === name && answers[key]).map((key) => answers[key]);
 export const choicesOf = (...values: string[]) => values.map((value) => ({ value, label: word(value) }));
 
 /** Make one when a form opens: the ledger refuses a repeated reference, so sending the form twice never pays twice. */

@@ -1,0 +1,18 @@
+<!-- What a state key stands for, as a link. -->
+<script setup lang="ts">
+import { computed } from 'vue';
+import { t, visible, word } from '../language';
+import { sectorName } from '../names';
+import { link } from '../route';
+import FieldValue from './FieldValue.vue';
+
+const { subject } = defineProps<{ subject: string }>();
+const kind = computed(() => subject.split('/')[0]);
+const id = computed(() => subject.slice(kind.value.length + 1));
+</script>
+
+<template>
+  <FieldValue v-if="kind === 'asset' || kind === 'organisation'" :name="kind" :value="id" />
+  <span v-else-if="subject === 'network'">{{ t('全网', 'The whole network') }}</span>
+  <a v-else :href="link('record', subject)"><bdi>{{ visible(`${kind === 'sector' ? sectorName(id) : word(kind)} ${id}`) }}</bdi></a>
+</template>

@@ -1,0 +1,41 @@
+// Rule rows: forms, requirements and code lists. The console knows none of them in advance.
+import type { decoded } from '@sanquan/client';
+import { actors } from 'virtual:vocabulary';
+import { shallowReactive } from 'vue';
+import { t, text, visible, word } from './language';
+import { get } from './ledger';
+
+export interface Rule {
+  row: decoded.RuleRow;
+  status: 'in-force' | 'retired' | 'off' | 'pending';
+}
+
+const tables = shallowReactive(new Map<string, Rule[]>());
+const asked = new Set<string>();
+
+export async function loadRules(table: string): Promise<Rule[]> {
+  asked.add(table);
+  const { rows } = await get<{ rows: Rule[] }>(`/v1/rules/${encodeURIComponent(table)}`);
+  tables.set(table, rows);
+  return rows;
+}
+
+export const loadRowsInForce = async (table: string) => (await loadRules(table)).filter(({ status }) => status === 'in-force').map(({ row }) => row);
+
+/** Answers with nothing at first, and updates its callers when the table arrives. */
+export function findRow(table: string, key: string): decoded.RuleRow | undefined {
+  if (!asked.has(table)) loadRules(table).catch(() => asked.delete(table));
+  return tables.get(table)?.find(({ row, status }) => row.key === key && status !== 'pending')?.row;
+}
+
+export const rowTitle = (table: string, key: string) => text(findRow(table, key)?.title) || visible(key);
+
+function actorName(actor: string): string {
+  const [name, argument] = actor.split(/(?<=:)/);
+  const shown = () => (/^(holder|named):/.test(name) ? `“${rowTitle('form', argument)}”` : word(argument).toLowerCase());
+  return text(actors.get(name)).replace(/ \{\} (?=\p{Script=Han})|\{\}/u, shown) || visible(actor);
+}
+
+/** Says who a form means by words such as "office+holder:monitoring-delegation". */
+export const actorsText = (any: string[] = []) =>
+  any.map((all) => all.split('+').map(actorName).join(t('，且为', ' that is also '))).join(t('，或', ', or '));

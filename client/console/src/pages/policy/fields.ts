@@ -1,0 +1,67 @@
+// Turns a field of a form's definition into a question, and its answer into the ledger's notation.
+import type { decoded } from '@sanquan/client';
+import { actorsText, loadRowsInForce, parseMoney, t, text } from '../../frame';
+import type { Field } from '../desk/forms/form';
+import { loadRecords, type Text } from '../desk/records';
+
+/** Genesis holds most codes of these lists, so their rows alone are not the choices. */
+const TYPED_LISTS = ['region', 'currency'];
+
+function readMoney(answer: string) {
+  const [, amount = '', currency = 'CNY'] = /^(.*?)\s*([A-Z]{3})?$/.exec(answer) ?? [];
+  return parseMoney(amount, currency);
+}
+
+export async function loadChoices(list: string): Promise<Field['choices']> {
+  if (TYPED_LISTS.includes(list)) return undefined;
+  if (list === 'sector') return (await loadRecords<{ name: Text }>('sector/')).map(({ key, record }) => ({ value: key.split('/')[1], label: text(record.name) }));
+  return (await loadRowsInForce(list)).map(({ key, title }) => ({ value: key, label: text(title) || key }));
+}
+
+function numberInput({ least, most }: decoded.FormField): Partial<Field> {
+  const [low, high] = [BigInt(least), BigInt(most)];
+  const hint = high
+    ? t(`请输入 ${low} 至 ${high} 的整数。`, `Enter a whole number from ${low} to ${high}.`)
+    : t(`请输入不小于 ${low} 的整数。`, `Enter a whole number, ${low} or more.`);
+  return { kind: 'number', hint, check: (answer) => !(/^\d+$/.test(answer) && BigInt(answer) >= low && (!high || BigInt(answer) <= high)) && hint };
+}
+
+async function loadInput(field: decoded.FormField): Promise<Partial<Field>> {
+  const checked = (isValid: (answer: string) => unknown, hint: string) => ({ hint, check: (answer: string) => !isValid(answer) && hint });
+  switch (field.type) {
+    case 'FIELD_NUMBER':
+      return numberInput(field);
+    case 'FIELD_MONEY':
+      return checked(readMoney, t('以元为单位，如 1,250.00；外币如 80.00 USD。', 'Enter yuan, such as 1,250.00, or add a currency: 80.00 USD.'));
+    case 'FIELD_DATE':
+      return { kind: 'date', hint: field.past ? t('不得晚于今天。', 'It cannot be later than today.') : '' };
+    case 'FIELD_FLAG':
+      return { choices: [{ value: 'yes', label: t('是', 'Yes') }, { value: 'no', label: t('否', 'No') }] };
+    case 'FIELD_CODE':
+      return { choices: await loadChoices(field.list) };
+    case 'FIELD_DIGEST':
+      return checked((answer) => /^[0-9a-f]{64}$/i.test(answer), t('请输入 64 位十六进制指纹，可用 sanquan commitment make 生成。', 'Enter 64 hexadecimal digits, as from “sanquan commitment make”.'));
+    case 'FIELD_ORGANISATION':
+      return { kind: 'party', hint: actorsText(field.actors) };
+    case 'FIELD_RECORD': {
+      const example = `${field.kinds[0] ?? 'statement'}/…`;
+      return checked((answer) => answer.includes('/'), t(`请输入记录的类别和编号，如 ${example}`, `Enter the record’s kind and id, such as ${example}`));
+    }
+    default:
+      return {};
+  }
+}
+
+/** The prefix keeps a form's own fields apart from those that every statement has. */
+export const inputName = ({ name }: decoded.FormField) => `value.${name}`;
+
+export async function loadField(field: decoded.FormField): Promise<Field> {
+  return { name: inputName(field), label: text(field.title) || field.name, optional: field.optional, many: field.many, ...(await loadInput(field)) };
+}
+
+export function ledgerValue({ type }: decoded.FormField, answer: string): string {
+  const money = type === 'FIELD_MONEY' && readMoney(answer);
+  if (money) return `${money.amount} ${money.currency}`;
+  if (type === 'FIELD_NUMBER') return String(BigInt(answer));
+  return type === 'FIELD_DIGEST' ? answer.toLowerCase() : answer;
+}
