@@ -48,6 +48,7 @@ tags:
   - {name: market, description: Listings and orders}
   - {name: organisations, description: The register and its money}
   - {name: reports, description: "The journal, statements, reports and alerts"}
+  - {name: policy, description: "Signed statements, forms, requirements and code lists"}
   - {name: ledger, description: "Blocks, events and any record"}
   - {name: proofs, description: Files that anybody can verify offline}
   - {name: network, description: "Nodes, epochs and health"}
@@ -561,6 +562,107 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
         "503": {$ref: "#/components/responses/Problem"}
         "504": {$ref: "#/components/responses/Problem"}
+  /v1/reports/targets:
+    get:
+      operationId: getTargetsReport
+      tags: [reports]
+      summary: The targets of the policy against the ledger
+      security: [{challenge: []}, {certificate: []}]
+      parameters:
+        - {$ref: "#/components/parameters/From"}
+        - {$ref: "#/components/parameters/To"}
+        - {$ref: "#/components/parameters/Day"}
+        - {$ref: "#/components/parameters/At"}
+        - {$ref: "#/components/parameters/Zone"}
+        - {$ref: "#/components/parameters/Format"}
+        - {$ref: "#/components/parameters/Lang"}
+      responses:
+        "200": {$ref: "#/components/responses/Tables"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "413": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
+  /v1/reports/plan:
+    get:
+      operationId: getPlanReport
+      tags: [reports]
+      summary: Yearly plans and their tasks
+      security: [{challenge: []}, {certificate: []}]
+      parameters:
+        - {$ref: "#/components/parameters/From"}
+        - {$ref: "#/components/parameters/To"}
+        - {$ref: "#/components/parameters/Day"}
+        - {$ref: "#/components/parameters/At"}
+        - {$ref: "#/components/parameters/Zone"}
+        - {$ref: "#/components/parameters/Format"}
+        - {$ref: "#/components/parameters/Lang"}
+        - {name: sector, in: query, description: "Only this sector", schema: {type: string}}
+        - {name: top, in: query, description: "Rows of each table", schema: {type: integer, minimum: 0, maximum: 10000, default: 1000}}
+      responses:
+        "200": {$ref: "#/components/responses/Tables"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "413": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
+  /v1/reports/requests:
+    get:
+      operationId: getRequestsReport
+      tags: [reports]
+      summary: Requests for data and their matching listings
+      security: [{challenge: []}, {certificate: []}]
+      parameters:
+        - {$ref: "#/components/parameters/From"}
+        - {$ref: "#/components/parameters/To"}
+        - {$ref: "#/components/parameters/Day"}
+        - {$ref: "#/components/parameters/At"}
+        - {$ref: "#/components/parameters/Zone"}
+        - {$ref: "#/components/parameters/Format"}
+        - {$ref: "#/components/parameters/Lang"}
+        - {name: sector, in: query, description: "Only this sector", schema: {type: string}}
+        - {name: top, in: query, description: "Rows of each table", schema: {type: integer, minimum: 0, maximum: 10000, default: 1000}}
+      responses:
+        "200": {$ref: "#/components/responses/Tables"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "413": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
+  /v1/reports/disclosure:
+    get:
+      operationId: getDisclosureReport
+      tags: [reports]
+      summary: Yearly disclosures and fee ceilings of public data
+      security: [{challenge: []}, {certificate: []}]
+      parameters:
+        - {$ref: "#/components/parameters/From"}
+        - {$ref: "#/components/parameters/To"}
+        - {$ref: "#/components/parameters/Day"}
+        - {$ref: "#/components/parameters/At"}
+        - {$ref: "#/components/parameters/Zone"}
+        - {$ref: "#/components/parameters/Format"}
+        - {$ref: "#/components/parameters/Lang"}
+        - {name: top, in: query, description: "Rows of each table", schema: {type: integer, minimum: 0, maximum: 10000, default: 1000}}
+      responses:
+        "200": {$ref: "#/components/responses/Tables"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "413": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
   /v1/reports/scorecard:
     get:
       operationId: getScorecard
@@ -1020,6 +1122,110 @@ paths:
                 required: [draft, stamp]
                 properties:
                   draft: {$ref: "#/components/schemas/Draft"}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/rules:
+    get:
+      operationId: listRuleTables
+      tags: [policy]
+      summary: The names of the rule tables
+      security: [{}, {challenge: []}, {certificate: []}]
+      responses:
+        "200":
+          description: Forms, requirements and each code list. A ledger at rules version 1 answers 404.
+          content:
+            application/json:
+              schema:
+                title: RuleTables
+                type: object
+                required: [tables, stamp]
+                properties:
+                  tables: {type: array, items: {type: string}}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/rules/{table}:
+    get:
+      operationId: listRuleRows
+      tags: [policy]
+      summary: All forms, all requirements, or one code list
+      security: [{}, {challenge: []}, {certificate: []}]
+      parameters:
+        - {name: table, in: path, required: true, schema: {type: string, examples: [form]}}
+        - {name: key, in: query, description: "Only this row", schema: {type: string}}
+      responses:
+        "200":
+          description: By key. The version that the next block applies comes before pending ones.
+          content:
+            application/json:
+              schema:
+                title: RuleRows
+                type: object
+                required: [rows, stamp]
+                properties:
+                  rows: {type: array, items: {$ref: "#/components/schemas/RuleRowEntry"}}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/statements:
+    get:
+      operationId: listStatements
+      tags: [policy]
+      summary: The signed statements that the caller may read
+      security: [{}, {challenge: []}, {certificate: []}]
+      parameters:
+        - {name: subject, in: query, description: "A state key, such as asset/CODE", schema: {type: string}}
+        - {name: form, in: query, description: "The name of a form", schema: {type: string}}
+        - {name: by, in: query, description: "The id of the signer", schema: {type: string}}
+        - {name: status, in: query, schema: {$ref: "#/components/schemas/StatementStatus"}}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: By id. A page may be short or empty, so follow next_cursor.
+          content:
+            application/json:
+              schema:
+                title: StatementPage
+                type: object
+                required: [statements, stamp]
+                properties:
+                  statements: {type: array, items: {$ref: "#/components/schemas/StatementEntry"}}
+                  next_cursor: {type: string}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/statements/{id}:
+    get:
+      operationId: getSignedStatement
+      tags: [policy]
+      summary: A signed statement and its present status
+      security: [{}, {challenge: []}, {certificate: []}]
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string}}
+      responses:
+        "200":
+          description: For supervisors, those involved, and the readers that its form names
+          content:
+            application/json:
+              schema:
+                title: SignedStatement
+                type: object
+                required: [id, statement, status, stamp]
+                properties:
+                  id: {type: string}
+                  statement: {$ref: "#/components/schemas/StatementRecord"}
+                  status: {$ref: "#/components/schemas/StatementStatus"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -1713,6 +1919,25 @@ components:
         time_ms: {$ref: "#/components/schemas/Number64"}
         header: {$ref: "#/components/schemas/Hex"}
         certificate: {$ref: "#/components/schemas/Hex"}
+    RuleRowEntry:
+      type: object
+      required: [row, version, activation_height, status]
+      properties:
+        row: {$ref: "#/components/schemas/RuleRow"}
+        version: {$ref: "#/components/schemas/Number64"}
+        activation_height: {$ref: "#/components/schemas/Number64"}
+        status: {type: string, enum: [in-force, retired, pending, "off"], description: "A default requirement is off until the policy set applies"}
+        signers: {$ref: "#/components/schemas/Text"}
+    StatementStatus:
+      type: string
+      enum: [IN_FORCE, OPEN, OVERDUE, ANSWERED, EXPIRED, CHANGED, REPLACED, ENDED]
+    StatementEntry:
+      type: object
+      required: [id, statement, status]
+      properties:
+        id: {type: string}
+        statement: {$ref: "#/components/schemas/StatementRecord"}
+        status: {$ref: "#/components/schemas/StatementStatus"}
     RecordEntry:
       type: object
       required: [key, record]

@@ -223,6 +223,21 @@ def read_everything(api, market):
         order["id"] == market.order for order in api.good("GET", "/v1/market/orders", **auditor).json()["orders"]))
 
 
+def statements(api, market):
+    """Rule rows, a public statement, and the reports that read statements."""
+    subject = f"organisation/{cast.PLATFORM}"
+    [made] = market.cli.accept("X-INFORMATISATION-AUTHORITY", [{"make_statement": {
+        "form": "key-enterprise", "subject": subject, "evidence": stages.digest("decision")}}])
+    wait_for("the node has it", lambda: api.ask("GET", f"/v1/statements/{made}").status == 200)
+    for target in ("rules", "rules/form", "rules/requirement", "rules/label?key=sensor", f"statements?subject={subject}",
+                   "reports/targets", "reports/plan", "reports/requests", "reports/disclosure"):
+        api.good("GET", f"/v1/{target}", who=cast.REGULATOR)
+    for target in ("rules/forms", "rules/form?key=none", "statements/ST-1"):
+        api.refused(404, "NOT_FOUND", "GET", f"/v1/{target}", who=cast.REGULATOR)
+    for query in ("cursor=zzz", "subject=asset", "status=LATE"):
+        api.refused(400, "BAD_REQUEST", "GET", f"/v1/statements?{query}", who=cast.BANK)
+
+
 def pages(api):
     """A cursor leads to what comes after it, and its end has none."""
     found, cursor = [], ""
@@ -287,7 +302,7 @@ def bad_requests(api, market):
     """Wrong input on every path: a problem with its code, never anything else."""
     for method, path in api.seen:
         target = path.replace("{id}", NOBODY).replace("{code}", market.asset).replace("{height}", "1").replace(
-            "{organisation}", cast.BUYER)
+            "{organisation}", cast.BUYER).replace("{table}", "form")
         api.refused(400, "BAD_REQUEST", method, target + "?bogus=1", who=cast.REGULATOR, content_type=JSON)
         if api.document.operations()[method, path].get("security") != [{}] and method == "GET":
             api.refused(401, "AUTHENTICATION_FAILED", method, target, headers={"Authorization": "Sanquan nonsense"})
@@ -397,6 +412,7 @@ def api_contract(bin_dir):
         # One node is asked: it has to have seen the last block.
         network.agreed(market.height + 1)
         read_everything(api, market)
+        statements(api, market)
         pages(api)
         external_signer(api)
         submissions(api, market)

@@ -104,6 +104,11 @@ def parties(cli):
     cli.run("govern", "pilot-sector")
     cli.ids["PROPOSAL"] = cli.run("govern", "propose")["subject"]
     cli.run("govern", "vote")
+    form = cli.network.directory / "form.json"
+    form.write_text(json.dumps(cli.answer(["forms", "show", "inspection"])))
+    for command in ("require", "code-list", "form", "policy"):
+        cli.run("govern", command, **{"form.json": str(form)})
+    cli.run("attest", **{"decision.pdf": str(form)})
 
 
 def new_key(cli):
