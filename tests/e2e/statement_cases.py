@@ -37,7 +37,7 @@ class Desk(Examples):
         return {(row["party"], row["kind"]) for row in self.ask(line)["tables"][0]["rows"] if row["subject"] == statement}
 
 
-def access(desk):
+def access(desk, asset):
     public = desk.do(f"attest key-enterprise --of platform-company {EVIDENCE} --as {SUPERVISOR}")
     private = desk.do("attest guidance --of platform-company --set summary=a=b --due +1d --as secrecy-authority")
     for reader, refusal in (("", "AUTHENTICATION_REQUIRED"), ("--as data-exchange", "FORBIDDEN")):
@@ -53,6 +53,9 @@ def access(desk):
     for flags in ("--form guidence", "--by X-NOBODY", "--status LATE", "--of X-NOBODY", "--of ''"):
         expect(f"{flags} is not an empty list", "error" in desk.ask(f"statements list {flags} --as regulator"))
     desk.says(f"attest key-enterprise --of data-exchange --as {SUPERVISOR}", "--file EVIDENCE", 2)
+    visit = desk.do(f"attest inspection --of {asset} --set summary=Visit {EVIDENCE} --as secrecy-authority")
+    for reader, seen in (("sector-authority", {visit}), ("data-exchange", set())):
+        expect("an asset's authority reads its statements", desk.listed(f"--of {asset} --as {reader}") == seen)
 
 
 def requests(desk):
@@ -103,7 +106,8 @@ def targets(desk, asset):
                 "--as platform-company")
         rows = {row["measure"]: row for row in desk.rows("report targets --as data-exchange", "targets")}
         expect(f"{on_time}% {day} gives {share}: {rows}", rows["real-time"]["fraction"] == share)
-    expect(f"each is counted apart: {rows}", [int(rows[name]["reached"]) for name in ("datasets", "platforms", "key-enterprises")] == [1, 0, 1])
+    reached = [int(rows[name]["reached"]) for name in ("datasets", "platforms", "key-enterprises")]
+    expect(f"each is counted apart: {reached}", reached == [1, 0, 1])
 
 
 def proposals(desk):
@@ -126,7 +130,8 @@ def proposals(desk):
     desk.do(f"attest model-enterprise --of data-exchange {EVIDENCE} --as {SUPERVISOR}")
     adopt("require later --gate list order --when 'price gteq 5,000.00 CNY' --needs valuation --at-height 900000")
     later = desk.ask("requirements show later")
-    expect(f"it waits, in minor units: {later}", (later["status"], later["row"]["requirement"]["when"]) == ("pending", "price gteq 500000 CNY"))
+    expect(f"it waits for its height: {later}", later["status"] == "pending")
+    expect("its price is in minor units", later["row"]["requirement"]["when"] == "price gteq 500000 CNY")
 
 
 def statement_views(bin_dir):
@@ -135,7 +140,7 @@ def statement_views(bin_dir):
         network.start(network.validators)
         desk = Desk(network)
         asset = salted_asset(desk)
-        access(desk)
+        access(desk, asset)
         requests(desk)
         plan(desk, asset)
         targets(desk, asset)

@@ -19,7 +19,13 @@ contracts::Context next_block_context(const StateSnapshot& state) {
 
 bool sees_statement(const StateSnapshot& state, const wire::StatementRecord& statement,
                     const MaybeViewer& viewer) {
-    return (viewer && viewer->sees_everything) ||
+    // A sector's authority sees its assets in full, and must read what its own requirements ask for.
+    const bool supervises =
+        viewer &&
+        (viewer->sees_everything ||
+         (!statement.asset().empty() &&
+          has_role(state, viewer->organisation, wire::SECTOR_AUTHORITY, statement.sector())));
+    return supervises ||
            contracts::may_read_statement(*state.view, next_block_context(state), statement,
                                          viewer ? viewer->organisation : std::string());
 }
