@@ -9,7 +9,6 @@
 #include "contracts/core/operations.h"
 #include "contracts/core/rows.h"
 #include "contracts/core/rules.h"
-#include "contracts/policy/actors.h"
 #include "contracts/policy/stand_ins.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -69,7 +68,7 @@ bool reviews_as_stand_in(const wire::RecordReview& operation, const wire::AssetR
            is_silent(operation, context, view);
 }
 
-// A review's form can only ask for more than this file does: fewer signers or a shorter term.
+// A review's form may set a shorter term than the parameter does.
 Verdict check_review_form(const wire::RecordReview& operation, const Context& context,
                           const ReadView& view) {
     constexpr auto kForms = std::to_array<std::string_view>(
@@ -77,23 +76,10 @@ Verdict check_review_form(const wire::RecordReview& operation, const Context& co
     const std::string_view name =
         kForms[static_cast<std::size_t>(operation.kind() - wire::SECRECY)];
     const auto row = find_row(view, context.height, kFormTable, name);
-    // No row can keep an authority from giving a negative verdict.
     if (!row || !operation.passed()) {
         return kPass;
     }
     const wire::Form& form = row->form();
-    wire::StatementRecord review;
-    review.set_sector(std::string(sector_of(operation.asset())));
-    review.mutable_terms()->set_subject(keys::asset(operation.asset()));
-    wire::Fact& source = *review.mutable_terms()->add_values();
-    source.set_name("sector");
-    source.set_value(operation.sector());
-    if (is_reviewer(operation, context, view) &&
-        !is_actor(view, context, review, form.signers(), context.sender)) {
-        return refuse(Code::kNotReviewAuthority,
-                      {fact("sender", context.sender), fact("form", name)},
-                      {fact("signers", word_list(form.signers()))});
-    }
     const TimeMs latest{context.time.value + form.term_ms_max()};
     return form.term_ms_max() == 0 || operation.valid_until_ms() <= latest.value
                ? kPass

@@ -88,14 +88,21 @@ bool only_tunes(const wire::Form& original, wire::Form form) {
 Verdict check_built_in(const wire::RuleRow& row) {
     const RowsByKey& defaults = default_rows(row.table());
     const auto original = defaults.find(row.key());
+    if (original == defaults.end() && row.table() == "stand-in") {
+        return row_malformed("key", "a new stand-in would allow what the rules refuse");
+    }
     if (original == defaults.end()) {
         return row.form().review() == wire::REVIEW_KIND_UNSPECIFIED
                    ? kPass
                    : row_malformed("review", "only default forms stand for reviews");
     }
-    if (row.retired() && policy::has_word("form purpose stand-in", row.table())) {
+    // docs/GUARANTEES.md promises the other stand-ins. A network may do without those that the policy set adds.
+    const bool is_optional = row.table() == "stand-in" &&
+                             policy::has_word("secrecy-review security-review listing-check",
+                                              row.key().substr(0, row.key().find('.')));
+    if (row.retired() && !is_optional && policy::has_word("form purpose stand-in", row.table())) {
         return row_malformed("retired",
-                             "default forms, ethics purposes and stand-ins cannot be retired");
+                             "default forms, ethics purposes and this stand-in cannot be retired");
     }
     if (row.table() == kFormTable && !only_tunes(original->second.form(), row.form())) {
         return row_malformed("form",

@@ -1,7 +1,6 @@
 // Approval clocks: when an office is overdue, and who may then decide in its place. Called by contracts and reports.
 //
-// The code list "stand-in" has one entry, MATTER.OFFICE, for each escalation. Only the informatisation authority, the
-// leading group and the sector's authority can stand in, whatever the list says.
+// The code list "stand-in" has one entry, MATTER.OFFICE, for each escalation. A vote cannot add one.
 #pragma once
 
 #include <optional>

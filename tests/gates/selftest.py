@@ -18,7 +18,7 @@ sys.path.insert(0, str(ROOT / "scripts"))
 from gate_lib import tree_files  # noqa: E402
 
 TEXT = (".h", ".cc", ".def", ".proto", ".py", ".sh", ".json", ".md", ".txt", ".cmake", ".toml", ".yaml", ".clang-format",
-        ".ts", ".mjs", ".cjs", ".vue", ".css", ".html", ".java", ".xml", ".png")
+        ".ts", ".mjs", ".cjs", ".vue", ".css", ".html", ".java", ".xml", ".png", ".table")
 NOT_COPIED = ("tests/fuzz/corpus/",)
 
 # Text that the bans would see in this file itself is put together at run time.
