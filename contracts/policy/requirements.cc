@@ -43,7 +43,11 @@ constexpr auto kGatesOfOperations = std::to_array<GateOfOperation>({
     {wire::Operation::kTransferShares, "grant",
      [](const wire::Operation& one) { return one.transfer_shares().has_licence(); }},
     {wire::Operation::kSubmitBid, "bid"},
-    {wire::Operation::kMakeStatement, "attest"},
+    // No row can silence a party to a dispute.
+    {wire::Operation::kMakeStatement, "attest",
+     [](const wire::Operation& one) {
+         return !one.make_statement().form().starts_with("dispute-");
+     }},
     {wire::Operation::kRevokeRole, "revoke-role"},
     {wire::Operation::kChangeListing, "revoke-listing",
      [](const wire::Operation& one) {
