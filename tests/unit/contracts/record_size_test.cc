@@ -221,7 +221,7 @@ const std::map<std::string, std::size_t> kCounts = {
     {"HolderRecord.grants", limits::kHolderGrantsMax},
     {"GrantIndexRecord.grants", limits::kGrantsPerPage},
     {"GrantIndexRecord.exclusive", limits::kHolderGrantsMax + 1},
-    {"UsageRecord.paid", 1'000},  // currencies of the genesis: ledger/model/genesis_checks.cc
+    {"UsageRecord.paid", 1'900},  // 1,000 currencies of genesis and 900 of proposals
     {"CreateListing.split", 32},
     {"CreateListing.actions", wire::Action_ARRAYSIZE},
     {"CreateListing.constraints", limits::kConstraintsMax},
@@ -281,6 +281,11 @@ void fill_field(Message& message, const FieldDescriptor& field) {
 }
 
 void fill(Message& message) {
+    // contracts/policy/row_validity.cc bounds a row as a whole.
+    if (auto* row = dynamic_cast<wire::RuleRow*>(&message)) {
+        row->set_key(std::string(8'192, 'x'));
+        return;
+    }
     for (int i = 0; i < message.GetDescriptor()->field_count(); ++i) {
         fill_field(message, *message.GetDescriptor()->field(i));
     }
