@@ -115,12 +115,10 @@ class StatementDuties {
     }
 
     [[nodiscard]] std::string answer_command(const wire::StatementRecord& question) const {
-        for (auto [one, end] = answers_.equal_range(question.terms().form()); one != end; ++one) {
-            if (one->second.sector().empty() || one->second.sector() == question.sector()) {
-                return attest_command(one->second, question.terms().subject(), question.id());
-            }
-        }
-        return "sanquan statements show " + question.id();
+        const auto form = answers_.find(question.terms().form());
+        return form == answers_.end()
+                   ? "sanquan statements show " + question.id()
+                   : attest_command(form->second, question.terms().subject(), question.id());
     }
 
     void add_question(const Statement& question) {
@@ -157,9 +155,9 @@ class StatementDuties {
     }
 
     Agenda& agenda_;
-    std::map<std::string, Cell> titles_;                 // by form
-    std::multimap<std::string, wire::RuleRow> answers_;  // by the form that they close
-    std::string needed_;                                 // the words of all that requirements need
+    std::map<std::string, Cell> titles_;            // by form
+    std::map<std::string, wire::RuleRow> answers_;  // by the form that they close
+    std::string needed_;                            // the words of all that requirements need
     Candidates offices_;
     std::map<std::string, Candidates> operators_;  // by asset or sector
 };

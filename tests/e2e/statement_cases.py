@@ -132,6 +132,8 @@ def proposals(desk):
     later = desk.ask("requirements show later")
     expect(f"it waits for its height: {later}", later["status"] == "pending")
     expect("its price is in minor units", later["row"]["requirement"]["when"] == "price gteq 500000 CNY")
+    desk.says("record show rule/requirement/later", "price gteq 5,000.00 CNY")
+    desk.says(f"record show statement/{ending}", "CNY 1,250.00")
 
 
 def statement_views(bin_dir):

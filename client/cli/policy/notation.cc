@@ -1,16 +1,11 @@
 #include "client/cli/policy/notation.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <iterator>
-#include <sstream>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/shell/directory.h"
-#include "client/cli/shell/money_text.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
 #include "ledger/model/asset_code.h"
@@ -23,24 +18,6 @@ constexpr std::pair<std::string_view, const char*> kIdKinds[] = {
     {"L-", "listing/"},   {"O-", "order/"},       {"G-", "grant/"},
     {"F-", "franchise/"}, {"ST-", "statement/"},  {"T-", "tender/"},
     {"GP-", "proposal/"}, {"A-", "application/"}, {"V-", "voucher/"}};
-
-// Replaces each word that stands before a currency with `rewrite(word, exponent)`.
-template <typename Rewrite>
-std::string rewrite_amounts(const Context& context, const std::string& condition,
-                            const Rewrite& rewrite) {
-    std::istringstream stream(condition);
-    const std::vector<std::string> words{std::istream_iterator<std::string>(stream), {}};
-    std::string text;
-    for (std::size_t i = 0; i < words.size(); ++i) {
-        const bool is_amount = i + 1 < words.size() && words[i + 1].size() == 3 &&
-                               words[i + 1] != "and" &&
-                               words[i].find_first_not_of("0123456789.,") == std::string::npos;
-        const auto exponent =
-            is_amount ? context.directory().exponent(words[i + 1]) : fail(Code::kBadAmount);
-        text.append(i == 0 ? "" : " ").append(exponent ? rewrite(words[i], *exponent) : words[i]);
-    }
-    return text;
-}
 
 }  // namespace
 
@@ -134,20 +111,6 @@ std::string shown_value(const Context& context, const wire::FormField& field,
         return context.directory().sector(value);
     }
     return field.type() == wire::FIELD_FLAG ? word_text(context, value) : visible(value);
-}
-
-std::string ledger_condition(Context& context, const std::string& typed) {
-    return rewrite_amounts(context, typed, [](const std::string& word, unsigned exponent) {
-        const auto amount = parse_decimal(word, exponent);
-        return amount && word.find('.') != std::string::npos ? amount->to_string() : word;
-    });
-}
-
-std::string shown_condition(const Context& context, const std::string& condition) {
-    return visible(
-        rewrite_amounts(context, condition, [](const std::string& word, unsigned exponent) {
-            return exponent == 0 ? word : decimal_text(word, exponent);
-        }));
 }
 
 Result<Bytes> typed_digest(const Context& context, const std::string& flag,

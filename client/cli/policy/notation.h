@@ -1,4 +1,4 @@
-// Translates between what people type or read and the text that statements and requirements hold.
+// Translates between what people type or read and the text that statements hold.
 #pragma once
 
 #include <string>
@@ -21,11 +21,6 @@ Result<std::string> ledger_value(Context& context, const wire::FormField& field,
                                  const std::string& typed);
 std::string shown_value(const Context& context, const wire::FormField& field,
                         const std::string& value);
-
-// A condition with every amount in minor units.
-std::string ledger_condition(Context& context, const std::string& typed);
-// The reverse, which can be typed again.
-std::string shown_condition(const Context& context, const std::string& condition);
 
 // The digest given in hexadecimal after `flag`, or empty; kBadHex.
 Result<Bytes> typed_digest(const Context& context, const std::string& flag, const std::string& hex);

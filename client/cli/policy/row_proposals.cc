@@ -11,6 +11,7 @@
 #include "client/cli/policy/commands.h"
 #include "client/cli/policy/notation.h"
 #include "client/cli/policy/rows.h"
+#include "client/cli/shell/condition_text.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/reader.h"
 #include "ledger/codec/json_format.h"
@@ -160,9 +161,11 @@ void add_row_flags(CLI::App* command, Context& context, const SharedRowFlags& fl
                      context.say("Its name or code; an existing one gets a new version",
                                  "名称或代码；已存在时生成新版本"))
         ->required();
-    command->add_option("--sector", flags->sector,
-                        context.say("The only sector in which it applies (default: all)",
-                                    "仅适用于该行业（默认适用于全部行业）"));
+    if (flags->row.table() != "form") {
+        command->add_option("--sector", flags->sector,
+                            context.say("The only sector in which it applies (default: all)",
+                                        "仅适用于该行业（默认适用于全部行业）"));
+    }
     command->add_option("--title-en", *title.mutable_en(),
                         context.say("Title in English", "英文标题"));
     command->add_option("--title-zh", *title.mutable_zh(),

@@ -3,11 +3,12 @@
 #include <boost/json/array.hpp>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "client/cli/policy/commands.h"
 #include "client/cli/policy/form_text.h"
-#include "client/cli/policy/notation.h"
+#include "client/cli/shell/condition_text.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"

@@ -6,6 +6,7 @@
 #include <boost/json/serialize.hpp>
 #include <charconv>
 
+#include "client/cli/shell/condition_text.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/fact_text.h"
 #include "client/cli/shell/money_text.h"
@@ -122,6 +123,9 @@ std::string scalar_text(const Context& context, std::string_view field, const st
     if (is_listed(kPartyFields, field)) {
         return context.directory().organisation(text);
     }
+    if (field == "when" || field == "needs") {
+        return shown_condition(context, text);
+    }
     if (field == "asset" || field == "assets") {
         return context.directory().asset(text);
     }
@@ -226,8 +230,25 @@ std::string object_line(const Context& context, const json::object& object) {
     return text;
 }
 
+// Without its form, a statement's value could be text or money, so both readings are shown.
+std::string stated_value(const Context& context, const json::object& stated) {
+    const std::string value = member_text(stated, "value");
+    std::string text = visible(member_text(stated, "name")) + ": " + visible(value);
+    if (const auto gap = value.find(' '); gap != std::string::npos && value.size() == gap + 4 &&
+                                          Amount::parse(value.substr(0, gap)) &&
+                                          context.directory().exponent(value.substr(gap + 1))) {
+        text.append(context.say(" (in a money field: ", "（金额字段中即 "))
+            .append(context.directory().money(value.substr(0, gap), value.substr(gap + 1)))
+            .append(context.say(")", "）"));
+    }
+    return text;
+}
+
 std::string record_lines(const Context& context, std::string_view field, const json::value& value,
                          std::size_t indent, const std::string& outer_currency) {
+    if (field == "values" && value.is_object() && is_pair_of(value.get_object(), "name", "value")) {
+        return std::string(indent, ' ') + stated_value(context, value.get_object()) + '\n';
+    }
     if (fits_one_line(value)) {
         return std::string(indent, ' ') + value_text(context, field, value) + '\n';
     }
