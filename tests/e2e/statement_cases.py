@@ -128,7 +128,7 @@ def proposals(desk):
     file.write_text(json.dumps(desk.ask("forms show key-enterprise")))
     adopt(f"form model-enterprise --file {file}")
     desk.do(f"attest model-enterprise --of data-exchange {EVIDENCE} --as {SUPERVISOR}")
-    adopt("require later --gate list order --when 'price gteq 5,000.00 CNY' --needs valuation --at-height 900000")
+    adopt("require later --gate list order --when 'price gteq 5,000.00:CNY' --needs valuation --at-height 900000")
     later = desk.ask("requirements show later")
     expect(f"it waits for its height: {later}", later["status"] == "pending")
     expect("its price is in minor units", later["row"]["requirement"]["when"] == "price gteq 500000 CNY")

@@ -33,7 +33,15 @@ std::string rewrite_amounts(const Context& context, const std::string& condition
 }  // namespace
 
 std::string ledger_condition(const Context& context, const std::string& typed) {
-    return rewrite_amounts(context, typed, [](const std::string& word, unsigned exponent) {
+    std::string spaced = typed;  // other flags write 5.00:CNY
+    for (std::size_t i = 1; i + 3 < typed.size(); ++i) {
+        if (typed[i] == ':' && typed[i - 1] >= '0' && typed[i - 1] <= '9' &&
+            (i + 4 == typed.size() || typed[i + 4] == ' ') &&
+            context.directory().exponent(typed.substr(i + 1, 3))) {
+            spaced[i] = ' ';
+        }
+    }
+    return rewrite_amounts(context, spaced, [](const std::string& word, unsigned exponent) {
         const auto amount = parse_decimal(word, exponent);
         return amount && word.find('.') != std::string::npos ? amount->to_string() : word;
     });
