@@ -166,7 +166,8 @@ void report(Context& context, const Error& error) {
     } else {
         std::cerr << visible_lines(error.context) << "\n  " << code.english << '\n';
     }
-    if (const char* next = advice(context, error.code)) {
+    const bool has_own_advice = error.context.find("; see `sanquan ") != std::string::npos;
+    if (const char* next = has_own_advice ? nullptr : advice(context, error.code)) {
         std::cerr << context.say("  next: ", "  下一步：") << next << '\n';
     }
 }
