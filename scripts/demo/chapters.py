@@ -2,8 +2,8 @@
 
 import os
 
-from . import amounts, cast, catalogue, crash, desk, governance, market_replay, money, production, proofs, refusals, stages
-from .network import code_of
+from . import amounts, cast, catalogue, crash, desk, governance, market_replay, money, policy, production, proofs, refusals, stages
+from .network import code_of, facts_of
 from .progress import Step, bold
 from .waiting import wait_for_block_time
 
@@ -39,8 +39,8 @@ def play(stage, figures):
 def start_network(stage, step, figures):
     network = stage.network
     step.doing("creating keys, genesis and configurations")
-    created = network.json("network", "create", "--validators", "4", "--kind", "demo", "--dir", network.directory,
-                           profile=False)
+    created = network.json("network", "create", "--validators", "4", "--kind", "demo", "--policy", "yunnan",
+                           "--dir", network.directory, profile=False)
     stage.genesis = figures["genesis_digest"] = created["chain_id"]
     network.raw("key", "wallet")
     step.doing("starting five nodes")
@@ -55,7 +55,7 @@ def govern(stage, step, figures):
     network = stage.network
     step.doing("registering parties")
     parties = governance.register_parties(network) + governance.register_platforms(network, stage.market)
-    step.note(f"{parties} parties register their keys, including two buyers and an accredited desensitising provider.")
+    step.note(f"{parties} parties register their keys, including two buyers and two accredited providers.")
     governance.approve_pilot_sector(network)
     step.note(f"The authority approves pilot sector {cast.PILOT} for data outside the 20 standard sectors.")
     opened, bids = governance.run_tenders(network, stage.market.tenders)
@@ -78,6 +78,21 @@ def import_catalogues(stage, step, figures):
     figures["datasets_imported"] = sum(count["registered"] for count in counts.values())
 
 
+def meet_requirements(stage, step, figures):
+    """A requirement of the policy refuses the listing until the statement that it names is made."""
+    network, story = stage.network, stage.story
+    policy.allow_fees(network, story.plot.sector)
+    step.note(f"capped       public data may cost {amounts.shown('CNY', policy.FEE_CEILING)} at most, "
+              "and the platform discloses its accounts 收费上限与年度披露")
+    refused = stages.listing_refused(network, story, "STATEMENT_MISSING")
+    name = figures["requirement_refused"] = facts_of(refused)["requirement"]
+    title = network.json("requirements", "show", name)["row"]["title"]
+    step.note(f"refused      a listing at {amounts.shown('CNY', stages.PRICE)}: {refused['code']}, requirement {name}")
+    step.note(f"             {title['en']} {title['zh']}")
+    report = policy.report_quality(network, story.product)
+    step.note(f"attested     an independent provider signs quality report {report} 质量评价")
+
+
 def five_stages(stage, step, figures):
     network, story = stage.network, stage.story
     stages.claim_owners(network, story, stage.imported)
@@ -96,12 +111,15 @@ def five_stages(stage, step, figures):
     stages.aggregate(network, story)
     step.note(f"aggregated   {story.product}, bound by the level and licence of both sources 整合汇集")
     step.note(f"             {story.plot.title.en} {story.plot.title.zh}")
+    policy.engage_provider(network, story.product)
+    step.note("outsourced   under a registered contract, to staff with a credential 外包合同与从业资格")
     stages.process(network, story)
     step.note("processed    cleaned, then desensitised by an accredited provider 处理加工")
-    early = stages.listing_refused(network, story)
+    early = stages.listing_refused(network, story, "REVIEW_MISSING")
     step.note(f"too early    a listing before the secrecy review is refused: {early['code']}, {early['zh']}")
     stages.review(network, story)
     step.note("reviewed     passed the secrecy and security reviews 保密与安全审查")
+    meet_requirements(stage, step, figures)
     negotiation = stages.list_and_negotiate(network, story)
     step.note(f"listed       {story.listing}; negotiated in six messages: {negotiation} 挂牌")
     stages.trade(network, story, negotiation)

@@ -19,20 +19,21 @@ TOO_LATE = ("NOTICE_TOO_SHORT", "BIDDING_NOT_OPEN", "REVEAL_NOT_OPEN")
 
 
 def register_parties(network):
-    """The buyer, a rival, a rival platform, a desensitising provider and the tax office, each with its own key."""
+    """The buyer, a rival, a rival platform, two providers and the tax office, each with its own key."""
     parties = [
         (cast.BUYER, "云南预测分析有限公司", "Yunnan Forecasting Ltd", "ENTERPRISE"),
         (cast.OTHER_BUYER, "昆明数据应用有限公司", "Kunming Data Applications Ltd", "ENTERPRISE"),
         (cast.RIVAL_PLATFORM, "外省大数据平台公司", "Out-of-Province Platform Company", "ENTERPRISE"),
         (cast.DESENSITISER, "滇池数据脱敏服务中心", "Dianchi Desensitising Service", "INSTITUTION"),
+        (cast.ASSESSOR, "苍山数据质量评价中心", "Cangshan Data Quality Service", "INSTITUTION"),
         (cast.TAX_OFFICE, "云南省税务局", "Yunnan Tax Service", "GOVERNMENT_BODY"),
     ]
     keys = network.key_registrations([party[0] for party in parties])
     network.accept(cast.INFORMATISATION, [
         cast.organisation(party, invented(zh, en), kind, keys[party]) for party, zh, en, kind in parties])
     network.accept(cast.INFORMATISATION, [
-        {"grant_role": {"organisation": cast.DESENSITISER, "role": "SERVICE_PROVIDER",
-                        "provider_kind": "DESENSITISING"}}])
+        {"grant_role": {"organisation": party, "role": "SERVICE_PROVIDER", "provider_kind": kind}}
+        for party, kind in ((cast.DESENSITISER, "DESENSITISING"), (cast.ASSESSOR, "QUALITY"))])
     network.accept(cast.EXCHANGE, [
         {"grant_role": {"organisation": party, "role": "EXCHANGE_MEMBER"}}
         for party in (cast.BUYER, cast.OTHER_BUYER)])

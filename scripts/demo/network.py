@@ -38,7 +38,8 @@ class Tally:
 
     def count(self, transaction, outcome):
         results = results_of(outcome)
-        if results and len(results) != len(transaction["operations"]):
+        stopped_early = transaction.get("mode") == "ATOMIC" and results and results[-1]["code"] != "OK"
+        if results and len(results) != len(transaction["operations"]) and not stopped_early:
             raise AssertionError(f"{len(results)} results of {len(transaction['operations'])} operations")
         trades = sum(1 for operation in transaction["operations"] if any(kind in operation for kind in self.TRADES))
         self.submitted += trades

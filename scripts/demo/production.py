@@ -33,7 +33,8 @@ def play(binaries, directory, report):
     shutil.rmtree(directory, ignore_errors=True)
     try:
         report("starting a one-node production chain")
-        network.raw("network", "create", "--validators", "1", "--kind", "production", "--dir", directory, profile=False)
+        network.raw("network", "create", "--validators", "1", "--kind", "production", "--policy", "yunnan",
+                    "--dir", directory, profile=False)
         network.start()
         tender = network.submit(cast.SECTOR_AUTHORITY, [tender_in_seconds(network.now_ms())])
         [code] = network.accept(cast.SECTOR_AUTHORITY, [asset()])

@@ -108,9 +108,9 @@ def process(network, story):
     network.accept(cast.PLATFORM, [{"process_asset": {
         "asset": story.product, "grant": story.product_grant, "steps": [
             {"kind": "STEP_CLEANING", "tool": "pandas", "tool_version": "1.5.3", "input": content, "output": cleaned,
-             "operator": cast.PLATFORM, "standard": "GB/T 36344-2018"},
+             "operator": cast.PLATFORM, "standard": "GBT-36344-2018"},
             {"kind": "STEP_DESENSITISING", "tool": "arx", "tool_version": "3.9.1", "input": cleaned, "output": safe,
-             "operator": cast.DESENSITISER, "standard": "GB/T 37964-2019"}]}}],
+             "operator": cast.DESENSITISER, "standard": "GBT-37964-2019"}]}}],
         also=[cast.DESENSITISER])
 
 
@@ -145,11 +145,11 @@ def listing_operation(network, story, reference, asset=None, grant=None, price=P
         "exchange": cast.EXCHANGE, "purposes": [story.plot.purpose]}}
 
 
-def listing_refused(network, story):
-    """A stage cannot be skipped: what the ledger answers to a listing before the reviews."""
+def listing_refused(network, story, code):
+    """What the ledger answers to a listing that comes too early."""
     [result] = results_of(network.submit(cast.PLATFORM, [listing_operation(network, story, "listing-0")]))
-    if result["code"] != "REVIEW_MISSING":
-        raise AssertionError(f"a listing before the reviews was answered with {result}")
+    if result["code"] != code:
+        raise AssertionError(f"an early listing was answered with {result}, not {code}")
     return result
 
 

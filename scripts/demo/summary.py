@@ -10,7 +10,7 @@ from .progress import SCREEN, bold, table
 EXACT = {
     "validators": 4, "audit_nodes": 1, "state_roots_equal": True,
     "voucher_verified": True, "tampered_voucher_refused": True, "kill9_lost_transactions": 0,
-    "replay_signed_by_both": 400, "trades_not_admitted": 0,
+    "replay_signed_by_both": 400, "trades_not_admitted": 0, "requirement_refused": "price-quality",
 }
 LEAST = {"denials_explained": 10, "denial_kinds": 10, "production_refusals": 2, "kill9_acknowledged": 300}
 

@@ -3,7 +3,7 @@ moments; no network."""
 
 import unittest
 
-from scripts.demo import market_replay, progress
+from scripts.demo import market_replay, network, progress
 
 
 def result(code, **facts):
@@ -15,6 +15,13 @@ class Settlements(unittest.TestCase):
         results = [result("OK", owner="X-A", price="7"), result("SELLER_NOT_OWNER", seller="X-A"),
                    result("OK", owner="X-B", price=str(10**30))]
         self.assertEqual(market_replay.settlements(results), (2, 10**30 + 7))
+
+    def test_an_atomic_receipt_ends_at_its_refusal(self):
+        """A slow machine misses the tenders' notice, and the demo must get as far as trying again."""
+        tenders = {"mode": "ATOMIC", "operations": [{"open_tender": {}}] * 3}
+        network.Tally().count(tenders, {"receipt": {"results": [result("NOTICE_TOO_SHORT")]}})
+        with self.assertRaises(AssertionError):
+            network.Tally().count(tenders, {"receipt": {"results": [result("OK")]}})
 
 
 class Activity(unittest.TestCase):
