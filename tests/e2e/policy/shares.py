@@ -22,7 +22,7 @@ def company_stakes(walk):
     walk.refused("SIGNATURE_REQUIRED", [investor, shop.owner], "transfer_shares", **deal(walk, investor, shop.owner, 1, **terms))
     walk.sees(f"org show {company}", investor, "6000 (60.00%)", "4000 (40.00%)", reader=None)
     shop.sell()
-    walk.sees("report alerts --rule related", investor)
+    walk.sees("report alerts", "related", investor)
 
 
 @row(8, "5.1", "owners with the sector authority")
@@ -59,7 +59,7 @@ def ownership(walk):
     walk.sees("statement", "50.00", "21.00", reader=shop.buyer)
 
 
-@row(39, "5.2", "buyer, seller; a panel that the exchange or a supervisor convenes")
+@row(39, "5.8", "buyer, seller; a panel that the exchange or a supervisor convenes")
 def disputes(walk):
     """The price stays in escrow while a panel rules how much of it returns. Either side can appeal once, to a new panel."""
     shop = Shop(walk)
@@ -82,9 +82,9 @@ def disputes(walk):
     walk.attest(shop.buyer, "dispute-appeal", subject, reason="March matters most")
     walk.refused("ORDER_TOO_EARLY", shop.seller, "settle_order", order=order)
     walk.attest(IA, "dispute-panel", subject, to=second)
-    walk.attest(first[2], "dispute-opinion", subject, refund_basis_points="0", code="NOT_ON_PANEL")
-    for member in second[:2]:
-        walk.attest(member, "dispute-opinion", subject, refund_basis_points="3000")
+    walk.attest(second[0], "dispute-opinion", subject, refund_basis_points="3000")
+    walk.attest(second[0], "dispute-opinion", subject, refund_basis_points="0", code="NOT_ON_PANEL")
+    walk.attest(second[1], "dispute-opinion", subject, refund_basis_points="3000")
     walk.attest(shop.seller, "dispute-appeal", subject, reason="once more", code="DISPUTE_STATUS")
     walk.do(shop.buyer, "settle_order", order=order)
     expect("30 % returns and the rest is split", [walk.balance(one) for one in (shop.buyer, shop.owner)] == [93_000, 3500])

@@ -184,7 +184,9 @@ class Runner {
             if (crowd) {
                 const std::string party = "CROWD" + std::to_string(i);
                 world_->organisation(party, "530000", 1);
-                one.replace(one.find('%'), 1, party);
+                while (one.find('%') != std::string::npos) {
+                    one.replace(one.find('%'), 1, party);
+                }
             }
             operate(one);
         }
