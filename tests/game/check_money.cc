@@ -39,9 +39,11 @@ class Shares {
         }
         // The price of a licence belongs to those who owned the data when it was delivered.
         if (const auto order = order_delivered(board, move)) {
+            // Without escrow, an owner that buys pays and is paid in the same move.
+            const std::string payer = move.operation.has_sign_agreement() ? order->buyer() : "";
             delivered_[order->id()] =
                 claims_on(board, {order->asset(), board.listing(order->listing()).terms().grant(),
-                                  "", fen(order->price().amount())});
+                                  payer, fen(order->price().amount())});
         }
         if (const auto order = order_entering(board, wire::SETTLED)) {
             Claims& claims = delivered_[order->id()];
