@@ -1,5 +1,5 @@
 # Real processes; each case makes its own networks on free loopback ports. Two processors: one case at a time.
-foreach(case agree kill_loop restart_all late_audit quorum_lost abstaining idle snapshot walk rules_upgrade guarantees alerts
+foreach(case agree kill_loop restart_all late_audit quorum_lost abstaining idle snapshot walk rules_upgrade guarantees policy alerts
              usage bad_config bad_keys bad_directory wrong_network torn_and_flipped altered_state queries console cover_sheet
              disk_full read_only clock_skew clocks_corrected split_in_half split_off_one import_trades journal desk statement_views policy_guide guides reports mirror
              hostile_peers hostile_clients api_contract printed_examples notation start_script four_organisations fifth_validator quick_start validators_change lost_logs)
@@ -17,7 +17,7 @@ foreach(case guarantees alerts queries import_trades journal desk statement_view
              usage bad_config bad_keys bad_directory printed_examples quick_start)
   set_tests_properties(e2e_${case} PROPERTIES PROCESSORS 1)
 endforeach()
-set_tests_properties(e2e_guarantees PROPERTIES TIMEOUT 480)
+set_tests_properties(e2e_guarantees e2e_policy PROPERTIES TIMEOUT 480)
 # Where this user may mount nothing, not even in a namespace of its own.
 set_tests_properties(e2e_disk_full e2e_read_only PROPERTIES SKIP_RETURN_CODE 77)
 if(DEFINED ENV{SANQUAN_LONG})

@@ -26,6 +26,7 @@ import journal_cases
 import notation_cases
 import mirror_cases
 import parts_cases
+import policy_walk
 import process_cases
 import query_cases
 import refusal_cases
@@ -37,7 +38,8 @@ from network import Failure
 CASES = [*process_cases.CASES, *refusal_cases.CASES, *fault_cases.CASES, *hostile_cases.CASES, *api_cases.CASES, *mirror_cases.CASES,
          *notation_cases.CASES, *journal_cases.CASES, *alert_cases.CASES, *report_cases.CASES, *desk_cases.CASES,
          *import_cases.CASES, *statement_cases.CASES, *console_cases.CASES,
-         *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES, *query_cases.CASES, guarantee.guarantees]
+         *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES, *query_cases.CASES, guarantee.guarantees,
+         policy_walk.policy]
 
 
 SKIPPED = 77  # SKIP_RETURN_CODE in CMakeLists.txt

@@ -225,6 +225,13 @@ GATES = {
         ("unknown shape", planted("contracts/core/parameters.def", "\nSANQUAN_PARAMETER(kPlanted)\n", True), ["does not have the expected shape"]),
         ("hand edit", planted("docs/PARAMETERS.md", "| x |\n", True), ["docs/PARAMETERS.md", "differs"]),
     ]),
+    "policy": (["python3", "scripts/make_policy_doc.py", "--check"], [
+        ("missing row", planted("tests/e2e/policy/lists.py", ""), ["row 20 has no story"]),
+        ("unknown names", planted("tests/e2e/policy/planted.py", '@row(1, "9", "x")\ndef planted(walk):\n'
+                                  '    walk.stopped("no-rule", "NO_CODE", x, "no_op")\n    walk.attest(x, "no-form")\n'),
+         ["a number of its own", "section 9", "and a view", "requirement no-rule", "code NO_CODE", "operation no_op", "form no-form"]),
+        ("hand edit", planted("docs/POLICY.md", "| x |\n", True), ["docs/POLICY.md", "differs"]),
+    ]),
     "codes_tested": (["python3", "scripts/check_codes.py"], [
         ("code without a test", planted("ledger/base/codes/node.def",
                                         '\nSANQUAN_CODE(kPlanted, 7998, "PLANTED", kLimit, "Planted.", "植入。")\n', True),
