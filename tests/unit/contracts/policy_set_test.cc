@@ -89,8 +89,7 @@ TEST_CASE("Each default requirement accepts and refuses", "[contracts][policy]")
               .contains("STATEMENT_MISSING"));
 }
 
-TEST_CASE("Default forms, stand-ins and pseudonyms work as their table says",
-          "[contracts][policy]") {
+TEST_CASE("Default forms and stand-ins work as their table says", "[contracts][policy]") {
     CHECK(run_script(SANQUAN_SOURCE_DIR "/tests/unit/contracts/forms.table", policy_set_words())
               .contains("STATEMENT_SIGNER"));
 }
