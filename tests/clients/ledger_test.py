@@ -51,6 +51,15 @@ class Ledger(unittest.TestCase):
         self.assertEqual([row["amount"] for row in self.regulator.journal(kind="sale")], ["12500"])
         self.assertIn("VERIFIED", self.network.cli("verify", str(self.network.directory / "owner.voucher")).stdout)
 
+    def test_a_statement_is_made_and_ended(self):
+        authority = self.bank.acting_as("informatisation-authority")
+        values = [{"name": "amount", "value": "50000 CNY"}]
+        authority.send({"make_statement": {"form": "fee-ceiling", "subject": "sector/S02", "values": values, "evidence": "ab" * 32}})
+        [made] = authority.get("/v1/statements", subject="sector/S02")["statements"]
+        self.assertEqual((made["status"], made["statement"]["terms"]["values"]), ("IN_FORCE", values))
+        authority.send({"end_statement": {"statement": made["id"], "reason": "repealed"}})
+        self.assertEqual(authority.get(f"/v1/statements/{made['id']}")["status"], "ENDED")
+
     def test_a_transaction_takes_effect_once(self):
         signed = self.bank.sign(self.bank.prepare(issue("a&b+c%20")))
         self.assertTrue(self.bank.dry_run(signed).accepted)
