@@ -5,6 +5,7 @@
 #include <google/protobuf/text_format.h>
 
 #include "contracts/core/records.h"
+#include "contracts/market/sale_terms.h"
 #include "contracts/registry.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/sources.h"
@@ -328,6 +329,17 @@ TEST_CASE("operations on an asset with all sources stay within their weight",
           "[contracts][weight]") {
     Deep deep(kSourcesMax, kDepth);
     const std::string asset = "asset: '" + Deep::code(0) + "' ";
+    SECTION("a transfer of shares") {
+        const Measured sold =
+            deep.run("OW1",
+                     "transfer_shares { " + asset +
+                         "seller: 'OW1' buyer: 'OW2' basis_points: 1 client_reference: 's' "
+                         "price { currency: 'CNY' amount: '2' } grants: \"" +
+                         escaped(sale_terms(deep.state(), Deep::code(0)).grants) + "\" }",
+                     {"OW2"});
+        within_weight(sold, "OK");
+        reaches(sold, 500);
+    }
     SECTION("use and payment") {
         const std::string grant = deep.chain(0, kDepth + 1, wire::USAGE, "US");
         const std::string use = "record_use { grant: '" + grant + "' action: USE count: 1 ";

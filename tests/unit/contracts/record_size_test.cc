@@ -161,6 +161,13 @@ const std::map<std::string, std::size_t> kBytes = {
     {"payee", kId},
     {"payer", kId},
     {"registered_content", kDigest},
+    {"appraiser", kId},
+    {"bodies", kId},
+    {"client_reference", kReference},
+    {"company", kId},
+    {"convened_by", kId},
+    {"opinion", kId},
+    {"valuation", kId},
     // The catalogue entry of an asset.
     {"Dataset.identifier", kName},
     {"Dataset.catalogue", kReference},
