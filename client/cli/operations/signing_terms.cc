@@ -60,6 +60,7 @@ std::string total_line(const Context& context, const wire::Money& money,
 
 std::string price_lines(const Context& context, const wire::Operation& operation) {
     std::string text = total_line(context, operation.issue_money().money()) +
+                       total_line(context, operation.make_counter_entry().money()) +
                        total_line(context, operation.redeem_money().money());
     for (const wire::Money* price :
          {&operation.create_listing().price(), &operation.negotiate().price(),
@@ -230,6 +231,21 @@ std::string SigningTerms::text_of(const wire::TransferShares& transfer) {
                visible(member_text(*now, "grants_ending")));
 }
 
+std::string SigningTerms::text_of(const wire::SignAgreement& signature) {
+    const auto* page =
+        look_up("/v1/records?key=" + client::percent_encode("agreement/" + signature.agreement()));
+    if (page == nullptr) {
+        return term_line(context_.say("legs not checked; run sanquan agreement show ",
+                                      "未核对各项给付；请执行 sanquan agreement show "),
+                         visible(signature.agreement()));
+    }
+    std::string text;
+    for (const boost::json::object& item : member_objects(*page, "records")) {
+        text += record_text(context_, member_object(item, "record"), 6);
+    }
+    return text;
+}
+
 std::string SigningTerms::text_of(const wire::SignDraft& signature) {
     const auto* answer = look_up("/v1/drafts/" + client::percent_encode(signature.draft()));
     const auto* record = answer == nullptr ? nullptr : answer->if_contains("draft");
@@ -281,6 +297,9 @@ std::string SigningTerms::text_of(const wire::LiftFreeze& lifting) {
 }
 
 std::string SigningTerms::text_of(const wire::Operation& operation) {
+    if (operation.has_sign_agreement()) {
+        return text_of(operation.sign_agreement());
+    }
     if (operation.has_sign_draft()) {
         return text_of(operation.sign_draft());
     }

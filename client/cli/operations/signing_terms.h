@@ -39,6 +39,7 @@ class SigningTerms {
     std::string text_of(const wire::PlaceOrder& order);
     std::string text_of(const wire::LiftFreeze& lifting);
     std::string text_of(const wire::SignDraft& signature);
+    std::string text_of(const wire::SignAgreement& signature);
 
     Context& context_;
     wire::TransactionBody body_;
