@@ -56,10 +56,14 @@ Status check_statement_filters(const StateSnapshot& state, const Call& call,
             return fail(Code::kBadRequest, std::string(name) + " must be 1 to 128 bytes");
         }
     }
+    const auto subject = call.parameter("subject");
+    // SECURITY: the cursor of a walk over a whole kind of subject would name subjects.
+    if (subject && *subject != keys::network() && std::ranges::count(*subject, '/') != 1) {
+        return fail(Code::kBadRequest, "subject must be a state key, such as asset/CODE");
+    }
     // SECURITY: only a reader of the subject may learn that it does not exist.
-    if (const auto subject = call.parameter("subject");
-        subject && may_read(state, *subject, viewer) && !state.view->get(*subject)) {
-        return fail(Code::kNotFound, *subject + "; a subject is a state key, such as asset/CODE");
+    if (subject && may_read(state, *subject, viewer) && !state.view->get(*subject)) {
+        return fail(Code::kNotFound, *subject);
     }
     if (const auto form = call.parameter("form");
         form && !contracts::find_row_version(*state.view, state.height.next(),
@@ -91,10 +95,6 @@ Result<Answer> list_statements(const RouteContext& context, const Call& call,
         return std::optional<json::value>();
     };
     const auto subject = call.parameter("subject");
-    // SECURITY: the cursor of a walk over a whole kind of subject would name subjects.
-    if (subject && *subject != keys::network() && std::ranges::count(*subject, '/') != 1) {
-        return fail(Code::kBadRequest, "subject must be a state key, such as asset/CODE");
-    }
     const std::string prefix = subject ? "statement-of/" + *subject + '/' : "statement/";
     SANQUAN_TRY_ASSIGN(auto page,
                        read_page(context.ledger, call, prefix, is_statement_id, show_one));

@@ -11,7 +11,10 @@
 #include "client/lib/transaction_builder.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
+#include "ledger/codec/state_policy.pb.h"
 #include "ledger/crypto/tls_certificate.h"
+#include "ledger/model/policy_keys.h"
+#include "ledger/model/rules_version.h"
 #include "node/gateway/gateway.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/viewer.h"
@@ -91,6 +94,7 @@ TEST_CASE("the API document names exactly the routes that there are", "[gateway]
 
 // One record of each kind that a path shows, so that every path has something to answer.
 constexpr const char* kAsset = "530000S0100000001S";
+constexpr const char* kStatement = "ST-0123456789abcdef01234567";
 
 void fill(FakeLedger& ledger, const std::string& auditor, const SigningKey& key) {
     ledger.begin_with(testing::decoded_sample());
@@ -112,6 +116,10 @@ void fill(FakeLedger& ledger, const std::string& auditor, const SigningKey& key)
     listing.set_sector("S01");
     entries[keys::listing("listing-1")] = encode(listing);
     entries[keys::draft("draft-1")] = encode(wire::DraftRecord());
+    entries[keys::statement(kStatement)] = encode(wire::StatementRecord());
+    wire::ParameterRecord rules;
+    rules.add_versions()->set_value(kNewestRules);
+    entries[keys::parameter(kRulesParameter)] = encode(rules);
 }
 
 struct Asked {
@@ -136,6 +144,9 @@ Asked target_of(const std::string& path, const std::string& id) {
         {"/v1/market/listings/{id}",
          {"/v1/market/listings/listing-1", "/v1/market/listings/listing-2"}},
         {"/v1/drafts/{id}", {"/v1/drafts/draft-1", "/v1/drafts/draft-2"}},
+        {"/v1/rules/{table}", {"/v1/rules/form", "/v1/rules/none"}},
+        {"/v1/statements/{id}",
+         {std::string("/v1/statements/") + kStatement, "/v1/statements/ST-1"}},
         {"/v1/records", {"/v1/records?key=network", "/v1/records"}},
         {"/v1/market/orders/{id}", {"/v1/market/orders/order-1", "/v1/market/orders/order-2"}},
         {"/v1/organisations/{id}", {"/v1/organisations/X-AUDITOR", "/v1/organisations/X-NOBODY"}},

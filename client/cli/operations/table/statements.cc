@@ -6,7 +6,7 @@ namespace {
 
 OperationEntry make_statement() {
     constexpr auto kExample = R"({
-        "form": "key-enterprise", "subject": "organisation/X-PLATFORM-COMPANY",
+        "form": "key-enterprise", "subject": "organisation/X-DATA-EXCHANGE",
         "evidence": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"})";
     return {.sample = {"make_statement", kInformatisation, "", kExample}};
 }
