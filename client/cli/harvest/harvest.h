@@ -1,0 +1,84 @@
+// Reads a published catalogue of any known form, one dataset at a time (docs/CATALOGUE_FORMS.md).
+#pragma once
+
+#include <boost/json/fwd.hpp>
+#include <cstddef>
+#include <functional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "ledger/base/result.h"
+#include "ledger/codec/operations_asset.pb.h"
+#include "ledger/codec/operations_party.pb.h"
+
+namespace sanquan::cli {
+
+struct HarvestOptions {
+    std::vector<std::string> files;  // the pages of one catalogue; "-" is standard input
+    std::string format;              // empty: recognised
+    std::string encoding;            // empty: recognised
+    std::string sheet;
+    std::vector<std::string> columns;  // FIELD=HEADING
+    std::string access;                // for records that state none
+    std::string publisher;             // for records that name none
+    std::string date_order;            // "dmy", "mdy" or empty
+    bool chinese = false;              // the language of notes and refusals
+};
+
+// A value that was changed or left out. `why` is a fixed phrase, so that notes can be counted by field and reason.
+struct HarvestNote {
+    std::string field;
+    std::string from;
+    std::string to;  // empty: left out or missing
+    std::string why;
+};
+
+struct HarvestedText {
+    std::string zh;
+    std::string en;  // also any other language
+};
+
+struct HarvestedDistribution {
+    std::string url;
+    std::string media_type;
+    std::string format;  // as published, where it names no known media type
+};
+
+struct HarvestedDataset {
+    std::size_t number = 0;  // from 1, across all files
+    std::string place;       // "data.json:17": a line, or the row of a sheet
+    std::string left_out;    // a fixed phrase such as "no publisher"; empty: usable
+    // Complete but for `catalogue`. Its `description` is SHA-256 of the record in RFC 8785 form.
+    wire::Dataset dataset;
+    HarvestedText description;
+    std::string licence_name;
+    std::vector<std::string> languages;
+    std::vector<HarvestedDistribution> distributions;
+    std::vector<HarvestedText> publisher_path;  // outermost first, in NFC
+    wire::OrganisationKind owner_kind{};        // zero unless stated
+    wire::SourceClass source_class{};           // zero unless stated
+    bool has_access = false;                    // otherwise it is NON_PUBLIC for want of --access
+    std::vector<std::string> subjects;
+    std::vector<HarvestNote> notes;
+};
+
+struct Harvest {
+    std::string
+        form;  // dcat-us, dcat-jsonld, turtle, rdf-xml, ckan, schema-org, sheet, json-list, firstdata
+    std::string id;  // the catalogue's own address, if it states one
+    std::vector<std::pair<std::string, std::string>> columns;  // field and heading, to show back
+    std::vector<std::string> warnings;
+    bool is_complete =
+        true;  // otherwise a page or a record is unreadable, and no dataset may be called gone
+};
+
+// `published` is the record as its file has it, with keys in their order; it lives only during the call.
+// The form and id of `harvest` are known before the first call.
+using HarvestSink = std::function<Status(
+    HarvestedDataset dataset, const boost::json::value& published, const Harvest& harvest)>;
+
+// Hands over every record, usable or not. kBadCatalogue, kBadRequest, kIo, or what `sink` returns.
+Result<Harvest> harvest_catalogue(const HarvestOptions& options, const HarvestSink& sink);
+
+}  // namespace sanquan::cli
