@@ -79,7 +79,7 @@ nav a[aria-current] { border-color: #f2c063; font-weight: 700; }
 .skip { position: absolute; z-index: 1; }
 .skip:not(:focus) { top: -100px; }
 @media (max-width: 700px) {
-  nav { gap: 0 8px; justify-content: space-between; font-size: 13px; }
+  nav { gap: 0 4px; justify-content: space-between; font-size: 12px; }
   .top { gap: 10px 6px; }
 }
 </style>

@@ -2,8 +2,8 @@
 import type { decoded } from '@sanquan/client';
 import { actors } from 'virtual:vocabulary';
 import { shallowReactive } from 'vue';
-import { t, text, visible, word } from './language';
-import { get } from './ledger';
+import { locale, t, text, visible, word } from './language';
+import { get, Problem } from './ledger';
 
 export interface Rule {
   row: decoded.RuleRow;
@@ -13,9 +13,11 @@ export interface Rule {
 const tables = shallowReactive(new Map<string, Rule[]>());
 const asked = new Set<string>();
 
+/** A ledger with rules version 1 has no rows. */
 export async function loadRules(table: string): Promise<Rule[]> {
   asked.add(table);
-  const { rows } = await get<{ rows: Rule[] }>(`/v1/rules/${encodeURIComponent(table)}`);
+  const { rows } = await get<{ rows: Rule[] }>(`/v1/rules/${encodeURIComponent(table)}`).catch((error) =>
+    error instanceof Problem && error.status === 404 ? { rows: [] } : Promise.reject(error));
   tables.set(table, rows);
   return rows;
 }
@@ -32,10 +34,10 @@ export const rowTitle = (table: string, key: string) => text(findRow(table, key)
 
 function actorName(actor: string): string {
   const [name, argument] = actor.split(/(?<=:)/);
-  const shown = () => (/^(holder|named):/.test(name) ? `“${rowTitle('form', argument)}”` : word(argument).toLowerCase());
+  const shown = () => (name === 'provider:' ? word(argument).toLowerCase() : `“${/^(holder|named):/.test(name) ? rowTitle('form', argument) : word(argument)}”`);
   return text(actors.get(name)).replace(/ \{\} (?=\p{Script=Han})|\{\}/u, shown) || visible(actor);
 }
 
 /** Says who a form means by words such as "office+holder:monitoring-delegation". */
 export const actorsText = (any: string[] = []) =>
-  any.map((all) => all.split('+').map(actorName).join(t('，且为', ' that is also '))).join(t('，或', ', or '));
+  new Intl.ListFormat(locale(), { type: 'disjunction' }).format(any.map((all) => all.split('+').map(actorName).join(t('，且为', ' that is also '))));

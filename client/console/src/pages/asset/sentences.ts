@@ -1,5 +1,5 @@
 // Turns an entry of an asset's history into a sentence.
-import { type Money, type Text, date, money, rowTitle, t, text, word } from '../../frame';
+import { type Money, type Text, date, money, t, text, word } from '../../frame';
 import type { HistoryEntry, Trade } from './answers';
 
 // {name} is a field of the operation. A [part] is left out when the reader may not see its fields.
@@ -64,7 +64,7 @@ const SENTENCES: Record<string, [string, string]> = {
   change_agreement: ['变更了协议状态', 'changed the state of an agreement'],
   share_revenue: ['支付了收益分成', 'paid a share of revenue'],
   make_counter_entry: ['办理了冲正', 'returned a payment'],
-  make_statement: ['作出声明[“{form}”]', 'made a statement[, “{form}”]'],
+  make_statement: ['作出声明', 'made a statement'],
   end_statement: ['终止了一份声明', 'ended a statement'],
   freeze: ['实施了冻结', 'imposed a freeze'],
   ratify_freeze: ['同意追认冻结', 'voted to ratify the freeze'],
@@ -81,7 +81,6 @@ function partOf(name: string, value: unknown): Part | undefined {
   if (!value) return undefined;
   if (name === 'title') return text(value as Text);
   if (typeof value !== 'string') return (value as Money).currency ? money(value as Money) : undefined;
-  if (name === 'form') return rowTitle('form', value);
   if (PARTIES.includes(name)) return { party: value };
   return name.endsWith('_ms') ? date(value) : word(value).toLowerCase();
 }

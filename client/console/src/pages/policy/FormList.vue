@@ -10,7 +10,8 @@ const typed = ref('');
 const matches = computed(() =>
   (forms.data ?? [])
     .filter(({ form }) => !of || (form.subjects.includes(of.split('/')[0]) && !form.answers.length))
-    .filter(({ key, title, form }) => `${key} ${title?.zh} ${title?.en} ${signersText(form)}`.toLowerCase().includes(typed.value.trim().toLowerCase())));
+    .filter(({ key, title, form }) => `${key} ${title?.zh} ${title?.en} ${signersText(form)}`.toLowerCase().includes(typed.value.trim().toLowerCase()))
+    .sort((a, b) => (a.form.clauses[0] ?? 0) - (b.form.clauses[0] ?? 0) || a.form.answers.length - b.form.answers.length));
 </script>
 
 <template>
@@ -23,6 +24,7 @@ const matches = computed(() =>
           <small class="muted">{{ t('签署方：', 'Signed by ') }}{{ signersText(form) }}</small>
         </li>
       </ul>
+      <p v-else-if="!forms.data?.length">{{ t('表单须在第 2 版规则下使用：', 'Forms need rules version 2:') }} <code>sanquan govern upgrade --rules 2</code></p>
       <p v-else class="muted">{{ t('没有符合条件的表单。', 'No form matches.') }}</p>
     </LoadState>
   </section>

@@ -27,12 +27,14 @@ const status = computed(() => {
 const actions = computed(() => {
   if (!me.value) return [];
   const isLive = Boolean(status.value.liveTone);
+  const isMine = item.statement.signer === me.value.id;
   const awaitsDecision = item.status === 'ANSWERED' && !item.statement.decision;
   const answers = forms
     .filter(({ form }) => form.answers.includes(terms.value.form) && (isLive || (awaitsDecision && form.effect === 'ANSWER_DECIDES')))
+    .filter(({ form }) => isMine || form.signers.join() !== 'asker')
     .map(({ key }) => ({ ...attest(key, { answers: item.id }), primary: false }));
   const own = forms.find(({ key }) => key === terms.value.form)?.form;
-  const mayEnd = isLive && (item.statement.signer === me.value.id ? !own?.irrevocable : own?.enders.length);
+  const mayEnd = isLive && (isMine ? !own?.irrevocable : own?.enders.length);
   return mayEnd ? [...answers, action(t('终止', 'End it'), () => withReason((reason) => ({ end_statement: { statement: item.id, reason } })))] : answers;
 });
 </script>

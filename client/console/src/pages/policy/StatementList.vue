@@ -18,7 +18,7 @@ const loaded = useLoad(async () => {
 </script>
 
 <template>
-  <section class="card" data-test="statements">
+  <section v-if="loaded.data?.forms.length !== 0" class="card">
     <div class="page-head">
       <h2>{{ t('声明', 'Statements') }}</h2>
       <a v-if="!form" class="no-print" :href="link('policy', '', { of: subject })">{{ t('作出声明', 'Make a statement') }}</a>

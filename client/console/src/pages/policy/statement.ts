@@ -51,7 +51,7 @@ function commonFields(form: decoded.Form): Field[] {
     form.addressees.length > 0 && { name: 'addressee', kind: 'party', many: true, label: t('接收方', 'Addressee'), hint: actorsText(form.addressees) },
     form.cosigners.length > 0 && { name: 'cosigner', kind: 'party', optional: true, label: t('共同签署方', 'Also signed by'), hint: actorsText(form.cosigners) },
     form.answer?.signer_sets_due && days('due', t('答复期限', 'Time to answer'), t('不填则按表单规定。', 'By default the form sets it.')),
-    !form.answer && days('term', t('有效期', 'Valid for'), term, longest / DAY_MS || undefined),
+    !form.answer && (longest > 0 || !form.answers.length) && days('term', t('有效期', 'Valid for'), term, longest / DAY_MS || undefined),
     { ...evidenceField(), optional: form.evidence_optional },
   ];
   return fields.filter((field) => !!field);

@@ -32,6 +32,18 @@ function grant(records: Records, given: wire.GrantRecord): string {
   return t(`${holder}获得${asset}的${right}，期限为${from}至${until}。`, `${holder} was granted the ${right} right to ${asset} from ${from} to ${until}. `) + end;
 }
 
+function statement(records: Records, { signer, terms = {}, made_ms, ended_ms }: wire.StatementRecord): string {
+  const [who, form, subject, day] = [party(records, signer), visible(terms.form ?? ''), visible(terms.subject ?? ''), date(made_ms)];
+  return [
+    t(`${day}，${who}就 ${subject} 作出“${form}”声明。`, `${who} made the statement “${form}” about ${subject} on ${day}.`),
+    terms.negative && t('结论为不通过。', 'Its result is negative.'),
+    Number(terms.valid_until_ms) && t(`期限至${date(terms.valid_until_ms)}。`, `Its term runs to ${date(terms.valid_until_ms)}.`),
+    Number(ended_ms)
+      ? t(`该声明已于${date(ended_ms)}终止或被取代。`, `It was ended or replaced on ${date(ended_ms)}.`)
+      : t('本凭证不证明该声明至今仍然有效。', 'This does not prove that it is still in force.'),
+  ].filter(Boolean).join(t('', ' '));
+}
+
 function stateSentence(records: Records, { key = '', value, at, height, time_ms, kind }: Fact): string {
   const [table, id, holder, ...rest] = key.split('/');
   const held = kind.startsWith('held');
@@ -54,6 +66,8 @@ function stateSentence(records: Records, { key = '', value, at, height, time_ms,
       return trade(records, order) + t('', ' ') + when + t(`订单未成交，状态为“${word(order.status)}”。`, `the order stood as “${word(order.status)}”, not as settled.`);
     case 'grant':
       return grant(records, value as wire.GrantRecord);
+    case 'statement':
+      return statement(records, value as wire.StatementRecord);
     case 'asset': {
       const { owners = [], status } = value as wire.AssetRecord;
       const names = owners.map(({ organisation }) => party(records, organisation)).join(t('、', ' and '));

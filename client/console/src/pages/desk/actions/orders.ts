@@ -1,5 +1,5 @@
 // The life of an order. These functions only choose which buttons to show; the ledger's rules decide.
-import { assetTitle, downloadProof, duration, money, t } from '../../../frame';
+import { assetTitle, downloadProof, findRow, duration, money, t } from '../../../frame';
 import { attest } from '../../policy/statement';
 import { action, DAY_MS, daysField, daysMs, evidenceField, inDays, just, makeReference, primary, reasonField, withReason } from '../forms/form';
 import type { Action, Field, Form } from '../forms/form';
@@ -71,7 +71,8 @@ async function loadComplaint(order: string) {
 export function decideComplaint(order: string): Action[] {
   const decide = (label: string, refund: boolean) =>
     action(label, async () => ({ record: await loadComplaint(order), ...withReason((reason) => ({ resolve_complaint: { order, reason, refund } })) }));
-  return [decide(t('退款给买方', 'Refund the buyer'), true), decide(t('驳回投诉', 'Dismiss the complaint'), false), { ...attest('dispute-panel', { of: `order/${order}` }), primary: false }];
+  const panel = findRow('form', 'dispute-panel') ? [attest('dispute-panel', { of: `order/${order}` })] : [];
+  return [decide(t('退款给买方', 'Refund the buyer'), true), decide(t('驳回投诉', 'Dismiss the complaint'), false), ...panel];
 }
 
 export const settle = (order: string) => primary(t('结算', 'Settle'), () => just({ settle_order: { order } }));
