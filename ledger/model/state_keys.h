@@ -79,6 +79,10 @@ inline Bytes asset_serial(ByteView region, ByteView sector) {
     return join({"asset-serial", region, sector});
 }
 inline Bytes dataset(ByteView asset) { return join({"dataset", asset}); }
+inline Bytes dataset_details(ByteView asset) { return join({"dataset-details", asset}); }
+inline Bytes dataset_revision(ByteView asset, std::uint32_t number) {
+    return join({"dataset-revision", asset, std::to_string(number)});
+}
 inline Bytes dataset_id(ByteView hex_digest) { return join({"dataset-id", hex_digest}); }
 // Names the first asset that was certified with this content.
 inline Bytes content(ByteView digest) { return join({"digest", to_hex(digest)}); }
