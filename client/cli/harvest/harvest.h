@@ -39,22 +39,13 @@ struct HarvestedText {
     std::string en;  // also any other language
 };
 
-struct HarvestedDistribution {
-    std::string url;
-    std::string media_type;
-    std::string format;  // as published, where it names no known media type
-};
-
 struct HarvestedDataset {
     std::size_t number = 0;  // from 1, across all files
     std::string place;       // "data.json:17": a line, or the row of a sheet
     std::string left_out;    // a fixed phrase such as "no publisher"; empty: usable
     // Complete but for `catalogue`. Its `description` is SHA-256 of the record in RFC 8785 form.
     wire::Dataset dataset;
-    HarvestedText description;
-    std::string licence_name;
-    std::vector<std::string> languages;
-    std::vector<HarvestedDistribution> distributions;
+    wire::DatasetDetails details;
     std::vector<HarvestedText> publisher_path;  // outermost first, in NFC
     wire::OrganisationKind owner_kind{};        // zero unless stated
     wire::SourceClass source_class{};           // zero unless stated
