@@ -1,5 +1,6 @@
 #include "contracts/assets/asset_registration.h"
 
+#include "contracts/assets/dataset_checks.h"
 #include "contracts/assets/dataset_names.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
@@ -14,51 +15,6 @@
 namespace sanquan::contracts {
 
 namespace {
-
-constexpr int kKeywordsMax = 64;
-
-Verdict require_field(std::string_view field, std::string_view value) {
-    return value.empty() ? refuse(Code::kBadDataset, {fact("missing", field)}) : kPass;
-}
-
-Verdict check_dataset(const wire::Dataset& dataset) {
-    SANQUAN_TRY_PASS(require_field("catalogue", dataset.catalogue()));
-    SANQUAN_TRY_PASS(require_field("identifier", dataset.identifier()));
-    SANQUAN_TRY_PASS(require_field("publisher", dataset.publisher()));
-    SANQUAN_TRY_PASS(require_field("title", dataset.title().zh() + dataset.title().en()));
-    struct Bounded {
-        std::string_view field;
-        const std::string& value;
-        std::size_t bytes_max;
-    };
-    const Bounded texts[] = {
-        {"catalogue", dataset.catalogue(), limits::kReferenceBytesMax},
-        {"identifier", dataset.identifier(), limits::kNameBytesMax},
-        {"title.zh", dataset.title().zh(), limits::kNameBytesMax},
-        {"title.en", dataset.title().en(), limits::kNameBytesMax},
-        {"publisher", dataset.publisher(), limits::kNameBytesMax},
-        {"media_type", dataset.media_type(), limits::kReferenceBytesMax},
-        {"accrual_periodicity", dataset.accrual_periodicity(), limits::kReferenceBytesMax},
-        {"spatial", dataset.spatial(), limits::kNameBytesMax},
-        {"temporal", dataset.temporal(), limits::kNameBytesMax},
-        {"license", dataset.license(), limits::kNameBytesMax},
-        {"landing_page", dataset.landing_page(), 2 * limits::kNameBytesMax},
-        {"issued", dataset.issued(), limits::kIdentifierBytesMax},
-        {"modified", dataset.modified(), limits::kIdentifierBytesMax},
-    };
-    for (const Bounded& text : texts) {
-        SANQUAN_TRY_PASS(check_optional_name(text.field, text.value, text.bytes_max));
-    }
-    if (dataset.keywords_size() > kKeywordsMax) {
-        return refuse(Code::kTooLong, {fact("field", "keywords")},
-                      {fact("at_most", std::uint64_t{kKeywordsMax})});
-    }
-    for (const std::string& keyword : dataset.keywords()) {
-        SANQUAN_TRY_PASS(check_optional_name("keywords", keyword, limits::kReferenceBytesMax));
-    }
-    return dataset.description().empty() ? kPass
-                                         : check_digest("description", dataset.description());
-}
 
 Verdict check_owners(const wire::RegisterAsset& operation) {
     if (operation.owners().empty() ||
@@ -91,7 +47,9 @@ Verdict check_classification(const wire::RegisterAsset& operation) {
     if (operation.level() < wire::GENERAL || operation.level() > wire::CORE) {
         return missing("level");
     }
-    if (operation.source_class() < wire::PUBLIC_DATA ||
+    const bool may_be_unknown = operation.has_details() && operation.content().empty();
+    if (operation.source_class() <
+            (may_be_unknown ? wire::SOURCE_CLASS_UNSPECIFIED : wire::PUBLIC_DATA) ||
         operation.source_class() > wire::PERSONAL_DATA) {
         return missing("source_class");
     }
@@ -125,7 +83,13 @@ wire::AssetRecord make_record(const wire::RegisterAsset& operation, TimeMs notic
 }  // namespace
 
 Verdict preflight_registration(const wire::RegisterAsset& operation) {
-    SANQUAN_TRY_PASS(check_dataset(operation.dataset()));
+    // Only rules version 2 admits details, and programs that send none keep the checks that they know.
+    if (operation.has_details()) {
+        SANQUAN_TRY_PASS(check_dataset(operation.dataset(), operation.details()));
+        SANQUAN_TRY_PASS(check_dataset_forms(operation.dataset(), operation.details()));
+    } else {
+        SANQUAN_TRY_PASS(check_dataset(operation.dataset()));
+    }
     SANQUAN_TRY_PASS(check_owners(operation));
     SANQUAN_TRY_PASS(check_classification(operation));
     return operation.content().empty() ? kPass : check_digest("content", operation.content());
@@ -200,6 +164,11 @@ Registered write_registration(const wire::RegisterAsset& operation, const Contex
     dataset.set_registered_by(context.sender);
     dataset.set_registered_ms(context.time.value);
     store(overlay, keys::dataset(registered.code), dataset);
+    if (operation.details().ByteSizeLong() != 0) {
+        wire::DatasetDetailsRecord details;
+        *details.mutable_details() = operation.details();
+        store(overlay, keys::dataset_details(registered.code), details);
+    }
 
     inherit_verdicts(overlay, context, registered.code, registered.asset);
     store(overlay, keys::asset(registered.code), registered.asset);

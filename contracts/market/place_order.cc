@@ -10,6 +10,7 @@
 #include "contracts/market/market_rules.h"
 #include "contracts/market/order_terms.h"
 #include "contracts/money/balances.h"
+#include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/consideration.h"
 #include "contracts/rights/grants.h"
@@ -114,6 +115,10 @@ Verdict PlaceOrderContract::check(const Preflighted<Operation>& stage, const Rea
     SANQUAN_TRY_PASS(require_impartial_exchange(view, listing.terms(), context.sender));
     SANQUAN_TRY_PASS(check_buyer(view, context));
     SANQUAN_TRY_PASS(check_purpose(operation, listing));
+    if (context.has(Change::kAccessMayNarrow) && listing.terms().mode() == wire::AUTHORISE_MODE &&
+        load_asset(view, listing.terms().asset()).access() == wire::NON_PUBLIC) {
+        return refuse(Code::kRestrictedPublication, {fact("asset.access", "NON_PUBLIC")});
+    }
     SANQUAN_TRY_PASS(tradable(view, context, listing.terms().asset(),
                               purposes_of(listing.terms(), operation.purpose())));
     if (listing.terms().split_size() != 0) {

@@ -9,6 +9,7 @@
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/core/wire_versions.h"
 #include "contracts/parties/key_records.h"
 #include "ledger/model/state_keys.h"
 
@@ -31,6 +32,20 @@ Verdict check_second_signature(const wire::ClaimOrganisation& operation, const C
                ? kPass
                : refuse(Code::kSignatureRequired, {fact("organisation", operation.id())},
                         {fact("signature_of", keys::word(wire::LEADING_GROUP))});
+}
+
+// A claim may fill in an unknown kind. An entry with a name cannot become a person's.
+Verdict check_claimed_kind(const wire::ClaimOrganisation& operation, const Context& context,
+                           const ReadView& view) {
+    const wire::OrganisationKind kind = operation.kind();
+    if (kind == wire::ORGANISATION_KIND_UNSPECIFIED) {
+        return kPass;
+    }
+    const wire::OrganisationKind known =
+        load_existing<wire::OrganisationRecord>(view, keys::organisation(operation.id())).kind();
+    const bool fills_in = known == wire::ORGANISATION_KIND_UNSPECIFIED &&
+                          is_known(context.rules, kind) && kind != wire::INDIVIDUAL;
+    return fills_in || kind == known ? kPass : refuse(Code::kBadChoice, {fact("field", "kind")});
 }
 
 }  // namespace
@@ -60,6 +75,7 @@ Verdict ClaimOrganisationContract::check(const Preflighted<Operation>& preflight
             {fact("organisation", operation.id()), fact("role", keys::word(wire::LEADING_GROUP))},
             {fact("first", "a proposal that revokes the role")});
     }
+    SANQUAN_TRY_PASS(check_claimed_kind(operation, context, view));
     SANQUAN_TRY_PASS(check_second_signature(operation, context, view));
     return check_new_keys(operation.keys(), operation.id(), {}, view, context);
 }
@@ -71,6 +87,9 @@ Outcome ClaimOrganisationContract::apply(const Checked<Operation>& checked, Over
     const auto replaced = static_cast<std::uint64_t>(organisation.keys_size());
     for (const Bytes& old : organisation.keys()) {
         mark_revoked(old, "claimed anew", context, overlay);
+    }
+    if (operation.kind() != wire::ORGANISATION_KIND_UNSPECIFIED) {
+        organisation.set_kind(operation.kind());
     }
     organisation.clear_keys();
     organisation.set_threshold(operation.threshold());

@@ -50,6 +50,9 @@ Verdict check_identities(const wire::Operation& operation, const Context& contex
         SANQUAN_TRY_PASS(require_confirmed(view, context, operation.transfer_shares().seller()));
         return require_confirmed(view, context, operation.transfer_shares().buyer());
     }
+    if (operation.has_separate_asset()) {
+        return require_confirmed(view, context, operation.separate_asset().owner());
+    }
     if (operation.has_register_asset()) {
         return check_owners_identities(operation.register_asset(), context, view);
     }

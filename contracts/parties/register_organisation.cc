@@ -54,7 +54,8 @@ bool is_informatisation_authority(const ReadView& view, const Context& context) 
 Verdict RegisterOrganisationContract::preflight(const Operation& operation,
                                                 const Context& context) {
     SANQUAN_TRY_PASS(pass_or_refuse(check_organisation_id(operation.id()), "id"));
-    if (operation.kind() == wire::ORGANISATION_KIND_UNSPECIFIED ||
+    const bool may_be_unknown = context.has(Change::kKindMayBeUnknown) && operation.keys().empty();
+    if ((operation.kind() == wire::ORGANISATION_KIND_UNSPECIFIED && !may_be_unknown) ||
         !is_known(context.rules, operation.kind())) {
         return refuse(Code::kMissingField, {fact("field", "kind")});
     }

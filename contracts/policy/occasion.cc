@@ -208,7 +208,9 @@ void Occasion::read(std::string_view operand) {
             set(operand, wire::Level_Name(
                              with_all_verdicts(view_, context_, first("asset"), *asset).level()));
         } else if (operand == "source_class") {
-            set(operand, wire::SourceClass_Name(asset->source_class()));
+            // Data of unknown class has the duties of public data, so that silence saves nothing.
+            set(operand,
+                wire::SourceClass_Name(std::max(asset->source_class(), wire::PUBLIC_DATA)));
         } else if (operand == "access") {
             set(operand, wire::AccessLevel_Name(asset->access()));
         } else if (operand == "derived") {

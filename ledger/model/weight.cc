@@ -35,13 +35,16 @@ bool opens(const wire::ChangeListing& operation) {
 }
 
 constexpr auto kAlwaysWalks = std::to_array<wire::Operation::KindCase>(
-    {wire::Operation::kGrantRight, wire::Operation::kProcessAsset, wire::Operation::kReviewGrading,
-     wire::Operation::kDeclareStageNotNeeded, wire::Operation::kCreateListing,
-     wire::Operation::kPlaceOrder, wire::Operation::kDeliver, wire::Operation::kSettleOrder,
-     wire::Operation::kCancelOrder, wire::Operation::kResolveComplaint,
+    {wire::Operation::kGrantRight,        wire::Operation::kProcessAsset,
+     wire::Operation::kReviewGrading,     wire::Operation::kDeclareStageNotNeeded,
+     wire::Operation::kCreateListing,     wire::Operation::kPlaceOrder,
+     wire::Operation::kDeliver,           wire::Operation::kSettleOrder,
+     wire::Operation::kCancelOrder,       wire::Operation::kResolveComplaint,
      wire::Operation::kRecordApplication, wire::Operation::kGrantMandate,
-     wire::Operation::kCancelDraft, wire::Operation::kCastVote, wire::Operation::kRevokeRight,
-     wire::Operation::kRatifyFreeze, wire::Operation::kEndStatement, wire::Operation::kSetChannel});
+     wire::Operation::kCancelDraft,       wire::Operation::kCastVote,
+     wire::Operation::kRevokeRight,       wire::Operation::kRatifyFreeze,
+     wire::Operation::kEndStatement,      wire::Operation::kSetChannel,
+     wire::Operation::kReviseDataset,     wire::Operation::kSeparateAsset});
 
 bool walks(const wire::Operation& operation) {
     if (std::find(kAlwaysWalks.begin(), kAlwaysWalks.end(), operation.kind_case()) !=

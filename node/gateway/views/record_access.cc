@@ -97,7 +97,7 @@ Status may_read(const StateSnapshot& state, const Bytes& key, const MaybeViewer&
     if (std::find(std::begin(kPublic), std::end(kPublic), shape.type) != std::end(kPublic)) {
         return {};
     }
-    if (shape.type == "asset" || shape.type == "dataset") {
+    if (shape.type == "asset" || shape.type == "dataset" || shape.type == "dataset-details") {
         return may_read_asset(state, key, shape.asset, viewer);
     }
     if (shape.type == "statement") {
