@@ -30,7 +30,8 @@ def commands_exist(network):
     for command in set(re.findall(r'"sanquan ([^"]+)"', (ROOT / "contracts/reports/duties.def").read_text(encoding="utf-8"))):
         words = command.split()
         page = network.cli(*words[:2], "--help").stdout
-        expect(f"the help knows `{command}`", f"sanquan {words[0]} {words[1]}" in page
+        usage = network.cli("forms", "show", words[1]).stdout if words[0] == "attest" else page
+        expect(f"the help knows `{command}`", f"sanquan {words[0]} {words[1]}" in usage
                and all(word in page.split() for word in words if word.startswith("--")))
 
 
