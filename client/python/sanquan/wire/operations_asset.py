@@ -92,6 +92,33 @@ class Dataset(typing.TypedDict, total=False):
     real_time: bool
 
 
+class Distribution(typing.TypedDict, total=False):
+    download_url: str
+    access_url: str
+    media_type: str
+    format: str
+    title: str
+    license: str
+
+
+class Translation(typing.TypedDict, total=False):
+    language: str
+    title: str
+    description: str
+
+
+class DatasetDetails(typing.TypedDict, total=False):
+    description: Text
+    license_name: str
+    distributions: list[Distribution]
+    languages: list[str]
+    publisher_path: list[str]
+    translations: list[Translation]
+    themes: list[str]
+    license_text: str
+    outline: str
+
+
 class RegisterAsset(typing.TypedDict, total=False):
     dataset: Dataset
     owners: list[OwnershipShare]
@@ -101,6 +128,25 @@ class RegisterAsset(typing.TypedDict, total=False):
     source_class: SourceClass
     content: bytes | str
     responsible_officer: str
+    details: DatasetDetails
+
+
+class ReviseDataset(typing.TypedDict, total=False):
+    asset: str
+    dataset: Dataset
+    details: DatasetDetails
+    replace: bool
+    source_class: SourceClass
+    gone: bool
+    restored: bool
+    reason: str
+
+
+class SeparateAsset(typing.TypedDict, total=False):
+    asset: str
+    owner: str
+    evidence: bytes | str
+    reason: str
 
 
 class ObjectToAsset(typing.TypedDict, total=False):

@@ -76,6 +76,7 @@ class ClaimOrganisation(typing.TypedDict, total=False):
     keys: list[KeyRegistration]
     threshold: int
     evidence: bytes | str
+    kind: OrganisationKind
 
 
 class ConfirmOrganisation(typing.TypedDict, total=False):

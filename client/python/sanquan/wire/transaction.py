@@ -40,6 +40,8 @@ from .operations_party import Freeze
 from .operations_party import LiftFreeze
 from .operations_party import RatifyFreeze
 from .operations_asset import RegisterAsset
+from .operations_asset import ReviseDataset
+from .operations_asset import SeparateAsset
 from .operations_asset import ObjectToAsset
 from .operations_asset import ResolveObjection
 from .operations_asset import AppealObjection
@@ -171,6 +173,8 @@ class Operation(typing.TypedDict, total=False):
     set_channel: SetChannel
     make_statement: MakeStatement
     end_statement: EndStatement
+    revise_dataset: ReviseDataset
+    separate_asset: SeparateAsset
 
 
 class TransactionBody(typing.TypedDict, total=False):
