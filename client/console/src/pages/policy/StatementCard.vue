@@ -31,7 +31,7 @@ const actions = computed(() => {
   const awaitsDecision = item.status === 'ANSWERED' && !item.statement.decision;
   const answers = forms
     .filter(({ form }) => form.answers.includes(terms.value.form) && (isLive || (awaitsDecision && form.effect === 'ANSWER_DECIDES')))
-    .filter(({ form }) => isMine || form.signers.join() !== 'asker')
+    .filter(({ form }) => isMine || !form.signers.length || form.signers.some((actor) => !actor.split('+').includes('asker')))
     .map(({ key }) => ({ ...attest(key, { answers: item.id }), primary: false }));
   const own = forms.find(({ key }) => key === terms.value.form)?.form;
   const mayEnd = isLive && (isMine ? !own?.irrevocable : own?.enders.length);
