@@ -223,6 +223,10 @@ paths:
                   bodies: {type: array, items: {type: string}, description: "The authorised bodies of a shared asset; for them, its owners and its supervisors"}
                   freeze: {$ref: "#/components/schemas/ActiveFreeze"}
                   dataset: {$ref: "#/components/schemas/DatasetRecord"}
+                  details: {$ref: "#/components/schemas/DatasetDetails"}
+                  gone: {type: boolean, description: "True when its catalogue no longer lists the dataset"}
+                  revisions: {type: integer, description: "How often the dataset was revised; absent for never"}
+                  last_revision: {$ref: "#/components/schemas/DatasetRevision"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -253,6 +257,33 @@ paths:
                   entries: {type: array, items: {$ref: "#/components/schemas/HistoryEntry"}}
                   indexed_to: {$ref: "#/components/schemas/Number64"}
                   indexed_from: {$ref: "#/components/schemas/Number64"}
+                  next_cursor: {type: string}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/assets/{code}/revisions:
+    get:
+      operationId: listAssetRevisions
+      tags: [assets]
+      summary: Every revision of the asset's catalogue entry, oldest first
+      security: [{}, {challenge: []}, {certificate: []}]
+      parameters:
+        - {$ref: "#/components/parameters/AssetCode"}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: Up to 50 revisions
+          content:
+            application/json:
+              schema:
+                title: RevisionPage
+                type: object
+                required: [revisions, stamp]
+                properties:
+                  revisions: {type: array, items: {$ref: "#/components/schemas/DatasetRevision"}}
                   next_cursor: {type: string}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1789,6 +1820,18 @@ components:
         transaction: {$ref: "#/components/schemas/VisibleTransaction"}
         voucher: {$ref: "#/components/schemas/Hex"}
         stamp: {$ref: "#/components/schemas/Stamp"}
+    DatasetRevision:
+      type: object
+      description: The optional members are shown to the asset's owners and supervisors, and to the revision's author
+      required: [revision, time_ms, fields]
+      properties:
+        revision: {type: integer}
+        time_ms: {$ref: "#/components/schemas/Number64"}
+        fields: {type: array, items: {type: string}, description: "What changed, such as title, details.distributions, owner, gone or restored"}
+        revised_by: {type: string}
+        reason: {type: string}
+        earlier: {type: object, additionalProperties: true, description: "The earlier value of each field"}
+        evidence: {$ref: "#/components/schemas/Hex"}
     HistoryEntry:
       type: object
       required: [transaction_id, height, index, operation, kind, code, rule]
@@ -2391,6 +2434,7 @@ components:
         keys: {type: array, items: {$ref: "#/components/schemas/KeyRegistration"}}
         threshold: {type: integer, format: int64, minimum: 0}
         evidence: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the documents shown"}
+        kind: {$ref: "#/components/schemas/OrganisationKind", description: "of an organisation that was registered without one"}
     CollectionRecord:
       type: object
       description: "collection/<asset>"
@@ -2487,6 +2531,27 @@ components:
         modified: {type: string, description: "ISO 8601 date"}
         access: {$ref: "#/components/schemas/AccessLevel"}
         real_time: {type: boolean}
+    DatasetDetails:
+      type: object
+      description: "The rest of what a catalogue says. Dataset cannot grow, because released clients decode its record strictly. ledger/model/dataset_rules.h has the limits."
+      properties:
+        description: {$ref: "#/components/schemas/Text"}
+        license_name: {type: string, description: "the usual name of a known licence"}
+        distributions: {type: array, items: {$ref: "#/components/schemas/Distribution"}}
+        languages: {type: array, items: {type: string}, description: "BCP 47"}
+        publisher_path: {type: array, items: {type: string}, description: "from the topmost organisation down to the publisher"}
+        translations: {type: array, items: {$ref: "#/components/schemas/Translation"}}
+        themes: {type: array, items: {type: string}}
+        license_text: {type: string, description: "a licence that is too long for Dataset.license"}
+        outline: {type: string, description: "an area that is too long for Dataset.spatial"}
+    DatasetDetailsRecord:
+      type: object
+      description: "dataset-details/<code>: exists once a dataset has details or a revision."
+      required: [revisions, gone]
+      properties:
+        details: {$ref: "#/components/schemas/DatasetDetails"}
+        revisions: {type: integer, format: int64, minimum: 0, description: "dataset-revision/<code>/<1..n> exist"}
+        gone: {type: boolean, description: "its catalogue no longer lists it"}
     DatasetIdRecord:
       type: object
       description: "dataset-id/<digest of catalogue and identifier>"
@@ -2495,12 +2560,26 @@ components:
         asset: {type: string}
     DatasetRecord:
       type: object
-      description: "dataset/<code>, written once"
+      description: "dataset/<code>, as last revised"
       required: [registered_by, registered_ms]
       properties:
         dataset: {$ref: "#/components/schemas/Dataset"}
         registered_by: {type: string}
         registered_ms: {$ref: "#/components/schemas/Number64"}
+    DatasetRevisionRecord:
+      type: object
+      description: "dataset-revision/<code>/<number>, written once"
+      required: [revised_by, time_ms, reason, changed, source_class_before, owner_before, evidence]
+      properties:
+        revised_by: {type: string}
+        time_ms: {$ref: "#/components/schemas/Number64"}
+        reason: {type: string}
+        changed: {type: array, items: {type: string}, description: "names of fields"}
+        dataset_before: {$ref: "#/components/schemas/Dataset", description: "The earlier values of the fields that changed."}
+        details_before: {$ref: "#/components/schemas/DatasetDetails"}
+        source_class_before: {$ref: "#/components/schemas/SourceClass"}
+        owner_before: {type: string}
+        evidence: {$ref: "#/components/schemas/Hex", description: "for a change of owner"}
     DeclareStageNotNeeded:
       type: object
       properties:
@@ -2546,6 +2625,16 @@ components:
         appeal: {$ref: "#/components/schemas/Plea"}
         appeal_lapses_ms: {$ref: "#/components/schemas/Number64", description: "the first ruling stands if there is no second one by then"}
         appeal_panel: {$ref: "#/components/schemas/Panel"}
+    Distribution:
+      type: object
+      description: "One way to get the data (dcat:Distribution)."
+      properties:
+        download_url: {type: string}
+        access_url: {type: string}
+        media_type: {type: string}
+        format: {type: string, description: "as published, such as \"CSV\""}
+        title: {type: string}
+        license: {type: string, description: "where it differs from the dataset's"}
     DowngradeRecord:
       type: object
       description: "downgrade/<asset>: a security authority graded a product below its sources."
@@ -3187,6 +3276,8 @@ components:
         set_channel: {$ref: "#/components/schemas/SetChannel"}
         make_statement: {$ref: "#/components/schemas/MakeStatement"}
         end_statement: {$ref: "#/components/schemas/EndStatement"}
+        revise_dataset: {$ref: "#/components/schemas/ReviseDataset"}
+        separate_asset: {$ref: "#/components/schemas/SeparateAsset"}
     OrderRecord:
       type: object
       required: [id, listing, asset, buyer, seller, exchange, status, purpose, delivery_deadline_ms, acceptance_deadline_ms, delivered, complaint, usage_grant, placed_ms, settled_ms, paid, voucher, applications]
@@ -3429,6 +3520,7 @@ components:
         source_class: {$ref: "#/components/schemas/SourceClass"}
         content: {$ref: "#/components/schemas/Hex", description: "salted commitment to the data, 32 bytes; or empty for a catalogue entry"}
         responsible_officer: {type: string, description: "organisation that answers for security"}
+        details: {$ref: "#/components/schemas/DatasetDetails", description: "a catalogue entry that has them may leave source_class unknown"}
     RegisterOrganisation:
       type: object
       properties:
@@ -3541,6 +3633,18 @@ components:
         reason: {type: string}
         reviewer: {type: string}
         time_ms: {$ref: "#/components/schemas/Number64"}
+    ReviseDataset:
+      type: object
+      description: "Changes what a dataset says about itself. Its catalogue, identifier, code and rights stay."
+      properties:
+        asset: {type: string}
+        dataset: {$ref: "#/components/schemas/Dataset"}
+        details: {$ref: "#/components/schemas/DatasetDetails"}
+        replace: {type: boolean, description: "the two above are complete; otherwise empty fields stay as they are"}
+        source_class: {$ref: "#/components/schemas/SourceClass", description: "unspecified: as it is"}
+        gone: {type: boolean, description: "its catalogue no longer lists it"}
+        restored: {type: boolean, description: "its catalogue lists it again, which `replace` implies"}
+        reason: {type: string}
     RevisionRecord:
       type: object
       description: "grant-revision/<asset>: the last change to the asset's content, or to what rests on it"
@@ -3637,6 +3741,14 @@ components:
         lead: {type: string, description: "organisation; empty: none yet"}
         franchises: {type: array, items: {type: string}, description: "awarded and perhaps not yet ended, in order of award"}
         approved_by: {type: string, description: "pilot sectors"}
+    SeparateAsset:
+      type: object
+      description: "Moves an imported asset from the owner that it was filed under to its real publisher, and starts a new public notice."
+      properties:
+        asset: {type: string}
+        owner: {type: string}
+        evidence: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the documents shown"}
+        reason: {type: string}
     SetChannel:
       type: object
       description: "The owners and the sector's authority decide how an asset may circulate."
@@ -3853,6 +3965,13 @@ components:
         price: {$ref: "#/components/schemas/Money", description: "The buyer gives at least one of these. A gift names a price of 0."}
         licence: {$ref: "#/components/schemas/ContributedLicence"}
         valuation: {type: string, description: "Id of a valuation statement about the licensed asset or, for technology and patents, about the buyer."}
+    Translation:
+      type: object
+      description: "Title and description in a language other than Chinese and English."
+      properties:
+        language: {type: string, description: "BCP 47"}
+        title: {type: string}
+        description: {type: string}
     UnconfirmedRecord:
       type: object
       description: "unconfirmed/<organisation>: an exchange entered this company, and no authority has seen its evidence yet."
@@ -3965,6 +4084,8 @@ components:
         set_channel: {oneOf: [{$ref: "#/components/schemas/SetChannel"}, {type: "null"}]}
         make_statement: {oneOf: [{$ref: "#/components/schemas/MakeStatement"}, {type: "null"}]}
         end_statement: {oneOf: [{$ref: "#/components/schemas/EndStatement"}, {type: "null"}]}
+        revise_dataset: {oneOf: [{$ref: "#/components/schemas/ReviseDataset"}, {type: "null"}]}
+        separate_asset: {oneOf: [{$ref: "#/components/schemas/SeparateAsset"}, {type: "null"}]}
     VoucherRecord:
       type: object
       required: [number, order, asset, buyer, seller, delivered, settled_ms, issued_ms, profile]

@@ -116,7 +116,8 @@ void Occasion::set_use(const wire::RecordUse& use) {
 }
 
 void Occasion::describe_asset_step(const wire::Operation& operation, std::string_view created) {
-    if (operation.has_register_asset() || operation.has_aggregate_assets()) {
+    if (operation.has_register_asset() || operation.has_aggregate_assets() ||
+        operation.has_revise_dataset()) {
         set("asset", created);
     } else if (operation.has_certify_asset()) {
         set("asset", operation.certify_asset().asset());

@@ -24,6 +24,8 @@ struct GateOfOperation {
 
 constexpr auto kGatesOfOperations = std::to_array<GateOfOperation>({
     {wire::Operation::kRegisterAsset, "register"},
+    {wire::Operation::kReviseDataset, "register",
+     [](const wire::Operation& one) { return !one.revise_dataset().dataset().keywords().empty(); }},
     {wire::Operation::kCertifyAsset, "certify"},
     {wire::Operation::kLicenseAsset, "license"},
     {wire::Operation::kAggregateAssets, "register"},

@@ -31,8 +31,8 @@ Result<Table> undisclosed_sellers(const Source& source, const std::set<std::stri
         "listing/", [&](const std::string& /*id*/, const wire::ListingRecord& listing) {
             if (listing.terms().has_price() && !disclosed.contains(listing.seller()) &&
                 contracts::require_open(source.state, source.context, listing).passed() &&
-                contracts::load_asset(source.state, listing.terms().asset()).source_class() ==
-                    wire::PUBLIC_DATA) {
+                contracts::load_asset(source.state, listing.terms().asset()).source_class() <=
+                    wire::PUBLIC_DATA) {  // or unknown, which has the same duties
                 ++listings[listing.seller()];
             }
         }));

@@ -87,9 +87,11 @@ std::vector<MalformedField> find_malformed(const wire::Dataset& dataset,
     if (!dataset.modified().empty() && !is_dataset_date(dataset.modified())) {
         found.push_back({"modified", dataset.modified(), "2024-01-31"});
     }
-    for (const wire::Distribution& one : details.distributions()) {
+    for (int index = 0; index < details.distributions_size(); ++index) {
+        const wire::Distribution& one = details.distributions(index);
         if (!one.media_type().empty() && !is_dataset_media_type(one.media_type())) {
-            found.push_back({"distributions.media_type", one.media_type(), "text/csv"});
+            found.push_back({"distributions[" + std::to_string(index) + "].media_type",
+                             one.media_type(), "text/csv"});
         }
     }
     return found;

@@ -173,6 +173,7 @@ def asset(cli):
     cli.run("asset", "grade")
     cli.when_due("asset", "certify")
     cli.run("asset", "amend")
+    cli.run("asset", "revise")
     cli.run("govern", "freeze")
     cli.run("govern", "ratify-freeze")
     cli.run("govern", "lift-freeze")
@@ -194,6 +195,39 @@ def derived_asset(cli):
     cli.ids["SECOND-GRANT"] = cli.run("right", "grant", **{FIRST_ASSET: second})["subject"]
     cli.run("asset", "license", **{FIRST_ASSET: second, "GRANT": cli.ids["SECOND-GRANT"]})
     cli.submit("aggregate_assets")
+
+
+def revisions(cli):
+    """An entry is corrected, closed and moved to its publisher. Only those concerned read what it said before."""
+    cli.run("org", "register", **{"X-CITY-BUREAU": "X-NAMESAKE"})
+    code = cli.run("asset", "register", **{"air-2024": "schools", "X-SECTOR-AUTHORITY": "X-NAMESAKE", "9f86": "0000"})["subject"]
+    cli.run("asset", "revise", **{FIRST_ASSET: code})
+    cli.network.agreed()
+    shown = cli.answer(["asset", "show", code])
+    expect(f"the title is new: {shown}", shown["dataset"]["dataset"]["title"]["en"] == "Hourly air quality 2024")
+    expect(f"the public sees no earlier value: {shown}", set(shown["last_revision"]) == {"revision", "time_ms", "fields"})
+    cli.network.cli("asset", "revise", "--asset", code, "--access", "NON_PUBLIC", "--gone", "--reason", "withdrawn",
+                    "--as", "sector-authority")
+    cli.run("asset", "separate", **{FIRST_ASSET: code})
+    cli.network.agreed()
+    for command in ("show", "revisions"):
+        done = cli.network.cli("asset", command, code, check=False)
+        expect(f"{command} is closed: {done.stdout}", "AUTHENTICATION_REQUIRED" in done.stderr)
+    kept = cli.network.cli("asset", "revisions", code, "--limit", "1", "--all", "--as", "sector-authority").stdout
+    expect(f"all three are kept: {kept}", all(text in kept for text in ("Air quality 2024", "withdrawn", "X-NAMESAKE")))
+
+
+def faulty_files(cli):
+    """A fault is named with its file, line and field, whichever form the document has."""
+    file = cli.network.directory / "faulty.json"
+    dated = '{"register_asset": {"dataset": {"publisher": "a \\" [{,:",\n"issued": "31/01/2024"}}}'
+    for text, told in ((dated, "2: operations[0].register_asset.dataset.issued"),
+                       (f'[{{"certify_asset": {{}}}},\n{dated}]', "3: operations[1].register_asset.dataset.issued"),
+                       ('\ufeff{"operations": [\n{"fly": {}}]}', "2: operations[0].fly"),
+                       ("[\n{},\n]", "3: syntax error")):
+        file.write_text(text, encoding="utf-8")
+        done = cli.network.cli("submit", str(file), "--as", "sector-authority", check=False)
+        expect(f"{told} in {done.stderr}", done.returncode != 0 and f"faulty.json:{told}" in done.stderr)
 
 
 def order(cli, number):
@@ -292,6 +326,8 @@ def printed_examples(bin_dir):
         asset(cli)
         derived_asset(cli)
         bids(cli)
+        revisions(cli)
+        faulty_files(cli)
         catalogue(cli)
         checkpoint, voucher = (str(network.root / name) for name in ("before.checkpoint", "sale.voucher"))
         anchor = cli.answer(["prove", "checkpoint", "-o", checkpoint])["anchor"]
@@ -305,7 +341,7 @@ def printed_examples(bin_dir):
             listed = page[page.index("Subcommands:"):page.index("Example:")].splitlines()
             commands |= {(group, line.split()[0]) for line in listed if line.startswith("  ") and line[2] != " "}
         reading(cli, {(group, name) for group, name in commands if name in ("show", "list", "balance", "history",
-                                                                            "provenance", "sale")}, settlement)
+                                                                            "provenance", "revisions", "sale")}, settlement)
         # An order is cancelled when a deadline passed; parts_cases.py brings a node; upgrade_cases.py upgrades.
         left = {("trade", "cancel"), ("node", "admit"), ("node", "validators"), ("govern", "upgrade")}
         expect(f"all are run but {left}: {commands - cli.done}", commands - cli.done == left)

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <boost/json/array.hpp>
 
+#include "client/cli/operations/document_faults.h"
 #include "client/cli/operations/file_digest.h"
 #include "client/cli/operations/key_registration.h"
 #include "client/cli/operations/mandate_prompt.h"
@@ -72,6 +73,7 @@ Status run_operation(Context& context, Typed typed) {
     wire::Operation operation;
     SANQUAN_TRY(
         from_json(json::object{{typed.fields.command->operation, std::move(fields)}}, operation));
+    SANQUAN_TRY(check_field_forms(operation));
     if (operation.has_report_readiness() && operation.report_readiness().state_root().empty()) {
         SANQUAN_TRY(observe_readiness(context, *operation.mutable_report_readiness()));
     }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/json/array.hpp>
 
+#include "client/cli/operations/document_faults.h"
 #include "client/cli/operations/operation_file.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/reader.h"
@@ -183,7 +184,10 @@ Result<json::array> parse_values(Context& context, const client::Profile& profil
         }
         if (field.kind == FieldKind::kOperations) {
             SANQUAN_TRY_ASSIGN(const std::string document, read_input(text));
-            SANQUAN_TRY_ASSIGN(auto operations, read_operations(document));
+            SANQUAN_TRY_ASSIGN(auto operations,
+                               read_operations(document).map_error([&](const Error& error) {
+                                   return in_file(error, text, document);
+                               }));
             list.insert(list.end(), operations.begin(), operations.end());
             continue;
         }

@@ -4,6 +4,7 @@
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
 
+#include "client/cli/operations/document_faults.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/strict_json.h"
 
@@ -65,7 +66,11 @@ Status read_member(const std::string& name, json::value& value, Document& docume
     return {};
 }
 
-Result<Document> read_document(const std::string& text, const SubmitDefaults& defaults) {
+Result<Document> read_document(std::string text, const SubmitDefaults& defaults) {
+    // Editors write a byte order mark. Blanks in its place keep the positions in messages right.
+    if (text.starts_with("\xEF\xBB\xBF")) {
+        std::fill_n(text.begin(), 3, ' ');
+    }
     SANQUAN_TRY_ASSIGN(auto value, parse_strict_json(text, kDocumentBytesMax));
     Document document;
     document.settings = defaults;
@@ -121,11 +126,19 @@ Result<BuiltTransaction> OperationFile::build_line(const std::string& text) {
     std::size_t number = 0;
     for (const auto& entry : document.operations) {
         wire::Operation operation;
-        SANQUAN_TRY(from_json(entry, operation, "operations[" + std::to_string(number++) + "]"));
+        const std::string path = "operations[" + std::to_string(number++) + "]";
+        SANQUAN_TRY(from_json(entry, operation, path));
+        SANQUAN_TRY(check_field_forms(operation, path + '.'));
         builder.add(std::move(operation));
     }
     SANQUAN_TRY_ASSIGN(built.transaction, builder.build());
     return built;
+}
+
+Result<BuiltTransaction> OperationFile::build_file(const std::string& file,
+                                                   const std::string& document) {
+    return build_line(document).map_error(
+        [&](const Error& error) { return in_file(error, file, document); });
 }
 
 Result<client::SignedTransaction> OperationFile::sign_line(const std::string& text) {

@@ -43,6 +43,8 @@ class OperationFile {
     Result<BuiltTransaction> build_line(const std::string& document);
     // As above, signed by the keys of every signer; kNoSigningKey.
     Result<client::SignedTransaction> sign_line(const std::string& document);
+    // As build_line, with the file and line in every message.
+    Result<BuiltTransaction> build_file(const std::string& file, const std::string& document);
 
   private:
     const client::Profile& profile_;

@@ -44,7 +44,7 @@ Status sign(Context& context, const SignFlags& flags) {
     }
     SANQUAN_TRY_ASSIGN(const std::string document, read_input(flags.file));
     OperationFile source(profile, signing_keys(context), flags.defaults, context.ledger_time());
-    SANQUAN_TRY_ASSIGN(auto built, source.build_line(document));
+    SANQUAN_TRY_ASSIGN(auto built, source.build_file(flags.file, document));
     SigningTerms terms(context, built.transaction);
     SANQUAN_TRY_ASSIGN(built.transaction, terms.name_sales());
     terms.print();

@@ -175,7 +175,7 @@ Status submit_one(Context& context, const SubmitFlags& flags) {
         return submit_signed(context, flags, document);
     }
     OperationFile source(*profile, signing_keys(context), flags.defaults, context.ledger_time());
-    SANQUAN_TRY_ASSIGN(auto built, source.build_line(document));
+    SANQUAN_TRY_ASSIGN(auto built, source.build_file(flags.file, document));
     SigningTerms terms(context, built.transaction);
     SANQUAN_TRY_ASSIGN(built.transaction, terms.name_sales());
     terms.print();
@@ -238,7 +238,7 @@ Status dry_run(Context& context, const SubmitFlags& flags) {
     SANQUAN_TRY_ASSIGN(const std::string document, read_input(flags.file));
     const auto keys_of = signing_keys(context);
     OperationFile source(*profile, keys_of, flags.defaults, context.ledger_time());
-    SANQUAN_TRY_ASSIGN(auto built, source.build_line(document));
+    SANQUAN_TRY_ASSIGN(auto built, source.build_file(flags.file, document));
     SigningTerms terms(context, built.transaction);
     SANQUAN_TRY_ASSIGN(built.transaction, terms.name_sales());
     terms.print();

@@ -394,6 +394,12 @@ void add_query_commands(CLI::App& app, Context& context) {
         app, context,
         {"asset", "history", context.say("List every operation on an asset", "资产的全部操作记录"),
          "asset", "530000S0100000001S --as regulator", asset_path("/history?"), "entries"});
+    add_query(
+        app, context,
+        {"asset", "revisions",
+         context.say("List who changed a catalogue entry, when and why",
+                     "目录信息的修订记录：修订方、时间和原因"),
+         "asset", "530000S0100000001S --as regulator", asset_path("/revisions?"), "revisions"});
     add_provenance_query(app, context);
     add_query(app, context,
               {"asset", "sale",

@@ -20,6 +20,7 @@
 #include "node/gateway/views/payments.h"
 #include "node/gateway/views/receipt_json.h"
 #include "node/gateway/views/record_access.h"
+#include "node/gateway/views/revision_view.h"
 #include "node/gateway/views/sale_view.h"
 #include "node/gateway/views/transaction_view.h"
 
@@ -120,7 +121,16 @@ Result<Answer> show_asset(const RouteContext& context, const Call& call,
     }
     const auto dataset = load<wire::DatasetRecord>(state, keys::dataset(code));
     body["dataset"] = dataset ? json::value(to_json(*dataset)) : json::value(json::object());
+    add_dataset_details(state, code, viewer, body);
     return json_answer(stamp_of(state), std::move(body));
+}
+
+Result<Answer> show_revisions(const RouteContext& context, const Call& call,
+                              const MaybeViewer& viewer) {
+    const StateSnapshot state = context.ledger.state();
+    SANQUAN_TRY(readable_asset(state, call.value("code"), viewer));
+    SANQUAN_TRY_ASSIGN(Page page, read_revisions(state, call.value("code"), call, viewer));
+    return page_answer("revisions", std::move(page));
 }
 
 // One operation, as far as the viewer may see it.
@@ -331,6 +341,7 @@ void add_asset_routes(Router& router, const RouteContextPtr& context) {
           &list_assets);
     route("/v1/assets/{code}", {}, &show_asset);
     route("/v1/assets/{code}/history", {"only", "cursor", "limit"}, &show_history);
+    route("/v1/assets/{code}/revisions", {"cursor", "limit"}, &show_revisions);
     route("/v1/assets/{code}/provenance", {}, &show_provenance);
     router.add("GET", "/v1/assets/{code}/sale", {},
                member_read(context, [context](const Call& call, const Viewer&) {

@@ -15,7 +15,8 @@ std::set<std::string> run_table(const std::string& name) {
 
 TEST_CASE("The asset contracts answer as their tables say", "[contracts][asset]") {
     std::set<std::string> seen;
-    for (const char* table : {"asset.table", "appeal.table", "right.table", "stage.table"}) {
+    for (const char* table :
+         {"asset.table", "appeal.table", "revision.table", "right.table", "stage.table"}) {
         seen.merge(run_table(table));
     }
     for (std::uint32_t number = 4000; number < 4800; ++number) {

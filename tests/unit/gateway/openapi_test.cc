@@ -137,6 +137,8 @@ Asked target_of(const std::string& path, const std::string& id) {
         {"/v1/assets/{code}", {"/v1/assets/" + asset, "/v1/assets/530000S0100000002Q"}},
         {"/v1/assets/{code}/history",
          {"/v1/assets/" + asset + "/history?limit=7", "/v1/assets/x/history"}},
+        {"/v1/assets/{code}/revisions",
+         {"/v1/assets/" + asset + "/revisions", "/v1/assets/x/revisions"}},
         {"/v1/assets/{code}/sale", {"/v1/assets/" + asset + "/sale", "/v1/assets//sale"}},
         {"/v1/assets/{code}/provenance",
          {"/v1/assets/" + asset + "/provenance", "/v1/assets//provenance"}},

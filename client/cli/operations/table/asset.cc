@@ -229,6 +229,62 @@ OperationEntry process_asset() {
     return {.sample = {"process_asset", kPlatform, "", kExample}};
 }
 
+OperationEntry revise_dataset() {
+    constexpr auto kExample = R"({"asset": "530000S0100000001S",
+        "dataset": {"title": {"en": "Hourly air quality 2024"}}, "reason": "clearer title"})";
+    return {
+        .sample = {"revise_dataset", kSector, "", kExample},
+        .command = "revise",
+        .about = "Correct a catalogue entry; what you leave out stays as it is",
+        .about_zh = "修订目录信息；未填写的项目保持不变",
+        .fields = {
+            kAsset,
+            {"title-zh", "dataset.title.zh", K::kText, kMay, "Title in Chinese", "中文标题"},
+            {"title-en", "dataset.title.en", K::kText, kMay, "Title in English", "英文标题"},
+            {"description-zh", "details.description.zh", K::kText, kMay, "Description in Chinese",
+             "中文简介"},
+            {"description-en", "details.description.en", K::kText, kMay, "Description in English",
+             "英文简介"},
+            {"publisher", "dataset.publisher", K::kText, kMay, "Who publishes it", "发布方"},
+            {"licence", "dataset.license", K::kText, kMay, "The licence, as published",
+             "许可协议（按发布原文）"},
+            {"media-type", "dataset.media_type", K::kText, kMay, "Media type, such as text/csv",
+             "媒体类型，如 text/csv"},
+            {"landing-page", "dataset.landing_page", K::kText, kMay,
+             "Address of the dataset's web page", "数据集的网页地址"},
+            {"issued", "dataset.issued", K::kText, kMay, "Date of publication, such as 2024-01-31",
+             "发布日期，如 2024-01-31"},
+            {"modified", "dataset.modified", K::kText, kMay, "Date of the last change to the data",
+             "数据的最近更新日期"},
+            {"keyword", "dataset.keywords", K::kTexts, kMay, "Keywords; name all of them each time",
+             "关键词；每次须全部列出"},
+            {"access", "dataset.access", K::kText, kMay,
+             "Who may see it; wider access reopens the reviews", "开放程度；扩大开放后须重新审查"},
+            {"source-class", "source_class", K::kText, kMay,
+             "Where the data comes from; an authority may need to cosign",
+             "数据来源类别；可能须主管部门共同签名"},
+            {"gone", "gone", K::kFlag, kMay, "Its catalogue no longer lists it",
+             "已从来源目录撤下"},
+            {"restored", "restored", K::kFlag, kMay, "Its catalogue lists it again",
+             "已重新列入来源目录"},
+            kReason}};
+}
+
+OperationEntry separate_asset() {
+    constexpr auto kExample = R"({"asset": "530000S0100000001S", "owner": "X-CITY-BUREAU",
+        "evidence": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08",
+        "reason": "published by another bureau of the same name"})";
+    return {
+        .sample = {"separate_asset", kInformatisation, "", kExample},
+        .command = "separate",
+        .about = "Registering authority: move an imported asset to its real publisher",
+        .about_zh = "登记部门：将导入时归错的资产更正到实际发布方名下",
+        .fields = {kAsset,
+                   {"owner", "owner", K::kOrganisation, kMust, "The real publisher", "实际发布方"},
+                   kEvidence,
+                   kReason}};
+}
+
 OperationEntry set_channel() {
     constexpr auto kExample = R"({"asset": "530000S0100000001S", "channel": "CHANNEL_OPEN"})";
     return {.sample = {"set_channel", kSector, "", kExample},
@@ -252,7 +308,7 @@ OperationGroup asset() {
             {register_asset(), object_to_asset(), resolve_objection(), appeal_objection(),
              certify_asset(), review_grading(), record_review(), amend_asset(),
              change_asset_status(), license_asset(), declare_stage_not_needed(), aggregate_assets(),
-             process_asset(), set_channel()}};
+             process_asset(), set_channel(), revise_dataset(), separate_asset()}};
 }
 
 }  // namespace sanquan::cli::groups

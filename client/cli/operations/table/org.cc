@@ -54,6 +54,8 @@ OperationEntry claim_organisation() {
              "Use this organisation's keys from the profile folder (see sanquan key new)",
              "配置目录中该机构的密钥，见 sanquan key new"},
             {"threshold", "threshold", K::kText, kMust, "Signatures needed", "所需签名数"},
+            {"kind", "kind", K::kText, kMay, "Its kind, if an import left that unknown",
+             "机构类型（导入时未注明的）"},
             {"evidence", "evidence", K::kText, kMust,
              "SHA-256 of the supporting documents, hexadecimal", "所示材料的 SHA-256，十六进制"}}};
 }
