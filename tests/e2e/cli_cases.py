@@ -251,6 +251,7 @@ def market(cli):
     cli.ids["LISTING"] = cli.run("market", "offer")["subject"]
     cli.run("market", "change")
     cli.run("market", "negotiate")
+    cooperation(cli)
     cli.ids["ORDER"] = order(cli, 1)
     cli.run("trade", "collect")
     cli.run("trade", "deliver")
