@@ -3,7 +3,8 @@
 from guarantees.play import SA, cny, digest, later
 from network import expect
 
-from .walk import PAPER, Blend, Shop, limit, row
+from .shop import Blend, Shop
+from .walk import PAPER, limit, row
 
 
 @row(13, "3.4", "owner; sector authority")

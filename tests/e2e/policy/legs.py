@@ -3,7 +3,8 @@
 from guarantees.play import DAY, EX, IA, cny, later
 from network import expect
 
-from .walk import MOMENT, PAPER, Shop, row
+from .shop import Shop
+from .walk import MOMENT, PAPER, row
 
 
 def unpriced(shop, mode, split=()):

@@ -2,7 +2,8 @@
 
 from guarantees.play import SA
 
-from .walk import PAPER, Shop, row
+from .shop import Shop
+from .walk import PAPER, row
 
 
 def tagged(walk, owner, *keywords, **changes):

@@ -2,7 +2,8 @@
 
 from guarantees.play import DAY, EX, IA, KA, LEADERS, SA, cny, later
 
-from .walk import MOMENT, PAPER, Shop, right, row
+from .shop import Shop
+from .walk import OPERATING, PAPER, right, row
 
 
 def proposal(walk, **action):
@@ -59,7 +60,7 @@ def public_tender(walk):
 
 @row(6, "5.1", "sector authority; platform company")
 def exclusive_franchise(walk):
-    """A sector has one exclusive franchise at a time. Only its holder operates there, and no grant outlasts it."""
+    """A sector has one exclusive franchise at a time. Only its holder operates there, and only until the term ends."""
     sector, platform, rival = walk.sector(), walk.member("platform"), walk.member("rival")
     walk.franchise(sector, platform)
     walk.refused("FRANCHISE_OVERLAP", SA, "award_tender", **walk.tender(sector, rival))
@@ -69,6 +70,16 @@ def exclusive_franchise(walk):
                  **right(shop.asset, platform, "LIST", valid_until_ms=later(1001 * DAY)))
     walk.do(platform, "create_listing", **shop.offer())
     walk.counts("report platforms", "platforms", sector=sector, platform=platform)
+
+    sector = walk.sector()
+    shop = Shop(walk, seller=rival, sector=sector)
+    award = walk.tender(sector, platform, franchise_term_ms=str(term := walk.moment()))
+    ends = later(term - 500)
+    walk.do(SA, "award_tender", **award)
+    grant = walk.do(shop.owner, "grant_right", **right(shop.asset, platform, *OPERATING, valid_until_ms=ends))
+    walk.wait_until(later(term))
+    walk.refused("GRANT_EXPIRED", platform, "create_listing", **walk.offer(shop.owner, shop.asset, platform, grant))
+    walk.do(rival, "create_listing", **shop.offer())
 
 
 @row(23, "4", "any registrant")
@@ -98,7 +109,7 @@ def emergency_freeze(walk):
     """A freeze stops trade at once, goes to the leading group for ratification and expires by itself."""
     shop = Shop(walk)
     order, buyer = shop.order(), shop.buyer
-    grounds = {"subject": shop.key, "reason": "a suspected leak", "evidence": PAPER, "expires_ms": later(2 * MOMENT)}
+    grounds = {"subject": shop.key, "reason": "a suspected leak", "evidence": PAPER, "expires_ms": later(2 * walk.moment())}
     walk.refused("ROLE_REQUIRED", buyer, "freeze", **grounds)
     walk.do(KA, "freeze", **grounds)
     walk.refused("SUBJECT_FROZEN", buyer, "place_order", **order)

@@ -2,7 +2,8 @@
 
 from guarantees.play import EX, IA, LEADERS, SA
 
-from .walk import YEAR, Shop, row
+from .shop import Shop
+from .walk import YEAR, row
 
 
 @row(64, "6.1", "office of the leading group")
@@ -69,4 +70,9 @@ def lead_decides(walk):
     walk.attest(bureau, "joint-opinion", answers=matter)
     walk.attest(bureau, "joint-decision", answers=matter, code="STATEMENT_SIGNER")
     walk.attest(SA, "joint-decision", answers=matter)
+    again = walk.attest(SA, "joint-matter", heard, to=bureau, summary="New doubts")
+    walk.attest(bureau, "joint-opinion", answers=again)
+    veto = walk.attest(SA, "joint-decision", answers=again, negative=True)
+    walk.stopped("lead-refuses", "STATEMENT_FORBIDS", bureau, "certify_asset", asset=heard)
+    walk.do(SA, "end_statement", statement=veto, reason="the doubts are settled")
     walk.do(bureau, "certify_asset", asset=heard)

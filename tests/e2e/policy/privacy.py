@@ -3,7 +3,8 @@
 from guarantees.play import IA, digest
 from network import expect
 
-from .walk import CA, PAPER, Shop, right, row
+from .shop import Shop
+from .walk import CA, PAPER, right, row
 
 
 def personal_shop(walk):

@@ -2,7 +2,8 @@
 
 from guarantees.play import DAY, IA, KA, cny, digest, later
 
-from .walk import MILLION, MOMENT, PAPER, SCORES, TEST_STANDARD, Shop, review, row
+from .shop import Shop
+from .walk import MILLION, PAPER, SCORES, TEST_STANDARD, review, row
 
 DEAR = cny(100_000_000)
 
@@ -16,7 +17,7 @@ def valuation(walk):
     walk.attest(shop.buyer, "valuation", shop.asset, code="STATEMENT_SIGNER", **value)
     walk.do(IA, "grant_role", organisation=shop.owner, role="SERVICE_PROVIDER", provider_kind="VALUATION", valid_until_ms=later(DAY))
     walk.attest(shop.owner, "valuation", shop.asset, code="STATEMENT_RELATED", **value)
-    ends = later(MOMENT)
+    ends = later(walk.moment())
     walk.attest(appraiser, "valuation", shop.asset, until=ends, **value)
     walk.wait_until(ends)
     walk.stopped("price-valuation", "STATEMENT_MISSING", shop.seller, "create_listing", **shop.offer(price=DEAR))
@@ -57,7 +58,7 @@ def accredited_test(walk):
 def accreditation(walk):
     """Each of the ten kinds of service needs its own accreditation, which lapses. A party cannot be its own provider."""
     shop, firm = Shop(walk, raw=True), walk.member("firm")
-    accredited = {"role": "SERVICE_PROVIDER", "provider_kind": "ANNOTATION", "valid_until_ms": later(2 * MOMENT)}
+    accredited = {"role": "SERVICE_PROVIDER", "provider_kind": "ANNOTATION", "valid_until_ms": later(2 * walk.moment())}
     signers = [shop.seller, firm]
     walk.do(IA, "grant_role", organisation=firm, **accredited)
     walk.do(signers, "process_asset", **shop.step("STEP_ANNOTATION", firm))
@@ -108,7 +109,7 @@ def insurance(walk):
     walk.attest(insurer, "claim-decision", answers=claim, amount="500.00:CNY")
 
 
-@row(57, "5.8", "informatisation authority")
+@row(57, "5.8", "informatisation authority", alone=True)  # A busy node may answer NOT_SEALED to `prove state`.
 def certificates(walk):
     """Certificates of services and products are issued, suspended and withdrawn, and can be verified offline."""
     shop, cleaner = Shop(walk, level="IMPORTANT"), walk.provider("CLEANING")
@@ -118,9 +119,10 @@ def certificates(walk):
     walk.attest(IA, "product-certificate", shop.asset, standard=TEST_STANDARD)
     walk.do(shop.seller, "create_listing", **shop.offer())
     certificate = walk.attest(IA, "service-certificate", cleaner, standard=TEST_STANDARD)
+    walk.tick()
     voucher = walk.network.directory / "certificate.voucher"
     walk.sees(f"prove state statement/{certificate} -o {voucher}", reader=cleaner)
-    walk.sees(f"verify {voucher} --genesis-digest {walk.network.nodes[0].status()['chain_id']}", cleaner, reader=None)
+    walk.sees(f"verify {voucher} --genesis-digest {walk.chain}", cleaner, reader=None)
     walk.do([shop.seller, cleaner], "process_asset", **shop.step("STEP_CLEANING", cleaner))
     shop.content = digest(shop.content)
     walk.do(IA, "end_statement", statement=certificate, reason="withdrawn")

@@ -5,7 +5,8 @@ import json
 from guarantees.play import IA, SA, cny, digest
 from network import expect
 
-from .walk import PAPER, Blend, Shop, row
+from .shop import Blend, Shop
+from .walk import PAPER, row
 
 
 @row(3, "5.4", "informatisation authority; auditor")
@@ -15,7 +16,7 @@ def market_report(walk):
     shop = Shop(walk, sector=sector)
     shop.sell()
     walk.counts(f"report market-day --sector {sector}", "totals", reader=IA, trades="1")
-    scope = f"--sector {sector} --csv --at {walk.network.height()}"
+    scope = f"--sector {sector} --csv --at {walk.height()}"
     first = walk.sees(f"report market-day {scope}", shop.buyer)
     shop.sell()
     expect("a later sale changes nothing", walk.sees(f"report market-day {scope}") == first)
@@ -48,7 +49,7 @@ def custody(walk):
 
 @row(38, "3.1", "informatisation authority; auditor")
 def surveillance(walk):
-    """Nobody trades with itself. Round trips and price jumps raise alerts that only supervisors see."""
+    """Nobody trades with itself. Round trips and price jumps raise alerts for supervisors, as do related parties (row 7)."""
     one, other = walk.member("trader", 100_000), walk.member("trader", 100)
     asset = walk.asset(one)
 
@@ -83,7 +84,7 @@ def real_time_rate(walk):
     walk.attest(owner, "collection-day", slow, on_time=25, code="STATEMENT_VALUE", **day)
     walk.attest([collector, owner], "collection-day", prompt, on_time=24, **day)
     walk.attest(owner, "collection-day", slow, on_time=12, **day)
-    height = walk.network.height()
+    height = walk.height()
     active = walk.counts(f"report catalogue --at {height}", "totals", real_time="3")["active"]
     walk.counts(f"report targets --at {height}", "targets", measure="real-time", fraction=f"1/{active}")
 

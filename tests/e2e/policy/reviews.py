@@ -2,7 +2,8 @@
 
 from guarantees.play import KA, SA, later
 
-from .walk import CA, MOMENT, PAPER, Blend, Shop, review, row
+from .shop import Blend, Shop
+from .walk import CA, PAPER, review, row
 
 
 @row(29, "5.5", "secrecy authority")
@@ -49,7 +50,7 @@ def security_review(walk):
     shop.assess(but="review")
     walk.refused("REVIEW_MISSING", shop.seller, "create_listing", **shop.offer())
     walk.sees("waiting", shop.asset, reader=CA)
-    ends = later(MOMENT)
+    ends = later(walk.moment())
     walk.do(CA, "record_review", **review(shop.asset, "SECURITY_REVIEW", valid_until_ms=ends))
     walk.wait_until(ends)
     walk.refused("REVIEW_EXPIRED", shop.seller, "create_listing", **shop.offer())

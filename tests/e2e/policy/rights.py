@@ -3,7 +3,8 @@
 from guarantees.play import DAY, EX, cny, later
 from network import expect
 
-from .walk import Shop, limit, right, row
+from .shop import Shop
+from .walk import limit, right, row
 
 
 @row(5, "5.1", "holder of a grant")

@@ -3,7 +3,8 @@
 from guarantees.play import EX, IA, SA, cny
 from network import expect
 
-from .walk import PAPER, Shop, right, row
+from .shop import Shop
+from .walk import PAPER, right, row
 
 
 def deal(walk, seller, buyer, basis_points, **terms):

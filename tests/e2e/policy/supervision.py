@@ -2,15 +2,16 @@
 
 from guarantees.play import EX, IA, LEADERS, cny, later
 
+from .shop import Shop
 from .votes import FINALIZE, NOTARIZE, NULLIFY, PROPOSAL, logged
-from .walk import CA, MOMENT, PAPER, YEAR, Shop, review, row
+from .walk import CA, PAPER, YEAR, review, row
 
 
 @row(46, "5.5", "authorities; the addressee")
 def notices(walk):
     """The addressee must acknowledge guidance and alerts before it lists again. A preventive hold expires by itself."""
     shop = Shop(walk)
-    ends = later(MOMENT)
+    ends = later(walk.moment())
     walk.do(CA, "freeze", subject=shop.key, reason="a precaution", evidence=PAPER, expires_ms=ends)
     walk.refused("SUBJECT_FROZEN", shop.seller, "create_listing", **shop.offer())
     sent = [walk.attest(CA, "alert", shop.seller, summary="Unusual downloads"),
@@ -58,12 +59,12 @@ def sanction(walk):
     walk.sees(f"statements show {decision}", shop.listing, reader=shop.seller)
 
     [node] = walk.network.validators
-    accused, vote, final = f"node/{node.name}", logged(node, NOTARIZE, b"a"), logged(node, FINALIZE, b"a")
-    nullify = logged(node, NULLIFY)
-    for other in (vote, final, nullify, logged(node, NOTARIZE, b"b", view=2), logged(node, NOTARIZE, b"b", chain=PAPER), "00"):
+    accused, vote, final = f"node/{node.name}", logged(walk, NOTARIZE, b"a"), logged(walk, FINALIZE, b"a")
+    nullify = logged(walk, NULLIFY)
+    for other in (vote, final, nullify, logged(walk, NOTARIZE, b"b", view=2), logged(walk, NOTARIZE, b"b", chain=PAPER), "00"):
         walk.attest(shop.owner, "equivocation", accused, first=vote, second=other, code="EQUIVOCATION_UNPROVEN")
-    for first, second in ((vote, logged(node, NOTARIZE, b"b")), (nullify, final),
-                          (logged(node, PROPOSAL, b"a"), logged(node, PROPOSAL, b"b"))):
+    for first, second in ((vote, logged(walk, NOTARIZE, b"b")), (nullify, final),
+                          (logged(walk, PROPOSAL, b"a"), logged(walk, PROPOSAL, b"b"))):
         proof = walk.attest(shop.owner, "equivocation", accused, first=first, second=second)
     walk.attest(LEADERS[:2], "sanction", accused, measure="warning", cites=f"statement/{proof}")
 

@@ -12,13 +12,14 @@ def field(number, value):
     return bytes([number << 3, value]) if isinstance(value, int) else bytes([number << 3 | 2, len(value)]) + value
 
 
-def logged(node, kind, block=b"", view=1, chain=None):
+def logged(walk, kind, block=b"", view=1, chain=None):
+    [node] = walk.network.validators
     if kind == PROPOSAL:
         domain, body, frame_field, signature_field = b"proposal", field(2, view) + field(3, block * 32), 10, 2
     else:
         domain, body, frame_field, signature_field = b"vote", field(2, view) + field(3, kind) + field(4, block * 32), 11, 3
     message = node.folder / "message"
-    message.write_bytes(b"sanquan/" + domain + b"/v1\0" + bytes.fromhex(chain or node.status()["chain_id"]) + body)
+    message.write_bytes(b"sanquan/" + domain + b"/v1\0" + bytes.fromhex(chain or walk.chain) + body)
     signature = subprocess.check_output(["openssl", "pkeyutl", "-sign", "-rawin", "-in", message, "-inkey",
                                          node.folder / "vote.pem", "-passin", f"file:{node.folder / 'passphrase'}"])
     frame = field(frame_field, field(1, body) + field(signature_field, signature))
