@@ -2,7 +2,7 @@
 sanquan_library(http_head SOURCES http/request_head.cc DEPENDS sanquan_base)
 sanquan_library(
   gateway
-  FOLDERS . http views routes
+  FOLDERS . http views catalogue routes
   EXCEPT http/request_head.cc
   DEPENDS sanquan_address_count sanquan_handler_loop sanquan_http_head sanquan_model sanquan_json_format sanquan_json sanquan_state_view
           sanquan_contracts sanquan_store sanquan_console_files

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "client/cli/queries/answer_text.h"
+#include "client/cli/queries/catalogue_queries.h"
 #include "client/cli/queries/pages.h"
 #include "client/cli/queries/provenance_command.h"
 #include "client/cli/shell/command.h"
@@ -438,6 +439,8 @@ void add_query_commands(CLI::App& app, Context& context) {
         "--cursor", rights->cursor,
         context.say("next_cursor from the previous response", "上次答复中的 next_cursor"));
     add_lists(app, context);
+    add_search_command(*group_of(app, "asset"), context);
+    add_export_command(app, context);
 }
 
 }  // namespace sanquan::cli

@@ -10,6 +10,7 @@
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
+#include "node/gateway/catalogue/search_page.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/asset_access.h"
 #include "node/gateway/views/effective_status.h"
@@ -55,6 +56,9 @@ bool fits(const Call& call, const std::string& code, const wire::AssetRecord& as
 
 Result<Answer> list_assets(const RouteContext& context, const Call& call,
                            const MaybeViewer& viewer) {
+    if (is_search(call)) {
+        return search_page(context.ledger, *context.search, call, viewer);
+    }
     SANQUAN_TRY_ASSIGN(const auto status, read_status<wire::AssetStatus>(call));
     EffectiveStatus effective(context.ledger.chain(), viewer);
     SANQUAN_TRY_ASSIGN(
@@ -337,7 +341,8 @@ void add_asset_routes(Router& router, const RouteContextPtr& context) {
             }));
     };
     route("/v1/assets",
-          {"sector", "region", "owner", "content", "status", "at", "zone", "cursor", "limit"},
+          {"sector", "region", "owner", "content", "status", "at", "zone", "cursor", "limit", "q",
+           "facets", "access", "catalogue", "publisher", "license", "format", "gone"},
           &list_assets);
     route("/v1/assets/{code}", {}, &show_asset);
     route("/v1/assets/{code}/history", {"only", "cursor", "limit"}, &show_history);

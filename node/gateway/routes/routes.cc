@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "ledger/state/read_meter.h"
+#include "node/gateway/catalogue/search_index.h"
 #include "node/gateway/http/problem.h"
 
 namespace sanquan::node {
@@ -111,12 +112,15 @@ Result<std::unique_ptr<Router>> make_router(LedgerService& ledger, AdmissionGate
     if (!config.index_dir.empty()) {
         context->follower = std::make_unique<IndexFollower>(ledger, context->history);
     }
+    context->search = std::make_shared<SearchIndex>(
+        ledger, config.index_dir.empty() ? "" : config.index_dir.string() + "-search");
     add_transaction_routes(*router, context);
     add_trial_routes(*router, context);
     add_node_routes(*router, context);
     add_block_routes(*router, context);
     add_proof_routes(*router, context);
     add_asset_routes(*router, context);
+    add_catalogue_routes(*router, context);
     add_party_routes(*router, context);
     add_market_routes(*router, context);
     add_membership_routes(*router, context);

@@ -16,6 +16,8 @@
 
 namespace sanquan::node {
 
+class SearchIndex;
+
 // What handlers use; outlives the router's last call.
 struct RouteContext {
     LedgerService& ledger;
@@ -25,6 +27,7 @@ struct RouteContext {
     std::unique_ptr<std::mutex> far_look =
         std::make_unique<std::mutex>();  // held by who looks far into the past
     std::unique_ptr<IndexFollower> follower = nullptr;
+    std::shared_ptr<SearchIndex> search = nullptr;
 };
 using RouteContextPtr = std::shared_ptr<RouteContext>;
 
@@ -37,6 +40,7 @@ void add_node_routes(Router& router, const RouteContextPtr& context);
 void add_block_routes(Router& router, const RouteContextPtr& context);
 void add_proof_routes(Router& router, const RouteContextPtr& context);
 void add_asset_routes(Router& router, const RouteContextPtr& context);
+void add_catalogue_routes(Router& router, const RouteContextPtr& context);
 void add_market_routes(Router& router, const RouteContextPtr& context);
 void add_party_routes(Router& router, const RouteContextPtr& context);
 void add_membership_routes(Router& router, const RouteContextPtr& context);

@@ -5,7 +5,6 @@
 #include "ledger/store/memory_kv_store.h"
 
 namespace sanquan::node {
-namespace {
 
 Result<std::unique_ptr<KvStore>> open_empty_index(const std::filesystem::path& folder) {
     if (folder.empty()) {
@@ -16,8 +15,6 @@ Result<std::unique_ptr<KvStore>> open_empty_index(const std::filesystem::path& f
     return error ? fail(Code::kIo, folder.string() + ": " + error.message())
                  : open_leveldb(folder.string());
 }
-
-}  // namespace
 
 Result<std::unique_ptr<KvStore>> open_index(const std::filesystem::path& folder) {
     auto opened = folder.empty() ? open_empty_index(folder) : open_leveldb(folder.string());

@@ -16,6 +16,8 @@ namespace sanquan::node {
 
 // Opens the database in `folder`, or a new one if it is damaged; in memory if `folder` is empty. kIo, kDirectoryLocked.
 Result<std::unique_ptr<KvStore>> open_index(const std::filesystem::path& folder);
+// The same, but discards whatever the folder holds.
+Result<std::unique_ptr<KvStore>> open_empty_index(const std::filesystem::path& folder);
 
 class IndexStore {
   public:

@@ -1,0 +1,13 @@
+// The commands that give the catalogue back. add_query_commands adds them.
+#pragma once
+
+#include "client/cli/shell/command.h"
+
+namespace sanquan::cli {
+
+// `sanquan asset search`.
+void add_search_command(CLI::App& asset, Context& context);
+// `sanquan export catalogue`.
+void add_export_command(CLI::App& app, Context& context);
+
+}  // namespace sanquan::cli

@@ -1,0 +1,129 @@
+// `sanquan export catalogue`: joins the pages of the public catalogue into one document, holding one page at a time.
+#include <CLI/CLI.hpp>
+#include <boost/json/serialize.hpp>
+#include <filesystem>
+#include <fstream>
+#include <iostream>
+
+#include "client/cli/queries/catalogue_queries.h"
+#include "client/cli/queries/pages.h"
+#include "client/cli/shell/directory.h"
+#include "client/cli/shell/reader.h"
+#include "client/cli/shell/record_json.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace json = boost::json;
+
+struct ExportFlags {
+    std::string format = "dcat";
+    std::string catalogue;
+    std::string sector;
+    std::string out;
+    std::string as;
+};
+
+// Everything before the first dataset.
+std::string document_opening(const json::object& page, const std::string& list) {
+    json::object frame;
+    for (const auto& member : page) {
+        if (member.key() != list && member.key() != "stamp" && member.key() != "next_cursor") {
+            frame[member.key()] = member.value();
+        }
+    }
+    frame[list].emplace_array();
+    const std::string text = json::serialize(frame);
+    return text.substr(0, text.rfind(']'));
+}
+
+// Writes one dataset per line, so that two exports compare well, and returns their number.
+Result<std::size_t> write_catalogue(Context& context, const ExportFlags& flags, std::ostream& out) {
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const std::string sector, context.directory().sector_code(flags.sector));
+    const auto part = [](const char* name, const std::string& value) {
+        return value.empty() ? "" : name + client::percent_encode(value);
+    };
+    const std::string target = "/v1/catalogue?limit=500&format=" + flags.format +
+                               part("&catalogue=", flags.catalogue) + part("&sector=", sector);
+    const std::string list = flags.format == "dcat" ? "dcat:dataset" : "dataset";
+    Progress progress(context, context.say("exporting datasets", "正在导出数据集"));
+    std::size_t count = 0;
+    std::string cursor;
+    do {
+        SANQUAN_TRY_ASSIGN(const auto page, get_page(ledger, target + part("&cursor=", cursor)));
+        out << (cursor.empty() ? document_opening(page, list) : "");
+        for (const json::object& dataset : member_objects(page, list)) {
+            out << (count++ == 0 ? "" : ",") << (context.json && flags.out.empty() ? "" : "\n")
+                << json::serialize(dataset);
+        }
+        cursor = member_text(page, "next_cursor");
+        progress.update(std::to_string(count));
+    } while (!cursor.empty() && out);
+    if (!(out << "]}\n" << std::flush)) {
+        return fail(Code::kIo,
+                    context.say("cannot write the catalogue; check the folder and its free space: ",
+                                "无法写出目录，请检查文件夹及剩余空间：") +
+                        (flags.out.empty() ? "-" : flags.out));
+    }
+    return count;
+}
+
+Status export_catalogue(Context& context, const ExportFlags& flags) {
+    if (flags.out.empty() || flags.out == "-") {
+        SANQUAN_TRY(write_catalogue(context, flags, std::cout));
+        return {};
+    }
+    // A web server may be publishing the file, so only a complete export replaces it.
+    std::error_code error;
+    const bool is_device = std::filesystem::is_other(flags.out, error);
+    const std::string draft = is_device ? flags.out : flags.out + ".part";
+    std::ofstream file(draft, std::ios::binary);
+    auto written = write_catalogue(context, flags, file);
+    if (!is_device) {
+        if (written) {
+            std::filesystem::rename(draft, flags.out, error);
+        }
+        if (written && error) {
+            written = fail(Code::kIo, flags.out + ": " + error.message());
+        }
+        std::filesystem::remove(draft, error);
+    }
+    SANQUAN_TRY_ASSIGN(const std::size_t count, std::move(written));
+    show(context, {{"file", flags.out}, {"datasets", count}},
+         visible(flags.out) + context.say(": public datasets ", "：公开数据集 ") +
+             std::to_string(count) + '\n');
+    return {};
+}
+
+}  // namespace
+
+void add_export_command(CLI::App& app, Context& context) {
+    const auto flags = std::make_shared<ExportFlags>();
+    const std::string example =
+        example_footer(context, "sanquan export catalogue --format dcat-us --out data.json");
+    auto* group = app.add_subcommand("export", context.say("Export the catalogue for other systems",
+                                                           "导出目录，供其他系统使用"));
+    group->require_subcommand(1)->footer(example);
+    auto* command = group->add_subcommand(
+        "catalogue", context.say("Write the public catalogue as DCAT", "以 DCAT 格式导出公开目录"));
+    command->footer(example);
+    command
+        ->add_option("--format", flags->format,
+                     context.say("dcat (DCAT 3 JSON-LD, the default) or dcat-us (1.1)",
+                                 "dcat（DCAT 3 JSON-LD，默认）或 dcat-us（1.1）"))
+        ->check(CLI::IsMember({"dcat", "dcat-us"}));
+    command->add_option("--catalogue", flags->catalogue,
+                        context.say("Only this source catalogue", "仅该来源目录"));
+    command->add_option("--sector", flags->sector,
+                        context.say("Only this sector (code or name)", "仅该行业（代码或名称）"));
+    command->add_option(
+        "--out", flags->out,
+        context.say("File to write (default: standard output)", "输出文件（默认为标准输出）"));
+    command->add_option("--as", flags->as,
+                        context.say("Organisation to query as, for its higher rate limit",
+                                    "查询方机构（可获得更高的查询限额）"));
+    on_call(command, context, [&context, flags] { return export_catalogue(context, *flags); });
+}
+
+}  // namespace sanquan::cli

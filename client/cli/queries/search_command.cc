@@ -1,0 +1,177 @@
+// `sanquan asset search`: finds datasets by words and filters, and counts them.
+#include <CLI/CLI.hpp>
+#include <boost/json/array.hpp>
+#include <chrono>
+#include <iostream>
+#include <map>
+#include <thread>
+
+#include "client/cli/queries/catalogue_queries.h"
+#include "client/cli/queries/pages.h"
+#include "client/cli/shell/directory.h"
+#include "client/cli/shell/reader.h"
+#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/record_text.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace json = boost::json;
+
+constexpr auto kIndexWait = std::chrono::minutes(5);
+constexpr auto kIndexPause = std::chrono::milliseconds(250);
+
+struct SearchFilter {
+    const char* name;
+    const char* english;
+    const char* chinese;
+};
+constexpr SearchFilter kSearchFilters[] = {
+    {"sector", "Only this sector (code or name)", "仅该行业（代码或名称）"},
+    {"region", "Only this region (code or name)", "仅该地区（代码或名称）"},
+    {"owner", "Only this owner", "仅该所有权人"},
+    {"publisher", "Only this publisher", "仅该发布单位"},
+    {"catalogue", "Only this source catalogue", "仅该来源目录"},
+    {"license", "Only this licence, as --counts shows it", "仅该许可（写法见 --counts）"},
+    {"format", "Only this format, such as text/csv", "仅该格式，如 text/csv"},
+    {"access", "PUBLIC, RESTRICTED_PUBLIC or NON_PUBLIC",
+     "PUBLIC、RESTRICTED_PUBLIC 或 NON_PUBLIC"},
+    {"status", "Only this status, such as ASSET_CERTIFIED", "仅该状态，如 ASSET_CERTIFIED"},
+    {"gone", "true or false: whether its catalogue has dropped it",
+     "true 或 false：是否已从来源目录撤下"}};
+
+struct SearchFlags {
+    std::vector<std::string> words;
+    std::map<std::string, std::string> filters;
+    std::string as;
+    std::string cursor;
+    unsigned limit = 20;
+    bool all = false;
+    bool counts = false;
+};
+
+Result<std::string> search_target(Context& context, const SearchFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    auto filters = flags.filters;
+    SANQUAN_TRY_ASSIGN(filters["sector"], context.directory().sector_code(filters["sector"]));
+    SANQUAN_TRY_ASSIGN(filters["region"], context.directory().region_code(filters["region"]));
+    filters["owner"] = profile->organisation_id(filters["owner"]);
+    std::string target = "/v1/assets?q=";
+    for (const std::string& word : flags.words) {
+        target += client::percent_encode(word + ' ');
+    }
+    for (const auto& [name, value] : filters) {
+        if (!value.empty()) {
+            target.append("&").append(name).append("=").append(client::percent_encode(value));
+        }
+    }
+    return target + (flags.counts ? "&facets=true" : "") +
+           "&limit=" + std::to_string(flags.all ? 500 : flags.limit);
+}
+
+Result<json::object> get_hits(const Context& context, client::LedgerClient& ledger,
+                              const std::string& target) {
+    Progress progress(
+        context, context.say("waiting for the node's search index", "正在等待节点建立搜索索引"));
+    for (const auto end = std::chrono::steady_clock::now() + kIndexWait;;) {
+        auto page = get_page(ledger, target);
+        if (page || page.error().code != Code::kTimeout || std::chrono::steady_clock::now() > end) {
+            return page;
+        }
+        progress.update("");
+        std::this_thread::sleep_for(kIndexPause);
+    }
+}
+
+void show_hits(const Context& context, const json::object& page) {
+    std::vector<std::vector<std::string>> rows{
+        {context.say("asset", "资产编码"), context.say("title", "名称"),
+         context.say("publisher", "发布单位"), context.say("status", "状态")}};
+    for (json::object& hit : member_objects(page, "assets")) {
+        if (context.json) {
+            show(context, hit, "");
+            continue;
+        }
+        rows.push_back(
+            {visible(member_text(hit, "code")), value_text(context, "title", hit["title"]),
+             visible(member_text(hit, "publisher")),
+             value_text(context, "status", hit["effective_status"]) +
+                 (hit["gone"] == json::value(true) ? context.say(" (gone)", "（已撤下）") : "")});
+    }
+    std::cout << (rows.size() > 1 ? table(context, rows) : "");
+}
+
+std::string counts_text(const Context& context, const json::object& facets) {
+    std::vector<std::vector<std::string>> rows{{context.say("filter", "筛选项"),
+                                                context.say("datasets", "数量"),
+                                                context.say("value", "取值")}};
+    for (const SearchFilter& filter : kSearchFilters) {
+        const std::string name = filter.name;
+        const bool is_id = name == "sector" || name == "region" || name == "owner";
+        for (json::object& item : member_objects(facets, name)) {
+            const std::string value = is_id ? value_text(context, name, item["value"])
+                                            : visible(member_text(item, "value"));
+            rows.push_back({"--" + name, value_text(context, "count", item["count"]),
+                            value.empty() ? context.say("(not stated)", "（未注明）") : value});
+        }
+    }
+    return rows.size() > 1 ? table(context, rows) : "";
+}
+
+Status search_assets(Context& context, const SearchFlags& flags) {
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const std::string target, search_target(context, flags));
+    std::string cursor = flags.cursor;
+    json::object page;
+    do {
+        const std::string from = cursor.empty() ? "" : "&cursor=" + client::percent_encode(cursor);
+        SANQUAN_TRY_ASSIGN(page, get_hits(context, ledger, target + from));
+        if (flags.counts) {
+            page.erase("assets");
+            page.erase("next_cursor");
+            show(context, page,
+                 context.json ? "" : counts_text(context, member_object(page, "facets")));
+        }
+        show_hits(context, page);
+        cursor = member_text(page, "next_cursor");
+    } while (flags.all && !cursor.empty());
+    if (!context.json) {
+        std::cerr << value_text(context, "count", page["total"]) << context.say(" found", " 条结果")
+                  << (flags.as.empty() ? context.say("; add --as ORG to include non-public assets",
+                                                     "；加上 --as 机构，可搜索未公开的资产")
+                                       : "")
+                  << '\n';
+    }
+    if (!cursor.empty()) {
+        std::cerr << context.say("more: --cursor ", "更多：--cursor ") << visible(cursor)
+                  << context.say(", or --all\n", "，或 --all\n");
+    }
+    return {};
+}
+
+}  // namespace
+
+void add_search_command(CLI::App& asset, Context& context) {
+    const auto flags = std::make_shared<SearchFlags>();
+    auto* command = asset.add_subcommand(
+        "search",
+        context.say("Find assets by words, in Chinese or English", "按中英文关键词搜索资产"));
+    command->add_option("words", flags->words,
+                        context.say("Words that must all occur", "须全部出现的关键词"));
+    for (const SearchFilter& filter : kSearchFilters) {
+        command->add_option(std::string("--") + filter.name, flags->filters[filter.name],
+                            context.say(filter.english, filter.chinese));
+    }
+    command->add_flag("--counts", flags->counts,
+                      context.say("Count the matches by each filter", "按各筛选项统计结果数量"));
+    command->add_option("--as", flags->as, context.say("Organisation to query as", "查询方机构"));
+    command->add_option("--limit", flags->limit, context.say("Records per page", "每页记录数"))
+        ->check(CLI::Range(1, 500));
+    command->add_option("--cursor", flags->cursor,
+                        context.say("Continue from the previous page", "从上一页结束处继续"));
+    command->add_flag("--all", flags->all, context.say("Fetch all pages", "获取所有页"));
+    command->footer(example_footer(context, "sanquan asset search air quality --format text/csv"));
+    on_call(command, context, [&context, flags] { return search_assets(context, *flags); });
+}
+
+}  // namespace sanquan::cli

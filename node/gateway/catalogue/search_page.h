@@ -1,0 +1,16 @@
+// Turns a request for assets into a search, and its hits into a page. Gateway threads.
+#pragma once
+
+#include "node/gateway/catalogue/search_index.h"
+#include "node/gateway/views/viewer.h"
+
+namespace sanquan::node {
+
+// Whether the request needs the index. The plain list serves the others.
+bool is_search(const Call& call);
+
+// kBadRequest, and what SearchIndex::find returns.
+Result<Answer> search_page(const LedgerService& ledger, SearchIndex& index, const Call& call,
+                           const MaybeViewer& viewer);
+
+}  // namespace sanquan::node

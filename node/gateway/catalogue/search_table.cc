@@ -1,0 +1,224 @@
+#include "node/gateway/catalogue/search_table.h"
+
+#include <algorithm>
+#include <set>
+#include <unordered_map>
+
+#include "node/gateway/catalogue/words.h"
+#include "node/gateway/views/asset_access.h"
+#include "node/gateway/views/index_keys.h"
+
+namespace sanquan::node {
+namespace {
+
+// SECURITY: closed datasets keep their terms apart, so that not even the cost of a stranger's search tells of them.
+constexpr char kOpenTerms = 'o';
+constexpr char kClosedTerms = 'c';
+constexpr unsigned kRowBytes = 4;
+constexpr std::size_t kTermsPerScan = 512;
+constexpr std::size_t kCountedValuesMax = 25;
+constexpr double kRowsPerToken = 10'000;
+// BOUND: what one dataset's formats add to memory.
+constexpr std::size_t kFormatsMax = 16;
+constexpr std::size_t kFormatBytesMax = 128;
+
+std::string titles_of(const CatalogueEntry& entry) {
+    std::string text = entry.dataset().title().zh() + ' ' + entry.dataset().title().en();
+    for (const auto& translation : entry.details().translations()) {
+        text += ' ' + translation.title();
+    }
+    return text;
+}
+
+std::string other_texts_of(const CatalogueEntry& entry) {
+    const wire::Dataset& dataset = entry.dataset();
+    const wire::DatasetDetails& details = entry.details();
+    std::string text = entry.code + ' ' + dataset.identifier() + ' ' + dataset.publisher() + ' ' +
+                       details.description().zh() + ' ' + details.description().en();
+    for (const auto* list : {&dataset.keywords(), &details.themes(), &details.publisher_path()}) {
+        for (const std::string& item : *list) {
+            text += ' ' + item;
+        }
+    }
+    for (const auto& translation : details.translations()) {
+        text += ' ' + translation.description();
+    }
+    return text;
+}
+
+std::set<FacetValue> facets_of(const CatalogueEntry& entry) {
+    const wire::Dataset& dataset = entry.dataset();
+    std::set<FacetValue> values{{"format", dataset.media_type()}};
+    for (const auto& file : entry.details().distributions()) {
+        const std::string& format = file.media_type().empty() ? file.format() : file.media_type();
+        if (values.size() < kFormatsMax && format.size() <= kFormatBytesMax) {
+            values.emplace("format", format);
+        }
+    }
+    for (const auto& share : entry.asset.owners()) {
+        values.emplace("owner", share.organisation());
+    }
+    const std::string& licence_name = entry.details().license_name();
+    values.emplace("license", licence_name.empty() ? dataset.license() : licence_name);
+    values.emplace("sector", sector_of(entry.code));
+    values.emplace("region", region_of(entry.code));
+    values.emplace("status", wire::AssetStatus_Name(entry.asset.status()));
+    values.emplace("access", wire::AccessLevel_Name(entry.asset.access()));
+    values.emplace("catalogue", dataset.catalogue());
+    values.emplace("publisher", dataset.publisher());
+    values.emplace("gone", entry.current.gone() ? "true" : "false");
+    return values;
+}
+
+}  // namespace
+
+void SearchTable::set_facets(Row& row, const CatalogueEntry& entry) {
+    const std::set<FacetValue> values = facets_of(entry);
+    row.is_withdrawn = entry.is_withdrawn();
+    row.values.clear();
+    row.values.reserve(values.size());
+    for (const FacetValue& value : values) {
+        const auto next = static_cast<std::uint32_t>(values_.size());
+        row.values.push_back(values_.try_emplace(value, next).first->second);
+    }
+}
+
+Status SearchTable::put(const std::vector<CatalogueEntry>& entries) {
+    const std::size_t first = rows_.size();
+    std::unordered_map<Bytes, Bytes> postings;
+    for (const CatalogueEntry& entry : entries) {
+        Row row;
+        entry.code.copy(row.code.data(), row.code.size());
+        row.is_open = may_list(entry.asset, std::nullopt);
+        row.revisions = entry.current.revisions();
+        set_facets(row, entry);
+        if (const auto known = row_of_.find(row.code); known != row_of_.end()) {
+            Row& old = rows_[known->second];
+            if (old.revisions == row.revisions && old.is_open == row.is_open) {
+                old = std::move(row);
+                continue;
+            }
+            old.is_current = false;
+        }
+        const auto post = [&](const std::string& text, unsigned where) {
+            const Bytes posting =
+                index_keys::with_number({}, (rows_.size() - first) << 1U | where, 2);
+            for (const std::string& term : terms_of(text)) {
+                Bytes& list = postings[(row.is_open ? kOpenTerms : kClosedTerms) + term];
+                if (!list.ends_with(posting)) {
+                    list += posting;
+                }
+            }
+        };
+        post(titles_of(entry), static_cast<unsigned>(Match::kInTitle));
+        post(other_texts_of(entry), static_cast<unsigned>(Match::kElsewhere));
+        row_of_[row.code] = static_cast<std::uint32_t>(rows_.size());
+        rows_.push_back(std::move(row));
+    }
+    KvBatch batch;
+    for (const auto& [term, list] : postings) {
+        batch.put(index_keys::with_number(term, first, kRowBytes), list);
+    }
+    return batch.empty() ? Status() : terms_->write(batch, /*sync=*/false);
+}
+
+Status SearchTable::mark(const Bytes& prefix, std::vector<Match>& matches, double& work) const {
+    for (KvRange range{prefix, {}, kTermsPerScan};;) {
+        SANQUAN_TRY_ASSIGN(const auto page, terms_->scan(range));
+        ++work;
+        for (const auto& [key, list] : page) {
+            const auto first = index_keys::number_in(ByteView(key).substr(key.size() - kRowBytes));
+            for (std::size_t at = 0; at < list.size(); at += 2) {
+                const auto posting = index_keys::number_in(ByteView(list).substr(at, 2));
+                const std::size_t row = first + (posting >> 1U);
+                if (row >= matches.size()) {
+                    return fail(Code::kCorrupt, "the search index is damaged; ask again");
+                }
+                matches[row] = std::min(matches[row], static_cast<Match>(posting & 1U));
+            }
+        }
+        if (page.size() < kTermsPerScan) {
+            return {};
+        }
+        range.after = page.back().first;
+    }
+}
+
+Result<std::vector<SearchTable::Match>> SearchTable::match(const SearchQuestion& question,
+                                                           double& work) const {
+    std::vector<Match> all(rows_.size(), Match::kInTitle);
+    for (const std::string& prefix : question.prefixes) {
+        std::vector<Match> one(rows_.size(), Match::kNone);
+        SANQUAN_TRY(mark(kOpenTerms + prefix, one, work));
+        if (question.sees_closed) {
+            SANQUAN_TRY(mark(kClosedTerms + prefix, one, work));
+        }
+        std::ranges::transform(all, one, all.begin(), std::ranges::max);
+    }
+    return all;
+}
+
+void SearchTable::add_counts(const std::vector<std::uint32_t>& counts, SearchResult& result) const {
+    std::map<std::string_view, std::vector<std::pair<std::uint32_t, std::string_view>>> facets;
+    for (const auto& [value, number] : values_) {
+        if (counts[number] > 0) {
+            facets[value.first].emplace_back(counts[number], value.second);
+        }
+    }
+    for (auto& [facet, found] : facets) {
+        std::ranges::stable_sort(found,
+                                 [](const auto& a, const auto& b) { return a.first > b.first; });
+        found.resize(std::min(found.size(), kCountedValuesMax));
+        for (const auto& [count, value] : found) {
+            result.counts.emplace_back(FacetValue(facet, value), count);
+        }
+    }
+}
+
+Result<SearchResult> SearchTable::find(const SearchQuestion& question) const {
+    SearchResult result;
+    result.work = static_cast<double>(rows_.size() + values_.size()) / kRowsPerToken;
+    SANQUAN_TRY_ASSIGN(const auto matches, match(question, result.work));
+    std::vector<std::uint32_t> wanted(question.filters.size());
+    std::ranges::transform(question.filters, wanted.begin(), [&](const FacetValue& filter) {
+        const auto known = values_.find(filter);
+        return known == values_.end() ? UINT32_MAX : known->second;
+    });
+    std::vector<std::uint32_t> counts(values_.size());
+    std::set<std::string> best;  // as cursors; one more than the page holds
+    std::string place;
+    for (std::size_t i = 0; i < matches.size(); ++i) {
+        const Row& row = rows_[i];
+        const auto has = [&](std::uint32_t value) {
+            return std::ranges::find(row.values, value) != row.values.end();
+        };
+        if (matches[i] == Match::kNone || !row.is_current ||
+            !(row.is_open || question.sees_closed) || !std::ranges::all_of(wanted, has)) {
+            continue;
+        }
+        ++result.total;
+        for (const std::uint32_t value : row.values) {
+            ++counts[value];
+        }
+        const char rank = matches[i] == Match::kInTitle ? '0' : '1';
+        place.assign(1, row.is_withdrawn ? '2' : rank).append(row.code.data(), row.code.size());
+        const bool is_full = best.size() > question.limit;
+        if (place > question.cursor && (!is_full || place < *best.rbegin())) {
+            best.insert(place);
+            if (is_full) {
+                best.erase(--best.end());
+            }
+        }
+    }
+    if (best.size() > question.limit) {
+        best.erase(--best.end());
+        result.next_cursor = *best.rbegin();
+    }
+    for (const std::string& hit : best) {
+        result.codes.push_back(hit.substr(1));
+    }
+    add_counts(counts, result);
+    return result;
+}
+
+}  // namespace sanquan::node

@@ -1,0 +1,86 @@
+// Finds and counts datasets. Terms stay on disk, so memory holds one short row per dataset however long its texts are.
+// One thread at a time.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "ledger/model/asset_code.h"
+#include "ledger/store/kv_store.h"
+#include "node/gateway/catalogue/entry.h"
+
+namespace sanquan::node {
+
+// What a search can filter and count by.
+inline constexpr std::array<const char*, 10> kFacets = {
+    "sector",    "region",    "owner",   "status", "access",
+    "catalogue", "publisher", "license", "format", "gone"};
+
+using FacetValue = std::pair<std::string_view, std::string>;  // one of kFacets, and a value
+
+struct SearchQuestion {
+    std::vector<std::string> prefixes;  // words.h; all must match
+    std::vector<FacetValue> filters;
+    bool sees_closed = false;
+    std::string cursor;  // empty, or the last hit's rank (one digit) and asset code
+    std::size_t limit = 1;
+};
+
+struct SearchResult {
+    std::vector<std::string> codes;  // matches in the title first, withdrawn datasets last
+    std::string next_cursor;
+    std::size_t total = 0;
+    std::vector<std::pair<FacetValue, std::uint32_t>> counts;  // each facet's commonest values
+    double work = 0;                                           // for Answer::work
+};
+
+class SearchTable {
+  public:
+    static constexpr std::size_t kBatchEntriesMax = 1'000;
+
+    // `terms` must be empty.
+    explicit SearchTable(std::unique_ptr<KvStore> terms) : terms_(std::move(terms)) {}
+
+    // Adds or replaces up to kBatchEntriesMax entries. After kIo or kCorrupt, discard the table.
+    Status put(const std::vector<CatalogueEntry>& entries);
+    // kIo, kCorrupt.
+    Result<SearchResult> find(const SearchQuestion& question) const;
+
+    [[nodiscard]] std::size_t size() const { return row_of_.size(); }
+    // Whether replaced rows outnumber current ones, so that a new table would be much smaller.
+    [[nodiscard]] bool is_worn() const { return rows_.size() > 2 * size() + kBatchEntriesMax; }
+
+  private:
+    using PackedCode = std::array<char, kAssetCodeBytes>;
+    // A revised dataset gets a new row, so stored terms never change.
+    struct Row {
+        PackedCode code{};
+        bool is_current = true;
+        bool is_open = false;
+        bool is_withdrawn = false;
+        std::uint32_t revisions = 0;
+        std::vector<std::uint32_t> values;  // numbers from `values_`
+    };
+    enum class Match : std::uint8_t { kInTitle, kElsewhere, kNone };
+
+    void set_facets(Row& row, const CatalogueEntry& entry);
+    Status mark(const Bytes& prefix, std::vector<Match>& matches, double& work) const;
+    Result<std::vector<Match>> match(const SearchQuestion& question, double& work) const;
+    void add_counts(const std::vector<std::uint32_t>& counts, SearchResult& result) const;
+
+    // Key: audience, term, the batch's first row. Value: two bytes per row, its offset and its Match.
+    std::unique_ptr<KvStore> terms_;
+    std::deque<Row> rows_;
+    std::map<PackedCode, std::uint32_t> row_of_;
+    std::map<FacetValue, std::uint32_t> values_;
+};
+
+}  // namespace sanquan::node

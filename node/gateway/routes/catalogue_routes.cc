@@ -1,0 +1,156 @@
+// The public catalogue as DCAT, each dataset's permanent address, and the short entries that an import compares with.
+#include <boost/json/array.hpp>
+#include <boost/json/object.hpp>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "ledger/model/asset_code.h"
+#include "node/gateway/catalogue/dcat.h"
+#include "node/gateway/routes/routes.h"
+#include "node/gateway/views/asset_access.h"
+#include "node/gateway/views/listing.h"
+
+namespace sanquan::node {
+namespace {
+
+namespace json = boost::json;
+
+constexpr std::size_t kEntriesPerPageMax = 5'000;
+constexpr std::size_t kEntryPageBytesMax = 8U << 20U;  // BOUND: of the records that a page reads
+constexpr double kEntriesPerToken = 100;
+
+bool is_asset_cursor(const std::string& cursor) { return parse_asset_code(cursor).has_value(); }
+
+Result<DcatForm> read_dcat_form(const Call& call) {
+    const std::string name = call.parameter("format").value_or("dcat");
+    if (name != "dcat" && name != "dcat-us") {
+        return fail(Code::kBadRequest, "format: write dcat or dcat-us");
+    }
+    return name == "dcat" ? DcatForm::kJsonLd : DcatForm::kUs;
+}
+
+Answer dcat_answer(DcatForm form, const Stamp& stamp, json::object body) {
+    Answer answer = json_answer(stamp, std::move(body));
+    if (form == DcatForm::kJsonLd) {
+        answer.content_type = "application/ld+json";
+    }
+    return answer;
+}
+
+bool is_selected(const Call& call, const CatalogueEntry& entry) {
+    const auto catalogue = call.parameter("catalogue");
+    const auto sector = call.parameter("sector");
+    return (!catalogue || entry.dataset().catalogue() == *catalogue) &&
+           (!sector || sector_of(entry.code) == *sector);
+}
+
+// SECURITY: this document gets published, so members too receive only what strangers may list.
+Result<Answer> show_catalogue(const LedgerService& ledger, const Call& call, const MaybeViewer&) {
+    SANQUAN_TRY_ASSIGN(const DcatForm form, read_dcat_form(call));
+    const std::string chain = ledger.chain().id.hex();
+    const auto show = [&](const StateSnapshot& state, const std::string& code, const Bytes&) {
+        const CatalogueEntry entry = load_entry(*state.view, code);
+        std::optional<json::value> record;
+        if (may_list(entry.asset, std::nullopt) && !entry.is_withdrawn() &&
+            is_selected(call, entry)) {
+            record = dcat_dataset(form, chain, entry);
+        }
+        return Result<std::optional<json::value>>(std::move(record));
+    };
+    SANQUAN_TRY_ASSIGN(Page page, read_page(ledger, call, "asset/", is_asset_cursor, show));
+    json::object body = dcat_catalogue(form, chain, std::move(page.items));
+    if (!page.next_cursor.empty()) {
+        body["next_cursor"] = page.next_cursor;
+    }
+    Answer answer = dcat_answer(form, page.stamp, std::move(body));
+    answer.work = static_cast<double>(page.scanned) / kEntriesPerToken;
+    return answer;
+}
+
+Result<Answer> show_catalogue_dataset(const LedgerService& ledger, const Call& call,
+                                      const MaybeViewer& viewer) {
+    SANQUAN_TRY_ASSIGN(const DcatForm form, read_dcat_form(call));
+    const std::string& code = call.value("code");
+    const StateSnapshot state = ledger.state();
+    SANQUAN_TRY_ASSIGN(const auto asset, load_asset(state, code));
+    if (!may_list(asset, viewer)) {
+        return fail(Code::kAuthenticationRequired, "this asset is not open");
+    }
+    json::object body = dcat_dataset(form, ledger.chain().id.hex(), load_entry(*state.view, code));
+    if (form == DcatForm::kJsonLd) {
+        body["@context"] = dcat_context();
+    }
+    return dcat_answer(form, stamp_of(state), std::move(body));
+}
+
+json::object short_entry(const CatalogueEntry& entry) {
+    json::array path;
+    for (const std::string& name : entry.details().publisher_path()) {
+        path.emplace_back(name);
+    }
+    json::array owners;
+    for (const auto& share : entry.asset.owners()) {
+        owners.emplace_back(share.organisation());
+    }
+    return {{"code", entry.code},
+            {"catalogue", entry.dataset().catalogue()},
+            {"identifier", entry.dataset().identifier()},
+            {"publisher", entry.dataset().publisher()},
+            {"publisher_path", std::move(path)},
+            {"owners", std::move(owners)},
+            {"registered_by", entry.registration.registered_by()},
+            {"status", wire::AssetStatus_Name(entry.asset.status())},
+            {"access", wire::AccessLevel_Name(entry.asset.access())},
+            {"source_class", wire::SourceClass_Name(entry.asset.source_class())},
+            {"digest", to_hex(entry.dataset().description())},
+            {"fingerprint", entry.fingerprint()},
+            {"revisions", entry.current.revisions()},
+            {"gone", entry.current.gone()}};
+}
+
+Result<Answer> list_catalogue_entries(const LedgerService& ledger, const Call& call,
+                                      const MaybeViewer& viewer) {
+    const auto limit = parse_height(call.parameter("limit").value_or("5000"));
+    if (!limit || limit->value == 0 || limit->value > kEntriesPerPageMax) {
+        return fail(Code::kBadRequest, "limit must be 1 to 5000");
+    }
+    const auto cursor = call.parameter("cursor");
+    if (cursor && !is_asset_cursor(*cursor)) {
+        return tl::unexpected(bad_cursor());
+    }
+    const std::string prefix = "asset/";
+    const auto [state, records] =
+        read_range(ledger, prefix, cursor ? prefix + *cursor : "", limit->value);
+    Page page{stamp_of(state), {}, {}};
+    std::size_t bytes = 0;
+    for (const auto& record : records) {
+        const CatalogueEntry entry = load_entry(*state.view, record.first.substr(prefix.size()));
+        if (may_list(entry.asset, viewer) && is_selected(call, entry)) {
+            page.items.emplace_back(short_entry(entry));
+        }
+        bytes += entry.text_bytes();
+        if (++page.scanned == limit->value || bytes >= kEntryPageBytesMax) {
+            page.next_cursor = entry.code;
+            break;
+        }
+    }
+    return page_answer("entries", std::move(page));
+}
+
+}  // namespace
+
+void add_catalogue_routes(Router& router, const RouteContextPtr& context) {
+    const auto route = [&](const char* pattern, std::vector<std::string> parameters, auto show) {
+        router.add(
+            "GET", pattern, std::move(parameters),
+            public_read(context, [context, show](const Call& call, const MaybeViewer& viewer) {
+                return show(context->ledger, call, viewer);
+            }));
+    };
+    route("/v1/catalogue", {"format", "catalogue", "sector", "cursor", "limit"}, &show_catalogue);
+    route("/v1/catalogue/datasets/{code}", {"format"}, &show_catalogue_dataset);
+    route("/v1/catalogue/entries", {"catalogue", "cursor", "limit"}, &list_catalogue_entries);
+}
+
+}  // namespace sanquan::node
