@@ -179,7 +179,7 @@ paths:
       operationId: listAssets
       tags: [assets]
       summary: The catalogue
-      description: Anonymous callers see assets whose access level is PUBLIC.
+      description: Anonymous callers see assets whose access level is PUBLIC. `q` and the parameters after it make the request a search, which takes neither `at` nor `content` and answers 504 while the node builds its index (docs/CATALOGUE_SEARCH.md).
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
         - {$ref: "#/components/parameters/At"}
@@ -191,8 +191,90 @@ paths:
         - {name: status, in: query, schema: {type: string, examples: [ASSET_CERTIFIED]}}
         - {$ref: "#/components/parameters/Cursor"}
         - {$ref: "#/components/parameters/Limit"}
+        - {name: q, in: query, description: words that must all occur, schema: {type: string, maxLength: 512}}
+        - {name: facets, in: query, description: count the matches by each filter, schema: {type: boolean}}
+        - {name: access, in: query, schema: {type: string, enum: [PUBLIC, RESTRICTED_PUBLIC, NON_PUBLIC]}}
+        - {name: catalogue, in: query, schema: {type: string}}
+        - {name: publisher, in: query, schema: {type: string}}
+        - {name: license, in: query, schema: {type: string}}
+        - {name: format, in: query, schema: {type: string}}
+        - {name: gone, in: query, schema: {type: boolean}}
       responses:
         "200": {$ref: "#/components/responses/Assets"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
+  /v1/catalogue:
+    get:
+      operationId: getCatalogue
+      tags: [assets]
+      summary: A page of the public catalogue as DCAT
+      description: Every caller gets the PUBLIC datasets that are not gone, cancelled or refused (docs/CATALOGUE_SEARCH.md).
+      security: [{}, {challenge: []}, {certificate: []}]
+      parameters:
+        - {name: format, in: query, schema: {type: string, enum: [dcat, dcat-us], default: dcat}}
+        - {name: catalogue, in: query, schema: {type: string}}
+        - {name: sector, in: query, schema: {type: string}}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: DCAT 3 as JSON-LD, or DCAT-US 1.1 as JSON
+          content:
+            application/ld+json:
+              schema: {$ref: "#/components/schemas/DcatDocument"}
+            application/json:
+              schema: {$ref: "#/components/schemas/DcatDocument"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/catalogue/datasets/{code}:
+    get:
+      operationId: getCatalogueDataset
+      tags: [assets]
+      summary: One dataset as DCAT
+      description: This address is permanent. Only members can read a dataset that is not PUBLIC.
+      security: [{}, {challenge: []}, {certificate: []}]
+      parameters:
+        - {$ref: "#/components/parameters/AssetCode"}
+        - {name: format, in: query, schema: {type: string, enum: [dcat, dcat-us], default: dcat}}
+      responses:
+        "200":
+          description: DCAT 3 as JSON-LD, or DCAT-US 1.1 as JSON
+          content:
+            application/ld+json:
+              schema: {$ref: "#/components/schemas/DcatDocument"}
+            application/json:
+              schema: {$ref: "#/components/schemas/DcatDocument"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/catalogue/entries:
+    get:
+      operationId: listCatalogueEntries
+      tags: [assets]
+      summary: Short entries for comparing a catalogue with the ledger
+      description: Anonymous callers see only PUBLIC assets. Gone and ended ones are included.
+      security: [{}, {challenge: []}, {certificate: []}]
+      parameters:
+        - {name: catalogue, in: query, schema: {type: string}}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 5000, default: 5000}}
+      responses:
+        "200":
+          description: Entries in code order. A page may be short or empty although more follow
+          content:
+            application/json:
+              schema:
+                title: CatalogueEntryPage
+                type: object
+                required: [entries, stamp]
+                properties:
+                  entries: {type: array, items: {$ref: "#/components/schemas/CatalogueEntry"}}
+                  next_cursor: {type: string}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
@@ -1658,7 +1740,7 @@ components:
       content:
         application/json: {schema: {$ref: "#/components/schemas/Outcome"}}
     Assets:
-      description: A page of assets in code order
+      description: A page of assets in code order. A search puts matches in the title first
       content:
         application/json:
           schema:
@@ -1667,6 +1749,8 @@ components:
             required: [assets, stamp]
             properties:
               assets: {type: array, items: {$ref: "#/components/schemas/AssetEntry"}}
+              total: {type: integer, description: All matches of a search}
+              facets: {type: object, description: The 25 commonest values of each filter, additionalProperties: {type: array, items: {$ref: "#/components/schemas/FacetCount"}}}
               next_cursor: {type: string}
               stamp: {$ref: "#/components/schemas/Stamp"}
   schemas:
@@ -2035,6 +2119,36 @@ components:
         title: {$ref: "#/components/schemas/Text"}
         catalogue: {type: string}
         identifier: {type: string}
+        publisher: {type: string, description: Only in a search}
+        gone: {type: boolean, description: Only in a search}
+    FacetCount:
+      type: object
+      required: [value, count]
+      properties:
+        value: {type: string}
+        count: {type: integer}
+    DcatDocument:
+      type: object
+      description: The members that DCAT defines, with `stamp`, and with `next_cursor` if more pages follow
+      additionalProperties: true
+    CatalogueEntry:
+      type: object
+      required: [code, catalogue, identifier, digest, fingerprint, revisions, gone]
+      properties:
+        code: {type: string}
+        catalogue: {type: string}
+        identifier: {type: string}
+        publisher: {type: string}
+        registered_by: {type: string}
+        status: {type: string}
+        access: {type: string}
+        source_class: {type: string}
+        publisher_path: {type: array, items: {type: string}}
+        owners: {type: array, items: {type: string}}
+        digest: {type: string, description: The digest of the record as it was published}
+        fingerprint: {type: string, description: SHA-256 of the encoded Dataset followed by the encoded DatasetDetails}
+        revisions: {type: integer}
+        gone: {type: boolean}
     ActiveFreeze:
       type: object
       description: "Shown to those who may read the freeze"

@@ -195,6 +195,8 @@ def read_everything(api, market):
             "/v1/assets", f"/v1/assets?sector={cast.SECTOR}&region=530000&owner={SELLER}&status=ASSET_CERTIFIED&limit=1",
             f"/v1/assets/{asset}", f"/v1/assets/{asset}/history", f"/v1/assets/{asset}/history?limit=1",
             f"/v1/assets/{asset}/sale",
+            "/v1/assets?q=&facets=true", "/v1/catalogue", "/v1/catalogue?format=dcat-us", "/v1/catalogue/entries",
+            f"/v1/catalogue/datasets/{asset}",
             "/v1/waiting", f"/v1/reports/descendants?asset={asset}",
             *(f"/v1/reports/{name}" for name in ("market-day", "catalogue", "platforms", "scorecard", "due", "money")),
             f"/v1/assets/{asset}/provenance", f"/v1/rights?asset={asset}", f"/v1/rights?asset={asset}&at={height - 1}",

@@ -60,7 +60,8 @@ std::string iri_of(const std::string& text) {
     }
     std::string iri;
     for (const char c : text) {
-        const bool is_barred = std::string_view(" \t\n<>\"{}|\\^`").find(c) != std::string::npos;
+        const bool is_barred = static_cast<unsigned char>(c) >= 0x80 ||
+                               std::string_view(" \t\n<>\"{}[]|\\^`").find(c) != std::string::npos;
         iri += is_barred ? '%' + to_hex(std::string(1, c)) : std::string(1, c);
     }
     return iri;
@@ -94,6 +95,21 @@ json::value period_node(const std::string& period) {
                         {"dcat:endDate", date_literal(period.substr(slash + 1))}};
 }
 
+// The tag, or nothing if it would make an RDF reader refuse the whole document.
+std::string usable_tag(const std::string& tag) {
+    bool has_subtag = false;
+    char last = '-';
+    for (const char c : tag) {
+        const bool is_letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+        if (!is_letter && !(has_subtag && c >= '0' && c <= '9') && !(c == '-' && last != '-')) {
+            return {};
+        }
+        has_subtag = has_subtag || c == '-';
+        last = c;
+    }
+    return last == '-' ? "" : tag;
+}
+
 json::array in_languages(const wire::Text& text, const wire::DatasetDetails& details,
                          const std::string& (wire::Translation::*translated)() const) {
     json::array values;
@@ -105,7 +121,7 @@ json::array in_languages(const wire::Text& text, const wire::DatasetDetails& det
     add("zh", text.zh());
     add("en", text.en());
     for (const auto& translation : details.translations()) {
-        add(translation.language(), (translation.*translated)());
+        add(usable_tag(translation.language()), (translation.*translated)());
     }
     return values;
 }

@@ -166,8 +166,9 @@ void SearchTable::add_counts(const std::vector<std::uint32_t>& counts, SearchRes
         }
     }
     for (auto& [facet, found] : facets) {
-        std::ranges::stable_sort(found,
-                                 [](const auto& a, const auto& b) { return a.first > b.first; });
+        std::ranges::sort(found, [](const auto& a, const auto& b) {
+            return a.first != b.first ? a.first > b.first : a.second < b.second;
+        });
         found.resize(std::min(found.size(), kCountedValuesMax));
         for (const auto& [count, value] : found) {
             result.counts.emplace_back(FacetValue(facet, value), count);

@@ -142,6 +142,8 @@ Asked target_of(const std::string& path, const std::string& id) {
         {"/v1/assets/{code}/sale", {"/v1/assets/" + asset + "/sale", "/v1/assets//sale"}},
         {"/v1/assets/{code}/provenance",
          {"/v1/assets/" + asset + "/provenance", "/v1/assets//provenance"}},
+        {"/v1/catalogue/datasets/{code}",
+         {"/v1/catalogue/datasets/" + asset, "/v1/catalogue/datasets/530000S0100000002Q"}},
         {"/v1/rights", {"/v1/rights?at=1&asset=" + asset, "/v1/rights?at=2&asset=" + asset}},
         {"/v1/market/listings/{id}",
          {"/v1/market/listings/listing-1", "/v1/market/listings/listing-2"}},
