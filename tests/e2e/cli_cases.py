@@ -342,7 +342,7 @@ def printed_examples(bin_dir):
             listed = page[page.index("Subcommands:"):page.index("Example:")].splitlines()
             commands |= {(group, line.split()[0]) for line in listed if line.startswith("  ") and line[2] != " "}
         reading(cli, {(group, name) for group, name in commands if name in ("show", "list", "balance", "history",
-                                                                            "provenance", "revisions", "sale")}, settlement)
+                                                                            "provenance", "revisions", "sale", "search")}, settlement)
         # An order is cancelled when a deadline passed; parts_cases.py brings a node; upgrade_cases.py upgrades.
         left = {("trade", "cancel"), ("node", "admit"), ("node", "validators"), ("govern", "upgrade")}
         expect(f"all are run but {left}: {commands - cli.done}", commands - cli.done == left)

@@ -170,7 +170,9 @@ void add_search_command(CLI::App& asset, Context& context) {
     command->add_option("--cursor", flags->cursor,
                         context.say("Continue from the previous page", "从上一页结束处继续"));
     command->add_flag("--all", flags->all, context.say("Fetch all pages", "获取所有页"));
-    command->footer(example_footer(context, "sanquan asset search air quality --format text/csv"));
+    command->footer(example_footer(context,
+                                   "sanquan asset search air quality --format text/csv\n  sanquan "
+                                   "asset search --counts --as regulator"));
     on_call(command, context, [&context, flags] { return search_assets(context, *flags); });
 }
 
