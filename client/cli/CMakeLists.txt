@@ -27,9 +27,9 @@ set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/build_id.cc PROPERTIES S
 
 sanquan_library(
   cli
-  FOLDERS shell queries operations operations/table policy network sheets catalogue trades proofs bench desk watch mirror
+  FOLDERS shell queries operations operations/table policy network sheets harvest catalogue trades proofs bench desk watch mirror
   SOURCES ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc
           ${CMAKE_CURRENT_BINARY_DIR}/embedded_migrations.cc
   DEPENDS sanquan_client
-  PRIVATE_DEPENDS sanquan_console_files CLI11::CLI11 CURL::libcurl OpenSSL::Crypto PkgConfig::SPREADSHEETS PkgConfig::LIBPQ Threads::Threads)
+  PRIVATE_DEPENDS sanquan_console_files CLI11::CLI11 CURL::libcurl OpenSSL::Crypto PkgConfig::SPREADSHEETS PkgConfig::CATALOGUES PkgConfig::LIBPQ Threads::Threads)
 sanquan_program(sanquan SOURCES main.cc DEPENDS sanquan_cli)
