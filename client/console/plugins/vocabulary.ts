@@ -28,6 +28,7 @@ function tables(): Record<string, unknown[]> {
     codes: rows('ledger/base/codes/', /CODE\(\w+, \d+,@, \w+,@,@\)/).map(bilingual),
     actors: rows('ledger/model/actors.def', /\nSANQUAN_ACTOR\(@,@,@\)/).map(bilingual),
     subjects: rows('ledger/model/actors.def', /\nSANQUAN_SUBJECT\(@,@,@\)/).map(bilingual),
+    headings: rows('client/cli/harvest/inventory.cc', /\n {4}\{@,@,@\},/).map(([name, term, others]) => [name, [term, name, ...others.split(' ')]]),
     exponents: [TEST_CURRENCY, ...Array.from(currencies, ([, code, exponent]) => [code, Number(exponent)])],
   };
 }

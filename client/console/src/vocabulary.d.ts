@@ -4,5 +4,6 @@ declare module 'virtual:vocabulary' {
   export const codes: Map<string, { en: string; zh: string }>;
   export const actors: typeof codes;
   export const subjects: typeof codes;
+  export const headings: Map<string, string[]>;
   export const exponents: Map<string, number>;
 }

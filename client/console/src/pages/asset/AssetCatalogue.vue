@@ -1,22 +1,70 @@
 <script setup lang="ts">
-// The assets that the reader may see, by sector and owner.
-import { PartyName, go, link, me, route, t } from '../../frame';
-import SectorChoice from '../market/SectorChoice.vue';
+// The assets that the reader may see, found by words and narrowed by filters with counts.
+import { computed, ref, watchEffect } from 'vue';
+import { LoadState, count, get, go, link, me, partyName, route, sectorName, t, useLoad, visible, word } from '../../frame';
 import AssetList from './AssetList.vue';
 
-const filter = () => ({ sector: route.query.sector ?? '', owner: route.query.owner ?? '' });
+const VALUES_SHOWN = 6;
+const FILTERS: Record<string, [zh: string, en: string, show: (value: string) => string]> = {
+  sector: ['行业', 'Sector', sectorName],
+  owner: ['所有权人', 'Owner', partyName],
+  publisher: ['发布单位', 'Publisher', visible],
+  access: ['开放程度', 'Access', word],
+  license: ['许可协议', 'Licence', visible],
+  format: ['数据格式', 'Format', visible],
+  catalogue: ['所属目录', 'Catalogue', visible],
+};
+
+const filter = computed(() => Object.fromEntries(Object.entries(route.query).filter(([name]) => name === 'q' || Object.hasOwn(FILTERS, name))));
+const counts = useLoad(() => get<{ total: number; facets: Record<string, { value: string; count: number }[]> }>('/v1/assets', { ...filter.value, facets: true, limit: 1 }));
+const valuesOf = (name: string) => counts.data?.facets?.[name]?.filter(({ value }) => value) ?? [];
+const narrowed = (name: string, value: string) => link('asset', '', { ...filter.value, [name]: value });
+const [words, unfolded] = [ref(''), ref('')];
+watchEffect(() => (words.value = route.query.q ?? ''));
 </script>
 
 <template>
   <div class="page-head">
     <h1>{{ t('资产目录', 'Catalogue') }}</h1>
-    <SectorChoice :sector="filter().sector" @choose="go('asset', '', { ...filter(), sector: $event })" />
+    <form class="row" @submit.prevent="go('asset', '', { ...filter, q: words })">
+      <input v-model.trim="words" class="input" :aria-label="t('搜索目录', 'Search the catalogue')" :placeholder="t('名称、关键词或描述', 'Title, keyword or description')" />
+      <button class="button primary">{{ t('查找', 'Find') }}</button>
+    </form>
   </div>
-  <section class="card">
-    <p v-if="route.query.owner">
-      {{ t('所有权人：', 'Owned by ') }}<PartyName :id="route.query.owner" /> · <a :href="link('asset')">{{ t('查看全部', 'Show all') }}</a>
-    </p>
-    <p v-if="!me" class="muted">{{ t('此处仅列出公开资产，登录后可查看全部。', 'These are the public assets. Sign in to see all.') }}</p>
-    <AssetList v-bind="filter()" />
-  </section>
+  <div class="row catalogue">
+    <section class="card found">
+      <p class="row">
+        <strong v-if="counts.data" role="status">{{ t(`共 ${count(counts.data.total)} 项`, `${count(counts.data.total)} found`) }}</strong>
+        <a v-for="(value, name) in filter" :key="name" class="badge" :href="narrowed(String(name), '')" :title="t('取消此条件', 'Remove this filter')">
+          {{ (FILTERS[name]?.[2] ?? visible)(value) }} ✕
+        </a>
+      </p>
+      <p v-if="!me" class="muted">{{ t('此处仅列出公开资产，登录后可查看全部。', 'These are the public assets. Sign in to see all.') }}</p>
+      <AssetList :filter="{ ...filter, facets: true }" />
+    </section>
+    <aside v-if="counts.error || counts.data?.total" class="card stack" :aria-label="t('筛选', 'Filters')">
+      <LoadState :of="counts">
+        <template v-for="([zh, en, show], name) in FILTERS" :key="name">
+          <section v-if="valuesOf(name).length">
+            <h3>{{ t(zh, en) }}</h3>
+            <a v-for="one in valuesOf(name).slice(0, unfolded === name ? undefined : VALUES_SHOWN)" :key="one.value" :href="narrowed(name, one.value)">
+              <span>{{ show(one.value) }}</span> <span class="num muted">{{ count(one.count) }}</span>
+            </a>
+            <button v-if="unfolded !== name && valuesOf(name).length > VALUES_SHOWN" class="button" @click="unfolded = name">{{ t('更多', 'More') }}</button>
+          </section>
+        </template>
+      </LoadState>
+    </aside>
+  </div>
 </template>
+
+<style scoped>
+form { flex: 0 1 440px; }
+.input { flex: 1; }
+.catalogue { align-items: start; gap: 16px; }
+.found { flex: 100 1 560px; }
+.badge { white-space: normal; text-decoration: none; }
+aside { flex: 1 1 290px; font-size: 14px; }
+aside a { display: flex; justify-content: space-between; gap: 12px; padding-block: 2px; text-decoration: none; overflow-wrap: anywhere; }
+aside a:hover { background: var(--wash); }
+</style>

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 // A table of assets with their owners and present state.
-import { link, t, text, word } from '../../frame';
+import { type Query, link, t, text, word } from '../../frame';
 import PagedList from '../market/PagedList.vue';
 import { usePages } from '../market/pages';
 import OwnerList from './OwnerList.vue';
 import type { AssetEntry } from './answers';
 import { toneOf } from './tone';
 
-const props = defineProps<{ sector: string; owner?: string }>();
-const assets = usePages('/v1/assets', () => ({ ...props }), (answer: { assets: Required<AssetEntry>[] }) => answer.assets, 20);
+const props = defineProps<{ filter: Query }>();
+const assets = usePages('/v1/assets', () => props.filter, (answer: { assets: Required<AssetEntry>[] }) => answer.assets, 20);
 </script>
 
 <template>
@@ -23,10 +23,13 @@ const assets = usePages('/v1/assets', () => ({ ...props }), (answer: { assets: R
           </tr>
         </thead>
         <tbody>
-          <tr v-for="{ code, title, asset, effective_status } in assets.items" :key="code">
+          <tr v-for="{ code, title, asset, effective_status, gone } in assets.items" :key="code">
             <td><a :href="link('asset', code)">{{ text(title) || code }}</a><div class="mono muted">{{ code }}</div></td>
             <td><OwnerList :owners="asset.owners" /></td>
-            <td><span class="badge" :class="toneOf(effective_status)">{{ word(effective_status) }}</span></td>
+            <td>
+              <span class="badge" :class="toneOf(effective_status)">{{ word(effective_status) }}</span>
+              <span v-if="gone" class="badge warn">{{ t('来源已移除', 'Gone') }}</span>
+            </td>
           </tr>
         </tbody>
       </table>

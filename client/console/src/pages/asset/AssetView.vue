@@ -2,11 +2,12 @@
 // One asset: its state now, its provenance, who may use it and what happened to it.
 import { ElButton } from 'element-plus';
 import { computed, watch } from 'vue';
-import { FieldList, LoadState, askSignIn, date, get, link, me, revision, sectorName, t, text, useLoad, word } from '../../frame';
+import { FieldList, LoadState, NoticeBar, askSignIn, date, get, link, me, revision, sectorName, t, text, useLoad, word } from '../../frame';
 import StatementList from '../policy/StatementList.vue';
 import FreezeButton from './FreezeButton.vue';
 import OwnerList from './OwnerList.vue';
 import ProvenancePicture from './ProvenancePicture.vue';
+import RevisionList from './RevisionList.vue';
 import RightsAt from './RightsAt.vue';
 import StopNotice from './StopNotice.vue';
 import TimeLine from './TimeLine.vue';
@@ -19,6 +20,7 @@ const path = `/v1/assets/${encodeURIComponent(props.code)}`;
 const loaded = useLoad(() => get<Asset>(path), { live: true });
 const provenance = useLoad(() => get<Provenance>(`${path}/provenance`));
 const shown = computed(() => loaded.data);
+const licence = computed(() => shown.value?.details?.license_name || shown.value?.dataset.dataset?.license);
 const title = computed(() => text(shown.value?.dataset.dataset?.title ?? {}) || props.code);
 
 // Only the state is read at every block. When it changes, the other parts must not contradict it.
@@ -36,7 +38,9 @@ watch(() => shown.value?.effective_status, (_, before) => before && revision.val
   <LoadState :of="loaded">
     <div v-if="shown" class="stack">
       <StopNotice :shown="shown" />
+      <NoticeBar v-if="shown.gone" kind="warn">{{ t('来源目录已不再收录该数据集，其权利与历史记录仍然保留。', 'This dataset is gone from its catalogue. Its rights and history remain.') }}</NoticeBar>
       <section class="card">
+        <p v-if="text(shown.details?.description)" class="description">{{ text(shown.details?.description) }}</p>
         <dl class="summary">
           <div><dt>{{ t('当前状态', 'State now') }}</dt><dd><span class="badge" :class="toneOf(shown.effective_status)">{{ word(shown.effective_status) }}</span></dd></div>
           <div><dt>{{ t('所有权人', 'Owners') }}</dt><dd><OwnerList :owners="shown.asset.owners" /></dd></div>
@@ -44,6 +48,7 @@ watch(() => shown.value?.effective_status, (_, before) => before && revision.val
           <div><dt>{{ t('行业', 'Sector') }}</dt><dd>{{ sectorName(shown.sector) }}</dd></div>
           <div><dt>{{ t('分级', 'Level') }}</dt><dd>{{ word(shown.asset.level) }}</dd></div>
           <div><dt>{{ t('阶段', 'Stage') }}</dt><dd>{{ word(shown.asset.stage) }}</dd></div>
+          <div v-if="licence"><dt>{{ t('许可协议', 'Licence') }}</dt><dd>{{ licence }}</dd></div>
           <div v-if="shown.channel"><dt>{{ t('流通渠道', 'Channel') }}</dt><dd>{{ word(shown.channel) }}</dd></div>
           <div v-if="Number(shown.asset.certificate_until_ms)">
             <dt>{{ t('证书有效期至', 'Certified until') }}</dt><dd>{{ date(shown.asset.certificate_until_ms) }}</dd>
@@ -57,6 +62,7 @@ watch(() => shown.value?.effective_status, (_, before) => before && revision.val
         <details>
           <summary>{{ t('完整登记信息', 'Full registration') }}</summary>
           <FieldList :fields="{ ...shown.dataset.dataset, ...shown.asset }" />
+          <FieldList :fields="shown.details" />
         </details>
       </section>
       <section class="card">
@@ -68,6 +74,7 @@ watch(() => shown.value?.effective_status, (_, before) => before && revision.val
         <h2>{{ t('谁有权使用', 'Who may use it') }}</h2>
         <ElButton @click="askSignIn()">{{ t('登录查看授权', 'Sign in to see grants') }}</ElButton>
       </section>
+      <RevisionList v-if="Number(shown.revisions)" :key="shown.revisions" :path="`${path}/revisions`" />
       <StatementList :subject="`asset/${code}`" />
       <TimeLine :path="`${path}/history`" :trades="provenance.data?.nodes[0]?.trades ?? []" />
     </div>
@@ -76,6 +83,7 @@ watch(() => shown.value?.effective_status, (_, before) => before && revision.val
 
 <style scoped>
 .summary { display: flex; flex-wrap: wrap; gap: 12px 36px; margin: 0 0 12px; }
+.description { max-height: 12em; margin: 0 0 16px; overflow-y: auto; white-space: pre-line; }
 dt { color: var(--muted); font-size: 13px; }
-dd { margin: 0; }
+dd { margin: 0; overflow-wrap: anywhere; }
 </style>

@@ -22,7 +22,10 @@ export interface Asset {
   blocked_by?: string;
   channel?: string;
   freeze?: { by: string; reason: string; ratified: boolean; until_ms: string };
-  dataset: { dataset?: { title?: Text } };
+  dataset: { dataset?: { title?: Text; license?: string } };
+  details?: { description?: Text; license_name?: string };
+  gone?: boolean;
+  revisions?: number;
 }
 
 /** A payee who is not a party to the trade sees neither its buyer nor its price. */
@@ -41,6 +44,7 @@ export interface AssetEntry {
   title?: Text;
   asset?: AssetRecord;
   effective_status?: string;
+  gone?: boolean;
   derivation?: { inputs?: { asset: string; grant: string }[] };
   trades?: Trade[];
   trades_left_off?: boolean;

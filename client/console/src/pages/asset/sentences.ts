@@ -8,6 +8,8 @@ const SENTENCES: Record<string, [string, string]> = {
   register_asset: ['登记了该资产', 'registered the asset'],
   aggregate_assets: ['汇集数据，形成了新产品[“{title}”]', 'combined data into a new product[, “{title}”]'],
   amend_asset: ['变更了登记信息', 'amended the registration'],
+  revise_dataset: ['修订了目录信息', 'revised the catalogue entry'],
+  separate_asset: ['更正了所有权人[，改为{owner}]', 'corrected the owner[ to {owner}]'],
   review_grading: ['审核了数据分级[，定为{level}]', 'graded the data[ as {level}]'],
   certify_asset: ['颁发了确权证书', 'certified the asset'],
   object_to_asset: ['提出了异议', 'raised an objection'],
@@ -72,7 +74,7 @@ const SENTENCES: Record<string, [string, string]> = {
   submit_draft: ['提交了待签文件', 'submitted a draft for signature'],
   sign_draft: ['签署了待签文件', 'signed a draft'],
 };
-const PARTIES = ['holder', 'buyer', 'seller', 'objector'];
+const PARTIES = ['holder', 'buyer', 'seller', 'objector', 'owner'];
 
 /** Plain text, or an organisation that the page shows by name. */
 export type Part = string | { party: string };

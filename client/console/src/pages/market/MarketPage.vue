@@ -50,7 +50,7 @@ function pick(event: Event): void {
   <OfferList :key="`offers ${refreshes}`" />
   <section v-if="!me" class="card" :aria-label="t('公开资产', 'Public assets')">
     <h2>{{ t('公开资产', 'Public assets') }}</h2>
-    <AssetList :sector="view.sector" />
+    <AssetList :filter="{ sector: view.sector }" />
   </section>
 </template>
 

@@ -1,6 +1,6 @@
-<!-- Register data: the form for one dataset or, given an asset's code, the steps that follow. -->
+<!-- Register data: the form for one dataset, a spreadsheet of many or, given an asset's code, the steps that follow. -->
 <script setup lang="ts">
-import { ref } from 'vue';
+import { computed, ref } from 'vue';
 import { go, link, LoadState, me, NoticeBar, route, SignInPrompt, t, useLoad } from '../../frame';
 import '../desk/desk.css';
 import ActionDialog from '../desk/forms/ActionDialog.vue';
@@ -8,8 +8,10 @@ import ActionForm from '../desk/forms/ActionForm.vue';
 import type { Answers } from '../desk/forms/form';
 import AssetSteps from './AssetSteps.vue';
 import { loadRegistrant, registrationForm } from './registration';
+import SheetImport from './sheet/SheetImport.vue';
 
 const registrant = useLoad(async () => (me.value && !route.id ? loadRegistrant() : undefined));
+const isSheet = computed(() => route.query.from === 'sheet');
 const draft = ref('');
 let suggested: Answers = {};
 
@@ -36,7 +38,12 @@ function suggest(file: File, answers: Answers) {
       <a class="mono" :href="link('record', `draft/${draft}`)">{{ draft }}</a>
     </NoticeBar>
     <LoadState v-else :of="registrant">
-      <section v-if="registrant.data" class="card">
+      <div class="row">
+        <button class="button" :class="{ primary: !isSheet }" :aria-pressed="!isSheet" @click="go('register')">{{ t('单项登记', 'One dataset') }}</button>
+        <button class="button" :class="{ primary: isSheet }" :aria-pressed="isSheet" @click="go('register', '', { from: 'sheet' })">{{ t('表格批量登记', 'A spreadsheet') }}</button>
+      </div>
+      <SheetImport v-if="registrant.data && isSheet" :registrant="registrant.data" />
+      <section v-else-if="registrant.data" class="card">
         <ActionForm :form="registrationForm(registrant.data)" @file="suggest" @sent="$event.isDraft ? (draft = $event.subject) : go('register', $event.subject)" />
       </section>
     </LoadState>

@@ -4,6 +4,7 @@ import { get, t, text } from '../../frame';
 import { levelField } from '../desk/actions/decisions';
 import { basisPoints, choicesOf, type Field, type Form } from '../desk/forms/form';
 import { loadRecords, myId, type Text } from '../desk/records';
+import { bilingual } from './sheet/values';
 
 export async function loadRegistrant() {
   const [{ organisation }, sectors] = await Promise.all([
@@ -13,7 +14,7 @@ export async function loadRegistrant() {
   return { ...organisation, sectors };
 }
 
-type Registrant = Awaited<ReturnType<typeof loadRegistrant>>;
+export type Registrant = Awaited<ReturnType<typeof loadRegistrant>>;
 
 const fieldsFor = ({ name, sectors }: Registrant): Field[] => [
   { name: 'content', kind: 'file', label: t('数据文件', 'Data file') },
@@ -39,11 +40,6 @@ const fieldsFor = ({ name, sectors }: Registrant): Field[] => [
   { name: 'media_type', label: t('媒体类型', 'Media type'), hint: t('例如 text/csv。', 'For example, text/csv.') },
 ];
 
-// The script decides which title is the Chinese one, because people do not always type in the language of the page.
-function titles(title: string, translation: string): Text {
-  return /\p{Script=Han}/u.test(title) ? { zh: title, en: translation } : { zh: translation, en: title };
-}
-
 export const registrationForm = (registrant: Registrant): Form => ({
   fields: fieldsFor(registrant),
   shares: { label: t('所有权人', 'Owners'), initial: [{ organisation: myId(), percent: '100' }] },
@@ -53,6 +49,6 @@ export const registrationForm = (registrant: Registrant): Form => ({
       .map(({ organisation, percent }) => ({ organisation, basis_points: basisPoints(percent) }))
       .sort((a, b) => (a.organisation < b.organisation ? -1 : 1));
     const asset = { owners, sector, source_class, level, content, region: registrant.region, responsible_officer: shares[0].organisation };
-    return [{ register_asset: { dataset: { ...dataset, title: titles(title, translation) }, ...asset } as wire.RegisterAsset }];
+    return [{ register_asset: { dataset: { ...dataset, title: bilingual(title, translation) }, ...asset } as wire.RegisterAsset }];
   },
 });

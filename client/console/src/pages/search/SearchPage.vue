@@ -21,8 +21,9 @@ attempt(find);
   <section class="card stack">
     <p class="muted" role="status">
       {{ busy ? t('正在搜索…', 'Searching…') : '' }}
-      {{ t(`已查 ${count(search.examined)} 条记录，找到 ${search.hits.length} 条。`, `Found ${search.hits.length} among ${count(search.examined)} records.`) }}
+      {{ t(`找到 ${count(search.hits.length)} 条。`, `Found ${count(search.hits.length)}.`) }}
       {{ me ? '' : t('登录后还可搜索非公开的资产。', 'Sign in to include assets that are not public.') }}
+      <a :href="link('asset', '', { q: words })">{{ t('在资产目录中筛选', 'Filter in the catalogue') }}</a>
     </p>
     <p v-if="/^\d+$/.test(words) && Number(words) <= Number(status?.height)"><a :href="link('record', `block/${words}`)">{{ t('区块', 'Block') }} {{ words }}</a></p>
     <div v-for="hit in search.hits" :key="hit.kind + hit.id" class="row">

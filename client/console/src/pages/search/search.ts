@@ -1,4 +1,4 @@
-// Finds an id by its shape, and a name by reading the registers, because nodes have no index of words.
+// Finds an id by its shape, an asset through the node's search, and other names by reading their registers.
 import { get, link, Problem, type Text } from '../../frame';
 import { ASSET_CODE } from '../../frame/fields';
 
@@ -7,13 +7,11 @@ export interface Hit {
   id: string;
   name?: Text;
   href: string;
-  /** What else finds it. */
-  aliases?: (string | undefined)[];
 }
 
 interface Page {
   organisations?: { id: string; organisation: { name: Text } }[];
-  assets?: { code: string; title?: Text; identifier?: string; asset: { content?: string } }[];
+  assets?: { code: string; title?: Text }[];
   nodes?: { name: string }[];
   next_cursor?: string;
 }
@@ -38,32 +36,31 @@ export async function addressOf(words: string): Promise<string | undefined> {
 
 const entries = ({ organisations = [], assets = [], nodes = [] }: Page): Hit[] => [
   ...organisations.map(({ id, organisation }): Hit => ({ kind: 'organisation', id, name: organisation.name, href: link('record', `organisation/${id}`) })),
-  ...assets.map(({ code, title, identifier, asset }): Hit => ({ kind: 'asset', id: code, name: title, href: link('asset', code), aliases: [identifier, asset.content] })),
+  ...assets.map(({ code, title }): Hit => ({ kind: 'asset', id: code, name: title, href: link('asset', code) })),
   ...nodes.map(({ name }): Hit => ({ kind: 'node', id: name, href: link('network') })),
 ];
 
 /** Reads a bounded part of the registers at each step, so that a large ledger cannot stall the page. */
 export class Search {
   hits: Hit[] = [];
-  examined = 0;
   registers = ['organisations', 'nodes', 'assets'];
   cursor?: string;
 
   constructor(readonly words: string) {}
 
-  matches({ id, name, aliases = [] }: Hit): boolean {
+  matches({ kind, id, name }: Hit): boolean {
     const plain = (written: string) => written.normalize('NFKC').toLowerCase();
     const known = plain([id, name?.zh, name?.en].join(' '));
-    return aliases.includes(this.words) || plain(this.words).split(/\s+/).every((part) => known.includes(part));
+    return kind === 'asset' || plain(this.words).split(/\s+/).every((part) => known.includes(part));
   }
 
   async step(): Promise<void> {
     const enough = this.hits.length + HITS_PER_STEP;
+    const wanted = { [/^[0-9a-f]{64}$/.test(this.words) ? 'content' : 'q']: this.words, limit: HITS_PER_STEP };
     for (let pages = 0; pages < PAGES_PER_STEP && this.registers.length && this.hits.length < enough; pages++) {
-      const page = await get<Page>(`/v1/${this.registers[0]}`, { limit: 500, cursor: this.cursor });
+      const page = await get<Page>(`/v1/${this.registers[0]}`, { ...(this.registers[0] === 'assets' ? wanted : { limit: 500 }), cursor: this.cursor });
       const read = entries(page);
       this.hits.push(...read.filter((hit) => this.matches(hit)));
-      this.examined += read.length;
       this.cursor = page.next_cursor;
       if (!this.cursor) this.registers.shift();
     }
