@@ -113,4 +113,13 @@ void apply_answer(Overlay& overlay, const Context& context, const wire::Form& fo
     close_statement(overlay, question);
 }
 
+bool is_signer_entitled(const ReadView& view, const Context& context, const wire::Form& form,
+                        const wire::StatementRecord& statement) {
+    // An answer's signer is judged by the question, so that it cannot name itself as the addressee.
+    auto frame = find_statement(view, statement.terms().answers()).value_or(statement);
+    frame.set_asker(statement.asker());
+    return form.signers().empty() ||
+           is_actor(view, context, frame, form.signers(), statement.signer());
+}
+
 }  // namespace sanquan::contracts

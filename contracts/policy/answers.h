@@ -18,4 +18,8 @@ Verdict check_answer_time(const ReadView& view, const Context& context, const wi
 void apply_answer(Overlay& overlay, const Context& context, const wire::Form& form,
                   const wire::StatementRecord& answer);
 
+// Whether the statement's signer is one of the form's signers now.
+bool is_signer_entitled(const ReadView& view, const Context& context, const wire::Form& form,
+                        const wire::StatementRecord& statement);
+
 }  // namespace sanquan::contracts

@@ -1,13 +1,26 @@
-// EndStatement 终止声明: its signer, or somebody whom its form names, ends a statement early. The record stays.
+// EndStatement 终止声明: its signer, somebody whom its form names, or a supervisor ends a statement early. The record stays.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/rows.h"
 #include "contracts/policy/actors.h"
+#include "contracts/policy/answers.h"
 #include "contracts/policy/forms.h"
 #include "contracts/policy/statement_index.h"
 
 namespace sanquan::contracts {
+namespace {
+
+// Otherwise a disgraced appraiser's reports, or a former authority's fee ceiling, would be beyond anybody's reach.
+bool succeeds_signer(const ReadView& view, const Context& context, const wire::Form& form,
+                     const wire::StatementRecord& statement) {
+    return !binds_signer(form) &&
+           require_any_role(view, context, {wire::INFORMATISATION_AUTHORITY, wire::LEADING_GROUP})
+               .passed() &&
+           !is_signer_entitled(view, context, form, statement);
+}
+
+}  // namespace
 
 Verdict EndStatementContract::preflight(const Operation& operation, const Context& /*context*/) {
     return check_reason(operation.reason());
@@ -27,9 +40,12 @@ Verdict EndStatementContract::check(const Preflighted<Operation>& stage, const R
         if (binds_signer(form)) {
             return refuse(Code::kStatementIrrevocable, {named});
         }
-    } else if (!is_actor(view, context, *statement, form.enders(), context.sender)) {
+    } else if (const bool is_ender =
+                   is_actor(view, context, *statement, form.enders(), context.sender);
+               !is_ender && !succeeds_signer(view, context, form, *statement)) {
         return refuse(Code::kStatementSigner, {fact("sender", context.sender), named});
-    } else if (form.unrelated() && has_interest(view, context, *statement, context.sender)) {
+    } else if ((form.unrelated() || !is_ender) &&
+               has_interest(view, context, *statement, context.sender)) {
         return refuse(Code::kStatementRelated, {fact("sender", context.sender), named});
     }
     const StatementStatus status = statement_status(view, context.time, *statement);

@@ -86,17 +86,12 @@ Verdict check_statement_subject(const ReadView& view, const wire::RuleRow& row,
 
 Verdict check_statement_signer(const ReadView& view, const Context& context, const wire::Form& form,
                                const wire::StatementRecord& statement) {
-    const auto question = find_statement(view, statement.terms().answers());
-    // An answer's signer is judged by the question, so that it cannot name itself as the addressee.
-    wire::StatementRecord frame = question.value_or(statement);
-    frame.set_asker(statement.asker());
     const std::vector<Fact> facts{fact("sender", context.sender),
                                   fact("form", statement.terms().form())};
-    if (!form.signers().empty() &&
-        !is_actor(view, context, frame, form.signers(), context.sender)) {
+    if (!is_signer_entitled(view, context, form, statement)) {
         return refuse(Code::kStatementSigner, facts, {fact("signers", word_list(form.signers()))});
     }
-    if (question) {
+    if (const auto question = find_statement(view, statement.terms().answers())) {
         SANQUAN_TRY_PASS(check_answer_time(view, context, form, *question));
     }
     if (form.unrelated() && has_interest(view, context, statement, context.sender)) {

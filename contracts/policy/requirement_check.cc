@@ -156,6 +156,16 @@ std::vector<wire::StatementMark> RequirementCheck::candidates(const Requirement&
     return marks;
 }
 
+// SECURITY: any sector's authority can question any organisation, and must not stop its trade in other sectors that way.
+bool RequirementCheck::is_question_of_other_sector(const wire::StatementMark& mark) {
+    const std::string_view sector = occasion_.first("sector");
+    if (mark.due_ms() == 0 || sector.empty() || !may_read()) {
+        return false;
+    }
+    const auto question = find_statement(view_, mark.id());
+    return question && !question->sector().empty() && question->sector() != sector;
+}
+
 std::optional<wire::StatementMark> RequirementCheck::find(const Requirement& requirement,
                                                           const std::string& form,
                                                           const std::string& subject) {
@@ -163,6 +173,7 @@ std::optional<wire::StatementMark> RequirementCheck::find(const Requirement& req
     // The newest comes first, so a fresh statement is always found within the limit on reads.
     const auto found = std::find_if(marks.rbegin(), marks.rend(), [&](const auto& mark) {
         return counts_for(requirement.need, mark, context_.time) &&
+               !is_question_of_other_sector(mark) &&
                std::ranges::all_of(requirement.condition, [&](const Comparison& one) {
                    return any_holds(one, field_values(mark, one.left.name),
                                     requirement.need != Need::kStatement);

@@ -32,6 +32,7 @@ class RequirementCheck {
     std::vector<wire::StatementMark> candidates(const Requirement& requirement,
                                                 const std::string& name,
                                                 const std::string& subject);
+    bool is_question_of_other_sector(const wire::StatementMark& mark);
     std::optional<wire::StatementMark> find(const Requirement& requirement, const std::string& form,
                                             const std::string& subject);
     Verdict check_statements(const Requirement& requirement, const std::string& subject);

@@ -210,6 +210,10 @@ Verdict check_row_change(const wire::SetRuleRow& change, const ReadView& view,
     if (after.versions_size() > kRowVersionsMax) {
         return refuse(Code::kTooManyPending, {fact("name", row.key())});
     }
+    if (row.table() == kFormTable) {
+        const Height begins{after.versions().rbegin()->activation_height()};
+        SANQUAN_TRY_PASS(check_form_still_serves(row, begins, view));
+    }
     if (index_with(view, row.table(), row.key()).keys_size() > kIndexKeysMax ||
         index_with(view, kTablesIndex, row.table()).keys_size() > kIndexKeysMax) {
         return refuse(Code::kRowsFull, {fact("list", row.table())},

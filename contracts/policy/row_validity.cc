@@ -1,14 +1,18 @@
 #include "contracts/policy/row_validity.h"
 
 #include <algorithm>
+#include <string>
+#include <vector>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/records.h"
 #include "contracts/core/rows.h"
 #include "contracts/policy/forms.h"
 #include "contracts/policy/requirement_syntax.h"
 #include "contracts/policy/vocabulary.h"
 #include "ledger/base/limits.h"
+#include "ledger/model/policy_keys.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -68,10 +72,27 @@ Verdict check_row_shape(const wire::RuleRow& row) {
     return row.document().empty() ? kPass : check_digest("document", row.document());
 }
 
+// The enacted versions of a row that apply at `height` or later.
+std::vector<wire::RuleRow> versions_from(const ReadView& view, Height height,
+                                         std::string_view table, std::string_view key) {
+    const auto record =
+        load<wire::RuleRowRecord>(view, keys::rule_row(table, key)).value_or(wire::RuleRowRecord());
+    std::vector<wire::RuleRow> rows;
+    for (const wire::RuleRowVersion& version : record.versions()) {
+        if (version.activation_height() <= height.value) {
+            rows.clear();
+        }
+        rows.push_back(version.row());
+    }
+    return rows;
+}
+
 // Finds the first name in a requirement that would make it impossible to meet, or keep it from ever applying.
 class RowReferences {
   public:
-    RowReferences(const ReadView& view, Height height) : view_(view), height_(height) {}
+    // With a `proposed` form, other forms are not examined.
+    RowReferences(const ReadView& view, Height height, const wire::RuleRow* proposed = nullptr)
+        : view_(view), height_(height), proposed_(proposed) {}
 
     Verdict check(const policy::Requirement& requirement) const {
         SANQUAN_TRY_PASS(check_term(requirement.operand));
@@ -104,18 +125,34 @@ class RowReferences {
     }
 
     Verdict check_field(const policy::Term& term, bool must_ask) const {
+        if (proposed_ != nullptr) {
+            return term.form == proposed_->key() ? check_version(*proposed_, term, must_ask)
+                                                 : kPass;
+        }
+        const auto row = find_row(view_, height_, kFormTable, term.form);
+        SANQUAN_TRY_PASS(check_version(row.value_or(wire::RuleRow()), term, must_ask));
+        for (const wire::RuleRow& later : versions_from(view_, height_, kFormTable, term.form)) {
+            SANQUAN_TRY_PASS(check_version(later, term, must_ask));
+        }
+        return kPass;
+    }
+
+    static Verdict check_version(const wire::RuleRow& row, const policy::Term& term,
+                                 bool must_ask) {
         const auto wrong = [&](const std::string& why) {
             return row_malformed("requirement", "the form '" + term.form + "' " + why);
         };
-        const auto row = find_row(view_, height_, kFormTable, term.form);
-        if (!row) {
+        if (row.retired()) {
+            return wrong("is about to be retired");
+        }
+        if (!row.has_form()) {
             return wrong("is not in force; see `sanquan forms list`");
         }
-        const wire::FormField* field = find_field(row->form(), term.field);
+        const wire::FormField* field = find_field(row.form(), term.field);
         if (field == nullptr && term.field != "signer") {
             return wrong("has no field " + term.field);
         }
-        if (must_ask && !row->form().has_answer()) {
+        if (must_ask && !row.form().has_answer()) {
             return wrong("asks for no answer");
         }
         const std::string_view kind = policy::find_operand(term.name)->subject;
@@ -123,7 +160,7 @@ class RowReferences {
             const bool summed = field != nullptr && field->summed() && kind == "organisation";
             return summed ? kPass : wrong("keeps no such sum for " + term.name);
         }
-        const auto& kinds = row->form().subjects();
+        const auto& kinds = row.form().subjects();
         const bool fits = kinds.empty() || kind == policy::kAnySubject ||
                           std::find(kinds.begin(), kinds.end(), kind) != kinds.end();
         return fits ? kPass : wrong("is about another subject: " + kinds[0]);
@@ -131,6 +168,7 @@ class RowReferences {
 
     const ReadView& view_;
     Height height_;
+    const wire::RuleRow* proposed_;
 };
 
 }  // namespace
@@ -153,6 +191,21 @@ Verdict check_row(const wire::RuleRow& row, const ReadView& view, Height height)
                            : refuse(requirement.error(), "requirement");
     }
     return row.table() == kFormTable ? check_form(row.form()) : kPass;
+}
+
+Verdict check_form_still_serves(const wire::RuleRow& form, Height begins, const ReadView& view) {
+    const RowReferences references(view, begins, &form);
+    const wire::RuleIndexRecord enacted = load_rule_index(view, kRequirementTable);
+    for (const std::string& key : enacted.keys()) {
+        for (const wire::RuleRow& row : versions_from(view, begins, kRequirementTable, key)) {
+            if (!row.retired() && references.check(*policy::parse_requirement(row)).refused()) {
+                return row_malformed(
+                    "form", std::string("first change or retire the requirement that needs it: ")
+                                .append(key));
+            }
+        }
+    }
+    return kPass;
 }
 
 }  // namespace sanquan::contracts

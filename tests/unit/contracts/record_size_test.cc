@@ -15,11 +15,15 @@
 #include "contracts/governance/nodes.h"
 #include "contracts/money/mandate.h"
 #include "contracts/odrl/odrl.h"
+#include "contracts/policy/forms.h"
+#include "contracts/policy/statement_index.h"
 #include "contracts/rights/sources.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
+#include "ledger/codec/state_policy.pb.h"
 #include "ledger/model/block.h"
+#include "ledger/model/policy_keys.h"
 #include "ledger/model/state_keys.h"
 #include "tests/support/catch.h"
 #include "tests/unit/contracts/world.h"
@@ -168,6 +172,26 @@ const std::map<std::string, std::size_t> kBytes = {
     {"convened_by", kId},
     {"opinion", kId},
     {"valuation", kId},
+    // Statements and rule rows.
+    {"addressees", kId},
+    {"answer", kId},
+    {"answered_by", kId},
+    {"answers", kId},
+    {"asker", kId},
+    {"asset_version", 20},
+    {"decision", kId},
+    {"end_reason", kName},
+    {"ended_by", kId},
+    {"form", kFormNameBytesMax},
+    {"signer", kId},
+    {"statement", kId},
+    {"successor", kId},
+    {"AnswerRule.by", kReference},
+    {"AnswerRule.stand_ins", kReference},
+    {"Fact.value", kName},
+    {"MakeStatement.subject", kName},
+    {"RuleIndexRecord.keys", 64},
+    {"StatementRecord.key", kName},
     // The catalogue entry of an asset.
     {"Dataset.identifier", kName},
     {"Dataset.catalogue", kReference},
@@ -237,6 +261,14 @@ const std::map<std::string, std::size_t> kCounts = {
     {"AgreementRecord.licences", 4},
     {"AgreementRecord.breaches", 2},
     {"AgreementRecord.entries", 256},
+    {"RuleRowRecord.versions", 5},
+    {"RuleIndexRecord.keys", 900},
+    {"MakeStatement.values", 32},
+    {"MakeStatement.addressees", 16},
+    {"AnswerRule.by", 16},
+    {"AnswerRule.stand_ins", 16},
+    {"StatementRecord.answered_by", 17},
+    {"StatementIndexRecord.marks", kStatementMarksMax},
 };
 
 std::size_t bound(const std::map<std::string, std::size_t>& bounds, const FieldDescriptor& field) {
@@ -322,7 +354,8 @@ TEST_CASE("the largest record of each kind fits into a state value", "[contracts
     std::size_t records = 0;
     for (const auto* file :
          {wire::OrganisationRecord::descriptor()->file(), wire::AssetRecord::descriptor()->file(),
-          wire::OrderRecord::descriptor()->file(), wire::AgreementRecord::descriptor()->file()}) {
+          wire::OrderRecord::descriptor()->file(), wire::AgreementRecord::descriptor()->file(),
+          wire::StatementRecord::descriptor()->file()}) {
         for (int i = 0; i < file->message_type_count(); ++i) {
             const auto* type = file->message_type(i);
             if (!type->name().ends_with("Record")) {
@@ -335,7 +368,7 @@ TEST_CASE("the largest record of each kind fits into a state value", "[contracts
             ++records;
         }
     }
-    CHECK(records >= 39);
+    CHECK(records >= 45);
 }
 
 TEST_CASE("the bounds of long lists are those of the contracts", "[contracts][limits]") {
@@ -410,6 +443,10 @@ TEST_CASE("the longest state keys fit", "[contracts][limits]") {
     }
     CHECK(keys::freeze(std::string(128, 's')).size() <= limits::kStateKeyBytesMax);  // freeze.cc
     CHECK(keys::mandates(party, party).size() <= limits::kStateKeyBytesMax);
+    const std::string form(kFormNameBytesMax, 'f');
+    CHECK(statement_index_key({form, keys::organisation(party), text}).size() <=
+          limits::kStateKeyBytesMax);
+    CHECK(keys::statement_sum(party, ~0ULL, form, form).size() <= limits::kStateKeyBytesMax);
     CHECK(keys::bid(party, party).size() <= limits::kStateKeyBytesMax);
     CHECK(keys::right(party, party).size() <= limits::kStateKeyBytesMax);
 }
