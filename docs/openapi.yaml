@@ -179,7 +179,7 @@ paths:
       operationId: listAssets
       tags: [assets]
       summary: The catalogue
-      description: Anonymous callers see assets whose access level is PUBLIC. `q` and the parameters after it make the request a search, which takes neither `at` nor `content` and answers 504 while the node builds its index (docs/CATALOGUE_SEARCH.md).
+      description: Anonymous callers see assets whose access level is PUBLIC. `q` and the parameters after it make the request a search, which takes neither `at` nor `content` and answers 504 while the node builds its index (docs/SEARCH.md).
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
         - {$ref: "#/components/parameters/At"}
@@ -210,7 +210,7 @@ paths:
       operationId: getCatalogue
       tags: [assets]
       summary: A page of the public catalogue as DCAT
-      description: Every caller gets the PUBLIC datasets that are not gone, cancelled or refused (docs/CATALOGUE_SEARCH.md).
+      description: Every caller gets the PUBLIC datasets that are not gone, cancelled or refused (docs/SEARCH.md).
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
         - {name: format, in: query, schema: {type: string, enum: [dcat, dcat-us], default: dcat}}

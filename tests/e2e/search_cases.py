@@ -34,9 +34,11 @@ def expect_equal(what, got, wanted):
 
 def register(network):
     operations = [{"register_asset": {
-        "dataset": {"identifier": name, "catalogue": "city", "publisher": "Bureau", "media_type": "text/csv", "access": "PUBLIC", **dataset},
+        "dataset": {"identifier": name, "catalogue": "city", "publisher": "Bureau", "media_type": "text/csv", "access": "PUBLIC",
+                    **dataset},
         "details": details, "owners": [{"organisation": "X-INFORMATISATION-AUTHORITY", "basis_points": 10000}],
-        "sector": "S01", "region": "530000", "level": "GENERAL", "source_class": "PUBLIC_DATA"}} for name, (dataset, details) in DATASETS.items()]
+        "sector": "S01", "region": "530000", "level": "GENERAL", "source_class": "PUBLIC_DATA"}}
+        for name, (dataset, details) in DATASETS.items()]
     for at in range(0, len(operations), 150):
         network.cli("submit", "--jsonl", "-", "--wait", "final", stdin=json.dumps({"as": AUTHORITY, "operations": operations[at:at + 150]}))
 
@@ -56,7 +58,8 @@ def counts(network, facet, *arguments):
 
 def check_search(network, node):
     finds(network, {"气候": "climate rain", "CLIMAT": "climate rain", "化": "climate", "气候变化 trend pm2": "climate", "候气": "",
-                    "city bogota": "rain", "lluvia": "rain", "filler 51": "n51", "climate filler": "", "shelters": "", "--access NON_PUBLIC": "",
+                    "city bogota": "rain", "lluvia": "rain", "filler 51": "n51", "climate filler": "", "shelters": "",
+                    "--access NON_PUBLIC": "",
                     "climate --as regulator": "climate secret rain", "--format application/json": "climate", "climate --sector S02": "",
                     "filler --all": " ".join(f"n{n}" for n in range(FILLERS))})
     expect_equal("strangers count", counts(network, "publisher", "climate"), {"Bureau": 2})
@@ -89,7 +92,8 @@ def check_rdf(network, codes):
     expect_equal("a licence in words", follow(dct + "license", "http://www.w3.org/2000/01/rdf-schema#label"), {"Ask us first"})
     expect_equal("files", follow(dcat + "distribution", dcat + "downloadURL"), {"https://example.org/a%20b.json"})
     expect_equal("period", follow(dct + "temporal", dcat + "endDate"), {"2024-01-31"})
-    expect_equal("parent", follow(dct + "publisher", "http://www.w3.org/ns/org#subOrganizationOf", "http://xmlns.com/foaf/0.1/name"), {"City"})
+    parent = "http://www.w3.org/ns/org#subOrganizationOf"
+    expect_equal("parent", follow(dct + "publisher", parent, "http://xmlns.com/foaf/0.1/name"), {"City"})
 
 
 def check_round_trip(network, node):
@@ -104,8 +108,10 @@ def check_round_trip(network, node):
 
 
 def check_revisions(network, node, codes):
-    changes = {"climate": {"dataset": {"access": "NON_PUBLIC"}}, "rain": {"gone": True}, "n7": {"dataset": {"title": {"en": "Rainfall again"}}}}
-    send_lines(network, [(AUTHORITY, "revise_dataset", {"asset": codes[name], "reason": "test", **change}) for name, change in changes.items()])
+    changes = {"climate": {"dataset": {"access": "NON_PUBLIC"}}, "rain": {"gone": True},
+               "n7": {"dataset": {"title": {"en": "Rainfall again"}}}}
+    send_lines(network, [(AUTHORITY, "revise_dataset", {"asset": codes[name], "reason": "test", **change})
+                         for name, change in changes.items()])
     revised = {"气候": "rain", "trends --as regulator": "climate", "filler 7": "", "rainfall": "n7 rain", "--gone true": "rain"}
     finds(network, revised)
     expect_equal("a closed dataset is not counted", counts(network, "license"), {"": FILLERS, "Ask us first": 1})
