@@ -1,6 +1,6 @@
 sanquan_library(
   model
-  SOURCES asset_code.cc fact_names.cc
+  SOURCES asset_code.cc dataset_rules.cc fact_names.cc
           block.cc
           form_words.cc
           genesis.cc
