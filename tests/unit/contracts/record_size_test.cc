@@ -23,6 +23,7 @@
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/codec/state_policy.pb.h"
 #include "ledger/model/block.h"
+#include "ledger/model/dataset_rules.h"
 #include "ledger/model/policy_keys.h"
 #include "ledger/model/state_keys.h"
 #include "tests/support/catch.h"
@@ -205,6 +206,9 @@ const std::map<std::string, std::size_t> kBytes = {
     {"Dataset.keywords", kReference},
     {"Dataset.issued", kId},
     {"Dataset.modified", kId},
+    {"DatasetRevisionRecord.changed", kId},
+    {"revised_by", kId},
+    {"owner_before", kId},
     {"Constraint.operator", 16},
     {"NodesRecord.names", 32},  // those of a genesis; later ones are longer and fewer
     {"RegionRecord.name_zh", kName},
@@ -242,6 +246,7 @@ const std::map<std::string, std::size_t> kCounts = {
     {"AssetRecord.owners", limits::kOwnersMax},
     {"AssetRecord.reviews", 3 + kSectors},
     {"Dataset.keywords", 64},
+    {"DatasetRevisionRecord.changed", 32},
     {"DerivationRecord.inputs", limits::kAggregationInputsMax},
     {"DerivationRecord.constraints", limits::kConstraintsMax},
     {"DerivationRecord.foreign_sectors", kSectors},
@@ -320,6 +325,11 @@ void fill_field(Message& message, const FieldDescriptor& field) {
 }
 
 void fill(Message& message) {
+    // contracts/assets/dataset_checks.cc bounds the details as a whole.
+    if (auto* details = dynamic_cast<wire::DatasetDetails*>(&message)) {
+        details->set_outline(std::string(kDetailsBytesMax, 'x'));
+        return;
+    }
     // contracts/policy/row_validity.cc bounds a row as a whole.
     if (auto* row = dynamic_cast<wire::RuleRow*>(&message)) {
         row->set_key(std::string(8'192, 'x'));
