@@ -194,6 +194,7 @@ def read_everything(api, market):
             f"/v1/transactions/{market.transaction}", f"/v1/transactions/{market.transaction}?proof=1",
             "/v1/assets", f"/v1/assets?sector={cast.SECTOR}&region=530000&owner={SELLER}&status=ASSET_CERTIFIED&limit=1",
             f"/v1/assets/{asset}", f"/v1/assets/{asset}/history", f"/v1/assets/{asset}/history?limit=1",
+            f"/v1/assets/{asset}/revisions",
             f"/v1/assets/{asset}/sale",
             "/v1/assets?q=&facets=true", "/v1/catalogue", "/v1/catalogue?format=dcat-us", "/v1/catalogue/entries",
             f"/v1/catalogue/datasets/{asset}",

@@ -200,7 +200,7 @@ def derived_asset(cli):
 def revisions(cli):
     """An entry is corrected, closed and moved to its publisher. Only those concerned read what it said before."""
     cli.run("org", "register", **{"X-CITY-BUREAU": "X-NAMESAKE"})
-    code = cli.run("asset", "register", **{"air-2024": "schools", "X-SECTOR-AUTHORITY": "X-NAMESAKE", "9f86": "0000"})["subject"]
+    code = cli.run("asset", "register", **{"air-2024": "schools", "sector-authority:": "X-NAMESAKE:", "9f86": "0000"})["subject"]
     cli.run("asset", "revise", **{FIRST_ASSET: code})
     cli.network.agreed()
     shown = cli.answer(["asset", "show", code])

@@ -271,9 +271,9 @@ OperationEntry revise_dataset() {
 }
 
 OperationEntry separate_asset() {
-    constexpr auto kExample = R"({"asset": "530000S0100000001S", "owner": "X-CITY-BUREAU",
+    constexpr auto kExample = R"({"asset": "530000S0100000001S", "owner": "X-SECTOR-AUTHORITY",
         "evidence": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08",
-        "reason": "published by another bureau of the same name"})";
+        "reason": "filed under a namesake"})";
     return {
         .sample = {"separate_asset", kInformatisation, "", kExample},
         .command = "separate",
