@@ -1,7 +1,7 @@
 # Real processes; each case makes its own networks on free loopback ports. Two processors: one case at a time.
 foreach(case agree kill_loop restart_all late_audit quorum_lost abstaining idle snapshot walk catalogue_search rules_upgrade guarantees policy alerts
              usage bad_config bad_keys bad_directory wrong_network torn_and_flipped altered_state queries console cover_sheet
-             disk_full read_only clock_skew clocks_corrected split_in_half split_off_one import_trades journal desk statement_views policy_guide guides reports mirror
+             disk_full read_only clock_skew clocks_corrected split_in_half split_off_one import_trades import_catalogue journal desk statement_views policy_guide guides reports mirror
              hostile_peers hostile_clients api_contract printed_examples notation start_script four_organisations fifth_validator quick_start validators_change lost_logs)
   add_test(NAME e2e_${case}
            COMMAND ${CMAKE_COMMAND} -E env PYTHONDONTWRITEBYTECODE=1 python3
@@ -13,7 +13,7 @@ foreach(case agree kill_loop restart_all late_audit quorum_lost abstaining idle 
   endif()
 endforeach()
 # These mostly wait for one command after another, so two can run side by side.
-foreach(case guarantees alerts queries import_trades journal desk statement_views policy_guide guides reports mirror notation console cover_sheet
+foreach(case guarantees alerts queries import_trades import_catalogue journal desk statement_views policy_guide guides reports mirror notation console cover_sheet
              usage bad_config bad_keys bad_directory printed_examples quick_start catalogue_search)
   set_tests_properties(e2e_${case} PROPERTIES PROCESSORS 1)
 endforeach()

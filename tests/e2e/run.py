@@ -14,6 +14,7 @@ import time
 
 import alert_cases
 import api_cases
+import catalogue_import_cases
 import cli_cases
 import console_cases
 import desk_cases
@@ -38,7 +39,7 @@ from network import Failure
 
 CASES = [*process_cases.CASES, *refusal_cases.CASES, *fault_cases.CASES, *hostile_cases.CASES, *api_cases.CASES, *mirror_cases.CASES,
          *notation_cases.CASES, *journal_cases.CASES, *alert_cases.CASES, *report_cases.CASES, *desk_cases.CASES,
-         *import_cases.CASES, *search_cases.CASES, *statement_cases.CASES, *console_cases.CASES,
+         *import_cases.CASES, *catalogue_import_cases.CASES, *search_cases.CASES, *statement_cases.CASES, *console_cases.CASES,
          *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES, *query_cases.CASES, guarantee.guarantees,
          policy_walk.policy]
 

@@ -1,11 +1,14 @@
 #include "client/cli/catalogue/catalogue.h"
 
-#include <boost/json/array.hpp>
-#include <boost/json/object.hpp>
 #include <boost/json/serialize.hpp>
-#include <set>
+#include <tuple>
+#include <utility>
 
-#include "ledger/base/limits.h"
+#include "client/cli/catalogue/normalise.h"
+#include "client/cli/catalogue/sector_mapping.h"
+#include "client/cli/shell/directory.h"
+#include "client/cli/shell/record_json.h"
+#include "ledger/base/assert.h"
 #include "ledger/crypto/digest.h"
 
 namespace sanquan::cli {
@@ -13,266 +16,177 @@ namespace {
 
 namespace json = boost::json;
 
-constexpr int kKeywordsMax = 64;
-
-std::string text_of(const json::object& object, std::string_view name) {
-    const auto* value = object.if_contains(name);
-    const auto* text = value == nullptr ? nullptr : value->if_string();
-    return text == nullptr ? std::string() : std::string(*text);
+Result<SectorMapping> chosen_mapping(const CatalogueImport& job) {
+    SectorMapping mapping;
+    if (!job.flags.mapping.empty()) {
+        SANQUAN_TRY_ASSIGN(mapping, load_sector_mapping(job.flags.mapping));
+    } else {
+        mapping.subjects = job.ledger.sectors;
+    }
+    if (!job.flags.sector.empty()) {
+        SANQUAN_TRY_ASSIGN(mapping.unmapped, job.context.directory().sector_code(job.flags.sector));
+    }
+    return mapping;
 }
 
-// A list of texts; a single text counts as a list of one.
-std::vector<std::string> texts_of(const json::object& object, std::string_view name) {
-    std::vector<std::string> texts;
-    const auto* value = object.if_contains(name);
-    if (value != nullptr && value->is_string()) {
-        texts.emplace_back(value->get_string());
-    } else if (value != nullptr && value->is_array()) {
-        for (const auto& item : value->get_array()) {
-            if (item.is_string()) {
-                texts.emplace_back(item.get_string());
-            }
+// Dropping a joiner keeps its word in one piece.
+std::string without_joiners(std::string text) {
+    for (const std::string_view joiner : {"\u200c", "\u200d"}) {
+        for (auto at = text.find(joiner); at != std::string::npos; at = text.find(joiner, at)) {
+            text.erase(at, joiner.size());
         }
     }
-    return texts;
+    return released_name(text);
 }
 
-const json::object* object_of(const json::object& object, std::string_view name) {
-    const auto* value = object.if_contains(name);
-    return value == nullptr ? nullptr : value->if_object();
+// Rules version 1 has no details, no joiners and no unknown source class.
+void fit_first_rules(wire::RegisterAsset& asset) {
+    asset.clear_details();
+    wire::Dataset& dataset = *asset.mutable_dataset();
+    for (std::string* text :
+         {dataset.mutable_title()->mutable_zh(), dataset.mutable_title()->mutable_en(),
+          dataset.mutable_publisher(), dataset.mutable_spatial(), dataset.mutable_license()}) {
+        *text = without_joiners(*text);
+    }
+    for (std::string& keyword : *dataset.mutable_keywords()) {
+        keyword = without_joiners(keyword);
+    }
+    if (asset.source_class() == wire::SOURCE_CLASS_UNSPECIFIED) {
+        asset.set_source_class(wire::PUBLIC_DATA);
+    }
 }
 
-Bytes digest_of(const json::value& record) {
-    return hash(HashAlgorithm::kSha256, {json::serialize(record)}).bytes();
+std::string released_publisher(const HarvestedDataset& read, const json::object& published) {
+    for (const std::string& name : {member_text(member_object(published, "publisher"), "name"),
+                                    member_text(member_object(published, "name"), "en")}) {
+        if (!name.empty()) {
+            return released_name(name);
+        }
+    }
+    return read.dataset.publisher();
 }
 
-void add_keywords(Normaliser& clean, const std::vector<std::string>& words,
-                  wire::Dataset& dataset) {
-    std::set<std::string> seen;
-    for (const auto& word : words) {
-        const std::string keyword = clean.name("keyword", word, limits::kReferenceBytesMax);
-        if (keyword.empty() || !seen.insert(keyword).second) {
-            clean.note("keyword", word, "", "empty or given twice");
-        } else if (dataset.keywords_size() == kKeywordsMax) {
-            clean.note("keyword", word, "",
-                       "more than 64 keywords; all stay under the description's digest");
-        } else {
-            dataset.add_keywords(keyword);
+Publisher* enter_publisher(const CatalogueImport& job, const HarvestedDataset& read,
+                           const json::object& published) {
+    std::vector<std::string> path(read.details.publisher_path().begin(),
+                                  read.details.publisher_path().end());
+    if (path.empty()) {
+        path.push_back(read.dataset.publisher());
+    }
+    auto& [key, publisher] = *job.catalogue.publishers.try_emplace(path_key(path)).first;
+    if (publisher.datasets++ == 0) {
+        publisher.key = key;
+        for (const auto& name : path) {
+            publisher.path.append(publisher.path.empty() ? "" : " > ").append(name);
+        }
+        const HarvestedText& name = read.publisher_path.back();
+        publisher.name = {without_joiners(name.zh), without_joiners(name.en)};
+        publisher.has_parent = path.size() > 1;
+        publisher.released_name = fold_name(released_publisher(read, published));
+        wire::OrganisationKind_Parse(job.flags.kind, &publisher.kind);
+    }
+    if (read.owner_kind != wire::ORGANISATION_KIND_UNSPECIFIED) {
+        publisher.kind = read.owner_kind;
+    }
+    return &publisher;
+}
+
+// An export cannot carry every field exactly, so its seal says that neither the record nor the asset has changed since.
+void recognise_export(const Holdings& ledger, const json::object& published,
+                      CatalogueRecord& record) {
+    if (member_text(published, "sanquan:chain") != ledger.chain) {
+        return;
+    }
+    record.held = ledger.find(member_text(published, "sanquan:asset"));
+    record.is_exported = record.held != nullptr;
+    if (record.is_exported) {
+        json::object sealed = published;
+        sealed.erase("sanquan:seal");
+        const auto seal =
+            hash(HashAlgorithm::kSha256, {record.held->fingerprint, json::serialize(sealed)});
+        if (seal.hex() == member_text(published, "sanquan:seal")) {
+            record.difference = Difference::kSame;
         }
     }
 }
 
-// One note for all fields of `entry` but those that its reader uses.
-void note_other_fields(Normaliser& clean, const json::object& entry,
-                       const std::set<std::string_view>& used) {
-    std::string names;
-    for (const auto& field : entry) {
-        const std::string_view name(field.key().data(), field.key().size());
-        if (!used.contains(name)) {
-            names += (names.empty() ? "" : ", ") + std::string(name);
-        }
+Bytes pack_dataset(const CatalogueImport& job, HarvestedDataset& read) {
+    wire::RegisterAsset asset;
+    asset.mutable_dataset()->Swap(&read.dataset);
+    asset.mutable_details()->Swap(&read.details);
+    if (read.source_class == wire::SOURCE_CLASS_UNSPECIFIED) {
+        wire::SourceClass_Parse(job.flags.source_class, &read.source_class);
     }
-    if (!names.empty()) {
-        clean.note("(other fields)", names, "",
-                   "the ledger has no fields for them; the description's digest covers them");
+    asset.set_source_class(read.source_class);
+    if (!job.ledger.has_revisions()) {
+        fit_first_rules(asset);
     }
+    return asset.SerializeAsString();
 }
 
-// What every record must have at the end.
-void finish(CatalogueRecord& record, Normaliser& clean) {
-    wire::Dataset& dataset = record.dataset;
-    if (dataset.identifier().empty()) {
-        record.unusable = "it has no identifier";
-    } else if (dataset.title().en().empty() && dataset.title().zh().empty()) {
-        clean.note("title", "", dataset.identifier(), "no title: the identifier serves");
-        dataset.mutable_title()->set_en(dataset.identifier());
+CatalogueRecord& enter_record(const CatalogueImport& job, HarvestedDataset& read) {
+    CatalogueRecord& record = job.catalogue.records.emplace_back();
+    record.number = read.number;
+    record.place = std::move(read.place);
+    record.left_out = std::move(read.left_out);
+    record.identifier = read.dataset.identifier();
+    const auto& title = read.dataset.title();
+    record.title = title.zh().empty() ? title.en() : title.zh();
+    record.digest = to_hex(read.dataset.description());
+    record.has_access = read.has_access;
+    for (const HarvestNote& note : read.notes) {
+        ++job.catalogue.notes[note.field + " " + note.why];
     }
-    record.owner = clean.name("owner", record.owner, limits::kNameBytesMax);
-    if (record.owner.empty()) {
-        record.unusable = "it names neither publisher nor source";
+    if (!job.flags.report.empty()) {
+        record.notes = std::move(read.notes);
     }
-    dataset.set_publisher(record.owner);
-    record.notes = clean.notes();
-}
-
-wire::AccessLevel access_level(Normaliser& clean, const std::string& text) {
-    if (text == "public") {
-        return wire::PUBLIC;
-    }
-    if (text == "restricted public") {
-        return wire::RESTRICTED_PUBLIC;
-    }
-    if (text != "non-public") {
-        clean.note("accessLevel", text, "NON_PUBLIC", "not one of the three levels: the strictest");
-    }
-    return wire::NON_PUBLIC;
-}
-
-std::string first_media_type(Normaliser& clean, const json::object& entry) {
-    std::string named;
-    if (const auto* list = entry.if_contains("distribution"); list != nullptr && list->is_array()) {
-        for (const auto& item : list->get_array()) {
-            const std::string type =
-                item.is_object() ? text_of(item.get_object(), "mediaType") : std::string();
-            if (named.empty()) {
-                named = type;
-            } else if (!type.empty() && type != named) {
-                clean.note("distribution.mediaType", type, "", "the first one stands for all");
-            }
-        }
-    }
-    return clean.media_type("distribution.mediaType", named);
-}
-
-CatalogueRecord read_dcat_entry(const json::object& entry, const std::string& catalogue) {
-    Normaliser clean;
-    CatalogueRecord record;
-    wire::Dataset& dataset = record.dataset;
-    dataset.set_identifier(
-        clean.name("identifier", text_of(entry, "identifier"), limits::kNameBytesMax));
-    dataset.set_catalogue(catalogue);
-    dataset.set_description(digest_of(entry));
-    std::string language = "en";
-    for (const auto& tag : texts_of(entry, "language")) {
-        language = clean.language("language", tag);
-    }
-    const std::string title = clean.name("title", text_of(entry, "title"), limits::kNameBytesMax);
-    language.starts_with("zh") ? dataset.mutable_title()->set_zh(title)
-                               : dataset.mutable_title()->set_en(title);
-    dataset.set_media_type(first_media_type(clean, entry));
-    dataset.set_accrual_periodicity(
-        clean.periodicity("accrualPeriodicity", text_of(entry, "accrualPeriodicity")));
-    dataset.set_real_time(is_real_time(dataset.accrual_periodicity()));
-    dataset.set_spatial(clean.name("spatial", text_of(entry, "spatial"), limits::kNameBytesMax));
-    dataset.set_temporal(clean.name("temporal", text_of(entry, "temporal"), limits::kNameBytesMax));
-    dataset.set_license(clean.licence("license", text_of(entry, "license")));
-    dataset.set_landing_page(
-        clean.url("landingPage", text_of(entry, "landingPage"), 2 * limits::kNameBytesMax));
-    dataset.set_issued(clean.date("issued", text_of(entry, "issued")));
-    dataset.set_modified(clean.date("modified", text_of(entry, "modified")));
-    dataset.set_access(access_level(clean, text_of(entry, "accessLevel")));
-    add_keywords(clean, texts_of(entry, "keyword"), dataset);
-    if (const auto* publisher = object_of(entry, "publisher")) {
-        record.owner = text_of(*publisher, "name");
-    }
-    record.owner_kind = wire::GOVERNMENT_BODY;
-    record.subjects = texts_of(entry, "theme");
-    note_other_fields(clean, entry,
-                      {"identifier", "description", "language", "title", "distribution",
-                       "accrualPeriodicity", "spatial", "temporal", "license", "landingPage",
-                       "issued", "modified", "accessLevel", "keyword", "publisher", "theme"});
-    finish(record, clean);
     return record;
-}
-
-wire::OrganisationKind kind_of(const std::string& authority_level) {
-    if (authority_level == "government") {
-        return wire::GOVERNMENT_BODY;
-    }
-    if (authority_level == "international") {
-        return wire::ASSOCIATION;
-    }
-    return authority_level == "market" || authority_level == "commercial" ? wire::ENTERPRISE
-                                                                          : wire::INSTITUTION;
-}
-
-CatalogueRecord read_firstdata_entry(const json::object& entry, const std::string& catalogue) {
-    Normaliser clean;
-    CatalogueRecord record;
-    wire::Dataset& dataset = record.dataset;
-    dataset.set_identifier(clean.name("id", text_of(entry, "id"), limits::kNameBytesMax));
-    dataset.set_catalogue(catalogue);
-    dataset.set_description(digest_of(entry));
-    if (const auto* name = object_of(entry, "name")) {
-        dataset.mutable_title()->set_en(
-            clean.name("name.en", text_of(*name, "en"), limits::kNameBytesMax));
-        dataset.mutable_title()->set_zh(
-            clean.name("name.zh", text_of(*name, "zh"), limits::kNameBytesMax));
-        record.owner = dataset.title().en().empty() ? dataset.title().zh() : dataset.title().en();
-    }
-    clean.note("owner", "", record.owner, "the source names no publisher: the source itself");
-    dataset.set_media_type(clean.media_type("media_type", ""));
-    dataset.set_accrual_periodicity(
-        clean.periodicity("update_frequency", text_of(entry, "update_frequency")));
-    dataset.set_real_time(is_real_time(dataset.accrual_periodicity()));
-    const std::string country = text_of(entry, "country");
-    const std::string scope = text_of(entry, "geographic_scope");
-    dataset.set_spatial(
-        clean.name("spatial", country.empty() ? scope : country, limits::kNameBytesMax));
-    if (!country.empty() && !scope.empty() && country != scope) {
-        clean.note("geographic_scope", scope, "", "the country says more");
-    }
-    const std::string page = text_of(entry, "data_url");
-    const std::string website = text_of(entry, "website");
-    dataset.set_landing_page(
-        clean.url("data_url", page.empty() ? website : page, 2 * limits::kNameBytesMax));
-    if (!page.empty() && !website.empty() && page != website) {
-        clean.note("website", website, "", "the page of the data says more");
-    }
-    dataset.set_access(wire::PUBLIC);
-    add_keywords(clean, texts_of(entry, "tags"), dataset);
-    const std::string authority = text_of(entry, "authority_level");
-    record.owner_kind = kind_of(authority);
-    record.source_class = authority == "government" || authority == "international"
-                              ? wire::PUBLIC_DATA
-                              : wire::ENTERPRISE_DATA;
-    record.subjects = texts_of(entry, "domains");
-    note_other_fields(
-        clean, entry,
-        {"id", "description", "name", "update_frequency", "country", "geographic_scope", "data_url",
-         "website", "tags", "authority_level", "domains"});
-    finish(record, clean);
-    return record;
-}
-
-using ReadEntry = CatalogueRecord (*)(const json::object&, const std::string&);
-
-Result<std::vector<CatalogueRecord>> read_entries(const json::value& document, const char* list,
-                                                  const std::string& catalogue, ReadEntry read) {
-    const auto* root = document.if_object();
-    const auto* entries = root == nullptr ? nullptr : root->if_contains(list);
-    if (entries == nullptr || !entries->is_array()) {
-        return fail(Code::kBadCatalogue, std::string("the document has no list \"") + list + "\"");
-    }
-    if (entries->get_array().size() > kCatalogueRecordsMax) {
-        return fail(Code::kBadCatalogue, "more than 100,000 records");
-    }
-    std::vector<CatalogueRecord> records;
-    std::set<std::string> identifiers;
-    for (const auto& entry : entries->get_array()) {
-        CatalogueRecord record;
-        if (entry.is_object()) {
-            record = read(entry.get_object(), catalogue);
-        } else {
-            record.unusable = "it is no object";
-        }
-        record.number = records.size() + 1;
-        if (record.unusable.empty() && !identifiers.insert(record.dataset.identifier()).second) {
-            record.unusable = "its identifier stands twice in the catalogue";
-        }
-        records.push_back(std::move(record));
-    }
-    return records;
 }
 
 }  // namespace
 
-Result<std::vector<CatalogueRecord>> read_dcat_us(const json::value& document,
-                                                  const std::string& catalogue) {
-    return read_entries(document, "dataset", catalogue, &read_dcat_entry);
+wire::RegisterAsset CatalogueRecord::unpack() const {
+    wire::RegisterAsset fields;
+    const bool is_parsed = fields.ParseFromString(packed);
+    SANQUAN_ASSERT(is_parsed);
+    return fields;
 }
 
-Result<std::vector<CatalogueRecord>> read_firstdata(const json::value& document,
-                                                    const std::string& catalogue) {
-    return read_entries(document, "sources", catalogue, &read_firstdata_entry);
-}
-
-std::string unclaimed_id(const std::string& owner_name) {
-    std::string digits = hash(HashAlgorithm::kSha256, {fold_name(owner_name)}).hex().substr(0, 24);
-    for (char& c : digits) {
-        c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+Status load_records(const CatalogueImport& job) {
+    SANQUAN_TRY_ASSIGN(const auto mapping, chosen_mapping(job));
+    std::set<std::string_view> undetailed;  // only these can carry a digest of release 0.1
+    for (const HeldDataset& held : job.ledger.datasets) {
+        if (held.path.empty()) {
+            undetailed.insert(held.identifier);
+        }
     }
-    return "X-U" + digits;
+    Progress progress(job.context, job.context.say("Reading the catalogue", "读取目录"));
+    const json::object no_members;
+    const auto take = [&](HarvestedDataset read, const json::value& value,
+                          const Harvest& harvest) -> Status {
+        progress.update(std::to_string(read.number));
+        const json::object& published = value.is_object() ? value.get_object() : no_members;
+        CatalogueRecord& record = enter_record(job, read);
+        if (!record.left_out.empty()) {
+            record.difference = Difference::kLeftOut;
+            return {};
+        }
+        record.released_identifier = released_name(
+            member_text(published, harvest.form == "firstdata" ? "id" : "identifier"));
+        if (undetailed.contains(record.released_identifier)) {
+            record.released_digest = hash(HashAlgorithm::kSha256, {json::serialize(value)}).hex();
+        }
+        std::tie(record.sector, record.subject) = mapping.sector_of(read.subjects);
+        if (record.subject.empty() && !read.subjects.empty()) {
+            ++job.catalogue.unmapped_subjects[read.subjects.front()];
+        }
+        record.publisher = enter_publisher(job, read, published);
+        recognise_export(job.ledger, published, record);
+        record.packed = pack_dataset(job, read);
+        return {};
+    };
+    SANQUAN_TRY_ASSIGN(job.catalogue.harvest, harvest_catalogue(job.flags.harvest, take));
+    return {};
 }
 
 }  // namespace sanquan::cli

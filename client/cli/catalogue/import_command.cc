@@ -1,281 +1,76 @@
-// `sanquan import catalogue FILE`: a published catalogue becomes registered organisations and
-// assets.
+// `sanquan import catalogue` brings the ledger into line with a published catalogue; `sanquan catalogue check` only compares.
 #include <CLI/CLI.hpp>
-#include <boost/json/array.hpp>
-#include <boost/json/serialize.hpp>
 #include <fstream>
 #include <iostream>
-#include <map>
-#include <set>
 
-#include "client/cli/catalogue/catalogue.h"
-#include "client/cli/catalogue/sector_mapping.h"
+#include "client/cli/catalogue/delivery.h"
+#include "client/cli/catalogue/outcome.h"
+#include "client/cli/catalogue/owners.h"
+#include "client/cli/catalogue/preview.h"
+#include "client/cli/harvest/read_command.h"
 #include "client/cli/network/network_files.h"
-#include "client/cli/shell/command.h"
-#include "client/cli/shell/reader.h"
+#include "client/cli/shell/directory.h"
+#include "client/cli/shell/record_json.h"
 #include "client/cli/shell/signing_keys.h"
-#include "client/lib/ledger_client.h"
-#include "client/lib/transaction_builder.h"
-#include "ledger/codec/json_format.h"
-#include "ledger/codec/strict_json.h"
+#include "ledger/base/text.h"
 
 namespace sanquan::cli {
 namespace {
 
-namespace json = boost::json;
-
-struct ImportFlags {
-    std::string file;
-    std::string format;
-    std::string mapping;
-    std::string as;
-    std::string catalogue;
-    std::string region;
-    std::string report;
-    std::string out;
-    bool dry_run = false;
-    std::size_t batch = 100;
-};
-
-struct ImportTotals {
-    std::size_t records = 0;
-    std::size_t unusable = 0;
-    std::size_t normalisations = 0;
-    std::size_t unmapped = 0;  // no subject stands in the mapping
-    std::size_t pilot = 0;     // in a pilot sector, by the mapping or for want of a subject
-    std::size_t organisations = 0;
-    std::size_t organisations_new = 0;
-    std::size_t assets_new = 0;
-    std::size_t already_there = 0;
-    std::size_t refused = 0;
-    std::map<std::string, std::size_t> sectors;
-};
-
-// Records and what was decided for each, before anything is sent.
-struct Plan {
-    std::vector<wire::Operation> organisations;
-    std::vector<wire::Operation> assets;
-    ImportTotals totals;
-};
-
-wire::Operation organisation_operation(const CatalogueRecord& record, const ImportFlags& flags) {
-    wire::Operation operation;
-    auto& organisation = *operation.mutable_register_organisation();
-    organisation.set_id(unclaimed_id(record.owner));
-    organisation.mutable_name()->set_en(record.owner);
-    if (!record.dataset.title().zh().empty() && record.owner == record.dataset.title().en()) {
-        organisation.mutable_name()->set_zh(record.dataset.title().zh());
+Status check_import_flags(const Context& context, const ImportFlags& flags) {
+    if (!flags.dry_run && flags.as.empty()) {
+        return fail(
+            Code::kBadRequest,
+            context.say("--as ORG is required: the registering authority, or the data's owner",
+                        "须指定 --as 机构：登记部门或数据的所有权人"));
     }
-    organisation.set_kind(record.owner_kind);
-    organisation.set_region(flags.region);
-    organisation.set_source(flags.catalogue);
-    return operation;
-}
-
-wire::Operation asset_operation(const CatalogueRecord& record, const std::string& sector,
-                                const ImportFlags& flags) {
-    wire::Operation operation;
-    auto& asset = *operation.mutable_register_asset();
-    *asset.mutable_dataset() = record.dataset;
-    auto& owner = *asset.add_owners();
-    owner.set_organisation(unclaimed_id(record.owner));
-    owner.set_basis_points(10'000);
-    asset.set_sector(sector);
-    asset.set_region(flags.region);
-    asset.set_level(wire::GENERAL);  // unreviewed: not tradable before a grading review
-    asset.set_source_class(record.source_class);
-    return operation;
-}
-
-Result<std::vector<CatalogueRecord>> read_records(const ImportFlags& flags) {
-    SANQUAN_TRY_ASSIGN(const Bytes text, read_whole_file(flags.file, kCatalogueBytesMax));
-    auto document = parse_strict_json(text, kCatalogueBytesMax);
-    if (!document) {
-        return fail(Code::kBadCatalogue, to_string(at_line_of(flags.file, text, document.error())));
+    if (!flags.catalogue.empty() && !check_name(flags.catalogue, limits::kReferenceBytesMax)) {
+        return fail(Code::kBadRequest,
+                    context.say("--catalogue takes one line of at most 128 bytes",
+                                "--catalogue 须为单行文本，至多 128 字节"));
     }
-    return flags.format == "dcat-us" ? read_dcat_us(*document, flags.catalogue)
-                                     : read_firstdata(*document, flags.catalogue);
-}
-
-void write_report(std::ostream* report, const CatalogueRecord& record, const std::string& sector,
-                  const std::string& subject) {
-    if (report == nullptr) {
-        return;
-    }
-    json::array notes;
-    for (const auto& note : record.notes) {
-        notes.push_back(
-            {{"field", note.field}, {"from", note.from}, {"to", note.to}, {"why", note.why}});
-    }
-    *report << json::serialize(json::object{
-                   {"record", record.number},
-                   {"identifier", record.dataset.identifier()},
-                   {"registered", record.unusable.empty()},
-                   {"why_not", record.unusable},
-                   {"owner", record.owner},
-                   {"owner_id", record.owner.empty() ? "" : unclaimed_id(record.owner)},
-                   {"sector", sector},
-                   {"sector_because_of",
-                    subject.empty() ? "no subject stands in the mapping" : subject},
-                   {"normalised", std::move(notes)}})
-            << '\n';
-}
-
-Plan make_plan(const std::vector<CatalogueRecord>& records, const SectorMapping& mapping,
-               const ImportFlags& flags, std::ostream* report) {
-    Plan plan;
-    std::set<std::string> owners;
-    for (const auto& record : records) {
-        ++plan.totals.records;
-        plan.totals.normalisations += record.notes.size();
-        const auto [sector, subject] = mapping.sector_of(record.subjects);
-        write_report(report, record, sector, subject);
-        if (!record.unusable.empty()) {
-            ++plan.totals.unusable;
-            continue;
-        }
-        plan.totals.unmapped += subject.empty() ? 1U : 0U;
-        plan.totals.pilot += is_pilot_sector(sector) ? 1U : 0U;
-        ++plan.totals.sectors[sector];
-        if (owners.insert(unclaimed_id(record.owner)).second) {
-            plan.organisations.push_back(organisation_operation(record, flags));
-        }
-        plan.assets.push_back(asset_operation(record, sector, flags));
-    }
-    plan.totals.organisations = owners.size();
-    return plan;
-}
-
-Status write_operations(const Plan& plan, const ImportFlags& flags) {
-    std::ofstream stream(flags.out);
-    for (const auto* list : {&plan.organisations, &plan.assets}) {
-        for (std::size_t start = 0; start < list->size(); start += flags.batch) {
-            json::array operations;
-            for (std::size_t i = start; i < std::min(start + flags.batch, list->size()); ++i) {
-                operations.push_back(to_json((*list)[i]));
-            }
-            json::object line;
-            if (!flags.as.empty()) {
-                line["as"] = flags.as;
-            }
-            line["operations"] = std::move(operations);
-            stream << json::serialize(line) << '\n';
+    std::vector<std::string> inputs = flags.harvest.files;
+    inputs.insert(inputs.end(), {flags.mapping, flags.owners});
+    for (const auto& input : inputs) {
+        std::error_code absent;
+        if (std::filesystem::equivalent(input, flags.report, absent) ||
+            std::filesystem::equivalent(input, flags.out, absent)) {
+            return fail(Code::kBadRequest,
+                        input + context.say(" is an input; give --report and --out another name",
+                                            " 是输入文件；请为 --report 和 --out 另取文件名"));
         }
     }
-    stream.flush();
-    return stream ? Status() : fail(Code::kIo, "cannot write " + flags.out);
+    return {};
 }
 
-// Sends one kind of operations in batches and counts what became of each.
-class Sender {
-  public:
-    Sender(Context& context, const client::Profile& profile, client::LedgerClient& ledger,
-           std::string sender, std::vector<const SigningKey*> keys)
-        : context_(context),
-          profile_(profile),
-          ledger_(ledger),
-          sender_(std::move(sender)),
-          keys_(std::move(keys)) {}
-
-    Status send(const std::vector<wire::Operation>& operations, std::size_t batch,
-                std::size_t& created, ImportTotals& totals, const char* what) {
-        Progress progress(context_, what);
-        for (std::size_t start = 0; start < operations.size(); start += batch) {
-            client::TransactionBuilder builder(profile_.chain, sender_);
-            builder.ledger_time(context_.ledger_time());
-            for (std::size_t i = start; i < std::min(start + batch, operations.size()); ++i) {
-                builder.add(operations[i]);
-            }
-            SANQUAN_TRY_ASSIGN(const auto unsigned_one, builder.build());
-            SANQUAN_TRY_ASSIGN(const auto transaction,
-                               client::sign_transaction(unsigned_one, keys_));
-            SANQUAN_TRY_ASSIGN(const auto answer,
-                               ledger_.submit(transaction, client::Stage::kFinal));
-            count(answer.body, created, totals);
-            progress.update(std::to_string(start) + "/" + std::to_string(operations.size()));
+// A dry run works without a ledger too.
+Result<Holdings> holdings_for(Context& context, const ImportFlags& flags) {
+    if (flags.is_check && flags.as.empty()) {
+        std::cerr << context.say(
+            "warning: without --as, datasets that are not public count as new\n",
+            "警告：未指定 --as 时，非公开的数据集计为新增\n");
+    }
+    if (flags.is_check || !flags.dry_run || !flags.suggest_owners.empty()) {
+        return load_holdings(context, flags.as);
+    }
+    if (!flags.as.empty()) {
+        auto ledger = load_holdings(context, flags.as);
+        if (ledger) {
+            return ledger;
         }
-        return {};
+        std::cerr << context.say("warning: cannot compare with the ledger: ",
+                                 "警告：无法与账本比对：")
+                  << visible(to_string(ledger.error())) << '\n';
     }
-
-  private:
-    void count(const json::object& answer, std::size_t& created, ImportTotals& totals) {
-        for (const auto& result : answer.at("receipt").at("results").as_array()) {
-            const std::string code(result.at("code").as_string());
-            if (code == "OK") {
-                ++created;
-            } else if (code == text(Code::kOrganisationExists) ||
-                       code == text(Code::kDuplicateDataset)) {
-                ++totals.already_there;
-            } else {
-                ++totals.refused;
-                std::cerr << json::serialize(result) << '\n';
-            }
-        }
-    }
-
-    Context& context_;
-    const client::Profile& profile_;
-    client::LedgerClient& ledger_;
-    std::string sender_;
-    std::vector<const SigningKey*> keys_;
-};
-
-Status submit_plan(Context& context, const Plan& plan, const ImportFlags& flags,
-                   ImportTotals& totals) {
-    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
-    const std::string sender = profile->organisation_id(flags.as);
-    SANQUAN_TRY_ASSIGN(auto signing, signing_keys(context)(sender));
-    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, ""));
-    Sender batches(context, *profile, ledger, sender, std::move(signing));
-    SANQUAN_TRY(batches.send(plan.organisations, flags.batch, totals.organisations_new, totals,
-                             context.say("Registering owners", "登记所有权人")));
-    return batches.send(plan.assets, flags.batch, totals.assets_new, totals,
-                        context.say("Registering assets", "登记资产"));
-}
-
-void show_totals(Context& context, const ImportTotals& totals, bool sent) {
-    json::object sectors;
-    for (const auto& [sector, count] : totals.sectors) {
-        sectors[sector] = count;
-    }
-    std::vector<std::vector<std::string>> rows = {
-        {context.say("what", "项目"), context.say("count", "数量")},
-        {context.say("records read", "读取记录"), std::to_string(totals.records)},
-        {context.say("values normalised", "规范化的值"), std::to_string(totals.normalisations)},
-        {context.say("not usable (see the report)", "无法登记（见报告）"),
-         std::to_string(totals.unusable)},
-        {context.say("no subject in the mapping", "主题不在映射表中"),
-         std::to_string(totals.unmapped)},
-        {context.say("put into a pilot sector", "归入试点行业"), std::to_string(totals.pilot)},
-        {context.say("owners", "所有权人"), std::to_string(totals.organisations)}};
-    if (sent) {
-        rows.push_back({context.say("owners registered", "新登记所有权人"),
-                        std::to_string(totals.organisations_new)});
-        rows.push_back(
-            {context.say("assets registered", "新登记资产"), std::to_string(totals.assets_new)});
-        rows.push_back({context.say("already registered", "此前已登记"),
-                        std::to_string(totals.already_there)});
-        rows.push_back({context.say("refused", "被拒绝"), std::to_string(totals.refused)});
-    }
-    show(context,
-         {{"records", totals.records},
-          {"normalisations", totals.normalisations},
-          {"unusable", totals.unusable},
-          {"unmapped", totals.unmapped},
-          {"pilot", totals.pilot},
-          {"organisations", totals.organisations},
-          {"organisations_registered", totals.organisations_new},
-          {"assets_registered", totals.assets_new},
-          {"already_registered", totals.already_there},
-          {"refused", totals.refused},
-          {"sectors", std::move(sectors)}},
-         table(context, rows));
+    Holdings none;
+    none.rules = flags.offline_rules;
+    return none;
 }
 
 // Assets are registered where their registrant is; where nothing comes of it, no node is asked.
 Result<std::string> registering_region(Context& context, const ImportFlags& flags) {
     if (!flags.region.empty()) {
-        return flags.region;
+        return context.directory().region_code(flags.region);
     }
     if (flags.as.empty() || (flags.dry_run && flags.out.empty())) {
         return NetworkOptions().region;
@@ -284,37 +79,147 @@ Result<std::string> registering_region(Context& context, const ImportFlags& flag
     return region_of(context, profile->organisation_id(flags.as));
 }
 
+Status plan_import(const CatalogueImport& job) {
+    SANQUAN_TRY(load_records(job));
+    SANQUAN_TRY(assign_owners(job));
+    SANQUAN_TRY(identify_catalogue(job));
+    derive_owners(job);
+    compare_records(job);
+    if (!job.flags.suggest_owners.empty()) {
+        return write_owners_table(job);
+    }
+    if (!job.flags.is_check) {
+        find_obstacles(job);
+    }
+    return job.flags.out.empty() ? Status() : write_differences(job);
+}
+
 Status import_catalogue(Context& context, ImportFlags& flags) {
-    if (flags.catalogue.empty()) {
-        flags.catalogue = std::filesystem::path(flags.file).filename().string();
-    }
-    if (!flags.dry_run && flags.as.empty()) {
-        return fail(Code::kBadRequest, "--as ORG is required (the registering authority)");
-    }
+    flags.harvest.chinese = context.chinese;
+    flags.dry_run |= flags.is_check || !flags.suggest_owners.empty();
+    SANQUAN_TRY(check_import_flags(context, flags));
     SANQUAN_TRY_ASSIGN(flags.region, registering_region(context, flags));
-    SANQUAN_TRY_ASSIGN(const auto mapping, load_sector_mapping(flags.mapping));
-    SANQUAN_TRY_ASSIGN(const auto records, read_records(flags));
-    std::ofstream report;
+    SANQUAN_TRY_ASSIGN(auto ledger, holdings_for(context, flags));
+    Catalogue catalogue;
+    const CatalogueImport job{context, flags, ledger, catalogue};
+    SANQUAN_TRY(plan_import(job));
+    SANQUAN_TRY_ASSIGN(const auto preview, load_preview(job));
+    std::ofstream report;  // opened first, so that a wrong path costs no answers
     if (!flags.report.empty()) {
         report.open(flags.report);
     }
-    const Plan plan = make_plan(records, mapping, flags, flags.report.empty() ? nullptr : &report);
-    report.flush();
     if (!report) {
         return fail(Code::kIo, "cannot write " + flags.report);
     }
-    if (!flags.out.empty()) {
-        SANQUAN_TRY(write_operations(plan, flags));
+    Status sent = flags.dry_run || !catalogue.obstacles.empty() ? Status() : send_differences(job);
+    if (report.is_open()) {
+        write_import_report(job, report);
     }
-    ImportTotals totals = plan.totals;
-    if (!flags.dry_run) {
-        SANQUAN_TRY(submit_plan(context, plan, flags, totals));
+    if (sent || !context.json) {  // with --json, the failure is the one object
+        show_outcome(job, preview);
     }
-    show_totals(context, totals, !flags.dry_run);
-    if (totals.refused > 0) {
-        context.exit = ExitCode::kRefused;
+    if (sent && !report.flush()) {
+        return fail(Code::kIo, "cannot write " + flags.report);
     }
-    return {};
+    return sent;
+}
+
+void add_comparing_options(CLI::App& command, const Context& context, ImportFlags& flags) {
+    add_harvest_options(command, context, flags.harvest);
+    command.add_option("--as", flags.as,
+                       context.say("Registering authority, or the data's owner (alias or id)",
+                                   "登记部门或数据的所有权人（别名或编号）"));
+    command.add_option(
+        "--catalogue", flags.catalogue,
+        context.say("Name of the catalogue (default: its @id, or recognised by its datasets)",
+                    "目录名称（默认取其 @id，或按数据集识别）"));
+    command.add_option(
+        "--owners", flags.owners,
+        context.say("Spreadsheet of publishers and the organisations that own their data",
+                    "提供单位与所有权人的对照表"));
+    command.add_option("--owner", flags.owner,
+                       context.say("Owner for every publisher that --owners does not name",
+                                   "对照表未列出的提供单位，其数据均归此机构"));
+    command.add_option(
+        "--report", flags.report,
+        context.say("Write each record's result and asset code (.csv, or JSON lines)",
+                    "写出每条记录的结果和资产编码（.csv 或 JSON 行）"));
+    command.add_flag("--partial", flags.partial,
+                     context.say("The file is part of the catalogue, so nothing counts as gone",
+                                 "文件只是目录的一部分，缺少的数据集不计为已撤下"));
+    command.add_flag("--refresh", flags.refresh,
+                     context.say("Compare every field, even where the record's digest is unchanged",
+                                 "即使记录的指纹未变，也逐项比对"));
+    command.add_flag("--strict", flags.strict,
+                     context.say("Fail and send nothing if a record is left out",
+                                 "有记录未被采用时报错，且不提交"));
+    command.add_flag(
+        "--all", flags.all,
+        context.say("List every difference, not only the first ten", "列出全部差异，而非仅前十条"));
+}
+
+void add_sending_options(CLI::App& command, const Context& context, ImportFlags& flags) {
+    command.add_flag("--dry-run", flags.dry_run,
+                     context.say("Show what would change; send nothing", "只预览，不提交"));
+    command.add_flag("--update", flags.update,
+                     context.say("Also revise changed datasets and mark those that are gone",
+                                 "同时修订有变化的数据集，并标记已撤下的数据集"));
+    command.add_option("--reason", flags.reason,
+                       context.say("Reason recorded with each revision", "随每次修订记录的理由"));
+    command.add_option("--mapping", flags.mapping,
+                       context.say("File that maps subjects to sectors", "主题到行业的映射表"));
+    command.add_option("--sector", flags.sector,
+                       context.say("Sector for datasets whose subjects lead to none",
+                                   "主题无法对应行业时所用的行业"));
+    command.add_option("--suggest-owners", flags.suggest_owners,
+                       context.say("Write a table for --owners with suggestions; send nothing",
+                                   "写出供 --owners 使用的对照表及建议，不提交"));
+    command
+        .add_option("--kind", flags.kind,
+                    context.say("Kind of new owners, unless the catalogue states it",
+                                "目录未注明时，新所有权人的机构类型"))
+        ->transform(CLI::IsMember({"GOVERNMENT_BODY", "ASSOCIATION", "ENTERPRISE", "INSTITUTION"},
+                                  CLI::ignore_case));
+    command
+        .add_option("--source-class", flags.source_class,
+                    context.say("Source class, unless the catalogue states it",
+                                "目录未注明时的数据来源类别"))
+        ->transform(
+            CLI::IsMember({"PUBLIC_DATA", "ENTERPRISE_DATA", "PERSONAL_DATA"}, CLI::ignore_case));
+    command.add_option("--region", flags.region,
+                       context.say("Region to register in (default: the region of --as)",
+                                   "登记所在行政区划（默认取 --as 机构）"));
+    command.add_option(
+        "--out", flags.out,
+        context.say("Write the transactions for `sanquan submit --connections 1 --jsonl`",
+                    "写出供 `sanquan submit --connections 1 --jsonl` 使用的文件"));
+    command
+        .add_option("--rules", flags.offline_rules,
+                    context.say("Rules version for --out when no ledger is asked",
+                                "不查询账本时，--out 所用的规则版本"))
+        ->check(CLI::Range(kFirstRules, kNewestRules));
+    command
+        .add_option("--batch", flags.batch,
+                    context.say("Most operations per transaction", "每次提交的操作数量上限"))
+        ->check(CLI::Range(1, 500));
+}
+
+void add_catalogue_group(CLI::App& app, Context& context) {
+    auto* group = app.add_subcommand(
+        "catalogue", context.say("Read a catalogue file, or compare it with the ledger",
+                                 "读取目录文件，或与账本比对"));
+    group->require_subcommand(1);
+    group->footer(example_footer(context, "sanquan catalogue read --help"));
+    add_catalogue_read_command(*group, context);
+    const auto flags = std::make_shared<ImportFlags>();
+    flags->is_check = true;
+    auto* check = group->add_subcommand(
+        "check", context.say("Compare a catalogue with the ledger; exit with 3 if they differ",
+                             "将目录与账本比对；有差异时退出码为 3"));
+    add_comparing_options(*check, context, *flags);
+    check->footer(example_footer(
+        context, "sanquan catalogue check data.json --as informatisation-authority"));
+    on_call(check, context, [&context, flags] { return import_catalogue(context, *flags); });
 }
 
 }  // namespace
@@ -328,50 +233,16 @@ void add_import_commands(CLI::App& app, Context& context) {
     const auto flags = std::make_shared<ImportFlags>();
     auto* command = importer->add_subcommand(
         "catalogue",
-        context.say("Register every dataset of a catalogue; unknown owners become unclaimed",
-                    "登记目录中的每个数据集；未知所有权人登记为未认领"));
-    command
-        ->add_option(
-            "file", flags->file,
-            context.say("Catalogue file (JSON, at most 64 MiB)", "目录文件（JSON，至多 64 MiB）"))
-        ->required();
-    command->add_option("--format", flags->format, context.say("dcat-us or firstdata", "目录格式"))
-        ->required()
-        ->check(CLI::IsMember({"dcat-us", "firstdata"}));
-    command
-        ->add_option("--mapping", flags->mapping,
-                     context.say("File that maps subjects to sectors", "主题到行业的映射表"))
-        ->required();
-    command->add_option(
-        "--as", flags->as,
-        context.say("Registering authority (alias or id)", "登记部门（别名或编号）"));
-    command->add_option(
-        "--catalogue", flags->catalogue,
-        context.say("Name of the catalogue (default: the file's)", "目录名称（默认取文件）"));
-    command->add_option("--region", flags->region,
-                        context.say("Region to register in (default: the region of --as)",
-                                    "登记所在行政区划（默认取 --as 机构）"));
-    command->add_option("--report", flags->report,
-                        context.say("Write what was normalised and decided, one line per record",
-                                    "写出规范化与判定结果，每条记录一行"));
-    command->add_option(
-        "--out", flags->out,
-        context.say("Write the transactions for `sanquan submit --connections 1 --jsonl`: "
-                    "owners come before their assets",
-                    "写出供 `sanquan submit --connections 1 --jsonl` "
-                    "使用的文件：先登记所有权人，再登记资产"));
-    command
-        ->add_option("--batch", flags->batch,
-                     context.say("Operations per transaction", "每次提交的操作数量"))
-        ->check(CLI::Range(1, 500));
-    command->add_flag("--dry-run", flags->dry_run, context.say("Send nothing", "不发送"));
-    command->footer(
-        example_footer(context,
-                       "sanquan import catalogue us-energy.data.json --format dcat-us \\\n"
-                       "    --mapping network-config/mapping/us-energy.json --as "
-                       "informatisation-authority --report r.jsonl"));
+        context.say("Register a catalogue's new datasets, and update those that have changed",
+                    "登记目录中新增的数据集，并更新有变化的数据集"));
+    add_comparing_options(*command, context, *flags);
+    add_sending_options(*command, context, *flags);
+    command->footer(example_footer(context,
+                                   "sanquan import catalogue data.json --sector S11 --update \\\n"
+                                   "    --as informatisation-authority --report report.csv"));
     on_call(command, context, [&context, flags] { return import_catalogue(context, *flags); });
     add_import_trades_command(*importer, context);
+    add_catalogue_group(app, context);
 }
 
 }  // namespace sanquan::cli

@@ -3,6 +3,7 @@
 #include <boost/json/object.hpp>
 
 #include "client/cli/catalogue/normalise.h"
+#include "client/cli/catalogue/pair_table.h"
 #include "client/cli/shell/reader.h"
 #include "ledger/codec/strict_json.h"
 #include "ledger/model/asset_code.h"
@@ -11,6 +12,19 @@ namespace sanquan::cli {
 namespace {
 
 constexpr std::size_t kMappingBytesMax = 1U << 20U;
+
+Result<SectorMapping> load_mapping_sheet(const std::filesystem::path& file) {
+    SANQUAN_TRY_ASSIGN(const auto rows, load_pair_table(file, {"subject", "theme", "主题"}, {}));
+    SectorMapping mapping;
+    for (const auto& row : rows) {
+        if (!is_sector_shape(row.value)) {
+            return fail(Code::kBadConfig,
+                        row.place + ": write a subject and its sector, such as water,S12");
+        }
+        (row.key == "*" ? mapping.unmapped : mapping.subjects[fold_name(row.key)]) = row.value;
+    }
+    return mapping;
+}
 
 }  // namespace
 
@@ -30,6 +44,10 @@ bool is_pilot_sector(const std::string& sector) {
 }
 
 Result<SectorMapping> load_sector_mapping(const std::filesystem::path& file) {
+    const std::string extension = fold_name(file.extension().string());
+    if (extension == ".csv" || extension == ".tsv" || extension == ".xlsx") {
+        return load_mapping_sheet(file);
+    }
     SANQUAN_TRY_ASSIGN(const Bytes text, read_whole_file(file, kMappingBytesMax));
     const auto bad = [&](const std::string& what, std::size_t at) {
         return fail(Code::kBadConfig, file_and_line(file, text, at) + ": " + what);

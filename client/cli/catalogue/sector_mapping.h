@@ -12,7 +12,7 @@ namespace sanquan::cli {
 
 struct SectorMapping {
     std::map<std::string, std::string> subjects;  // in lower case
-    std::string unmapped;                         // the pilot sector for the rest
+    std::string unmapped = "P01";                 // the pilot sector for the rest
 
     // The sector of the first subject that the table knows, and that subject; `unmapped` and
     // nothing otherwise.
@@ -24,6 +24,7 @@ struct SectorMapping {
 bool is_pilot_sector(const std::string& sector);
 
 // {"format": 1, "about": text, "unmapped": sector, "subjects": {subject: sector}}; kIo, kTooLong; kBadConfig with file and line.
+// A .csv, .tsv or .xlsx file has a subject and its sector in each row; the subject * stands for the rest.
 Result<SectorMapping> load_sector_mapping(const std::filesystem::path& file);
 
 }  // namespace sanquan::cli

@@ -1,0 +1,185 @@
+// What an import would change: each record against its asset, and the assets that the file no longer lists.
+#include <algorithm>
+#include <string_view>
+#include <unordered_set>
+
+#include "client/cli/catalogue/catalogue.h"
+#include "client/cli/catalogue/normalise.h"
+#include "client/cli/shell/record_json.h"
+#include "ledger/codec/canonical.h"
+#include "ledger/crypto/digest.h"
+#include "ledger/model/asset_code.h"
+
+namespace sanquan::cli {
+namespace {
+
+constexpr std::size_t kUnquestionedGoneMax = 10;
+
+Difference compare_record(const CatalogueImport& job, CatalogueRecord& record) {
+    const HeldDataset& held = *record.held;
+    wire::RegisterAsset fields = record.unpack();
+    wire::Dataset& dataset = *fields.mutable_dataset();
+    dataset.set_catalogue(held.catalogue);
+    dataset.set_identifier(held.identifier);
+    const bool has_same_digest = !held.digest.empty() && (held.digest == record.digest ||
+                                                          held.digest == record.released_digest);
+    if (!record.has_access) {
+        dataset.set_access(held.access);
+    } else if (dataset.access() < held.access && held.is_revised && !job.flags.refresh &&
+               (has_same_digest || record.is_exported)) {
+        // SECURITY: a stale file must not reopen what somebody has closed on the ledger.
+        dataset.set_access(held.access);
+        job.warn(
+            "access was narrowed on the ledger and stays so; --update --refresh asks for the "
+            "file's access",
+            "账本上已收紧开放范围，予以保留；如需以文件为准，请加 --update --refresh");
+    }
+    const bool keeps_class = !job.ledger.has_revisions() ||
+                             fields.source_class() == held.source_class ||
+                             fields.source_class() == wire::SOURCE_CLASS_UNSPECIFIED;
+    if (keeps_class && !held.is_gone && dataset.access() == held.access) {
+        if (held.fingerprint ==
+            hash(HashAlgorithm::kSha256, {encode(dataset), encode(fields.details())}).hex()) {
+            return Difference::kSame;
+        }
+        if (has_same_digest && !job.ledger.has_revisions()) {
+            return Difference::kSame;
+        }
+        if (has_same_digest && held.path.empty() && !job.flags.refresh) {
+            job.warn(
+                "an earlier import kept no descriptions or addresses and may have lost licences; "
+                "--update --refresh adds them",
+                "早先的导入未保留说明和数据地址，许可也可能缺失；可用 --update --refresh 补全");
+            return Difference::kSame;
+        }
+    }
+    record.packed = fields.SerializeAsString();
+    return Difference::kChanged;
+}
+
+std::vector<const HeldDataset*> find_unlisted(const CatalogueImport& job) {
+    const Catalogue& catalogue = job.catalogue;
+    std::unordered_set<std::string_view> listed;  // a record that was left out is still listed
+    std::unordered_set<std::string_view> registrants{job.ledger.sender};
+    std::unordered_set<std::string_view> publishers;
+    for (const CatalogueRecord& record : catalogue.records) {
+        listed.insert(record.held != nullptr ? record.held->identifier : record.identifier);
+        if (record.held != nullptr) {
+            registrants.insert(record.held->registered_by);
+            publishers.insert({record.publisher->key, record.publisher->released_name});
+        }
+    }
+    std::vector<const HeldDataset*> unlisted;
+    for (const HeldDataset& held : job.ledger.datasets) {
+        const bool belongs = held.catalogue == catalogue.name ||
+                             (catalogue.earlier_names.contains(held.catalogue) &&
+                              publishers.contains(held.path.empty() ? held.publisher : held.path));
+        if (belongs && !held.has_ended && !held.is_gone &&
+            registrants.contains(held.registered_by) && !listed.contains(held.identifier)) {
+            unlisted.push_back(&held);
+        }
+    }
+    return unlisted;
+}
+
+void append_gone(const CatalogueImport& job, std::size_t matched) {
+    Catalogue& catalogue = job.catalogue;
+    const auto unlisted = find_unlisted(job);
+    for (const HeldDataset* held : unlisted) {
+        if (!catalogue.harvest.is_complete || catalogue.publishers.empty()) {
+            job.warn("the file is incomplete, so datasets that it lacks do not count as gone",
+                     "文件不完整，其中缺少的数据集不计为已撤下");
+            continue;
+        }
+        CatalogueRecord& record = catalogue.records.emplace_back();
+        record.identifier = held->identifier;
+        record.held = held;
+        record.asset = held->code;
+        record.difference = Difference::kGone;
+    }
+    if (job.flags.update && job.flags.catalogue.empty() && catalogue.harvest.is_complete &&
+        unlisted.size() > kUnquestionedGoneMax && unlisted.size() > matched) {
+        catalogue.obstacles.insert(
+            job.context.say("Most of the catalogue would be marked gone. If the file is only a "
+                            "part, add --partial. Otherwise confirm with --catalogue '",
+                            "目录中的大部分数据集将被标记为已撤下。如文件只是其中一部分，请加 "
+                            "--partial；否则请确认：--catalogue '") +
+            visible(catalogue.name) + "'");
+    }
+}
+
+void find_obstacle_to_new(const CatalogueImport& job, CatalogueRecord& record) {
+    const Context& context = job.context;
+    if (!job.ledger.sectors.contains(fold_name(record.sector))) {
+        record.refusal = {{"code", text(Code::kSectorUnknown)}};
+        job.catalogue.obstacles.insert(
+            visible(record.sector) +
+            context.say(" is not a sector of this ledger. Choose one with --sector or --mapping, "
+                        "or have it approved with `sanquan govern pilot-sector`.",
+                        " 不是本账本的行业。请用 --sector 或 --mapping 另选，或用 `sanquan govern "
+                        "pilot-sector` 批准该行业。"));
+    }
+    if (record.publisher->is_needed && !job.ledger.sender_registers_owners) {
+        record.refusal = {{"code", text(Code::kMayNotRegister)}};
+        job.catalogue.obstacles.insert(
+            context.say("Only the informatisation authority may register new owners. Say whose "
+                        "data it is with --owner ORG or --owners FILE.",
+                        "只有信息化主管部门可以登记新的所有权人。请用 --owner 机构 或 --owners "
+                        "文件 指明数据归属。"));
+    }
+    if (!record.refusal.empty() && !job.flags.dry_run) {
+        record.delivery = Delivery::kRefused;
+    }
+}
+
+}  // namespace
+
+void compare_records(const CatalogueImport& job) {
+    std::size_t matched = 0;
+    for (CatalogueRecord& record : job.catalogue.records) {
+        if (record.held != nullptr) {
+            ++matched;
+            record.asset = record.held->code;
+            record.sector = sector_of(record.asset);
+            if (record.difference != Difference::kSame) {
+                record.difference = compare_record(job, record);
+            }
+        }
+    }
+    // An export omits what is not public.
+    if (!job.flags.partial &&
+        std::ranges::none_of(job.catalogue.records, &CatalogueRecord::is_exported)) {
+        append_gone(job, matched);
+    }
+}
+
+void find_obstacles(const CatalogueImport& job) {
+    for (CatalogueRecord& record : job.catalogue.records) {
+        if (record.difference == Difference::kNew && job.ledger.client) {
+            find_obstacle_to_new(job, record);
+        }
+        if (record.difference == Difference::kNew && !job.ledger.has_revisions() &&
+            (job.ledger.client || !job.flags.out.empty())) {
+            job.warn(
+                "rules version 1 keeps no descriptions or addresses, and takes data for a "
+                "government body's unless --kind and --source-class say otherwise",
+                "规则版本 1 不保留说明和数据地址；未用 --kind 和 --source-class "
+                "指明时，按政府机构的公共数据登记");
+        }
+        if (record.is_outdated() && job.flags.update && !job.ledger.has_revisions()) {
+            job.catalogue.obstacles.insert(
+                job.context.say("Revisions need rules version 2; see `sanquan govern upgrade "
+                                "--help`. Without --update, the new datasets are registered.",
+                                "修订须使用规则版本 2，见 `sanquan govern upgrade --help`。去掉 "
+                                "--update 即可只登记新增的数据集。"));
+        }
+        if (job.flags.strict &&
+            (record.difference == Difference::kLeftOut || !job.catalogue.harvest.is_complete)) {
+            job.catalogue.obstacles.insert(
+                job.context.say("Supply what is missing or left out, or run without --strict.",
+                                "请补全缺失或未采用的记录，或去掉 --strict。"));
+        }
+    }
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,253 @@
+// Which catalogue of the ledger a file continues, and which asset each record is.
+//
+// Release 0.1 named a catalogue after its file, so one such name may hold the datasets of several cities. Their assets are
+// recognised one by one, and new datasets never join them.
+#include <algorithm>
+#include <filesystem>
+#include <string_view>
+#include <unordered_map>
+#include <utility>
+
+#include "client/cli/catalogue/catalogue.h"
+#include "client/cli/catalogue/normalise.h"
+#include "client/cli/shell/record_json.h"
+#include "ledger/base/limits.h"
+#include "ledger/base/text.h"
+#include "ledger/crypto/digest.h"
+
+namespace sanquan::cli {
+namespace {
+
+constexpr std::string_view kGeneratedPrefix = "catalogue:";
+constexpr std::size_t kSerialBytesMax =
+    19;  // anybody's catalogue may have an identifier this short
+constexpr std::size_t kTitleSamplesMax = 8;
+
+struct Pairing {
+    CatalogueRecord* record = nullptr;
+    const HeldDataset* held = nullptr;
+
+    [[nodiscard]] bool has_same_digest() const {
+        return !held->digest.empty() &&
+               (held->digest == record->digest || held->digest == record->released_digest);
+    }
+    // Every city has an education bureau with a dataset 1, so such a pair proves nothing.
+    [[nodiscard]] bool is_certain() const {
+        return has_same_digest() || held->identifier.size() > kSerialBytesMax ||
+               held->path.find('\n') != std::string::npos;
+    }
+};
+
+// The records that share an identifier with one catalogue of the ledger.
+struct Overlap {
+    std::string name;
+    std::vector<Pairing> same_publisher;
+    std::vector<Pairing> other_publisher;
+};
+
+// SECURITY: any member can register under any catalogue name. A stranger's asset must not pass for the record.
+bool is_credible(const CatalogueImport& job, const Pairing& pair) {
+    const HeldDataset& held = *pair.held;
+    return job.flags.is_check || held.registered_by == job.ledger.sender ||
+           job.ledger.registrars.contains(held.registered_by) ||
+           held.is_owned_by(job.ledger.sender) || held.is_owned_by(pair.record->publisher->owner);
+}
+
+// Compares whole paths, or short names where the ledger has no more.
+bool has_same_publisher(const Holdings& ledger, const Pairing& pair) {
+    const HeldDataset& held = *pair.held;
+    const Publisher& publisher = *pair.record->publisher;
+    if (!held.path.empty()) {
+        return held.path == publisher.key;
+    }
+    // Under rules version 1, the path survives in the source and id of the owner that was made for it.
+    for (const std::string& id : held.owners) {
+        const auto owner = ledger.organisations.find(id);
+        if (owner != ledger.organisations.end() && !pair.has_same_digest() &&
+            owner->second.source.starts_with(held.catalogue + ": ")) {
+            return id == unclaimed_id(held.catalogue + '\n' + publisher.key);
+        }
+    }
+    return held.publisher == publisher.released_name ||
+           held.publisher == fold_name(publisher.name.zh) ||
+           held.publisher == fold_name(publisher.name.en);
+}
+
+// The largest comes first.
+std::vector<Overlap> find_overlaps(const CatalogueImport& job) {
+    std::unordered_map<std::string_view, CatalogueRecord*> records;
+    for (CatalogueRecord& record : job.catalogue.records) {
+        if (record.publisher != nullptr && !record.is_exported) {
+            records[record.identifier] = &record;
+            records.try_emplace(record.released_identifier, &record);
+        }
+    }
+    std::map<std::string, Overlap> by_name;
+    for (const HeldDataset& held : job.ledger.datasets) {
+        const auto found = records.find(held.identifier);
+        if (found == records.end() || held.has_ended) {
+            continue;
+        }
+        if (const Pairing pair{found->second, &held}; is_credible(job, pair)) {
+            Overlap& overlap = by_name[held.catalogue];
+            (has_same_publisher(job.ledger, pair) ? overlap.same_publisher
+                                                  : overlap.other_publisher)
+                .push_back(pair);
+        }
+    }
+    std::vector<Overlap> overlaps;
+    overlaps.reserve(by_name.size());
+    for (auto& [name, overlap] : by_name) {
+        overlap.name = name;
+        overlaps.push_back(std::move(overlap));
+    }
+    std::ranges::sort(overlaps, {}, [](const Overlap& one) {
+        return std::pair(-std::ssize(one.same_publisher), std::string_view(one.name));
+    });
+    return overlaps;
+}
+
+Result<bool> has_same_title(Holdings& ledger, const Pairing& pair) {
+    SANQUAN_TRY_ASSIGN(const auto fields, ledger.load_fields(pair.held->code));
+    const std::string title = fold_name(pair.record->title);
+    return title == fold_name(fields.dataset().title().zh()) ||
+           title == fold_name(fields.dataset().title().en());
+}
+
+// Whether at least half of the pairs are evidently the same datasets.
+Result<bool> is_confirmed(Holdings& ledger, const std::vector<Pairing>& pairs) {
+    if (2 * std::ranges::count_if(pairs, &Pairing::is_certain) >= std::ssize(pairs)) {
+        return true;
+    }
+    const std::size_t samples = std::min(kTitleSamplesMax, pairs.size());
+    std::size_t equal = 0;
+    for (std::size_t i = 0; i < samples; ++i) {
+        SANQUAN_TRY_ASSIGN(const bool is_equal,
+                           has_same_title(ledger, pairs[i * pairs.size() / samples]));
+        equal += is_equal ? 1U : 0U;
+    }
+    return 2 * equal >= samples;
+}
+
+bool is_file_name(const CatalogueImport& job, const std::string& name) {
+    return (fold_name(name).ends_with(".json") && name.find('/') == std::string::npos) ||
+           name == std::filesystem::path(job.flags.harvest.files.front()).filename().string();
+}
+
+std::string short_hash(const std::string& text) {
+    return hash(HashAlgorithm::kSha256, {text}).hex().substr(0, 16);
+}
+
+std::string stated_name(const CatalogueImport& job) {
+    const std::string& id = job.catalogue.harvest.id;
+    if (!job.flags.catalogue.empty() || id.empty()) {
+        return job.flags.catalogue;
+    }
+    return check_name(id, limits::kReferenceBytesMax) ? id : "id://" + short_hash(id);
+}
+
+std::string generated_name(const Catalogue& catalogue) {
+    std::string content;
+    for (const CatalogueRecord& record : catalogue.records) {
+        content.append(record.digest);
+    }
+    for (const auto& [key, publisher] : catalogue.publishers) {
+        content.append("\n\n").append(key);
+    }
+    return std::string(kGeneratedPrefix) + short_hash(content);
+}
+
+// A name that a person chose, or another catalogue's address, is never overruled by one of its own kind.
+bool may_continue(const CatalogueImport& job, const std::string& name) {
+    const bool is_address = name.find("://") != std::string::npos || name.starts_with("urn:");
+    if (!job.flags.catalogue.empty()) {
+        return is_file_name(job, name) || name.starts_with(kGeneratedPrefix) ||
+               name == job.catalogue.harvest.id;
+    }
+    return job.catalogue.harvest.id.empty() || !is_address;
+}
+
+void attach(const std::vector<Pairing>& pairs) {
+    for (const Pairing& pair : pairs) {
+        if (pair.record->held == nullptr) {
+            pair.record->held = pair.held;
+        }
+    }
+}
+
+Status adopt(const CatalogueImport& job, const Overlap& overlap) {
+    attach(overlap.same_publisher);
+    const bool may_be_mixed = is_file_name(job, overlap.name);
+    if (!may_be_mixed && job.catalogue.name.empty()) {
+        job.catalogue.name = overlap.name;
+        attach(overlap.other_publisher);
+        return {};
+    }
+    job.catalogue.earlier_names.insert(overlap.name);
+    for (const Pairing& pair : overlap.other_publisher) {
+        bool is_same = pair.held->identifier.size() > kSerialBytesMax;
+        if (!is_same && pair.record->held == nullptr) {
+            SANQUAN_TRY_ASSIGN(is_same, has_same_title(job.ledger, pair));
+        }
+        if (is_same) {
+            attach({pair});
+        }
+    }
+    return {};
+}
+
+// The only dataset of a catalogue may get a new title; there is no other to go by.
+bool is_retitled(const CatalogueImport& job, const Overlap& overlap) {
+    const auto& records = job.catalogue.records;
+    return job.catalogue.name.empty() && records.size() == 1 &&
+           !records.front().publisher->has_parent &&
+           std::ranges::count(job.ledger.datasets, overlap.name, &HeldDataset::catalogue) == 1;
+}
+
+Status ask_which(const Context& context, const std::string& name) {
+    return fail(Code::kBadRequest,
+                context.say("this file shares publishers and identifiers with a catalogue on the "
+                            "ledger, but few titles. If it is a different catalogue, name it with "
+                            "--catalogue NAME. If it is the same one, add --catalogue '",
+                            "此文件与账本上某目录的提供单位和编号相同，但名称大多不同。如为另一目录"
+                            "，请用 --catalogue 为其命名；如为同一目录，请加 --catalogue '") +
+                    visible(name) + "'");
+}
+
+}  // namespace
+
+Status identify_catalogue(const CatalogueImport& job) {
+    Catalogue& catalogue = job.catalogue;
+    catalogue.name = stated_name(job);
+    auto overlaps = find_overlaps(job);
+    if (const auto own = std::ranges::find(overlaps, catalogue.name, &Overlap::name);
+        own != overlaps.end()) {
+        attach(own->same_publisher);
+        attach(own->other_publisher);
+    }
+    const auto candidates = std::ranges::count_if(
+        overlaps, [](const Overlap& one) { return !one.same_publisher.empty(); });
+    std::string doubtful;
+    for (Overlap& overlap : overlaps) {
+        auto& pairs = overlap.same_publisher;
+        std::erase_if(pairs, [](const Pairing& pair) { return pair.record->held != nullptr; });
+        if (pairs.empty() || !may_continue(job, overlap.name)) {
+            continue;
+        }
+        SANQUAN_TRY_ASSIGN(const bool confirmed, is_confirmed(job.ledger, pairs));
+        if (confirmed || (candidates == 1 && is_retitled(job, overlap))) {
+            SANQUAN_TRY(adopt(job, overlap));
+        } else if (doubtful.empty()) {
+            doubtful = overlap.name;
+        }
+    }
+    if (catalogue.name.empty() && !doubtful.empty()) {
+        return ask_which(job.context, doubtful);
+    }
+    if (catalogue.name.empty()) {
+        catalogue.name = generated_name(catalogue);
+    }
+    return {};
+}
+
+}  // namespace sanquan::cli

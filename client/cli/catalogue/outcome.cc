@@ -1,0 +1,311 @@
+#include "client/cli/catalogue/outcome.h"
+
+#include <algorithm>
+#include <boost/json/value_from.hpp>
+#include <iostream>
+#include <tuple>
+#include <utility>
+
+#include "client/cli/catalogue/preview.h"
+#include "client/cli/catalogue/sector_mapping.h"
+#include "client/cli/harvest/read_command.h"
+#include "client/cli/shell/fact_text.h"
+#include "client/cli/shell/receipt_text.h"
+#include "client/cli/shell/record_json.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace json = boost::json;
+
+using Counts = std::map<std::string, std::size_t>;
+using RecordGroups = std::map<std::string, std::vector<const CatalogueRecord*>>;
+
+struct Tally {
+    std::map<Difference, std::size_t> found;
+    std::map<Difference, std::size_t> done;
+    std::map<Delivery, std::size_t> deliveries;
+    RecordGroups refused;
+    RecordGroups left_out;
+    Counts sectors;
+    std::size_t unmapped = 0;
+    std::size_t pilot = 0;
+    std::set<std::string> owners;
+    std::size_t owners_registered = 0;
+    std::size_t owners_held = 0;
+};
+
+Tally make_tally(const CatalogueImport& job) {
+    Tally tally;
+    for (const CatalogueRecord& record : job.catalogue.records) {
+        ++tally.found[record.difference];
+        ++tally.deliveries[record.delivery];
+        tally.done[record.difference] += record.delivery == Delivery::kDone ? 1U : 0U;
+        if (record.delivery == Delivery::kRefused) {
+            tally.refused[why_not(job.context, record)].push_back(&record);
+        } else if (record.difference == Difference::kLeftOut) {
+            tally.left_out[record.left_out].push_back(&record);
+        }
+        if (record.publisher != nullptr) {
+            ++tally.sectors[record.sector];
+            tally.unmapped += record.subject.empty() ? 1U : 0U;
+            tally.pilot += is_pilot_sector(record.sector) ? 1U : 0U;
+        }
+    }
+    for (const auto& [key, publisher] : job.catalogue.publishers) {
+        if (tally.owners.insert(publisher.owner).second) {
+            tally.owners_registered += publisher.is_registered ? 1U : 0U;
+            tally.owners_held += job.ledger.organisations.count(publisher.owner);
+        }
+    }
+    return tally;
+}
+
+json::object group_sizes(const RecordGroups& groups) {
+    json::object sizes;
+    for (const auto& [reason, records] : groups) {
+        sizes[reason] = records.size();
+    }
+    return sizes;
+}
+
+json::object outcome_json(const CatalogueImport& job, Tally& tally, const json::array& preview) {
+    using enum Difference;
+    const Catalogue& catalogue = job.catalogue;
+    std::size_t notes = 0;
+    for (const auto& [note, count] : catalogue.notes) {
+        notes += count;
+    }
+    const std::size_t held = tally.found[kSame] + tally.found[kChanged] + tally.owners_held;
+    return {{"catalogue", catalogue.name},
+            {"earlier_names", json::value_from(catalogue.earlier_names)},
+            {"form", catalogue.harvest.form},
+            {"compared", job.ledger.client.has_value()},
+            {"records", catalogue.records.size() - tally.found[kGone]},
+            {"new", tally.found[kNew]},
+            {"changed", tally.found[kChanged]},
+            {"gone", tally.found[kGone]},
+            {"same", tally.found[kSame]},
+            {"left_out", tally.found[kLeftOut]},
+            {"unusable", tally.found[kLeftOut]},
+            {"normalisations", notes},
+            {"unmapped", tally.unmapped},
+            {"pilot", tally.pilot},
+            {"organisations", tally.owners.size()},
+            {"organisations_registered", tally.owners_registered},
+            {"assets_registered", tally.done[kNew]},
+            {"revised", tally.done[kChanged]},
+            {"marked_gone", tally.done[kGone]},
+            {"already_registered", job.flags.dry_run ? 0 : held},
+            {"refused", tally.deliveries[Delivery::kRefused]},
+            {"unanswered", tally.deliveries[Delivery::kUnanswered]},
+            {"sectors", json::value_from(tally.sectors)},
+            {"notes", json::value_from(catalogue.notes)},
+            {"refused_because", group_sizes(tally.refused)},
+            {"left_out_because", group_sizes(tally.left_out)},
+            {"warnings", json::value_from(catalogue.findings)},
+            {"obstacles", json::value_from(catalogue.obstacles)},
+            {"changes", preview}};
+}
+
+// "Notes: licence missing 12 · no publisher 3", with the most frequent first.
+std::string counts_line(const CatalogueImport& job, const char* heading, const Counts& counts) {
+    using Count = std::pair<std::string, std::size_t>;
+    std::vector<Count> sorted(counts.begin(), counts.end());
+    std::ranges::sort(sorted, [](const Count& a, const Count& b) {
+        return std::tie(b.second, a.first) < std::tie(a.second, b.first);
+    });
+    std::string line;
+    for (std::size_t i = 0; i < sorted.size(); ++i) {
+        line += i == 0 ? heading : " · ";
+        if (i == kListedRecordsMax && !job.flags.all) {
+            return line + "…\n";
+        }
+        line.append(visible(sorted[i].first)).append(" ").append(std::to_string(sorted[i].second));
+    }
+    return line.empty() ? line : line + '\n';
+}
+
+std::string record_line(const CatalogueRecord& record) {
+    std::string line;
+    for (const auto& part : {record.asset.empty() ? record.place : record.asset, record.identifier,
+                             record.title == record.identifier ? "" : record.title}) {
+        line.append(part.empty() ? "" : "  ").append(visible(part));
+    }
+    return line + '\n';
+}
+
+std::string rest_line(const CatalogueImport& job, std::size_t count) {
+    return job.flags.all || count <= kListedRecordsMax
+               ? ""
+               : job.context.say("  … and ", "  ……另有 ") +
+                     std::to_string(count - kListedRecordsMax) +
+                     job.context.say(" more (--all, --report FILE)\n",
+                                     " 条（--all、--report 文件）\n");
+}
+
+std::string listing(const CatalogueImport& job, Difference difference, const char* heading,
+                    const json::array& preview) {
+    std::string text;
+    std::size_t count = 0;
+    for (const CatalogueRecord& record : job.catalogue.records) {
+        if (record.difference == difference && (++count <= kListedRecordsMax || job.flags.all)) {
+            text += record_line(record);
+            text += difference == Difference::kChanged
+                        ? change_lines(preview.at(count - 1).as_object())
+                        : "";
+        }
+    }
+    return count == 0 ? text : heading + text + rest_line(job, count);
+}
+
+// Equal refusals make one line, followed by the first of them in full.
+std::string refusals_text(const Context& context, const RecordGroups& refused) {
+    constexpr std::size_t kIndent = 6;
+    std::string text;
+    for (const auto& [reason, records] : refused) {
+        const json::object& result = records.front()->refusal;
+        text.append(paint(context, 'r',
+                          context.say("Refused ", "被拒绝 ") + std::to_string(records.size())));
+        text.append(": ").append(visible(reason)).append("\n");
+        text.append(records.size() > 1 ? context.say("  the first:", "  第一条：") : "")
+            .append(record_line(*records.front()));
+        text += fact_lines(context, result, "facts", kIndent);
+        const std::string remedy = fact_lines(context, result, "would_pass", kIndent);
+        text.append(remedy.empty()
+                        ? ""
+                        : context.say("    what would pass:\n", "    满足以下条件即可通过：\n"))
+            .append(remedy);
+        if (const auto code = find_code(member_text(result, "code"))) {
+            text += refusal_advice(context, *code, result);
+        }
+    }
+    return text;
+}
+
+std::string totals_text(const CatalogueImport& job, Tally& tally) {
+    using enum Difference;
+    const Context& context = job.context;
+    const auto part = [&](std::size_t count, const char* english, const char* chinese) {
+        return std::to_string(count) + context.say(english, chinese);
+    };
+    std::string text = part(tally.found[kNew], " new, ", " 条新增，") +
+                       part(tally.found[kChanged], " changed, ", " 条有变化，") +
+                       part(tally.found[kGone], " gone, ", " 条已撤下，") +
+                       part(tally.found[kSame], " the same", " 条未变");
+    if (tally.found[kLeftOut] > 0) {
+        text += context.say(", ", "，") + part(tally.found[kLeftOut], " left out", " 条未采用");
+    }
+    text = paint(context, 'b', text) + '\n';
+    if (!job.ledger.client) {
+        return text +
+               context.say(
+                   "Nothing was sent. No ledger was asked, so every dataset counts as new.\n",
+                   "未提交任何内容。未查询账本，所有数据集均计为新增。\n");
+    }
+    const bool has_answers = tally.deliveries[Delivery::kNotSent] < job.catalogue.records.size() ||
+                             tally.owners_registered > 0;
+    if (has_answers && job.catalogue.obstacles.empty()) {
+        text += part(tally.done[kNew], " registered, ", " 条已登记，") +
+                part(tally.done[kChanged], " revised, ", " 条已修订，") +
+                part(tally.done[kGone], " marked gone, ", " 条已标记撤下，") +
+                part(tally.deliveries[Delivery::kRefused],
+                     " refused; new unclaimed owners: ", " 条被拒绝；新登记未认领的所有权人：") +
+                std::to_string(tally.owners_registered) + '\n';
+    } else if (!job.flags.is_check) {
+        text += context.say("No dataset was sent.\n", "未提交任何数据集。\n");
+    }
+    if (tally.deliveries[Delivery::kUnanswered] > 0) {
+        text += part(tally.deliveries[Delivery::kUnanswered],
+                     " unanswered. Run the command again; it sends only what is missing.\n",
+                     " 条未获答复。请重新运行本命令，只会补交缺少的部分。\n");
+    }
+    if (!job.flags.update && tally.found[kChanged] + tally.found[kGone] > 0) {
+        text += context.say(
+            "To apply what has changed or gone, run `sanquan import catalogue` with --update.\n",
+            "如需提交变化和撤下，请运行 `sanquan import catalogue` 并加 --update。\n");
+    }
+    return text;
+}
+
+std::string outcome_text(const CatalogueImport& job, Tally& tally, const json::array& preview) {
+    const Context& context = job.context;
+    const Catalogue& catalogue = job.catalogue;
+    std::string text = harvest_text(context, catalogue.harvest);
+    text += context.say("Catalogue: ", "目录：") + visible(catalogue.name);
+    for (const auto& name : catalogue.earlier_names) {
+        text.append(context.say(", imported before as ", "，此前导入时名为 "))
+            .append(visible(name));
+    }
+    text += '\n' + counts_line(job, context.say("Notes: ", "提示："), catalogue.notes);
+    if (tally.found[Difference::kNew] > 0 && !job.flags.is_check) {
+        text += counts_line(job, context.say("Sectors: ", "行业："), tally.sectors);
+        text += counts_line(job, context.say("Subjects without a sector: ", "未对应行业的主题："),
+                            catalogue.unmapped_subjects);
+    }
+    text += listing(job, Difference::kNew, context.say("New:\n", "新增：\n"), preview);
+    text += listing(job, Difference::kChanged, context.say("Changed:\n", "有变化：\n"), preview);
+    text += listing(job, Difference::kGone, context.say("Gone:\n", "已撤下：\n"), preview);
+    text += refusals_text(context, tally.refused) + totals_text(job, tally);
+    if (!job.flags.suggest_owners.empty()) {
+        text +=
+            context.say("Enter each owner's id in the second column, then import with --owners ",
+                        "请在第二列填写所有权人编号，导入时加 --owners ") +
+            job.flags.suggest_owners + '\n';
+    }
+    return text;
+}
+
+void show_warnings(const CatalogueImport& job, const Tally& tally) {
+    const Context& context = job.context;
+    const char* warning = context.say("warning: ", "警告：");
+    if (context.json) {  // harvest_text has them otherwise
+        for (const auto& text : job.catalogue.harvest.warnings) {
+            std::cerr << warning << visible(text) << '\n';
+        }
+    }
+    for (const auto& [reason, records] : tally.left_out) {
+        std::cerr << warning << records.size() << context.say(" left out: ", " 条未采用：")
+                  << visible(reason) << '\n';
+        for (std::size_t i = 0; i < records.size() && (job.flags.all || i < kListedRecordsMax);
+             ++i) {
+            std::cerr << record_line(*records[i]);
+        }
+        std::cerr << rest_line(job, records.size());
+    }
+    for (const auto& [finding, count] : job.catalogue.findings) {
+        std::cerr << warning << count
+                  << context.say(count == 1 ? " dataset: " : " datasets: ", " 个数据集：")
+                  << finding << '\n';
+    }
+    for (const auto& obstacle : job.catalogue.obstacles) {
+        std::cerr << (job.flags.dry_run ? warning : context.say("error: ", "错误：")) << obstacle
+                  << '\n';
+    }
+}
+
+ExitCode outcome_exit(const CatalogueImport& job, Tally& tally) {
+    const std::size_t left_out = tally.found[Difference::kLeftOut];
+    if ((left_out > 0 || !job.catalogue.harvest.is_complete) &&
+        (job.flags.strict || job.catalogue.publishers.empty())) {
+        return ExitCode::kUsage;
+    }
+    const bool differs = tally.found[Difference::kSame] + left_out < job.catalogue.records.size();
+    const bool is_stopped =
+        !job.catalogue.obstacles.empty() && (!job.flags.dry_run || job.flags.strict);
+    return is_stopped || !tally.refused.empty() || (job.flags.is_check && differs)
+               ? ExitCode::kRefused
+               : ExitCode::kOk;
+}
+
+}  // namespace
+
+void show_outcome(const CatalogueImport& job, const json::array& preview) {
+    Tally tally = make_tally(job);
+    show(job.context, outcome_json(job, tally, preview),
+         job.context.json ? "" : outcome_text(job, tally, preview));
+    show_warnings(job, tally);
+    job.context.exit = outcome_exit(job, tally);
+}
+
+}  // namespace sanquan::cli

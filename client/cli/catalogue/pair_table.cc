@@ -1,0 +1,30 @@
+#include "client/cli/catalogue/pair_table.h"
+
+#include "client/cli/catalogue/normalise.h"
+#include "client/cli/sheets/cell_values.h"
+#include "client/cli/shell/reader.h"
+
+namespace sanquan::cli {
+
+Result<std::vector<PairRow>> load_pair_table(const std::filesystem::path& file,
+                                             const std::set<std::string>& headings,
+                                             SheetLanguage say) {
+    SANQUAN_TRY_ASSIGN(const Bytes bytes, read_whole_file(file, kSheetFileBytesMax));
+    const auto sheets = read_sheets(bytes, "", say);
+    if (!sheets) {
+        return fail(sheets.error().code, file.string() + ": " + sheets.error().context);
+    }
+    std::vector<PairRow> pairs;
+    for (const Sheet& sheet : *sheets) {
+        for (const SheetRow& row : sheet.rows) {
+            const std::string& key = row.cells.front().text;
+            if (&row != &sheet.rows.front() || !headings.contains(fold_name(key))) {
+                pairs.push_back({file.string() + ":" + std::to_string(row.number), key,
+                                 row.cells.size() > 1 ? plain_cell(row.cells[1].text) : ""});
+            }
+        }
+    }
+    return pairs;
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,68 @@
+#!/usr/bin/env python3
+"""Measures importing, comparing and searching an invented catalogue of about 1.4 kB per dataset on a new demo network."""
+
+import argparse
+import json
+import os
+import pathlib
+import statistics
+import subprocess
+import sys
+import time
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "e2e"))
+from network import Network, expect, wait_for
+
+
+def dataset(number):
+    return {"identifier": f"https://data.example.org/id/{number}", "title": f"Climate readings 气候 station{number}",
+            "description": f"Hourly readings of station {number}, with rain, wind and temperature. " * 12,
+            "publisher": {"name": f"Office {number % 50}", "subOrganizationOf": {"name": "Example Province"}},
+            "keyword": [f"topic{(number + step) % 500}" for step in range(8)], "accessLevel": "public", "modified": "2024-01-31",
+            "license": "https://creativecommons.org/licenses/by/4.0/",
+            "distribution": [{"downloadURL": f"https://data.example.org/{number}.csv", "mediaType": "text/csv"}]}
+
+
+def measure_import(network, file, counter, count):
+    began = time.monotonic()
+    with subprocess.Popen([network.bin_dir / "sanquan", "--profile", network.root, "--json", "import", "catalogue", file, "--update",
+                           "--sector", "S12", "--as", "informatisation-authority"], stdout=subprocess.PIPE) as process:
+        answer = json.load(process.stdout)
+        usage = os.wait4(process.pid, 0)[2]
+    expect(f"{counter} is {count}: {answer}", answer.get(counter) == count)
+    print(f"{counter} {count}: {time.monotonic() - began:.2f} s; the client used {usage.ru_utime + usage.ru_stime:.2f} s "
+          f"and {usage.ru_maxrss * 1024 / 1e6:.0f} MB", flush=True)
+
+
+def measure_search(node, word):
+    def seconds():
+        began = time.monotonic()
+        answer = node.get(f"/v1/assets?q={word}&limit=20&facets=true")
+        return answer and answer["assets"] and time.monotonic() - began
+
+    times = [wait_for("the search answers", seconds, 120) for _ in range(21)]
+    print(f"search for {word}: median {statistics.median(times) * 1000:.1f} ms")
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("bin", help="folder of the optimised programs")
+    parser.add_argument("--datasets", type=int, default=20_000)
+    parser.add_argument("--validators", type=int, default=4)
+    options = parser.parse_args()
+    with Network(options.bin, validators=options.validators, kind="demo") as network:
+        network.start()
+        file = network.directory / "data.json"
+        with file.open("w") as stream:  # streamed, because a child's peak memory starts at its parent's
+            stream.write('{"dataset": [\n')
+            stream.writelines((",\n" if number else "") + json.dumps(dataset(number)) for number in range(options.datasets))
+            stream.write("]}")
+        measure_import(network, file, "assets_registered", options.datasets)
+        network.agreed()
+        measure_import(network, file, "same", options.datasets)
+        for word in ("climate", f"station{options.datasets - 1}"):
+            measure_search(network.nodes[0], word)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,158 @@
+"""Catalogues reach the ledger once, under the right owners, and stay current. Small files are imported again and again."""
+
+import csv
+import hashlib
+import json
+
+from desk_cases import follow_guide
+from network import Network, expect
+
+AUTHORITY = "informatisation-authority"
+
+
+def dataset(identifier, title, publisher="Lakeside", parent=None, **more):
+    above = {"subOrganizationOf": {"name": parent}} if parent else {}
+    return {"identifier": identifier, "title": title, "accessLevel": "public", "publisher": {"name": publisher, **above}} | more
+
+
+class Steward:
+    """Every catalogue is written to the same data.json, so its name tells nothing."""
+
+    def __init__(self, network):
+        self.network = network
+        self.file = network.directory / "data.json"
+        self.report = network.directory / "report.jsonl"
+
+    def run(self, datasets, *flags, code=0, sender=AUTHORITY, command=("import", "catalogue", "--sector", "S04"), **counts):
+        if datasets is not None:
+            self.file.write_text(json.dumps({"dataset": datasets}))
+        done = self.network.cli("--json", *command, str(self.file), "--as", sender, "--report", str(self.report), *flags, check=False)
+        self.answer, self.said = json.loads(done.stdout or "{}"), done.stdout + done.stderr
+        expect(f"{flags}: exit {code} and {counts}, not exit {done.returncode}\n{self.said}",
+               done.returncode == code and all(self.answer.get(name) == count for name, count in counts.items()))
+        return [json.loads(line) for line in self.report.read_text().splitlines()]
+
+    def show(self, row):
+        return json.loads(self.network.cli("--json", "asset", "show", row["asset"], "--as", AUTHORITY).stdout)
+
+    def send(self, *operations, sender=AUTHORITY):
+        self.network.cli("submit", "-", "--as", sender, stdin=json.dumps({"operations": operations}))
+
+
+def registration(entry, catalogue, owner):
+    """As release 0.1 registered a record: its digest depends on the order of keys, and its licence is lost."""
+    digest = hashlib.sha256(json.dumps(entry, separators=(",", ":")).encode()).hexdigest()
+    return {"register_asset": {
+        "dataset": {"identifier": entry["identifier"], "catalogue": catalogue, "title": {"en": entry["title"]}, "description": digest,
+                    "publisher": entry["publisher"]["name"], "media_type": "application/octet-stream", "access": "PUBLIC"},
+        "owners": [{"organisation": owner, "basis_points": 10000}], "sector": "S04", "region": "530000", "level": "GENERAL",
+        "source_class": "PUBLIC_DATA"}}
+
+
+def released_owner(steward, name):
+    owner = "X-U" + hashlib.sha256(name.lower().encode()).hexdigest()[:24].upper()
+    steward.send({"register_organisation": {"id": owner, "name": {"en": name}, "kind": "GOVERNMENT_BODY", "region": "530000",
+                                            "source": "data.json"}})
+    return owner
+
+
+def updates(steward):
+    first = [dataset("1", "Ferris"), dataset("2", "Wells"), dataset("3", "Piers"), dataset("4", "Buoys")]
+    second = [dataset("1", "Ferries"), dataset("2", "Wells", accessLevel="non-public"), first[3], dataset("5", "Locks")]
+    steward.run(first, command=("import", "catalogue"), code=3, refused=4, organisations_registered=0)
+    rows = steward.run(first, assets_registered=4, organisations_registered=1)
+    steward.run([dict(reversed(entry.items())) for entry in reversed(first)], command=("catalogue", "check"), same=4)
+    steward.run(second, command=("catalogue", "check"), code=3, new=1, changed=2, gone=1, same=1)
+    expect(steward.said, steward.answer["changes"][0]["fields"] == [{"field": "title.en", "from": "Ferris", "to": "Ferries"}])
+    steward.run(second, "--partial", assets_registered=1, organisations_registered=0, revised=0, gone=0)
+    steward.run(second, "--update", revised=2, marked_gone=1, same=2)
+    expect("the assets follow", steward.show(rows[1])["asset"]["access"] == "NON_PUBLIC" and steward.show(rows[2])["gone"])
+    steward.send({"revise_dataset": {"asset": rows[0]["asset"], "dataset": {"access": "NON_PUBLIC"}, "reason": "closed"}})
+    steward.run(second, "--update", same=4, gone=0)
+    steward.run([*second, first[2]], "--update", revised=1, new=0)
+    broken = [*second, {"identifier": "3", "title": "Piers"}, dataset("6", "Dams")]
+    steward.run(broken, "--update", "--strict", code=2, left_out=1, assets_registered=0)
+    steward.run(broken, "--update", left_out=1, gone=0, assets_registered=1)
+    steward.run(broken[4:5], code=2, left_out=1)
+
+
+def owners(steward):
+    east, = steward.run([dataset("1", "Schools", "School Office", "East")], assets_registered=1)
+    west, = steward.run([dataset("1", "Schools", "School Office", "West")], assets_registered=1)
+    north, _ = steward.run([dataset("1", "学校", "教育局"), dataset("2", "教师", "教育局")], assets_registered=2)
+    steward.run([dataset("1", "校车", "教育局"), dataset("2", "食堂", "教育局")], "--update", code=2)
+    south, _ = steward.run(None, "--catalogue", "south", assets_registered=2)
+    expect("namesakes stay apart", len({row["owner_id"] for row in (east, west, north, south)}) == 4)
+    expect("no class is guessed", steward.show(east)["asset"]["source_class"] == "SOURCE_CLASS_UNSPECIFIED")
+
+    table = steward.network.directory / "owners.csv"
+    steward.run([dataset("r", "Rates", "Settlement bank", "Finance")], "--suggest-owners", str(table), assets_registered=0)
+    row, = csv.DictReader(table.read_text(encoding="utf-8-sig").splitlines())
+    expect(f"a name only suggests: {row}", (row["organisation"], row["suggested"]) == ("", "X-SETTLEMENT-BANK"))
+    steward.run(None, sender="settlement-bank", code=3, refused=1)
+    table.write_text(f"{row['publisher']},{row['suggested']}\n")
+    own, = steward.run(None, "--owners", str(table), sender="settlement-bank", assets_registered=1)
+    expect("the member owns it", steward.show(own)["asset"]["owners"][0]["organisation"] == "X-SETTLEMENT-BANK")
+
+    taken = dataset("t", "Tolls")
+    steward.send(registration(taken, "roads", "X-SETTLEMENT-BANK"), sender="settlement-bank")
+    steward.run([taken], "--catalogue", "roads", assets_registered=1)
+
+
+def released_import(steward):
+    """Two towns shared the name data.json, which swallowed the second town's dataset 1."""
+    hill, dale = dataset("1", "Paths", "Hill"), dataset("2", "Farms", "Dale", license="Town terms")
+    for entry in (hill, dale):
+        steward.send(registration(entry, "data.json", released_owner(steward, entry["publisher"]["name"])))
+    rows = steward.run([dataset("1", "Barns", "Dale"), dale], "--update", assets_registered=1, same=1, gone=0, organisations_registered=0)
+    steward.run(None, "--update", "--refresh", revised=1, same=1, gone=0)
+    expect("the licence is back", steward.show(rows[1])["dataset"]["dataset"]["license"] == "Town terms")
+    steward.run(None, "--catalogue", "dale", same=2, gone=0)
+    steward.run([hill], same=1, gone=0)
+
+
+def merged_owner(steward):
+    """Release 0.1 gave two offices one owner. The import names the right ones, and stops warning once the assets have moved."""
+    entries = [dataset(town, "Parks", "Park Office", town) for town in ("North", "South")]
+    owner = released_owner(steward, "Park Office")
+    steward.send(*(registration(entry, "data.json", owner) for entry in entries))
+    rows = steward.run(entries, "--update", "--refresh", revised=2, organisations_registered=2)
+    steward.send(*({"separate_asset": {"asset": row["asset"], "owner": row["publisher_id"], "evidence": "ab" * 32, "reason": "merged"}}
+                   for row in rows))
+    steward.run(entries[::-1], "--update", same=2, organisations_registered=0, warnings={})
+
+
+def refused_revision(steward):
+    row, = steward.run([dataset("m", "Meters")], assets_registered=1)
+    steward.send({"object_to_asset": {"asset": row["asset"], "reason": "ours", "evidence": "ab" * 32}}, sender="settlement-bank")
+    row, = steward.run([dataset("m", "Gauges", accessLevel="non-public")], "--update", code=3, refused=1, revised=0)
+    expect(f"access narrows all the same: {row}", row["status"] == "refused" and steward.show(row)["asset"]["access"] == "NON_PUBLIC")
+
+
+def own_export(steward):
+    for form in ("dcat", "dcat-us"):
+        text = steward.network.cli("export", "catalogue", "--format", form).stdout
+        steward.file.write_text(text)
+        steward.run(None, "--update", new=0, changed=0, gone=0, same=text.count('"sanquan:seal"'))
+        steward.file.write_text(text.replace("Buoys", "Beacons"))
+        steward.run(None, new=0, changed=1, gone=0)
+
+
+def import_catalogue(bin_dir):
+    """Only differences are sent, namesakes stay apart, and earlier imports and exports are recognised."""
+    with Network(bin_dir, validators=1, kind="demo") as network:
+        network.start()
+        for part in (updates, owners, released_import, merged_owner, refused_revision, own_export):
+            part(Steward(network))
+    with Network(bin_dir, validators=1, kind="demo", flags=("--rules", "1")) as network:
+        network.start()
+        steward = Steward(network)
+        steward.run([dataset("1", "می\u200cرود", description="Text"), dataset("2", "Wells")], assets_registered=2)
+        steward.run(None, "--update", same=2)
+        steward.run([dataset("1", "Ferries"), dataset("2", "Wells")], "--update", code=3, changed=1, revised=0)
+        for town in ("East", "West"):
+            steward.run([dataset("1", "Schools", "School Office", town)], assets_registered=1, organisations_registered=1)
+    follow_guide(bin_dir, "steward.md")
+
+
+CASES = [import_catalogue]
