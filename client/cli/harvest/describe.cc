@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <utility>
 
 #include "client/cli/harvest/canonical_json.h"
@@ -84,7 +85,9 @@ class Describer {
         }
         if (kept != text && std::ranges::count(kept, '?') != std::ranges::count(text, '?')) {
             note(field, text, kept, "broken character", "含损坏字符");
-        } else if (kept != trim(text)) {
+        } else if (kept != trim(text) &&
+                   !std::ranges::equal(
+                       kept, trim(text) | std::views::filter([](char c) { return c != '\r'; }))) {
             note(field, text, kept, "blanks or invisible characters tidied",
                  "已整理空白或不可见字符");
         }

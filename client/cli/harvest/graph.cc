@@ -125,7 +125,8 @@ void Graph::embed(json::value& value, bool is_part, int depth) {
         for (auto& item : *list) {
             embed(item, is_part, depth + 1);
         }
-        if (has_sets_ && list->size() > 1) {
+        if (has_sets_ && list->size() > 1 &&
+            (list->front().is_string() || list->front().is_object())) {
             sort_set(*list);
         }
     } else if (auto* object = value.if_object()) {

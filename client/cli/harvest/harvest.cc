@@ -36,6 +36,17 @@ Status load_file(const Reading& reading, const std::string& name, std::string& b
                         : fail(Code::kIo, reading.say("cannot read ", "无法读取 ") + name);
 }
 
+// Without the comment lines or the Markdown fence that pasted JSON may have.
+std::string_view unwrapped(std::string_view text) {
+    std::string_view inner = text;
+    while ((inner.starts_with("//") || inner.starts_with("```") || inner.starts_with('#')) &&
+           inner.find('\n') != kNowhere) {
+        inner = trim(inner.substr(inner.find('\n')));
+    }
+    inner.remove_suffix(inner.ends_with("```") ? 3 : 0);
+    return inner.starts_with('{') || inner.starts_with('[') ? inner : text;
+}
+
 bool is_turtle(std::string_view text) {
     while (text.starts_with('#') && text.find('\n') != kNowhere) {
         text = trim(text.substr(text.find('\n')));
@@ -73,7 +84,7 @@ bool is_table(const Reading& reading, std::string_view text) {
     const std::string& format = reading.options.format;
     return format == "sheet" ||
            (format != "turtle" && !text.empty() && !is_among(text.substr(0, 1), {"{", "[", "<"}) &&
-            !is_turtle(text) && text.substr(0, 256).find('\0') == kNowhere);
+            !is_turtle(text) && std::ranges::count(text.substr(0, 256), '\0') < 3);
 }
 
 Status read_file(Reading& reading, const std::string& name) {
@@ -110,8 +121,8 @@ Status read_file(Reading& reading, const std::string& name) {
             std::to_string(decoded->mended));
     }
     reading.begin_file(name, decoded->text);
-    if (!is_table(reading, trim(decoded->text))) {
-        return read_decoded(reading, trim(decoded->text));
+    if (const std::string_view text = unwrapped(trim(decoded->text)); !is_table(reading, text)) {
+        return read_decoded(reading, text);
     }
     auto sheet = read_csv(decoded->text, say);
     if (!sheet) {

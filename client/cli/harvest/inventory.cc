@@ -208,6 +208,7 @@ Status read_rows(Reading& reading, const Header& header, const std::vector<Sheet
     const auto is_wider = [&](const SheetRow& row) { return row.separators > top.separators; };
     const bool is_padded =
         2 * static_cast<std::size_t>(std::ranges::count_if(rows, is_wider)) > rows.size();
+    std::size_t numbered = 0;
     for (const SheetRow& row : rows) {
         if (std::ranges::equal(row.cells, top.cells, {}, &SheetCell::text, &SheetCell::text)) {
             continue;
@@ -221,12 +222,21 @@ Status read_rows(Reading& reading, const Header& header, const std::vector<Sheet
         HarvestedDataset record;
         record.place = reading.place(row.number);
         json::value terms = inventory_terms(cells, matches, record, reading);
+        numbered += label_of(term(terms, {"identifier"})) == std::to_string(numbered + 1) ? 1U : 0U;
         // A comma too many shifts the cells after it, and could give the dataset another owner.
         if (is_wider(row) && (!is_padded || row.cells.size() > top.separators + 1)) {
             record.left_out = reading.say("more cells than headings", "单元格多于表头");
             terms = nullptr;
         }
         SANQUAN_TRY(reading.add(std::move(record), cells, terms));
+    }
+    if (numbered > 2 && numbered == rows.size()) {
+        reading.harvest.warnings.push_back(
+            matches.front() +
+            reading.say(
+                " counts the rows; if a later edition may renumber them, choose another column "
+                "with --columns identifier=HEADING",
+                " 是连续行号；若以后可能重新编号，请用 --columns identifier=列名 另选一列"));
     }
     return {};
 }

@@ -12,9 +12,9 @@ constexpr int kFrameDepthMax = 10;
 
 class LinkedDocument {
   public:
-    explicit LinkedDocument(Reading& reading)
+    LinkedDocument(Reading& reading, bool is_flattened)
         : reading_(reading),
-          graph_(reading, [this](const std::string& id) { return node(id); }, false) {}
+          graph_(reading, [this](const std::string& id) { return node(id); }, is_flattened) {}
 
     Status read(std::string_view document) {
         visit(document, Role::kFrame, 0);
@@ -117,7 +117,9 @@ class LinkedDocument {
 }  // namespace
 
 Status read_json_ld(Reading& reading, std::string_view document) {
-    return LinkedDocument(reading).read(document);
+    const bool is_flattened =
+        document.starts_with('[') || !span_named(spans_of(document), "@graph").empty();
+    return LinkedDocument(reading, is_flattened).read(document);
 }
 
 }  // namespace sanquan::cli::forms

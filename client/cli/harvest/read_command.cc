@@ -51,7 +51,7 @@ std::string harvested_text(const Context& context, const HarvestedDataset& recor
             text.append("  ")
                 .append(label)
                 .append(13 - display_width(label), ' ')
-                .append(visible(forms::tidy(value, forms::TextKind::kName)))
+                .append(visible(joined_by(" ", forms::split(value, {"\r", "\n", "\t"}))))
                 .append("\n");
         }
     };

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 
+#include "client/cli/sheets/cell_values.h"
 #include "ledger/base/text.h"
 
 namespace sanquan::cli::forms {
@@ -14,6 +15,19 @@ namespace {
 
 bool is_ascii(std::string_view text) {
     return std::ranges::all_of(text, [](unsigned char c) { return c < 0x80; });
+}
+
+// Of the ASCII words with single blanks that begin `text`. Most text is nothing else.
+std::size_t plain_length(std::string_view text) {
+    std::size_t length = 0;
+    for (char previous = ' '; const char c : text) {
+        if (c < ' ' || c > '~' || (c == ' ' && previous == ' ')) {
+            break;
+        }
+        previous = c;
+        ++length;
+    }
+    return length;
 }
 
 std::string_view tidy_character(std::string_view one, TextKind kind) {
@@ -41,8 +55,11 @@ std::string tidy(std::string_view text, TextKind kind) {
     std::string kept;
     kept.reserve(text.size());
     for (std::size_t at = 0; at < text.size(); ++at) {
-        if (const char c = text[at]; c > ' ' && c <= '~') {
-            kept += c;
+        if (const std::size_t length = plain_length(text.substr(at)); length > 0) {
+            kept += text.substr(at, length);
+            at += length - 1;
+        } else if (text.substr(at, 2) == "\x1B[") {  // a terminal's colour code
+            at = std::min(text.find_first_not_of("0123456789;", at + 2), text.size());
         } else if (text.substr(at, 2) != "\r\n") {
             const std::string_view one = character_at(text, at);
             const std::string_view fit = tidy_character(one, kind);
@@ -70,7 +87,7 @@ std::string lower_case(std::string_view text) {
 }
 
 std::string fold(std::string_view text) {
-    std::string key = lower_case(text);
+    std::string key = is_ascii(text) ? lower_case(text) : lower_case(plain_cell(text));
     std::erase_if(key, [](unsigned char c) {
         return c < 0x80 && (c < 'a' || c > 'z') && (c < '0' || c > '9');
     });

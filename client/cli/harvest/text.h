@@ -26,7 +26,7 @@ std::string tidy(std::string_view text, TextKind kind);
 
 std::string_view trim(std::string_view text);
 std::string lower_case(std::string_view text);
-// A key to compare by: lower case, without ASCII blanks and punctuation.
+// A key to compare by: lower case and half width, without ASCII blanks and punctuation.
 std::string fold(std::string_view text);
 // Unicode NFC.
 std::string composed(const std::string& text);
