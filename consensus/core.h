@@ -98,6 +98,9 @@ class Replica::Core {
     void receive_own(const Vote& vote);
     void report(EvidenceKind kind, ViewState& view, const SignedVote& first,
                 const SignedVote& second);
+    [[nodiscard]] bool is_long_over(View view) const;
+    // Thins out the views that have become long over since the replica was in `left`.
+    void forget_old_votes(View left);
     void detect_lost_votes(const Certificate& certificate);
 
     // -- voting.cc
@@ -107,11 +110,13 @@ class Replica::Core {
     bool try_notarize();
     bool try_nullify_late();
     bool try_finalize();
+    void forget_decided();
     void on_view_timeout();
     // Whether the current view's proposal may be voted for now; asks for what is missing, marks
     // what never may.
     bool proposal_acceptable(ViewState& view);
     bool parent_acceptable(ViewState& view, const Proposal& proposal);
+    bool time_acceptable(ViewState& view, const Proposal& proposal);
     bool header_acceptable(ViewState& view, const Proposal& proposal);
     void persist_record(const Record& record, std::optional<BlockDigest> block = std::nullopt);
     void persist_opening(View view);
@@ -119,6 +124,8 @@ class Replica::Core {
 
     // -- proposing.cc
     bool try_propose();
+    // Views without finality, beyond one turn of every leader (SPEC 13).
+    [[nodiscard]] std::uint64_t stall() const;
     struct ParentChoice {
         View view;
         BlockDigest digest;
@@ -186,6 +193,9 @@ class Replica::Core {
     View view_{1};                     // current view
     std::map<View, ViewState> views_;  // above the last finalized view
     BlockTable blocks_;
+    // These two spare each event a walk through all views. Both may name views that are pruned.
+    std::set<View> undecided_;  // notarized, and may still get a finalize or nullify vote here
+    View last_notarized_;
 
     Finalized finalized_;  // highest finalization seen; its block may still be on its way
     Finalized committed_;  // highest block handed over by Commit

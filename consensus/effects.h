@@ -53,7 +53,8 @@ struct BuildPayload {
     Height height;
     BlockDigest parent;
     View parent_view;
-    bool empty_only = false;  // no transactions: it may be proposed again and again (SPEC 1.5)
+    bool empty_only = false;  // no transactions (SPEC 1.5, 13.3)
+    bool anchor = false;      // empty, and dated 1 ms after its parent (SPEC 13.4)
 };
 
 // Is this proposal's block one that may be voted for, and not too high above what is final and stored

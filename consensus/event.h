@@ -35,7 +35,9 @@ struct EpochInfo {
 
 // One tick of the node's steady clock has passed; the node fixes the length of a tick (default 10
 // ms).
-struct TickElapsed {};
+struct TickElapsed {
+    bool missed = false;  // it passed while the process was not running (SPEC 12.6)
+};
 
 struct MessageReceived {
     PeerNumber from;
@@ -62,13 +64,14 @@ struct PayloadBuilt {
 };
 
 // Answer to CheckPayload, once the block is here and its parent known. `ok`: the block may be voted
-// for in `view`: well-formed, valid against its parent, time within the drift bound. `facts` are
+// for in `view`: well-formed, valid against its parent, time not refused (SPEC 12). `facts` are
 // read from the header either way.
 struct PayloadChecked {
     View view;
     BlockDigest digest;
     bool ok = false;
     BlockFacts facts;
+    bool doubtful = false;  // ok, but its time needs the word of other clocks (SPEC 12.4)
 };
 
 // Answer to FetchBlock, or unasked: the node holds a block whose bytes hash to `digest` and whose

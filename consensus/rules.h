@@ -65,6 +65,16 @@ enum class Rule : std::uint8_t {
     kAnswerBudget,            // SPEC 11.3
     kReportContradictions,    // SPEC 11.4
     kStopWhenDiverged,        // SPEC 11.5
+    kNoPostdating,            // SPEC 12.1
+    kSmallestStep,            // SPEC 12.2
+    kNoBackdating,            // SPEC 12.3
+    kFollowOtherClocks,       // SPEC 12.4
+    kShortDoubt,              // SPEC 12.5
+    kForgivePause,            // SPEC 12.6
+    kPace,                    // SPEC 13.1
+    kForgetOldVotes,          // SPEC 13.2
+    kEmptyWhenStalled,        // SPEC 13.3
+    kAnchor,                  // SPEC 13.4
 };
 
 #ifdef SANQUAN_CONSENSUS_MUTATIONS
