@@ -5,6 +5,7 @@ import { queryText, type Query } from './route';
 import { credentials } from './session';
 
 const TIMEOUT_MS = 30_000;
+const RETRY_MS = 500;
 
 /** A refusal by the node, or with status 0 its silence. */
 export class Problem extends Error {
@@ -14,7 +15,7 @@ export class Problem extends Error {
   }
 }
 
-async function request(method: string, target: string, body?: string): Promise<Response> {
+async function request(method: string, target: string, body?: string, deadline = Date.now() + TIMEOUT_MS): Promise<Response> {
   const headers = new Headers({ 'Accept-Language': language.value });
   if (body) headers.set('Content-Type', 'application/json');
   if (credentials.value) headers.set('Authorization', await credentials.value.authorise(method, target, body ?? ''));
@@ -23,6 +24,11 @@ async function request(method: string, target: string, body?: string): Promise<R
   });
   if (answer.ok) return answer;
   const { code = `HTTP ${answer.status}`, detail } = await answer.json().catch(() => ({}));
+  // A node answers so while it builds its search index.
+  if (code === 'TIMEOUT' && method === 'GET' && Date.now() < deadline) {
+    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+    return request(method, target, body, deadline);
+  }
   throw new Problem(answer.status, code, explain(code) + (detail ? ` (${detail})` : ''));
 }
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // The assets that the reader may see, found by words and narrowed by filters with counts.
 import { computed, ref, watchEffect } from 'vue';
-import { LoadState, count, get, go, link, me, partyName, route, sectorName, t, useLoad, visible, word } from '../../frame';
+import { count, go, link, me, partyName, route, sectorName, t, visible, word } from '../../frame';
 import AssetList from './AssetList.vue';
 
 const VALUES_SHOWN = 6;
@@ -16,8 +16,9 @@ const FILTERS: Record<string, [zh: string, en: string, show: (value: string) => 
 };
 
 const filter = computed(() => Object.fromEntries(Object.entries(route.query).filter(([name]) => name === 'q' || Object.hasOwn(FILTERS, name))));
-const counts = useLoad(() => get<{ total: number; facets: Record<string, { value: string; count: number }[]> }>('/v1/assets', { ...filter.value, facets: true, limit: 1 }));
-const valuesOf = (name: string) => counts.data?.facets?.[name]?.filter(({ value }) => value) ?? [];
+const list = ref<InstanceType<typeof AssetList>>();
+const counts = computed(() => list.value?.load.data?.answer);
+const valuesOf = (name: string) => counts.value?.facets?.[name]?.filter(({ value }) => value) ?? [];
 const narrowed = (name: string, value: string) => link('asset', '', { ...filter.value, [name]: value });
 const [words, unfolded] = [ref(''), ref('')];
 watchEffect(() => (words.value = route.query.q ?? ''));
@@ -34,26 +35,24 @@ watchEffect(() => (words.value = route.query.q ?? ''));
   <div class="row catalogue">
     <section class="card found">
       <p class="row">
-        <strong v-if="counts.data" role="status">{{ t(`共 ${count(counts.data.total)} 项`, `${count(counts.data.total)} found`) }}</strong>
+        <strong v-if="counts?.total" role="status">{{ t(`共 ${count(counts.total)} 项`, `${count(counts.total)} found`) }}</strong>
         <a v-for="(value, name) in filter" :key="name" class="badge" :href="narrowed(String(name), '')" :title="t('取消此条件', 'Remove this filter')">
           {{ (FILTERS[name]?.[2] ?? visible)(value) }} ✕
         </a>
       </p>
       <p v-if="!me" class="muted">{{ t('此处仅列出公开资产，登录后可查看全部。', 'These are the public assets. Sign in to see all.') }}</p>
-      <AssetList :filter="{ ...filter, facets: true }" />
+      <AssetList ref="list" :filter="{ ...filter, facets: true }" />
     </section>
-    <aside v-if="counts.error || counts.data?.total" class="card stack" :aria-label="t('筛选', 'Filters')">
-      <LoadState :of="counts">
-        <template v-for="([zh, en, show], name) in FILTERS" :key="name">
-          <section v-if="valuesOf(name).length">
-            <h3>{{ t(zh, en) }}</h3>
-            <a v-for="one in valuesOf(name).slice(0, unfolded === name ? undefined : VALUES_SHOWN)" :key="one.value" :href="narrowed(name, one.value)">
-              <span>{{ show(one.value) }}</span> <span class="num muted">{{ count(one.count) }}</span>
-            </a>
-            <button v-if="unfolded !== name && valuesOf(name).length > VALUES_SHOWN" class="button" @click="unfolded = name">{{ t('更多', 'More') }}</button>
-          </section>
-        </template>
-      </LoadState>
+    <aside v-if="counts?.total" class="card stack" :aria-label="t('筛选', 'Filters')">
+      <template v-for="([zh, en, show], name) in FILTERS" :key="name">
+        <section v-if="valuesOf(name).length">
+          <h3>{{ t(zh, en) }}</h3>
+          <a v-for="one in valuesOf(name).slice(0, unfolded === name ? undefined : VALUES_SHOWN)" :key="one.value" :href="narrowed(name, one.value)">
+            <span>{{ show(one.value) }}</span> <span class="num muted">{{ count(one.count) }}</span>
+          </a>
+          <button v-if="unfolded !== name && valuesOf(name).length > VALUES_SHOWN" class="button" @click="unfolded = name">{{ t('更多', 'More') }}</button>
+        </section>
+      </template>
     </aside>
   </div>
 </template>

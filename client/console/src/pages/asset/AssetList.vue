@@ -4,11 +4,12 @@ import { type Query, link, t, text, word } from '../../frame';
 import PagedList from '../market/PagedList.vue';
 import { usePages } from '../market/pages';
 import OwnerList from './OwnerList.vue';
-import type { AssetEntry } from './answers';
+import type { AssetsPage } from './answers';
 import { toneOf } from './tone';
 
 const props = defineProps<{ filter: Query }>();
-const assets = usePages('/v1/assets', () => props.filter, (answer: { assets: Required<AssetEntry>[] }) => answer.assets, 20);
+const assets = usePages('/v1/assets', () => props.filter, (answer: AssetsPage) => answer.assets, 20);
+defineExpose({ load: assets.load });
 </script>
 
 <template>

@@ -51,6 +51,13 @@ export interface AssetEntry {
   sources_left_off?: boolean;
 }
 
+/** A search adds the counts. */
+export interface AssetsPage {
+  assets: Required<AssetEntry>[];
+  total?: number;
+  facets?: Record<string, { value: string; count: number }[]>;
+}
+
 export interface Provenance {
   nodes: AssetEntry[];
   descendants?: AssetEntry[];

@@ -21,13 +21,14 @@ export function usePages<Answer, Item>(path: string, query: () => Query, itemsOf
     const asked = query();
     const items: Item[] = [];
     let next = cursors.value.at(-1);
+    let answer: (Answer & { next_cursor?: string }) | undefined;
     for (let requests = 0; requests < REQUESTS_MAX && items.length < size; requests++) {
-      const answer = await get<Answer & { next_cursor?: string }>(path, { ...asked, limit: size, cursor: next });
+      answer = await get<Answer & { next_cursor?: string }>(path, { ...asked, limit: size, cursor: next });
       items.push(...itemsOf(answer));
       next = answer.next_cursor;
       if (!next) break;
     }
-    return { items, next };
+    return { items, next, answer };
   });
   const turn = (forwards: boolean): void => {
     if (!load.loading) cursors.value = forwards ? [...cursors.value, load.data?.next ?? ''] : cursors.value.slice(0, -1);
