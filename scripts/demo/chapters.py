@@ -68,14 +68,22 @@ def govern(stage, step, figures):
 
 
 def import_catalogues(stage, step, figures):
-    stage.imported, counts = catalogue.import_all(stage.network, stage.root, stage.out, stage.market.catalogues)
-    stage.certifiable_ms = stage.network.now_ms() + stages.NOTICE_MS
-    for file, count in counts.items():
-        step.note(f"{file}: {count['registered']} of {count['records']} {stage.market.kind} datasets registered "
+    for one in stage.market.catalogues:
+        imported, count = catalogue.import_first(stage.network, stage.root, stage.out, one)
+        stage.imported |= imported
+        step.note(f"{one.file}: {len(imported)} of {count['records']} {stage.market.kind} datasets registered "
                   f"for {count['organisations']} owners")
         step.note(f"  {count['pilot']} went to the pilot sector; {count['normalisations']:,} values were normalised.")
+    stage.certifiable_ms = stage.network.now_ms() + stages.NOTICE_MS
+    figures.update(datasets_imported=len(stage.imported), datasets_revised=0)
+    step.note("The demo invents a second edition and imports again. Only the difference is sent. 再次导入，只提交差异")
+    for one in stage.market.catalogues:
+        count = catalogue.import_again(stage.network, stage.root, stage.out, one)
+        step.note(f"{one.file}: {catalogue.summarise(count)}")
+        for line in catalogue.describe_changes(count):
+            step.note(f"  {line}")
+        figures["datasets_revised"] += count["revised"]
     step.note("The files import-*.report.jsonl explain what happened to each record.")
-    figures["datasets_imported"] = sum(count["registered"] for count in counts.values())
 
 
 def meet_requirements(stage, step, figures):
@@ -96,8 +104,8 @@ def meet_requirements(stage, step, figures):
 def five_stages(stage, step, figures):
     network, story = stage.network, stage.story
     stages.claim_owners(network, story, stage.imported)
-    for source in story.plot.sources:
-        title = stage.imported[source]["title"]
+    for source in story.sources:
+        title = network.json("asset", "show", source, "--as", cast.INFORMATISATION)["dataset"]["dataset"]["title"]
         step.note(f"source       {title['en']} {title['zh']}")
     step.note("claimed      both owners prove who they are and register their keys 认领")
     wait_for_block_time(network, stage.certifiable_ms, "the imported assets' notice period")
@@ -157,7 +165,7 @@ def refuse(stage, step, figures):
     refusals.mandates(told, stage.replayed)
     ending.use(told)
     show_refusals(step, told.shown)
-    unclaimed = next(record["owner"] for record in stage.imported.values() if record["owner"] not in story.owners)
+    unclaimed = next(record["owner_id"] for record in stage.imported.values() if record["owner_id"] not in story.owners)
     not_admitted, (first, second) = refusals.not_admitted(network, unclaimed)
     step.note("Nodes turn these away before they reach the ledger. 未予受理")
     for title, answer in not_admitted:

@@ -1,6 +1,6 @@
 """The input of the demo. `yunnan.py` invents a market and `real_data.py` reads one; the chapters play either."""
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from typing import NamedTuple
 
 
@@ -17,7 +17,6 @@ class Catalogue:
     content: bytes
     layout: str
     mapping: str  # a file in network-config/mapping
-    chinese: dict[str, str] = field(default_factory=dict)  # by English name: DCAT-US holds only one language
 
 
 @dataclass(frozen=True)

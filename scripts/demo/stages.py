@@ -36,7 +36,7 @@ def claim_owners(network, story, imported):
     for identifier in story.plot.sources:
         record = imported[identifier]
         story.sources.append(record["asset"])
-        story.owners.append(record["owner"])
+        story.owners.append(record["owner_id"])
     keys = network.key_registrations(story.owners)
     network.accept(cast.INFORMATISATION, [
         {"claim_organisation": {"id": owner, "keys": [keys[owner]], "threshold": 1,

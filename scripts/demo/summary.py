@@ -43,7 +43,8 @@ def rows(figures):
     return [
         ("network", "网络", f"{figures['validators']} validators, {figures['audit_nodes']} audit node, "
                             f"height {figures['height']}, all state roots equal"),
-        ("catalogue", "目录", f"{figures['datasets_imported']:,} {figures['market']} datasets registered"),
+        ("catalogue", "目录", f"{figures['datasets_imported']:,} {figures['market']} datasets registered, "
+                             f"{figures['datasets_revised']} revised by a second import"),
         ("market", "市场", f"{figures['replay_settled']:,} {figures['market']} sales settled for {value}; "
                            f"{figures['replay_refused']:,} refused"),
         ("all trades", "交易", f"{figures['trades_submitted']:,} submitted (including the speed test), "

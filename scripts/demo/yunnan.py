@@ -35,32 +35,30 @@ def company_id(name: str) -> str:
 
 
 def make_catalogue(random: Random) -> Catalogue:
-    """The public datasets of all prefectures, in DCAT-US."""
+    """The public datasets of all prefectures, in DCAT-US with names in both languages."""
     entries = []
-    chinese = {}
     for place, (theme, name) in product(PLACES, THEMES.items()):
         publisher = invented(f"{place.zh}{name.zh}数据中心", f"{place.en} {name.en} Data Centre")
-        chinese[publisher.en] = publisher.zh
         for topic, periodicity in PUBLIC_DATA[theme]:
             title = f"{place.en}: {topic.en}"
-            chinese[title] = place.zh + topic.zh
             entries.append(
                 {
                     "identifier": slug(title),
-                    "title": title,
+                    "title": {"zh": place.zh + topic.zh, "en": title},
                     "description": "This dataset was invented for the Sanquan demo.",
-                    "publisher": {"name": publisher.en},
+                    "publisher": {"name": {"zh": publisher.zh, "en": publisher.en}},
                     "theme": [theme],
                     "keyword": [theme, "invented"],
                     "spatial": f"{place.en}, Yunnan",
                     "accessLevel": "public",
+                    "license": "https://creativecommons.org/licenses/by/4.0/",
                     "accrualPeriodicity": periodicity,
                     "modified": f"{YEARS[-1]}-{random.randint(1, 12):02}-{random.randint(1, 28):02}",
                     "distribution": [{"mediaType": "text/csv"}],
                 }
             )
     content = json.dumps({"dataset": entries}, indent=1).encode()
-    return Catalogue("invented-yunnan.data.json", content, "dcat-us", "yunnan.json", chinese)
+    return Catalogue("invented-yunnan.data.json", content, "dcat-us", "yunnan.json")
 
 
 def make_producers() -> tuple[dict[str, Name], dict[Asset, str]]:

@@ -26,7 +26,7 @@ EXACT = {
     "market": "invented", "replay_currency": "CNY", "replay_settled": 767, "replay_refused": 18, "replay_value": "1943063000",
     "voucher_verified": True, "tampered_voucher_refused": True, "kill9_lost_transactions": 0,
     "kill9_acknowledged": 300, "replay_signed_by_both": 400, "trades_not_admitted": 0, "denials_explained": 15,
-    "denial_kinds": 15, "production_refusals": 2, "requirement_refused": "price-quality",
+    "denial_kinds": 15, "production_refusals": 2, "requirement_refused": "price-quality", "datasets_revised": 3,
 }
 POSITIVE = ("height", "trades_submitted", "trades_settled", "trades_denied", "denials_explained",
             "transactions_per_second", "operations_per_second", "finality_ms_p50", "finality_ms_p99", "wall_seconds")
