@@ -46,7 +46,11 @@ void Replica::Core::accept_notarization(const Certificate& certificate) {
         }
         return;
     }
+    if (view > last_notarized_ || !notarized_above_finalized()) {
+        last_notarized_ = view;
+    }
     state.notarization = certificate;
+    undecided_.insert(view);
     need_block(certificate.subject.digest);
     need_execution(certificate.subject.digest);
     pacemaker_.on_leader_result(leader(view), /*succeeded=*/true);
@@ -108,7 +112,9 @@ bool Replica::Core::leaves(View view) const {
 
 void Replica::Core::enter_view(View view) {
     SANQUAN_ASSERT(view > view_ || (view == view_ && view.value == 1));
+    const View left = view_;
     view_ = view;
+    forget_old_votes(left);
     missing_attempt_ = 0;
     pacemaker_.enter_view(leader(view));
     if (const auto state = views_.find(view); state != views_.end() && state->second.proposal &&
@@ -163,12 +169,7 @@ bool Replica::Core::certified(View view, const BlockDigest& digest) const {
 }
 
 bool Replica::Core::notarized_above_finalized() const {
-    for (const auto& [view, state] : views_) {
-        if (state.notarization) {
-            return true;
-        }
-    }
-    return false;
+    return held(VoteKind::kNotarize, last_notarized_) != nullptr;
 }
 
 }  // namespace sanquan::consensus

@@ -28,6 +28,7 @@ std::string text(const ViewState& view) {
     }
     out += view.building ? " building" : "";
     out += view.checked ? (*view.checked ? " checked" : " invalid") : "";
+    out += view.doubtful ? " doubtful" : "";
     out += view.refused ? " refused" : "";
     out += view.certificates_asked ? " asked" : "";
     for (const auto& [slot, vote] : view.votes) {

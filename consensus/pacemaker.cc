@@ -6,13 +6,31 @@
 
 namespace sanquan::consensus {
 
+void Pacemaker::age() {
+    since_finalized_ = std::min(since_finalized_ + 1, timing_.heartbeat);
+    in_view_ = std::min(in_view_ + 1, timing_.view_timeout_max);
+}
+
+void Pacemaker::set_doubt(bool doubt) {
+    if (!doubt) {
+        doubt_ends_.reset();
+    } else if (!doubt_ends_ && enforced(Rule::kShortDoubt)) {
+        doubt_ends_ = elapsed_ + 1 + timeout_ / 4;  // the present tick may be almost over
+    }
+}
+
+bool Pacemaker::pacing(std::uint64_t stall) const {
+    // Each view of the stall adds a 64th of the first timeout. Dividing keeps a huge stall from overflowing.
+    return enforced(Rule::kPace) && in_view_ < timing_.view_timeout_max / 4 &&
+           (std::uint64_t{in_view_} + 1) * 64 / timing_.view_timeout < stall;
+}
+
 Pacemaker::Alarms Pacemaker::tick(bool armed, bool stuck) {
     Alarms alarms;
-    since_finalized_ = std::min(since_finalized_ + 1, timing_.heartbeat);
-    in_view_ = std::min(in_view_ + 1, timing_.view_timeout);
+    age();
     if (!armed) {
         elapsed_ = 0;
-    } else if (!rung_ && ++elapsed_ >= timeout_) {
+    } else if (!rung_ && ++elapsed_ >= std::min(timeout_, doubt_ends_.value_or(timeout_))) {
         rung_ = true;
         alarms.timeout = true;
         if (enforced(Rule::kBackOff) &&
@@ -60,6 +78,7 @@ void Pacemaker::enter_view(ReplicaIndex leader) {
     timeout_ = timeout_of(leader);
     elapsed_ = 0;
     in_view_ = 0;
+    doubt_ends_.reset();
     rung_ = false;
     reset_repetition();
 }

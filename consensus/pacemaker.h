@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 
 #include "consensus/replica.h"
@@ -24,6 +25,10 @@ class Pacemaker {
     // One tick. `armed`: the view timer runs (SPEC 7.2). `stuck`: repetition runs; its back-off
     // restarts otherwise.
     Alarms tick(bool armed, bool stuck);
+    // A tick that does not count against the leader (SPEC 12.6).
+    void age();
+    // While the proposal's time is in doubt, the view has a quarter of its timeout left at most (SPEC 12.5).
+    void set_doubt(bool doubt);
 
     // A view begins under `leader`.
     void enter_view(ReplicaIndex leader);
@@ -44,6 +49,8 @@ class Pacemaker {
     // Whether the view is old enough for votes of the view before to have arrived: a quarter of the
     // first timeout.
     [[nodiscard]] bool settled() const { return in_view_ >= (timing_.view_timeout + 3) / 4; }
+    // Whether the view is too young for a proposal after a stall of this many views (SPEC 13.1).
+    [[nodiscard]] bool pacing(std::uint64_t stall) const;
     [[nodiscard]] std::uint32_t timeout() const { return timeout_; }
     [[nodiscard]] std::uint32_t back_off_level() const { return level_; }
     [[nodiscard]] const Timing& timing() const { return timing_; }
@@ -52,11 +59,12 @@ class Pacemaker {
     [[nodiscard]] std::uint32_t timeout_of(ReplicaIndex leader) const;
 
     Timing timing_;
-    ReplicaIndex leader_;        // of this view
-    std::uint32_t level_ = 0;    // the timeout is doubled this many times
-    std::uint32_t timeout_ = 1;  // of this view
-    std::uint32_t elapsed_ = 0;  // ticks with the timer armed in this view
-    std::uint32_t in_view_ = 0;  // ticks in this view, armed or not
+    ReplicaIndex leader_;                      // of this view
+    std::uint32_t level_ = 0;                  // the timeout is doubled this many times
+    std::uint32_t timeout_ = 1;                // of this view
+    std::uint32_t elapsed_ = 0;                // ticks with the timer armed in this view
+    std::uint32_t in_view_ = 0;                // ticks in this view, armed or not
+    std::optional<std::uint32_t> doubt_ends_;  // at this value of elapsed_
     bool rung_ = false;
     std::uint32_t repeat_elapsed_ = 0;
     std::uint32_t repeat_interval_ = 1;

@@ -1,8 +1,20 @@
 // The leader: one proposal per view, on a parent that every voter can accept (SPEC 1.2, 1.3, 10.2).
+#include <algorithm>
+
 #include "consensus/core.h"
 #include "ledger/base/limits.h"
 
 namespace sanquan::consensus {
+namespace {
+
+constexpr std::uint64_t kStallForEmptyBlocks = 16;  // SPEC 13.3
+constexpr std::uint64_t kStallForAnchors = 64;      // SPEC 13.4
+
+}  // namespace
+
+std::uint64_t Replica::Core::stall() const {
+    return view_.value - std::min(view_.value, finalized_.view.value + 1 + info_.validators);
+}
 
 bool Replica::Core::try_propose() {
     if (!may_sign(view_) || !is_own(leader(view_)) || !work_pending()) {
@@ -20,7 +32,7 @@ bool Replica::Core::try_propose() {
     // probably on their way: proposing at once would answer every last block with one more, and the
     // network would never fall silent.
     const bool waits = enforced(Rule::kLetFinalizationArrive) && !pacemaker_.settled();
-    if (!urgent() && waits) {
+    if ((!urgent() && waits) || pacemaker_.pacing(stall())) {
         return false;
     }
     const auto parent = choose_parent();
@@ -39,13 +51,12 @@ bool Replica::Core::try_propose() {
         return true;
     }
     const Height height = facts->height.next();
-    state.building = BuildPayload{
-        info_.epoch,
-        view_,
-        height,
-        parent->digest,
-        parent->view,
-        /*empty_only=*/height.value - committed_.height.value >= limits::kUnfinalizedDepthMax};
+    const bool anchor = stall() >= kStallForAnchors && enforced(Rule::kAnchor);
+    const bool empty_only =
+        anchor || (stall() >= kStallForEmptyBlocks && enforced(Rule::kEmptyWhenStalled)) ||
+        height.value - committed_.height.value >= limits::kUnfinalizedDepthMax;
+    state.building =
+        BuildPayload{info_.epoch, view_, height, parent->digest, parent->view, empty_only, anchor};
     effects_.build.push_back(*state.building);
     return true;
 }
@@ -84,7 +95,10 @@ std::optional<Replica::Core::ParentChoice> Replica::Core::choose_parent() {
             if (notarization == nullptr && missing_attempt_ == 0 &&
                 enforced(Rule::kLeaderFetches)) {
                 missing_attempt_ = 1;
-                ask_certificates(Everyone{}, finalized_.view.next(), at);
+                // An answer has one page, which must include the view that is missing.
+                const auto views = std::min<std::uint64_t>(at.value - finalized_.view.value,
+                                                           limits::kFetchViewsMax);
+                ask_certificates(Everyone{}, View{at.value + 1 - views}, at);
             }
             return std::nullopt;
         }

@@ -54,18 +54,24 @@ void Replica::Core::run_rules() {
         progress = try_nullify_late() || progress;
         progress = try_propose() || progress;
     }
+    forget_decided();
     persist_recovery();
     fetch_blocks();
 }
 
-void Replica::Core::on(const TickElapsed& /*event*/) {
+void Replica::Core::on(const TickElapsed& event) {
+    if (event.missed && enforced(Rule::kForgivePause)) {
+        pacemaker_.age();
+        return;
+    }
     answered_.clear();
     catch_up_wait_ = catch_up_wait_ > 0 ? catch_up_wait_ - 1 : 0;
     for (auto& [digest, block] : blocks_.all()) {
         block.fetch_wait = block.fetch_wait > 0 ? block.fetch_wait - 1 : 0;
     }
     const bool leader_waits =
-        enforced(Rule::kWaitWithLeader) && !urgent() && !pacemaker_.settled();  // SPEC 7.5
+        (enforced(Rule::kWaitWithLeader) && !urgent() && !pacemaker_.settled()) ||
+        pacemaker_.pacing(stall());  // SPEC 7.5, 13.1
     // It rings once in a view: not before this replica may vote upon it.
     const bool runs = timer_armed() && !leader_waits && !abstaining();
     const auto alarms = pacemaker_.tick(runs, stuck());
@@ -144,6 +150,7 @@ void Replica::Core::on(const PayloadChecked& event) {
     if (view != views_.end() && view->second.proposal &&
         view->second.proposal->proposal.digest == event.digest) {
         view->second.checked = event.ok;
+        view->second.doubtful = event.doubtful;
     }
 }
 
@@ -199,7 +206,7 @@ bool Replica::Core::work_pending() const {
            (enforced(Rule::kNotarizedIsPending) && notarized_above_finalized());
 }
 
-// SPEC 7.2: while work is pending, while this replica has a stake in the view, or when f + 1 others
+// SPEC 7.3: while work is pending, while this replica has a stake in the view, or when f + 1 others
 // gave up on it.
 bool Replica::Core::timer_armed() const {
     if (epoch_finished_) {

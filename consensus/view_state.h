@@ -35,6 +35,7 @@ struct ViewState {
     std::optional<BuildPayload> building;  // asked of the node, not answered yet
     bool check_asked = false;
     std::optional<bool> checked;      // the node's verdict on `proposal`
+    bool doubtful = false;            // its time needs the word of other clocks (SPEC 12.4)
     bool refused = false;             // the proposal can never get this replica's vote
     bool certificates_asked = false;  // the proposer was asked for what the vote needs
 

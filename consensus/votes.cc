@@ -1,10 +1,15 @@
 // Votes of others: one slot per signer, view and kind; quorums; evidence.
+#include <algorithm>
+
 #include "consensus/core.h"
 #include "consensus/quorum.h"
 #include "ledger/base/limits.h"
 
 namespace sanquan::consensus {
 namespace {
+
+// Late votes and contradictions have this many views to arrive (SPEC 13.2).
+constexpr std::uint64_t kRecentViews = 16;
 
 // What two different votes of one kind, view and signer prove.
 EvidenceKind contradiction_of(VoteKind kind) {
@@ -36,6 +41,9 @@ bool Replica::Core::wants(const SignedVote& vote) const {
     }
     if (is_own(vote.signer)) {
         return !state->own.contains(vote.vote);
+    }
+    if (state->nullification && is_long_over(view)) {
+        return false;
     }
     if (const auto seen = state->vote_of(vote.vote.kind, vote.signer)) {
         // A repetition is nothing; a contradiction is evidence, but once: more would only buy signature checks.
@@ -103,6 +111,23 @@ void Replica::Core::store_vote(const SignedVote& vote) {
     view.votes.emplace(std::pair{subject.kind, vote.signer}, vote);
     if (view.count(subject) >= quorum_size(info_.validators)) {
         accept(view.assemble(subject));
+    }
+}
+
+bool Replica::Core::is_long_over(View view) const {
+    return view.value + kRecentViews < view_.value && enforced(Rule::kForgetOldVotes);
+}
+
+// SPEC 13.2. What this replica may still vote is decided by ViewState::own, which stays.
+void Replica::Core::forget_old_votes(View left) {
+    const View first{left.value - std::min(left.value, kRecentViews)};
+    for (auto at = views_.lower_bound(first); at != views_.end() && is_long_over(at->first); ++at) {
+        ViewState& state = at->second;
+        std::erase_if(state.votes, [&state](const auto& slot) {
+            const Vote& vote = slot.second.vote;
+            return state.nullification ||
+                   (state.notarization && state.notarization->subject == vote);
+        });
     }
 }
 

@@ -1,6 +1,7 @@
 // Own votes: when a replica notarizes, nullifies and finalizes, and what becomes durable with each
 // (SPEC 2, 3, 4, 8).
 #include "consensus/core.h"
+#include "consensus/quorum.h"
 
 namespace sanquan::consensus {
 
@@ -133,7 +134,22 @@ bool Replica::Core::proposal_acceptable(ViewState& view) {
     if (view.checked == false) {
         refuse(view);
     }
-    return view.checked == true;
+    return view.checked == true && time_acceptable(view, proposal);
+}
+
+// SPEC 12.4: one of f + 1 voters is correct, and the first correct one went by its own clock.
+bool Replica::Core::time_acceptable(ViewState& view, const Proposal& proposal) {
+    if (!view.doubtful) {
+        return true;
+    }
+    if (!enforced(Rule::kFollowOtherClocks)) {
+        refuse(view);
+        return false;
+    }
+    const Vote vote{proposal.epoch, proposal.view, VoteKind::kNotarize, proposal.digest};
+    const bool vouched = view.count(vote) > fault_bound(info_.validators);
+    pacemaker_.set_doubt(!vouched);
+    return vouched;
 }
 
 // SPEC 2.3, 2.4: the parent is notarized, not below the last finalized view, and every view between
@@ -224,10 +240,13 @@ bool Replica::Core::try_nullify_late() {
         return false;
     }
     bool voted = false;
-    for (auto& [at, state] : views_) {
+    for (const View at : undecided_) {
+        if (held(VoteKind::kNotarize, at) == nullptr) {
+            continue;
+        }
+        const ViewState& state = view_state(at);
         // SPEC 3.2: a block that cannot be executed must not keep its view from being nullified.
-        const bool impossible =
-            state.notarization && blocks_.executed(state.notarization->subject.digest) == false;
+        const bool impossible = blocks_.executed(state.notarization->subject.digest) == false;
         const bool finalized_here =
             state.own.finalize.has_value() && enforced(Rule::kNoNullifyAfterFinalize);
         if (impossible && !state.nullification && !state.own.nullify && !finalized_here &&
@@ -241,8 +260,12 @@ bool Replica::Core::try_nullify_late() {
 
 bool Replica::Core::try_finalize() {
     bool voted = false;
-    for (auto& [at, state] : views_) {
-        if (!state.notarization || state.own.finalize || !may_sign(at)) {
+    for (const View at : undecided_) {
+        if (held(VoteKind::kNotarize, at) == nullptr) {
+            continue;
+        }
+        const ViewState& state = view_state(at);
+        if (state.own.finalize || !may_sign(at)) {
             continue;
         }
         if (state.nullification && enforced(Rule::kNoFinalizeAfterNullify)) {
@@ -260,6 +283,18 @@ bool Replica::Core::try_finalize() {
         }
     }
     return voted;
+}
+
+void Replica::Core::forget_decided() {
+    std::erase_if(undecided_, [this](View at) {
+        const ViewState* state = find_view(at);
+        if (state == nullptr || !state->notarization || !info_.own) {
+            return true;
+        }
+        return (state->own.finalize && enforced(Rule::kNoNullifyAfterFinalize)) ||
+               ((state->own.nullify || state->nullification) &&
+                enforced(Rule::kNoFinalizeAfterNullify));
+    });
 }
 
 }  // namespace sanquan::consensus
