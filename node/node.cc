@@ -63,16 +63,18 @@ std::uint64_t heartbeat_ms(const NodeConfig& config, const Genesis& genesis) {
                                              : genesis.message.heartbeat_ms();
 }
 
+std::uint64_t view_timeout_ms(const NodeConfig& config, const Genesis& genesis) {
+    return config.consensus.view_timeout_ms > 0 ? config.consensus.view_timeout_ms
+                                                : genesis.message.view_timeout_ms();
+}
+
 consensus::Timing timing_of(const NodeConfig& config, const Genesis& genesis) {
     const auto ticks = [&](std::uint64_t ms) {
         return static_cast<std::uint32_t>(
             std::clamp<std::uint64_t>(ms / config.consensus.tick_ms, 1, 10'000'000));
     };
-    const std::uint64_t view_timeout = config.consensus.view_timeout_ms > 0
-                                           ? config.consensus.view_timeout_ms
-                                           : genesis.message.view_timeout_ms();
     consensus::Timing timing;
-    timing.view_timeout = ticks(view_timeout);
+    timing.view_timeout = ticks(view_timeout_ms(config, genesis));
     timing.view_timeout_max = std::max(ticks(30'000), timing.view_timeout);
     timing.retransmit = ticks(200);
     timing.retransmit_max = ticks(2'000);
@@ -213,6 +215,7 @@ Status Node::make_parts(const NodeConfig& config) {
                         wall_clock,
                         upgrade_gate(),
                         [this] { return directory_->mark_later_rules(posix_env()); }};
+    parts.behind_ms = std::max(parts.behind_ms, 4 * view_timeout_ms(config, genesis_));
     executor_ = std::make_unique<Executor>(std::move(parts), executor_events());
     GenesisBlock genesis;
     genesis.raw = genesis_.bytes;

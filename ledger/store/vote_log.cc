@@ -1,5 +1,7 @@
 #include "ledger/store/vote_log.h"
 
+#include <limits>
+
 #include "ledger/proof/big_endian.h"
 #include "ledger/state/record_format.h"
 
@@ -8,7 +10,8 @@ namespace {
 
 constexpr std::string_view kFile = "votes.log";
 constexpr std::string_view kFirstBody = "SQVL\2";  // body of record 0: magic and version
-constexpr std::uint64_t kLogBytesMax = std::uint64_t{4} << 30U;
+// This node wrote the log, and cannot vote without it, so no size is refused.
+constexpr std::uint64_t kLogBytesMax = std::numeric_limits<std::uint64_t>::max();
 
 std::string path_of(const std::string& directory, std::string_view name) {
     return directory + "/" + std::string(name);

@@ -82,10 +82,6 @@ Status check_header(const Chain& chain, const BlockHeader& header, const Execute
     return {};
 }
 
-TimeMs latest_time(TimeMs parent, TimeMs clock, std::chrono::milliseconds drift) {
-    return {std::max(clock.value + static_cast<std::uint64_t>(drift.count()), parent.value + 1)};
-}
-
 Result<Block> decode_whole_block(Bytes raw, const Chain& chain) {
     SANQUAN_TRY_ASSIGN(Block block, decode_block(std::move(raw), chain));
     if (transactions_root(chain.hash, block.transactions) != block.header.transactions_root) {

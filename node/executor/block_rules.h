@@ -4,7 +4,6 @@
 // and, as an assertion, for our own.
 #pragma once
 
-#include <chrono>
 #include <functional>
 
 #include "contracts/admission.h"
@@ -20,10 +19,6 @@ BlockHeader child_header(const Chain& chain, const ExecutedBlock& parent, View v
 // kBlockInvalid naming the field: every field of the header but time's upper bound and the transactions root.
 // kDiverged when state root or receipts root differ from our own execution of the parent.
 Status check_header(const Chain& chain, const BlockHeader& header, const ExecutedBlock& parent);
-
-// The latest block time that gets this node's notarize vote (SPEC, "Block time"). The smallest step after the parent
-// always does; otherwise no block could follow a parent that was made while all clocks were ahead.
-TimeMs latest_time(TimeMs parent, TimeMs clock, std::chrono::milliseconds drift);
 
 // A block whose transactions are those that its header names. The digest covers the header alone: without this check
 // one peer could put other transactions under a certified digest. kBlockInvalid, and what decode_block refuses.

@@ -13,6 +13,8 @@
 namespace sanquan::node {
 namespace {
 
+using consensus::TimeVerdict;
+
 constexpr std::size_t kBatchDivisorMax = 64;
 // Longer than a view takes that succeeds; after it a block that was not finalized counts as lost.
 constexpr auto kOnItsWayLimit = std::chrono::milliseconds(300);
@@ -94,26 +96,54 @@ void Executor::with_parent(const BlockDigest& parent, Height height, Resume resu
 }
 
 void Executor::check(const consensus::Proposal& proposal, SharedBlock block,
-                     std::function<void(bool)> done) {
-    strand_.post([this, proposal, block = std::move(block), done = std::move(done)]() mutable {
+                     std::function<void(TimeVerdict)> done) {
+    // Read now, so that a queue in this node does not make the proposal look backdated.
+    const TimeMs arrived = parts_.wall_clock();
+    strand_.post([this, proposal, arrived, block = std::move(block),
+                  done = std::move(done)]() mutable {
         const std::weak_ptr<const Block> held = block;
         with_parent(block->header.parent, block->header.height,
-                    [this, proposal, held, done](const SharedExecution& parent) {
+                    [this, proposal, arrived, held, done](const SharedExecution& parent) {
                         const SharedBlock here = held.lock();
                         if (here == nullptr) {
                             return;
                         }
-                        const bool ok = parent != nullptr && check_now(proposal, *here, *parent);
+                        const TimeVerdict verdict = parent == nullptr
+                                                        ? TimeVerdict::kRefused
+                                                        : judge(proposal, *here, *parent, arrived);
                         if (failed_) {
                             return;  // an answer would become a vote about the block
                         }
-                        done(ok);
-                        if (ok) {
+                        done(verdict);
+                        if (verdict == TimeVerdict::kTimely) {
                             // Most blocks that may be voted for become final: execute while the votes travel.
                             execute_on(here, parent, [](bool) {});
                         }
                     });
     });
+}
+
+// Time governs notarize votes alone; a certified block is executed whatever its time.
+TimeVerdict Executor::judge(const consensus::Proposal& proposal, const Block& block,
+                            const ExecutedBlock& parent, TimeMs arrived) {
+    const TimeVerdict verdict = consensus::judge_time(
+        {parent.time(), block.header.time, block.transactions.empty()}, arrived,
+        {static_cast<std::uint64_t>(parts_.drift.count()), parts_.behind_ms});
+    if (verdict != TimeVerdict::kTimely) {
+        const std::string why = block.header.time > arrived ? "time lies ahead of this node's clock"
+                                                            : "time lies behind this node's clock";
+        const bool refused = verdict == TimeVerdict::kRefused;
+        log(LogLevel::kWarn, refused ? "proposal_refused" : "proposal_doubted",
+            {{"height", block.header.height},
+             {"view", proposal.view},
+             {"why", refused ? "BLOCK_INVALID: " + why : why},
+             {"time_ms", block.header.time.value},
+             {"clock_ms", arrived.value},
+             {"action", "compare the validators' clocks"}});
+    }
+    return verdict != TimeVerdict::kRefused && check_now(proposal, block, parent)
+               ? verdict
+               : TimeVerdict::kRefused;
 }
 
 bool Executor::check_now(const consensus::Proposal& proposal, const Block& block,
@@ -129,10 +159,6 @@ bool Executor::check_now(const consensus::Proposal& proposal, const Block& block
     if (!proposal.is_reproposal() &&
         (block.header.view != proposal.view || block.header.proposer != proposal.leader)) {
         return refuse("BLOCK_INVALID: view or proposer is not the proposal's");
-    }
-    // The bound governs notarize votes alone; a certified block is executed whatever its time.
-    if (block.header.time > latest_time(parent.time(), parts_.wall_clock(), parts_.drift)) {
-        return refuse("BLOCK_INVALID: time lies ahead of this node's clock");
     }
     if (block.header.epoch != proposal.epoch) {
         return refuse("BLOCK_INVALID: epoch is not the proposal's");
@@ -425,7 +451,8 @@ SharedBlock Executor::build_on(const consensus::BuildPayload& request, ReplicaIn
     if (!contracts::check_rules_known(*parent.state, request.height)) {
         return nullptr;
     }
-    const TimeMs time{std::max(parent.time().value + 1, parts_.wall_clock().value)};
+    const TimeMs time =
+        consensus::time_to_propose(parent.time(), parts_.wall_clock(), request.anchor);
     std::vector<SharedTransaction> transactions = choose(request, time, parent);
     std::vector<Bytes> raw;
     raw.reserve(transactions.size());

@@ -15,6 +15,7 @@
 #include <set>
 #include <vector>
 
+#include "consensus/block_time.h"
 #include "consensus/effects.h"
 #include "ledger/store/block_store.h"
 #include "ledger/store/state_store.h"
@@ -37,6 +38,8 @@ struct ExecutorParts {
     UpgradeGate upgrade_gate = {};
     // Called before a state that has enacted later rules than the first is stored or used.
     std::function<Status()> mark_later_rules = [] { return Status(); };
+    // How far a proposal's time may be behind the clock (SPEC 12.3).
+    std::uint64_t behind_ms = consensus::TimeBounds{}.behind_ms;
 };
 
 // Height 0: not a block of transactions, but the state that the genesis file says.
@@ -68,9 +71,9 @@ class Executor {
     void stop();
 
     // May `block` be voted for in its proposal's view? Waits for the parent's execution, without holding the block:
-    // no answer when it is gone by then. `done(ok)`.
+    // no answer when it is gone by then. An invalid block is kRefused, whatever its time.
     void check(const consensus::Proposal& proposal, SharedBlock block,
-               std::function<void(bool)> done);
+               std::function<void(consensus::TimeVerdict)> done);
     // Validates (unless check() did) and executes on the parent's state; waits for the parent.
     void execute(SharedBlock block, std::function<void(bool)> done);
     // A new block on `request.parent`, which is executed; nothing, at once, when the parent is not here (any more).
@@ -132,6 +135,8 @@ class Executor {
     void with_parent(const BlockDigest& parent, Height height, Resume resume);
     Result<std::vector<SharedTransaction>> validate(const Block& block,
                                                     const ExecutedBlock& parent) const;
+    consensus::TimeVerdict judge(const consensus::Proposal& proposal, const Block& block,
+                                 const ExecutedBlock& parent, TimeMs arrived);
     bool check_now(const consensus::Proposal& proposal, const Block& block,
                    const ExecutedBlock& parent);
     Result<SharedExecution> run(const Block& block, std::vector<SharedTransaction> transactions,

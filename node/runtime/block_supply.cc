@@ -46,10 +46,11 @@ void BlockSupply::check(const consensus::Proposal& proposal) {
     log_block_step(6, parts_.chain, *block);
     // BOUND: whoever waits for the answer does not hold the block (block_memory.h does).
     const consensus::BlockFacts facts = facts_of(block->header);
-    parts_.executor.check(proposal, block, [this, proposal, facts](bool ok) {
-        events_.post([this, proposal, facts, ok] {
-            events_.push(consensus::PayloadChecked{proposal.view, proposal.digest, ok, facts});
-        });
+    parts_.executor.check(proposal, block, [this, proposal, facts](consensus::TimeVerdict verdict) {
+        const consensus::PayloadChecked checked{proposal.view, proposal.digest,
+                                                verdict != consensus::TimeVerdict::kRefused, facts,
+                                                verdict == consensus::TimeVerdict::kDoubtful};
+        events_.post([this, checked] { events_.push(checked); });
     });
 }
 

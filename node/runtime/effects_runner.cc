@@ -13,6 +13,7 @@ namespace {
 using consensus::Effects;
 
 constexpr std::size_t kStepsPerSync = 64;
+constexpr std::uint64_t kVoteLogAlarmBytes = std::uint64_t{1} << 30U;
 constexpr auto kIdleWake = std::chrono::milliseconds(250);
 
 consensus::Nonce draw_nonce() {
@@ -272,7 +273,13 @@ void EffectsRunner::publish() {
     snapshot_.replica = status;
     snapshot_.evidence = evidence_;
     snapshot_.ahead_ms = input_.skew().ahead_ms();
-    snapshot_.vote_log_bytes = parts_.recorder == nullptr ? 0 : parts_.recorder->size_bytes();
+    const std::uint64_t log_bytes = parts_.recorder == nullptr ? 0 : parts_.recorder->size_bytes();
+    if (log_bytes / kVoteLogAlarmBytes > snapshot_.vote_log_bytes / kVoteLogAlarmBytes) {
+        log(LogLevel::kError, "vote_log_large",
+            {{"bytes", log_bytes},
+             {"action", "do not delete it; the next final block shrinks it; run sanquan doctor"}});
+    }
+    snapshot_.vote_log_bytes = log_bytes;
 }
 
 EffectsRunner::Snapshot EffectsRunner::snapshot() const {

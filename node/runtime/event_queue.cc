@@ -8,6 +8,8 @@ namespace {
 
 // After a pause of the whole process time has not passed for the protocol: others have moved on anyway.
 constexpr std::int64_t kTicksAtOnceMax = 200;
+// A longer gap between two looks at the clock means that this node was not listening (SPEC 12.6).
+constexpr auto kGapCounted = std::chrono::milliseconds(50);
 
 }  // namespace
 
@@ -24,7 +26,7 @@ void EventQueue::push_ticks() {
     ticks = std::min(ticks, kTicksAtOnceMax);
     // ORDER: before the events that ended the wait, else a timer that they start would be late at once.
     for (std::int64_t i = 0; i < ticks; ++i) {
-        events_.emplace_front(consensus::TickElapsed{});
+        events_.emplace_front(consensus::TickElapsed{/*missed=*/i * tick_ >= kGapCounted});
     }
 }
 

@@ -224,10 +224,11 @@ TEST_CASE("a block of an unknown parent waits, and is refused once its height is
     orphan->digest.octets[0] ^= 1;
     std::atomic<int> answers = 0;
     std::atomic<bool> verdict = true;
-    bench.executor->check(proposal_of(orphan->header, orphan->digest), orphan, [&](bool ok) {
-        verdict = ok;
-        ++answers;
-    });
+    bench.executor->check(proposal_of(orphan->header, orphan->digest), orphan,
+                          [&](consensus::TimeVerdict answer) {
+                              verdict = answer != consensus::TimeVerdict::kRefused;
+                              ++answers;
+                          });
     REQUIRE(bench.execute(bench.tip));  // answered in turn: the check has been looked at
     CHECK(answers == 0);
     bench.commit(bench.tip);

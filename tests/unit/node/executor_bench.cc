@@ -122,7 +122,13 @@ node::SharedBlock ExecutorBench::build(const BlockDigest& parent, Height height,
 }
 
 bool ExecutorBench::check(const consensus::Proposal& proposal, const node::SharedBlock& block) {
-    return answer_to<bool>([&](auto done) { executor->check(proposal, block, std::move(done)); });
+    return judge(proposal, block) == consensus::TimeVerdict::kTimely;
+}
+
+consensus::TimeVerdict ExecutorBench::judge(const consensus::Proposal& proposal,
+                                            const node::SharedBlock& block) {
+    return answer_to<consensus::TimeVerdict>(
+        [&](auto done) { executor->check(proposal, block, std::move(done)); });
 }
 
 bool ExecutorBench::execute(const node::SharedBlock& block) {

@@ -25,7 +25,9 @@ struct ExecutorBench {
     Result<node::IntakeAnswer> submit(const Bytes& raw);
     // What the leader of `view` builds from the pool on `parent`.
     node::SharedBlock build(const BlockDigest& parent, Height height, View view);
-    // Whether the node would vote for `block`.
+    consensus::TimeVerdict judge(const consensus::Proposal& proposal,
+                                 const node::SharedBlock& block);
+    // Whether the node would vote for `block` by its own clock.
     bool check(const consensus::Proposal& proposal, const node::SharedBlock& block);
     bool execute(const node::SharedBlock& block);
     // Under a certificate of the sample's validators.

@@ -86,7 +86,9 @@ struct Bench {
         auto done = std::make_shared<std::promise<bool>>();
         executor->check({header.epoch, header.view, block->digest, header.height, header.parent,
                          View{header.view.value - 1}, header.proposer},
-                        block, [done](bool ok) { done->set_value(ok); });
+                        block, [done](consensus::TimeVerdict verdict) {
+                            done->set_value(verdict == consensus::TimeVerdict::kTimely);
+                        });
         auto future = done->get_future();
         REQUIRE(future.wait_for(kPatience) == std::future_status::ready);
         return future.get();
