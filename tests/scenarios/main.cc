@@ -80,6 +80,16 @@ const std::map<std::string, Rule>& rule_numbers() {
         {"11.3", Rule::kAnswerBudget},
         {"11.4", Rule::kReportContradictions},
         {"11.5", Rule::kStopWhenDiverged},
+        {"12.1", Rule::kNoPostdating},
+        {"12.2", Rule::kSmallestStep},
+        {"12.3", Rule::kNoBackdating},
+        {"12.4", Rule::kFollowOtherClocks},
+        {"12.5", Rule::kShortDoubt},
+        {"12.6", Rule::kForgivePause},
+        {"13.1", Rule::kPace},
+        {"13.2", Rule::kForgetOldVotes},
+        {"13.3", Rule::kEmptyWhenStalled},
+        {"13.4", Rule::kAnchor},
     };
     return kRules;
 }
