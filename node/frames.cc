@@ -61,13 +61,24 @@ bool Node::on_frame(const PeerInfo& peer, Bytes body) {
     }
     // SECURITY: whoever answers at a listed node's address with an unknown key may tell us what proves itself, and ask
     // for nothing.
-    if (peer.is_unlisted_server && !std::holds_alternative<RangeMessage>(*message)) {
+    if (peer.pinned || peer.is_unlisted_server) {
+        if (auto* block = std::get_if<BlockMessage>(&*message)) {
+            runner_->input().on_block(peer, std::move(*block));
+            return true;
+        }
+        if (auto* range = std::get_if<RangeMessage>(&*message)) {
+            runner_->input().on_range(peer, std::move(*range), bytes);
+            return true;
+        }
+    }
+    if (peer.is_unlisted_server) {
         return true;
     }
     if (auto* fetch = std::get_if<FetchRangeMessage>(&*message)) {
         if (range_server_->take_token(peer)) {
-            serve(peer, [this, request = *fetch] {
-                return encode_peer_message(range_server_->answer(request));
+            serve(peer, [this, request = *fetch, in_parts = peer.rules > kFirstRules] {
+                return encode_peer_message(in_parts ? range_server_->answer_in_parts(request)
+                                                    : range_server_->answer(request));
             });
         }
         return true;
@@ -96,11 +107,6 @@ bool Node::on_frame(const PeerInfo& peer, Bytes body) {
         }
         return runner_->input().on_message(peer, std::move(*consensus), bytes);
     }
-    if (auto* range = std::get_if<RangeMessage>(&*message);
-        range != nullptr && peer.is_unlisted_server) {
-        runner_->input().on_range(peer, std::move(*range), bytes);
-        return true;
-    }
     if (!peer.pinned) {
         return false;  // a follower asks, it does not tell; a snapshot holds what is not for it
     }
@@ -109,10 +115,6 @@ bool Node::on_frame(const PeerInfo& peer, Bytes body) {
     }
     if (auto* transactions = std::get_if<TransactionsMessage>(&*message)) {
         intake_->receive(peer, std::move(transactions->transactions));
-    } else if (auto* block = std::get_if<BlockMessage>(&*message)) {
-        runner_->input().on_block(peer, std::move(*block));
-    } else if (auto* range = std::get_if<RangeMessage>(&*message)) {
-        runner_->input().on_range(peer, std::move(*range), bytes);
     } else if (auto* writes = std::get_if<WritesMessage>(&*message)) {
         service_->on_writes(peer.name, *writes);
     }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 
 #include "contracts/governance/nodes.h"
 #include "contracts/governance/restart.h"
@@ -16,31 +17,6 @@ namespace {
 Result<consensus::Certificate> load_certificate(const BlockStore& blocks, Height height) {
     SANQUAN_TRY_ASSIGN(const Bytes bytes, blocks.certificate(height));
     return decode_certificate(bytes);
-}
-
-// The block that this node knows to be final, or voted to make final, in the latest view of the latest epoch.
-Result<consensus::Vote> last_word(const ExecutedBlock& head, const BlockStore& blocks,
-                                  const VoteRecorder* recorder) {
-    consensus::Vote last{head.header.epoch, View{}, consensus::VoteKind::kFinalize, head.digest};
-    if (head.height().value > 0) {
-        // Not the header's view: a block may be proposed again and become final in a later one (SPEC 1.5, 10.2).
-        SANQUAN_TRY_ASSIGN(const auto certificate, load_certificate(blocks, head.height()));
-        last.view = certificate.subject.view;
-    }
-    if (recorder == nullptr) {
-        return last;
-    }
-    const Epoch epoch = head.epochs->at(head.height().next()).validators.epoch;
-    for (const Bytes& record : recorder->records()) {
-        const auto decoded = consensus::decode_record(record);
-        const auto* vote = decoded ? std::get_if<consensus::Vote>(&*decoded) : nullptr;
-        // In the certificate's own view, too: it may be of a block above the head, which is only in the vote log.
-        if (vote != nullptr && vote->kind == consensus::VoteKind::kFinalize &&
-            vote->epoch == epoch && (epoch > last.epoch || vote->view >= last.view)) {
-            last = *vote;
-        }
-    }
-    return last;
 }
 
 // A crash between two parts of what was being fetched leaves blocks whose certificate is of one above them all.
@@ -70,6 +46,81 @@ Result<std::vector<SharedBlock>> path_to(const BlockDigest& last, const Executed
     return path;
 }
 
+struct FinalInLog {
+    BlockDigest block;
+    bool is_certified = false;  // otherwise this node only voted for it
+};
+
+// What the vote log calls final, by epoch and view: own votes, finalizations (SPEC 8.2) and floors (8.7).
+std::map<std::pair<Epoch, View>, FinalInLog> finals_in(const std::vector<Bytes>& records) {
+    std::map<std::pair<Epoch, View>, FinalInLog> finals;
+    const auto add = [&](const consensus::Vote& vote, bool is_certified) {
+        if (vote.kind == consensus::VoteKind::kFinalize) {
+            FinalInLog& entry = finals[{vote.epoch, vote.view}];
+            entry = {vote.digest, entry.is_certified || is_certified};
+        }
+    };
+    for (const Bytes& bytes : records) {
+        const auto record = consensus::decode_record(bytes);
+        SANQUAN_ASSERT(record.has_value());  // the recorder has decoded it before
+        if (const auto* vote = std::get_if<consensus::Vote>(&*record)) {
+            add(*vote, false);
+        } else if (const auto* certificate = std::get_if<consensus::Certificate>(&*record)) {
+            add(certificate->subject, true);
+        } else if (const auto* floor = std::get_if<consensus::FloorRecord>(&*record)) {
+            add(floor->finalization.subject, true);
+        }
+    }
+    return finals;
+}
+
+struct LastWord {
+    Epoch epoch;
+    View view;
+    std::vector<SharedBlock> above_head;
+    bool is_behind = false;  // the vote log proves that more is final
+};
+
+// The latest block that this node holds and knows to be final, or voted to make final.
+Result<LastWord> last_word(const ExecutedBlock& head, const BlockStore& blocks,
+                           const VoteRecorder* recorder) {
+    LastWord last{head.header.epoch, View{}, {}};
+    if (head.height().value > 0) {
+        // Not the header's view: a block may be proposed again and become final in a later one (SPEC 1.5, 10.2).
+        SANQUAN_TRY_ASSIGN(const auto certificate, load_certificate(blocks, head.height()));
+        last.view = certificate.subject.view;
+    }
+    if (recorder == nullptr) {
+        return last;
+    }
+    const Epoch epoch = head.epochs->at(head.height().next()).validators.epoch;
+    // In the certificate's own view, too: it may be of a block above the head, which is only in the vote log.
+    const std::pair lowest(epoch, epoch > last.epoch ? View{} : last.view);
+    const auto finals = finals_in(recorder->records());
+    Status whole;
+    for (auto at = finals.rbegin(); at != finals.rend() && at->first >= lowest; ++at) {
+        if (at->first.first > epoch) {
+            last.is_behind = true;
+            continue;
+        }
+        auto path = path_to(at->second.block, head, recorder->blocks());
+        if (path && path->size() <= limits::kUnfinalizedDepthMax) {
+            last = {epoch, at->first.second, std::move(*path), last.is_behind};
+            break;
+        }
+        if (path || at->second.is_certified) {
+            last.is_behind = true;
+        } else {
+            whole = tl::unexpected(path.error());
+        }
+    }
+    // Only a store that fell behind explains a vote whose blocks are gone.
+    if (!last.is_behind) {
+        SANQUAN_TRY(whole);
+    }
+    return last;
+}
+
 }  // namespace
 
 Result<Bytes> load_restart_order(const std::filesystem::path& file) {
@@ -81,12 +132,8 @@ Result<Bytes> load_restart_order(const std::filesystem::path& file) {
 }
 
 Result<std::vector<SharedBlock>> Node::unfinalized() const {
-    if (recorder_ == nullptr) {
-        return std::vector<SharedBlock>();
-    }
-    const SharedExecution head = executor_->head();
-    SANQUAN_TRY_ASSIGN(const auto last, last_word(*head, *blocks_, recorder_.get()));
-    return path_to(last.digest, *head, recorder_->blocks());
+    SANQUAN_TRY_ASSIGN(auto last, last_word(*executor_->head(), *blocks_, recorder_.get()));
+    return std::move(last.above_head);
 }
 
 Status Node::take_restart_order() {
@@ -129,13 +176,13 @@ Result<RestartPoint> Node::restart_point(const NodeConfig& config, const FreshKe
     SANQUAN_TRY_ASSIGN(node.genesis_, load_genesis(config));
     SANQUAN_TRY(node.open_stores(config));
     SANQUAN_TRY(node.make_parts(config));
-    SANQUAN_TRY_ASSIGN(const auto above, node.unfinalized());
-    SANQUAN_TRY_ASSIGN(const auto executed, node.executor_->execute_above_head(above));
     const SharedExecution head = node.executor_->head();
     SANQUAN_TRY_ASSIGN(const auto said, last_word(*head, *node.blocks_, node.recorder_.get()));
+    SANQUAN_TRY_ASSIGN(const auto executed, node.executor_->execute_above_head(said.above_head));
     const SharedExecution last = executed.empty() ? head : executed.back();
     SANQUAN_TRY_ASSIGN(const bool fetching, was_fetching(head->height(), *node.blocks_));
-    RestartPoint point{said.epoch, said.view, last->height(), last->digest, fetching, {}};
+    RestartPoint point{
+        said.epoch, said.view, last->height(), last->digest, fetching || said.is_behind, {}};
     point.order.set_parent(last->digest.bytes());
     const Height height = last->height().next();
     std::size_t used = 0;

@@ -76,6 +76,10 @@ void CatchUp::on_range(PeerNumber from, RangeMessage message) {
         return;
     }
     auto range = check_range(parts_.chain, parts_.verifier, message);
+    if (auto restart =
+            range ? std::nullopt : check_lone_restart(parts_.chain, parts_.verifier, message)) {
+        range = std::move(*restart);
+    }
     // The next blocks after the head are certified by validators who are known here.
     const bool is_early = !range && range.error().code == Code::kUnknownKey &&
                           request->first > parts_.executor.head()->height().next();
@@ -102,6 +106,7 @@ void CatchUp::on_range(PeerNumber from, RangeMessage message) {
         Waiting& slot = ready_[request->first];
         slot = {Height{request->first.value + message.blocks.size() - 1}, request->key, {}, {}};
         if (range) {
+            slot.last = range->blocks.back()->header.height;
             slot.checked = std::move(*range);
         } else {
             slot.unproven = std::move(message);
@@ -139,6 +144,14 @@ void CatchUp::append_next() {
     if (range == nullptr) {
         return;
     }
+    if (range->blocks.front()->header.height > parts_.executor.head()->height().next()) {
+        begin_gathering(range);
+    } else {
+        append(range);
+    }
+}
+
+void CatchUp::append(const std::shared_ptr<CheckedRange>& range) {
     appending_ = {range->blocks.front()->header.height, range->blocks.back()->header.height};
     const auto done = [this, range](const Status& status) {
         parts_.post([this, range, status] { on_appended(*range, status); });
@@ -201,6 +214,9 @@ CatchUp::Clock::time_point CatchUp::on_tick(Clock::time_point now) {
         return Clock::time_point::max();
     }
     plan_.late(now, parts_.network.connected());
+    if (gathering_.range != nullptr && now > gathering_.asked + RangePlan::kAnswerLimit) {
+        gather(now);
+    }
     append_next();  // consensus may have finalized what stood below
     if (again_ && now >= begun_ + kBeginEvery) {
         begin();

@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -44,6 +45,8 @@ class CatchUp {
     // A peer connected or spoke of blocks that are not here: ask whether there is more.
     void begin();
     void on_range(PeerNumber from, RangeMessage range);
+    // Takes the block if a restart that comes in parts waits for it.
+    void on_block(PeerNumber from, const BlockMessage& message);
     // Repeats what stayed unanswered; called on ticks. The next moment at which it wants to be called.
     Clock::time_point on_tick(Clock::time_point now);
 
@@ -62,6 +65,21 @@ class CatchUp {
         std::optional<RangeMessage> unproven;
     };
 
+    // A restart whose blocks come one by one, from the top down.
+    struct Gathering {
+        std::shared_ptr<CheckedRange> range;  // none: nothing is gathered
+        PeerNumber peer;
+        Clock::time_point asked;
+        Clock::time_point deadline;  // for the next block
+    };
+
+    // -- catch_up_restart.cc
+    void begin_gathering(const std::shared_ptr<CheckedRange>& range);
+    [[nodiscard]] Status check_order(const CheckedRange& range) const;
+    void gather(Clock::time_point now);
+    void abandon_gathering(const Error& error);
+
+    void append(const std::shared_ptr<CheckedRange>& range);
     void ask_more();
     // What is here and not on the ledger yet.
     [[nodiscard]] std::vector<RangePlan::Span> held() const;
@@ -83,6 +101,7 @@ class CatchUp {
     std::map<Height, Waiting> ready_;
     std::optional<RangePlan::Span> appending_;
     SpkiHash appending_from_;
+    Gathering gathering_;
     std::uint64_t blocks_appended_ = 0;
 };
 

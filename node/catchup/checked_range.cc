@@ -95,4 +95,19 @@ Result<CheckedRange> check_range(const Chain& chain, Verifier& verifier,
     return range;
 }
 
+std::optional<CheckedRange> check_lone_restart(const Chain& chain, Verifier& verifier,
+                                               RangeMessage message) {
+    if (message.blocks.size() != 1) {
+        return std::nullopt;
+    }
+    const auto block = decode_block(message.blocks.front(), chain);
+    if (!block || block->header.height <= message.first ||
+        block->header.height.value - message.first.value > limits::kUnfinalizedDepthMax) {
+        return std::nullopt;
+    }
+    message.first = block->header.height;
+    auto range = check_range(chain, verifier, message);
+    return range && range->is_restart ? std::optional(std::move(*range)) : std::nullopt;
+}
+
 }  // namespace sanquan::node

@@ -3,6 +3,8 @@
 // Shared by catching up and by beginning with a snapshot. Functions of their arguments; the verifier is thread-safe.
 #pragma once
 
+#include <optional>
+
 #include "consensus/certificate.h"
 #include "node/base/shared.h"
 #include "node/net/peer_message.h"
@@ -27,6 +29,10 @@ inline bool is_of_restart(const consensus::Certificate& certificate) {
 // The blocks of a range that is not empty; kBlockInvalid, kCertificateInvalid, and what decoding refuses.
 Result<CheckedRange> check_range(const Chain& chain, Verifier& verifier,
                                  const RangeMessage& message);
+
+// The same for an answer that holds only a restart's block, above the height that was asked for; nothing for any other.
+std::optional<CheckedRange> check_lone_restart(const Chain& chain, Verifier& verifier,
+                                               RangeMessage message);
 
 // The blocks of a message alone, which follow each other; nothing says yet that they are final. kBlockInvalid, and what
 // decoding refuses.

@@ -138,6 +138,22 @@ RangeMessage RangeServer::answer(const FetchRangeMessage& request) const {
     return answer;
 }
 
+RangeMessage RangeServer::answer_in_parts(const FetchRangeMessage& request) const {
+    RangeMessage range = answer(request);
+    if (!range.blocks.empty() || request.first.value == 0 || request.first > range.finalized) {
+        return range;
+    }
+    const auto certificate = certificate_of(request.first);
+    if (!certificate || !is_of_restart(*certificate)) {
+        return range;
+    }
+    if (const auto restart = blocks_.find_block(certificate->subject.digest)) {
+        range = answer(FetchRangeMessage{*restart, 1});
+        range.first = request.first;
+    }
+    return range;
+}
+
 PastMessage RangeServer::answer(const FetchPastMessage& request) const {
     PastMessage answer;
     RangeMessage& range = answer.range;

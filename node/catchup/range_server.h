@@ -21,6 +21,9 @@ class RangeServer {
     // Blocks from `request.first` on that fit a frame, with a finalization of the last one; no blocks when there are
     // none or when the store fails.
     [[nodiscard]] RangeMessage answer(const FetchRangeMessage& request) const;
+    // The same, but when the blocks that a restart makes final exceed a frame, the restart's block alone: the peer then
+    // fetches the others by digest (catch_up_restart.cc). The first release refuses such an answer.
+    [[nodiscard]] RangeMessage answer_in_parts(const FetchRangeMessage& request) const;
     // Blocks up to `request.last` that fit a frame, with a finalization if there is one; none when one is not here.
     [[nodiscard]] PastMessage answer(const FetchPastMessage& request) const;
     // The block, or empty bytes.

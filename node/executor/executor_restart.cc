@@ -7,6 +7,7 @@
 #include "contracts/governance/restart_ledger.h"
 #include "ledger/base/limits.h"
 #include "node/executor/executor.h"
+#include "node/executor/restart_signers.h"
 #include "node/net/peer_message.h"
 
 namespace sanquan::node {
@@ -19,9 +20,11 @@ Bytes certificate_of(const ExecutedBlock& restart) {
         {{header.epoch, header.view, consensus::VoteKind::kFinalize, restart.digest}, {}});
 }
 
-// Whether the leading group, as it stands after block `head`, has signed the order.
-Status check_signers(const Transaction& order, const Chain& chain, const ExecutedBlock& head,
-                     const contracts::SignatureCheck& signature_check) {
+}  // namespace
+
+Status check_restart_signers(const Transaction& order, const Chain& chain,
+                             const ExecutedBlock& head,
+                             const contracts::SignatureCheck& signature_check) {
     const auto context = contracts::block_on(*head.state, chain, head.height().next(),
                                              TimeMs{head.time().value + 1}, /*is_restart=*/true);
     SANQUAN_TRY(contracts::check_admission(order, context, *head.state, signature_check));
@@ -30,8 +33,6 @@ Status check_signers(const Transaction& order, const Chain& chain, const Execute
                                     "members_signed " + verdict.refusal().facts.front().value)
                              : Status();
 }
-
-}  // namespace
 
 // All but the transaction follows from the parent, so that everybody makes the same block of it.
 Result<SharedExecution> Executor::make_restart(const SharedTransaction& order,
@@ -77,7 +78,7 @@ Status Executor::restart(const std::vector<SharedBlock>& below, const Bytes& ord
     }
     // SECURITY: blocks that nobody certified are executed because the leading group names them: its signatures come first.
     // The rest of the order speaks of the state that those blocks lead to, with other validators perhaps.
-    SANQUAN_TRY(check_signers(*transaction, parts_.chain, *head_, parts_.signature_check));
+    SANQUAN_TRY(check_restart_signers(*transaction, parts_.chain, *head_, parts_.signature_check));
     SANQUAN_TRY_ASSIGN(auto blocks, execute_above_head(below));
     SANQUAN_TRY_ASSIGN(auto made,
                        make_restart(transaction, blocks.empty() ? *head_ : *blocks.back()));

@@ -170,6 +170,7 @@ void PeerInput::on_block(const PeerInfo& peer, BlockMessage message) {
         return;
     }
     to_.events.post([this, peer, room, message = std::move(message)]() mutable {
+        to_.catch_up.on_block(peer.number, message);
         take_wanted(peer, std::move(message));
     });
 }

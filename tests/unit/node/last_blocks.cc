@@ -82,9 +82,12 @@ node::SharedBlock LastBlocks::add(const std::vector<Bytes>& transactions) {
 node::SharedBlock LastBlocks::add_beside() { return make({path_.begin(), path_.end() - 1}, {}); }
 
 void LastBlocks::vote(consensus::VoteKind kind, View view, const node::SharedBlock& block) {
-    const consensus::Vote vote{block->header.epoch, view, kind, block->digest};
+    record(consensus::Vote{block->header.epoch, view, kind, block->digest}, block->digest);
+}
+
+void LastBlocks::record(const consensus::Record& record, std::optional<BlockDigest> block) {
     const auto missing = recorder_->persist(
-        {{consensus::encode_record(vote), block->digest}},
+        {{consensus::encode_record(record), block}},
         [&](const BlockDigest& digest) { return memory_.find(digest); }, memory_);
     SANQUAN_ASSERT(missing && missing->empty());
 }

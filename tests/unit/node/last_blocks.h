@@ -25,6 +25,8 @@ class LastBlocks {
     [[nodiscard]] std::size_t unfinalized() const { return path_.size(); }
     // The node votes for one of them in `view`.
     void vote(consensus::VoteKind kind, View view, const node::SharedBlock& block);
+    // The node records this, with `block` if there is one.
+    void record(const consensus::Record& record, std::optional<BlockDigest> block);
     // All but those beside are final, by a certificate of `view`, and stored; the last call.
     void finalize(View view);
     // The same by the certificate of a block above them, which the node has not fetched.

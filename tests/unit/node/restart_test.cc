@@ -401,3 +401,53 @@ TEST_CASE("a survivor says when it was still fetching blocks", "[node][network][
     halted.follow(halted.leading);
     CHECK(halted.point.was_fetching);
 }
+
+TEST_CASE("the restart point counts what the vote log proves final", "[node][network][restart]") {
+    Halted halted;
+    const auto finalization = [](const Block& block) {
+        return consensus::Certificate{
+            {block.header.epoch, block.header.view, consensus::VoteKind::kFinalize, block.digest},
+            {{ReplicaIndex{0}, "signature"}}};
+    };
+    const auto& config = halted.network.config(halted.leading);
+    node::SharedBlock held;
+    {
+        LastBlocks last(halted.network.genesis(), config, halted.point);
+        held = last.add();
+        last.record(finalization(*held), held->digest);
+    }
+    halted.follow(halted.leading);
+    REQUIRE(halted.point.block == held->digest);
+    CHECK_FALSE(halted.point.was_fetching);
+    {
+        LastBlocks last(halted.network.genesis(), config, halted.point);
+        last.record(consensus::FloorRecord{finalization(*last.add())}, std::nullopt);
+    }
+    halted.follow(halted.leading);
+    CHECK(halted.point.block == held->digest);
+    CHECK(halted.point.was_fetching);
+}
+
+TEST_CASE("a ledger is restarted on more bytes than a frame holds", "[node][network][restart]") {
+    Halted halted;
+    TestNetwork& network = halted.network;
+    {
+        LastBlocks last(network.genesis(), network.config(halted.leading), halted.point);
+        for (std::size_t bytes = 0; bytes <= limits::kFrameBytesMax;) {
+            const auto block = last.add({network.issue("X-EX", 1, std::string(900'000, 'x'))});
+            last.vote(consensus::VoteKind::kFinalize, block->header.view, block);
+            bytes += block->raw.size();
+        }
+    }
+    halted.follow(halted.leading);
+    const Bytes order = network.sign("X-LG1", halted.order, {"X-LG2"});
+    for (std::size_t i = 0; i < TestNetwork::kValidators; ++i) {
+        halted.give(i, order);
+        REQUIRE(halted.start(i) == Code::kOk);
+    }
+    REQUIRE(network.all_agree(halted.point.height.next()));
+    const auto after = network.submit(2, network.issue("X-EX", 7, "after"));
+    REQUIRE(after);
+    REQUIRE(halted.start(TestNetwork::kAudit) == Code::kOk);  // without the order
+    REQUIRE(network.all_agree(after->height));
+}
