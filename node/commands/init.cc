@@ -4,7 +4,9 @@
 #include <memory>
 #include <string>
 
+#include "node/base/log.h"
 #include "node/commands/command.h"
+#include "node/first_start.h"
 #include "node/node.h"
 
 namespace sanquan::node {
@@ -15,13 +17,15 @@ constexpr const char* kHelpOfInit = R"(Examples:
   sanquan-node init --config net/nodes/NAME/node.toml --after-loss
 
 Initialising a validator twice could make it vote twice, which breaks the ledger's safety. So init refuses an existing
-directory, and you must use --after-loss if the directory is gone. Audit nodes need no init.
+directory, and you must use --after-loss if the directory is gone. Without a flag, init asks the peers and refuses if the
+ledger already has blocks. Audit nodes need no init.
 )";
 
 struct InitFlags {
     std::string config;
     bool after_loss = false;
     bool joining = false;
+    bool first_start = false;
 };
 
 int init(const InitFlags& flags) {
@@ -32,6 +36,13 @@ int init(const InitFlags& flags) {
     const Beginning beginning = flags.after_loss ? Beginning::kAfterLoss
                                 : flags.joining  ? Beginning::kJoining
                                                  : Beginning::kNew;
+    if (beginning == Beginning::kNew && !flags.first_start) {
+        const Status status =
+            start_log("error", {}).and_then([&] { return check_first_start(*config); });
+        if (!status) {
+            return refuse(status.error());
+        }
+    }
     if (const Status status = initialise(*config, beginning); !status) {
         return refuse(status.error());
     }
@@ -53,6 +64,10 @@ Command add_init_command(CLI::App& app) {
                    "The validator has never voted with this key: it is joining a running ledger or "
                    "has a new vote key")
         ->excludes("--after-loss");
+    command
+        ->add_flag("--first-start", flags->first_start,
+                   "The founding validator has never run: do not ask the peers")
+        ->excludes("--after-loss", "--joining");
     return {command, [flags] { return init(*flags); }};
 }
 

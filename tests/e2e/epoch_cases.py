@@ -138,4 +138,28 @@ def lost_logs(bin_dir):
         expect(f"the verifier says that the ledger was restarted: {verified}", verified["assumptions"]["restarts"] == 1)
 
 
-CASES = [validators_change, lost_logs]
+def init_asks_peers(bin_dir):
+    """Plain init gives a founder an empty vote log only while no peer has a block."""
+    with Network(bin_dir) as network:
+        lost, witness, *others = network.validators
+
+        def init(*flags):
+            shutil.rmtree(lost.data, ignore_errors=True)
+            return subprocess.run([lost.program, "init", "--config", lost.config_file, *flags], check=False, text=True,
+                                  capture_output=True, timeout=60)
+
+        network.start([witness])
+        done = init()
+        expect(f"before the first block: {done.stderr}", done.returncode == 0)
+        network.start(others)
+        network.submit(1, node=witness)
+        for node in others:
+            node.stop()
+        done = init()
+        expect(f"one peer proves a block: {done.stderr}", done.returncode != 0 and "--after-loss" in done.stderr)
+        expect("the refusal leaves no directory", not lost.data.exists())
+        for flag in ("--after-loss", "--first-start"):
+            expect(f"init {flag}", init(flag).returncode == 0)
+
+
+CASES = [validators_change, lost_logs, init_asks_peers]

@@ -116,9 +116,8 @@ Status initialise_node(const fs::path& directory, const std::string& name,
     const auto folder = folder_of(directory, name);
     std::vector<std::string> command = {node_program(), "init", "--config",
                                         (folder / "node.toml").string()};
-    if (!flag.empty()) {
-        command.push_back(flag);
-    }
+    // Callers have just made the ledger, or have asked its nodes themselves.
+    command.push_back(flag.empty() ? "--first-start" : flag);
     SANQUAN_TRY_ASSIGN(const pid_t child, launch(command, folder / "node.log"));
     int status = 0;
     ::waitpid(child, &status, 0);
