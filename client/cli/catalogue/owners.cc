@@ -138,7 +138,8 @@ void judge_owner(const CatalogueImport& job, const CatalogueRecord& record) {
                (publisher.is_assigned ||
                 std::ranges::any_of(record.held->owners, is_unclaimed_id))) {
         // `asset separate` needs the right owner on the ledger.
-        publisher.is_needed |= job.flags.update && job.ledger.sender_registers_owners &&
+        publisher.is_needed |= job.flags.update && job.flags.refresh &&
+                               job.ledger.sender_registers_owners &&
                                !job.ledger.organisations.contains(publisher.owner);
         job.warn(
             "the asset is filed under another owner than its publisher's; --report lists both, and "

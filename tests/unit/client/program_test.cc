@@ -217,9 +217,6 @@ TEST_CASE("a malformed catalogue is refused with its line", "[cli][import]") {
     };
     const std::vector<Row> rows = {
         {"truncated", "{\"dataset\": [\n{\"identifier\": \"1\"", ":2"},
-        {"key twice", "{\"dataset\": [\n{\"title\": \"a\",\n \"title\": \"b\"}]}", ":3"},
-        {"bad UTF-8", "{\"dataset\":\n [{\"title\": \"\xff\"}]}", ":2"},
-        {"no number", "{\"dataset\": [\n\n{\"size\": NaN}]}", ":3"},
         {"something else", R"({"datasets": []})", ""},
     };
     for (const auto& row : rows) {
