@@ -54,6 +54,29 @@ void Replica::Core::persist_recovery() {
     persist_opening(view_);
 }
 
+void Replica::Core::settle_epoch() {
+    // SPEC 9.1: without a log as old as the epoch, nobody knows what this key has signed in it.
+    if (info_.own && (!has_log_ || (info_.predates_log && !marked_))) {
+        begin_abstaining();
+    }
+    // SPEC 9.10. A restart's block has no certificate: no quorum stood behind it.
+    if (!info_.base_certificate || !needs_threshold() || !enforced(Rule::kSureOfNextEpoch) ||
+        !enforced(Rule::kSureByBoundary)) {
+        return;
+    }
+    const Epoch before = info_.base_certificate->subject.epoch;
+    if (recovered_epochs_.contains(before) && info_.base_view >= thresholds_.at(before)) {
+        become_sure(info_.epoch);
+    }
+}
+
+void Replica::Core::become_sure(Epoch epoch) {
+    if (recovered_epochs_.insert(epoch).second) {
+        thresholds_.emplace(epoch, View{1});
+        persist_record(ThresholdRecord{epoch, View{1}});
+    }
+}
+
 void Replica::Core::begin_abstaining() {
     marked_ = true;
     has_log_ = true;

@@ -205,9 +205,28 @@ void Replica::Core::ask_for_missing() {
 
 void Replica::Core::ask_certificates(const Target& whom, View first, View last) {
     if (first.value + limits::kFetchViewsMax <= last.value) {
-        last = View{first.value + (limits::kFetchViewsMax - 1)};
+        paging_ = Paging{whom, View{first.value + (limits::kFetchViewsMax - 1)}, last};
+        last = paging_->page_end;
     }
     send(whom, FetchCertificates{info_.epoch, first, last});
+}
+
+// SPEC 5.4. One page a tick stays within the peers' budget of answers (11.3).
+void Replica::Core::ask_next_page() {
+    const auto has_ended = [this](View view) {
+        return !above_finalized(view) || opening_of(view.next()) != nullptr;
+    };
+    if (!paging_ || !has_ended(paging_->page_end) || !enforced(Rule::kNextPage)) {
+        return;
+    }
+    const Paging done = *paging_;
+    paging_.reset();
+    for (View at = std::max(done.page_end, finalized_.view); at <= done.last; at = at.next()) {
+        if (!has_ended(at)) {
+            ask_certificates(done.whom, at, done.last);
+            return;
+        }
+    }
 }
 
 void Replica::Core::fetch_blocks() {

@@ -136,12 +136,9 @@ void Replica::Core::settle_next_epoch() {
     const bool goes_on = !committed_.boundary && committed_.view >= threshold->second;
     // All who reported stood in view 1, where nobody has voted to finalize anything: no life had left this epoch.
     const bool had_just_begun = past_threshold() && threshold->second == View{3};
-    if ((!goes_on && !had_just_begun) || !recovered_epochs_.insert(info_.epoch.next()).second) {
-        return;
+    if (goes_on || had_just_begun) {
+        become_sure(info_.epoch.next());
     }
-    const ThresholdRecord none{info_.epoch.next(), View{1}};
-    thresholds_.emplace(none.epoch, none.view);
-    persist_record(none);
 }
 
 // Certified blocks that stood too far above the last committed one may be within reach now.

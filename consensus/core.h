@@ -153,6 +153,7 @@ class Replica::Core {
     void repeat_votes();
     void ask_for_missing();
     void ask_certificates(const Target& whom, View first, View last);
+    void ask_next_page();
     void fetch_blocks();
     void send(const Target& to, Message message);
     void ask_catch_up(PeerNumber peer, Epoch epoch, View view);
@@ -167,6 +168,9 @@ class Replica::Core {
     // Whether the current view is at or above the threshold of this epoch, and there is one.
     [[nodiscard]] bool past_threshold() const;
     void persist_recovery();
+    // Decides, as an epoch begins or is restored, whether an earlier life may have signed in it.
+    void settle_epoch();
+    void become_sure(Epoch epoch);
 
     // -- epochs.cc
     void enter_epoch(const EpochInfo& info);
@@ -223,6 +227,12 @@ class Replica::Core {
     std::uint32_t catch_up_wait_ = 0;               // ticks until catch-up may be asked for again
     std::uint32_t missing_attempt_ =
         0;  // how often the current view's missing certificates were asked for
+    struct Paging {
+        Target whom;
+        View page_end;  // asked for up to here
+        View last;      // wanted up to here
+    };
+    std::optional<Paging> paging_;  // SPEC 5.4
     std::uint64_t views_failed_ = 0;
     std::uint64_t views_succeeded_ = 0;
     Effects effects_;

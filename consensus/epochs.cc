@@ -19,10 +19,8 @@ void Replica::Core::on(const EpochStarted& event) {
             later_records_.push_back(record);
         }
     }
+    settle_epoch();
     raise_view();
-    if (info_.own && !has_log_) {
-        begin_abstaining();  // a follower without a vote log got a seat: who knows what it signed before
-    }
     resume();
 }
 
@@ -31,6 +29,7 @@ void Replica::Core::enter_epoch(const EpochInfo& info) {
     views_.clear();
     blocks_.clear();
     uncommitted_.clear();
+    paging_.reset();
     reports_.clear();
     nonce_.reset();
     nonce_asked_ = false;

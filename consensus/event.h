@@ -30,7 +30,9 @@ struct EpochInfo {
     BlockDigest base;                 // stands in view 0 of this epoch
     Height base_height;
     std::optional<Certificate>
-        base_certificate;  // finalization of `base`, of the epoch before; none for genesis
+        base_certificate;       // finalization of `base`, of the epoch before; none for genesis
+    View base_view = {};        // in the header of `base`; 0 when unknown (SPEC 9.10)
+    bool predates_log = false;  // the epoch began before the vote log was created (SPEC 9.1)
 };
 
 // One tick of the node's steady clock has passed; the node fixes the length of a tick (default 10

@@ -65,6 +65,7 @@ void Replica::Core::on(const TickElapsed& event) {
         return;
     }
     answered_.clear();
+    ask_next_page();
     catch_up_wait_ = catch_up_wait_ > 0 ? catch_up_wait_ - 1 : 0;
     for (auto& [digest, block] : blocks_.all()) {
         block.fetch_wait = block.fetch_wait > 0 ? block.fetch_wait - 1 : 0;

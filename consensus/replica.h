@@ -48,6 +48,8 @@ struct RestoredState {
     // The log is missing, or stands in a directory restored from a backup: abstain first (SPEC 8).
     // The node keeps its own mark until the abstain record of the first Effects is durable.
     bool log_lost = false;
+    bool halted =
+        false;  // an earlier run halted, and the operator has not cleared that (SPEC 11.4)
 };
 
 // A snapshot for status pages and metrics.

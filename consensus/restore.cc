@@ -23,6 +23,7 @@ Status Replica::Core::check_config(const Timing& timing, const EpochInfo& epoch)
 }
 
 Status Replica::Core::restore(const RestoredState& state) {
+    halted_ = state.halted;
     enter_epoch(state.epoch);
     if (state.finalized.view.value > 0) {
         committed_ = state.finalized;
@@ -56,6 +57,7 @@ Status Replica::Core::restore(const RestoredState& state) {
     if (state.log_lost) {
         begin_abstaining();  // followers too: a later epoch may give them a seat
     }
+    settle_epoch();
     raise_view();
     return {};
 }

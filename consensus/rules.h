@@ -30,6 +30,7 @@ enum class Rule : std::uint8_t {
     kAnswerStale,             // SPEC 5.1
     kServeBoth,               // SPEC 5.2
     kRepeatWhenStuck,         // SPEC 5.3
+    kNextPage,                // SPEC 5.4
     kBackOff,                 // SPEC 6.1
     kFailedLeader,            // SPEC 6.2
     kUnreachableLeader,       // SPEC 6.3
@@ -54,6 +55,7 @@ enum class Rule : std::uint8_t {
     kAskOnceMore,             // SPEC 9.7
     kPersistRecovery,         // SPEC 9.8
     kSureOfNextEpoch,         // SPEC 9.9
+    kSureByBoundary,          // SPEC 9.10
     kBoundaryIsLast,          // SPEC 10.1
     kReproposeBoundaryOnly,   // SPEC 10.2
     kEpochSeparation,         // SPEC 10.3
