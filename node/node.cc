@@ -172,11 +172,12 @@ Status Node::open_stores(const NodeConfig& config) {
     if (!directory) {
         const Error& error = directory.error();
         return error.code == Code::kDirectoryMissing
-                   ? fail(error.code, error.context +
-                                          "; a new node: sanquan-node init --config FILE; a "
-                                          "validator that lost its disk: add --after-loss, else "
-                                          "it may vote twice; one that joins a running ledger: "
-                                          "--joining")
+                   ? fail(error.code,
+                          error.context +
+                              "; if this validator has ever run: sanquan-node init --config FILE "
+                              "--after-loss, so that it cannot vote twice; a new validator of a "
+                              "running ledger uses --joining instead, and a founder's first start "
+                              "needs neither")
                    : tl::unexpected(error);
     }
     directory_ = std::move(*directory);
@@ -498,6 +499,9 @@ Status initialise(const NodeConfig& config, Beginning beginning) {
         // ORDER: the mark is durable before a log exists that could be taken for a complete one.
         SANQUAN_TRY(write_file_atomically(env, votes, VoteRecorder::kLossMark, "1"));
         return VoteLog::create(env, votes);
+    }
+    if (beginning == Beginning::kJoining) {
+        SANQUAN_TRY(VoteMarks(env, votes).mark_joined(wall_clock()));
     }
     SANQUAN_TRY(VoteLog::create(env, votes));
     SANQUAN_TRY_ASSIGN(const auto log, VoteLog::open(env, votes));

@@ -147,6 +147,12 @@ Status Node::take_restart_order() {
     if (restart == nullptr) {
         return fail(Code::kBadRequest, "the transaction is no order to restart the ledger");
     }
+    // A restart's block is dated before the logs made for it, and no quorum is left to end an abstention.
+    if (recorder_ != nullptr &&
+        std::any_of(restart->validators().begin(), restart->validators().end(),
+                    [this](const auto& validator) { return validator.node() == config_.name; })) {
+        SANQUAN_TRY(recorder_->marks().clear_joined());
+    }
     if (restart->parent() != last.view()) {
         log(LogLevel::kInfo, "restart_order_kept",
             {{"why",

@@ -81,6 +81,13 @@ void EffectsRunner::carry_out(std::vector<Effects>& steps) {
 }
 
 bool EffectsRunner::persist(std::vector<Effects>& steps) {
+    if (parts_.recorder != nullptr && replica_->status().halted &&
+        !parts_.recorder->marks().is_halted()) {
+        if (const Status marked = parts_.recorder->marks().mark_halted(); !marked) {
+            fail_for_good(marked.error());
+            return false;
+        }
+    }
     std::vector<consensus::Persist> records;
     for (const Effects& effects : steps) {
         records.insert(records.end(), effects.persist.begin(), effects.persist.end());

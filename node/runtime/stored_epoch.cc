@@ -5,6 +5,22 @@
 #include "node/net/peer_message.h"
 
 namespace sanquan::node {
+namespace {
+
+// Adds what tells whether an earlier life of this validator may have signed in the epoch (SPEC 9.1, 9.10).
+Status load_beginning(const RunnerParts& parts, consensus::EpochInfo& info) {
+    if (parts.recorder == nullptr) {
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(Bytes raw, parts.blocks.block(info.base_height));
+    SANQUAN_TRY_ASSIGN(const Block base, decode_block(std::move(raw), parts.chain));
+    SANQUAN_TRY_ASSIGN(const TimeMs joined, parts.recorder->marks().load_joined());
+    info.base_view = base.header.view;
+    info.predates_log = base.header.time < joined;
+    return {};
+}
+
+}  // namespace
 
 Result<consensus::EpochInfo> load_epoch(const RunnerParts& parts, const ExecutedBlock& head) {
     const EpochPlan::Span& span = head.epochs->at(head.height().next());
@@ -29,6 +45,7 @@ Result<consensus::EpochInfo> load_epoch(const RunnerParts& parts, const Executed
         if (is_of_restart(*info.base_certificate)) {
             info.base_certificate.reset();  // it would convince nobody: others catch up
         }
+        SANQUAN_TRY(load_beginning(parts, info));
     }
     return info;
 }
@@ -37,6 +54,7 @@ Result<consensus::RestoredState> load_replica_state(const RunnerParts& parts,
                                                     const ExecutedBlock& head) {
     consensus::RestoredState state;
     SANQUAN_TRY_ASSIGN(state.epoch, load_epoch(parts, head));
+    state.halted = parts.recorder != nullptr && parts.recorder->marks().is_halted();
     state.finalized.digest = state.epoch.base;
     state.finalized.height = state.epoch.base_height;
     // The last block of the epoch that has a finalization of its own: a batch of commits shares the last one's.

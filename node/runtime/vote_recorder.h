@@ -15,6 +15,7 @@
 #include "ledger/model/block.h"
 #include "ledger/store/vote_log.h"
 #include "node/runtime/block_memory.h"
+#include "node/runtime/vote_marks.h"
 
 namespace sanquan::node {
 
@@ -38,6 +39,7 @@ class VoteRecorder {
     std::vector<Bytes> take_records() { return std::move(recovered_records_); }
     std::vector<SharedBlock> take_blocks() { return std::move(recovered_blocks_); }
     [[nodiscard]] bool log_lost() const { return log_lost_; }
+    [[nodiscard]] VoteMarks marks() const { return {env_, directory_}; }
 
     // Appends the records of several steps, with their blocks, and syncs once; nothing to do is no sync. What names a
     // block that is not here is left out and the block answered: nothing about it may be signed (SPEC 8.4). A block takes

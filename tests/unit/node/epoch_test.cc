@@ -174,6 +174,16 @@ TEST_CASE("a node that genesis does not list takes a validator's place", "[node]
         REQUIRE(network.start(3));
         REQUIRE(network.all_agree(after->height));
     }
+    SECTION("a newcomer that lost its disk and joins again abstains first") {
+        network.stop(newcomer);
+        std::filesystem::remove_all(network.config(newcomer).data_dir);
+        REQUIRE(network.start(newcomer));
+        REQUIRE(wait_until([&] { return !network.status(newcomer).abstaining.empty(); }));
+        REQUIRE(network.start(2));
+        REQUIRE(wait_until([&] { return network.status(newcomer).abstaining.empty(); }));
+        network.stop(2);
+        REQUIRE(network.submit(0, network.issue("X-EX", 7, "with its vote again")));
+    }
     SECTION("a new audit directory walks through both epochs") {
         network.stop(TestNetwork::kAudit);
         std::filesystem::remove_all(network.config(TestNetwork::kAudit).data_dir);

@@ -1,0 +1,50 @@
+#include "node/runtime/vote_marks.h"
+
+#include <charconv>
+
+namespace sanquan::node {
+namespace {
+
+constexpr const char* kHaltedMark = "HALTED";
+constexpr const char* kJoinedMark = "JOINED";
+constexpr std::size_t kJoinedBytesMax = 20;
+
+}  // namespace
+
+Status VoteMarks::mark_halted() {
+    return write_file_atomically(
+        env_, directory_, kHaltedMark,
+        "This validator saw contradicting certificates. See docs/operating/recover.md.\n");
+}
+
+bool VoteMarks::is_halted() const { return env_.exists(path(kHaltedMark)); }
+
+Status VoteMarks::mark_joined(TimeMs now) {
+    return write_file_atomically(env_, directory_, kJoinedMark, std::to_string(now.value));
+}
+
+Result<TimeMs> VoteMarks::load_joined() const {
+    TimeMs time{};
+    if (!env_.exists(path(kJoinedMark))) {
+        return time;
+    }
+    SANQUAN_TRY_ASSIGN(const Bytes text, read_whole_file(env_, path(kJoinedMark), kJoinedBytesMax));
+    const char* end = text.data() + text.size();
+    const auto [stop, error] = std::from_chars(text.data(), end, time.value);
+    if (error != std::errc() || stop != end) {
+        return fail(
+            Code::kCorrupt,
+            path(kJoinedMark) + " is damaged; rename it to ABSTAIN and start the node again");
+    }
+    return time;
+}
+
+Status VoteMarks::clear_joined() {
+    if (!env_.exists(path(kJoinedMark))) {
+        return {};
+    }
+    SANQUAN_TRY(env_.remove_file(path(kJoinedMark)));
+    return env_.sync_directory(directory_);
+}
+
+}  // namespace sanquan::node
