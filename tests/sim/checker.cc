@@ -20,20 +20,42 @@ void Checker::violation(const std::string& what) { violations_.push_back(what); 
 
 // From the definition: the smallest number such that two such groups share one more than a third of
 // the others.
-std::size_t Checker::quorum() const {
-    const std::size_t n = world_->options().validators;
+std::size_t Checker::quorum(Epoch epoch) const {
+    const std::size_t n = world_->validators(epoch).size();
     const std::size_t faulty = n == 0 ? 0 : (n - 1) / 3;
     return n - faulty;
+}
+
+bool Checker::was_signed(const Vote& vote, ReplicaIndex signer) const {
+    const auto seats = world_->validators(vote.epoch);
+    const auto of_view = votes_.find({vote.epoch.value, vote.view.value});
+    return signer.value < seats.size() && of_view != votes_.end() &&
+           of_view->second.contains(vote) && of_view->second.at(vote).contains(seats[signer.value]);
+}
+
+bool Checker::ends_epoch(const Block& block) const {
+    const std::uint64_t length = world_->options().epoch_blocks;
+    return restarts_.contains(block.digest) ||
+           (length > 0 && block.facts.height.value % length == 0);
+}
+
+void Checker::on_restart(const BlockDigest& restart) {
+    restarts_.insert(restart);
+    for (BlockDigest at = restart; at != world_->genesis(); at = world_->block(at).facts.parent) {
+        if (chain_.emplace(world_->block(at).facts.height.value, at).first->second != at) {
+            violation("agreement: the restart order drops a final block");
+        }
+    }
 }
 
 void Checker::count(NodeId node, const Vote& vote) {
     auto& of_view = votes_[{vote.epoch.value, vote.view.value}];
     auto& signers = of_view[vote];
-    if (!signers.insert(node).second || signers.size() < quorum()) {
+    if (!signers.insert(node).second || signers.size() < quorum(vote.epoch)) {
         return;
     }
     for (const auto& [other, others] : of_view) {
-        if (others.size() < quorum() || other == vote) {
+        if (others.size() < quorum(vote.epoch) || other == vote) {
             continue;
         }
         if (other.kind == vote.kind) {
@@ -76,7 +98,7 @@ bool Checker::supported(const Vote& vote) const {
             return false;
         }
         const auto found = of_view->second.find(subject);
-        return found != of_view->second.end() && found->second.size() >= quorum();
+        return found != of_view->second.end() && found->second.size() >= quorum(subject.epoch);
     };
     if (block.facts.epoch != vote.epoch) {
         return false;
@@ -89,7 +111,7 @@ bool Checker::supported(const Vote& vote) const {
             const BlockFacts& base = world_->block(below).facts;
             return !again && (below == world_->genesis() ? vote.epoch.value == 0
                                                          : base.epoch.next() == vote.epoch &&
-                                                               world_->is_boundary(base.height));
+                                                               ends_epoch(world_->block(below)));
         }
         if (quorum_for({vote.epoch, View{view}, VoteKind::kNotarize, below}) ||
             quorum_for({vote.epoch, View{view}, VoteKind::kFinalize, below})) {
@@ -154,11 +176,11 @@ void Checker::on_commit(NodeId node, const Commit& commit) {
     std::set<ReplicaIndex> members;
     for (const auto& [signer, signature] : commit.finalization.signatures) {
         members.insert(signer);
-        if (signer.value >= world_->options().validators) {
-            violation("real-quorum: signer outside the set");
+        if (!was_signed(subject, signer)) {
+            violation("real-quorum: a vote that no member of the set has signed");
         }
     }
-    if (subject.kind != VoteKind::kFinalize || members.size() < quorum() ||
+    if (subject.kind != VoteKind::kFinalize || members.size() < quorum(subject.epoch) ||
         members.size() != commit.finalization.signatures.size() ||
         !world_->verify(commit.finalization)) {
         violation("real-quorum: commit of node " + std::to_string(node) + " view " +

@@ -42,6 +42,8 @@ class Checker {
     void on_evidence(NodeId node, const consensus::Evidence& evidence);
     // A villain's vote: counts towards quorums, breaks no promise of its own.
     void on_villain_vote(const consensus::SignedVote& vote);
+    // A restart order makes this block and its ancestors final.
+    void on_restart(const BlockDigest& restart);
 
     [[nodiscard]] const std::vector<std::string>& violations() const { return violations_; }
     [[nodiscard]] std::uint64_t evidence_seen() const { return evidence_seen_; }
@@ -53,11 +55,15 @@ class Checker {
   private:
     using Place = std::pair<std::uint64_t, std::uint64_t>;  // epoch, view
     void count(NodeId node, const consensus::Vote& vote);
-    [[nodiscard]] std::size_t quorum() const;
+    [[nodiscard]] std::size_t quorum(Epoch epoch) const;
+    // By the checker's own record, whatever the nodes' verifier says.
+    [[nodiscard]] bool was_signed(const consensus::Vote& vote, ReplicaIndex signer) const;
+    [[nodiscard]] bool ends_epoch(const Block& block) const;
     [[nodiscard]] bool supported(const consensus::Vote& vote) const;
 
     const World* world_;
     std::set<NodeId> faulty_;
+    std::set<BlockDigest> restarts_;
     std::set<std::pair<NodeId, consensus::Vote>> decided_;
     std::map<std::pair<NodeId, Place>, BlockDigest> notarized_;
     std::map<std::pair<NodeId, Place>, BlockDigest> proposed_;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "consensus/block_time.h"
 #include "consensus/rules.h"
 #include "ledger/base/assert.h"
 #include "ledger/base/limits.h"
@@ -121,12 +122,31 @@ void SimNode::lose_blocks(Height last) {
     epoch_ = chain_.back().facts.epoch;
 }
 
+void SimNode::follow_restart(const BlockDigest& restart, bool fresh_key) {
+    SANQUAN_ASSERT(!up());
+    std::vector<ChainEntry> path;
+    for (BlockDigest at = restart; at != chain_.back().digest; at = path.back().facts.parent) {
+        path.push_back({at, world_->block(at).facts, std::nullopt});
+    }
+    chain_.insert(chain_.end(), path.rbegin(), path.rend());
+    epoch_ = chain_.back().facts.epoch.next();
+    if (fresh_key) {
+        log_ = {encode_record(InitRecord{epoch_})};
+        log_marked_ = false;
+    }
+}
+
 bool SimNode::executed(const BlockDigest& digest) const {
     const auto found = executed_.find(digest);
     return found != executed_.end() && found->second;
 }
 
-void SimNode::tick() { step(TickElapsed{}); }
+void SimNode::tick(bool missed) { step(TickElapsed{missed}); }
+
+TimeMs SimNode::clock() const {
+    return frozen_clock.value_or(
+        TimeMs{surroundings_->now().value + static_cast<std::uint64_t>(clock_offset_ms)});
+}
 
 void SimNode::step(const Event& event) {
     if (up()) {
@@ -151,7 +171,7 @@ void SimNode::absorb(Effects effects) {
         surroundings_->task_ready(id_, {Task::Kind::kSync, {}, {}, {}, {}});
     }
     for (const CheckPayload& check : effects.check) {
-        surroundings_->task_ready(id_, {Task::Kind::kCheck, {}, check.proposal, {}, {}});
+        surroundings_->task_ready(id_, {Task::Kind::kCheck, {}, check.proposal, {}, {}, clock()});
     }
     for (const ExecutePayload& execute : effects.execute) {
         surroundings_->task_ready(id_, {Task::Kind::kExecute, execute.digest, {}, {}, {}});
@@ -216,7 +236,10 @@ void SimNode::release(const Batch& batch) {
 
 void SimNode::send(const Send& send) {
     if (const auto* index = std::get_if<ReplicaIndex>(&send.to)) {
-        transmit(world_->validators(epoch_)[index->value], send.message);
+        // The set may have shrunk while the message waited for a sync.
+        if (const auto seats = world_->validators(epoch_); index->value < seats.size()) {
+            transmit(seats[index->value], send.message);
+        }
     } else if (const auto* peer = std::get_if<PeerNumber>(&send.to)) {
         transmit(static_cast<NodeId>(peer->value), send.message);
     } else {
@@ -275,10 +298,8 @@ void SimNode::receive(NodeId from, const Message& message) {
                 } else {
                     epoch = value.report.epoch;
                 }
-                if (epoch > epoch_) {
-                    // Cannot be verified yet: the later epoch's validators are not known here.
-                    step(MessageReceived{peer, StatusHint{epoch, View{1}, View{}}});
-                } else if (world_->verify(value)) {
+                // The validators of a later epoch are not known here yet.
+                if (epoch <= epoch_ && world_->verify(value)) {
                     step(MessageReceived{peer, VerifiedAccess::make(value)});
                 }
             } else {
@@ -309,7 +330,7 @@ void SimNode::perform(const Task& task) {
             }
             break;
         case Task::Kind::kCheck:
-            check(*task.proposal);
+            check(task);
             break;
         case Task::Kind::kExecute:
             execute(task.digest);
@@ -338,18 +359,24 @@ void SimNode::perform(const Task& task) {
     }
 }
 
-void SimNode::check(const Proposal& proposal) {
+void SimNode::check(const Task& task) {
+    const Proposal& proposal = *task.proposal;
     const bool parent_known = executed_.contains(proposal.parent);
     if (!blocks_.contains(proposal.digest) || !parent_known) {
-        waiting_check_.push_back(proposal);
+        waiting_check_.push_back(task);
         return;
     }
     const Block& block = world_->block(proposal.digest);
     const std::uint64_t top = chain_.back().facts.height.value + limits::kUnfinalizedDepthMax;
     const bool fits = block.facts.height.value + (block.transactions.empty() ? 0 : 1) <= top ||
                       !enforced(Rule::kBoundedDepth);
-    const bool ok = block.valid && fits && executed(proposal.parent);
-    step(PayloadChecked{proposal.view, proposal.digest, ok, block.facts});
+    const TimeMs parent = world_->block(proposal.parent).time;
+    const TimeVerdict verdict =
+        judge_time({parent, block.time, block.transactions.empty()}, task.arrived, TimeBounds{});
+    const bool ok =
+        block.valid && fits && verdict != TimeVerdict::kRefused && executed(proposal.parent);
+    step(PayloadChecked{proposal.view, proposal.digest, ok, block.facts,
+                        verdict == TimeVerdict::kDoubtful});
 }
 
 void SimNode::execute(const BlockDigest& digest) {
@@ -379,8 +406,8 @@ void SimNode::retry_waiting() {
     for (const BlockDigest& digest : std::exchange(waiting_execution_, {})) {
         surroundings_->task_ready(id_, {Task::Kind::kExecute, digest, {}, {}, {}});
     }
-    for (const Proposal& proposal : std::exchange(waiting_check_, {})) {
-        surroundings_->task_ready(id_, {Task::Kind::kCheck, {}, proposal, {}, {}});
+    for (const Task& task : std::exchange(waiting_check_, {})) {
+        surroundings_->task_ready(id_, task);
     }
 }
 
@@ -404,9 +431,10 @@ void SimNode::build(const BuildPayload& build) {
     }
     const BlockFacts facts{build.epoch, build.view, build.height, build.parent,
                            world_->is_boundary(build.height)};
-    const std::uint64_t salt = id_ * 1'000'003ULL + life_ * 1'009ULL + ++built_;
+    const std::uint64_t salt = id_ * 1'000'003ULL + life_ * 1'009ULL + ++built_ + (twin << 48U);
+    const TimeMs time = time_to_propose(world_->block(build.parent).time, clock(), build.anchor);
     const Block& block =
-        world_->create(facts, transactions, salt, !build_invalid, !build_impossible);
+        world_->create(facts, transactions, salt, !build_invalid, !build_impossible, time);
     blocks_.insert(block.digest);
     step(PayloadBuilt{build.view, block.digest, facts});
 }

@@ -42,6 +42,7 @@ struct Task {
     std::optional<consensus::Proposal> proposal;
     std::optional<consensus::BuildPayload> build;
     std::optional<consensus::Commit> commit;
+    TimeMs arrived{};  // of the proposal, by the node's clock
 };
 
 // What the node needs from its surroundings; the simulator, the scenario runner and the explorer
@@ -61,6 +62,8 @@ class Surroundings {
     virtual void on_commit(NodeId /*node*/, const consensus::Commit& /*commit*/) {}
     virtual void on_evidence(NodeId /*node*/, const consensus::Evidence& /*evidence*/) {}
     virtual std::uint64_t random() = 0;
+    // The true time.
+    [[nodiscard]] virtual TimeMs now() const { return kGenesisTime; }
     // The chain of a node that is up, for catch-up; nullptr if it is down.
     virtual const class SimNode* peer(NodeId node) const = 0;
 };
@@ -90,9 +93,11 @@ class SimNode {
     void prune_log();
     // While down: the stored blocks above `last` are gone, the vote log is not.
     void lose_blocks(Height last);
+    // While down: the operator supplies a restart order, whose block opens the next epoch. A fresh key comes with a new log.
+    void follow_restart(const BlockDigest& restart, bool fresh_key);
 
     [[nodiscard]] bool up() const { return replica_.has_value(); }
-    void tick();
+    void tick(bool missed = false);
     void deliver(NodeId from, const NetMessage& message);
     void perform(const Task& task);
     // Transactions known here; `work` events follow by themselves.
@@ -119,6 +124,13 @@ class SimNode {
     // Scripted payload defects of this node as a leader.
     bool build_invalid = false;
     bool build_impossible = false;
+    // Tells the blocks of twins apart.
+    std::uint64_t twin = 0;
+    // The wall clock is the true time plus the offset, unless it is frozen.
+    std::int64_t clock_offset_ms = 0;
+    std::optional<TimeMs> frozen_clock;
+    [[nodiscard]] TimeMs clock() const;
+    [[nodiscard]] const std::set<BlockDigest>& blocks() const { return blocks_; }
 
     // A copied node belongs to other surroundings.
     void attach(Surroundings& surroundings) { surroundings_ = &surroundings; }
@@ -140,7 +152,7 @@ class SimNode {
     void transmit(NodeId to, const consensus::Message& message);
     void receive(NodeId from, const consensus::Message& message);
     void learn_block(const BlockDigest& digest);
-    void check(const consensus::Proposal& proposal);
+    void check(const Task& task);
     void execute(const BlockDigest& digest);
     void build(const consensus::BuildPayload& build);
     void store(const consensus::Commit& commit);
@@ -168,7 +180,7 @@ class SimNode {
     std::set<BlockDigest> blocks_;
     std::map<BlockDigest, bool> executed_;
     std::set<BlockDigest> waiting_execution_;
-    std::vector<consensus::Proposal> waiting_check_;
+    std::vector<Task> waiting_check_;
     std::deque<Batch> pipeline_;
     std::set<std::uint32_t> transactions_;
     std::set<std::uint32_t> committed_transactions_;  // rebuilt from the chain

@@ -1,5 +1,7 @@
 #include "tests/sim/world.h"
 
+#include <charconv>
+
 #include "ledger/base/assert.h"
 
 namespace sanquan::sim {
@@ -14,7 +16,7 @@ std::uint64_t mix(std::uint64_t value) {
     return value ^ (value >> 31U);
 }
 
-std::uint64_t hash_text(const std::string& text) {
+std::uint64_t hash_text(std::string_view text) {
     std::uint64_t value = 0xCBF29CE484222325ULL;
     for (const char c : text) {
         value = (value ^ static_cast<unsigned char>(c)) * 0x100000001B3ULL;
@@ -22,14 +24,15 @@ std::uint64_t hash_text(const std::string& text) {
     return mix(value);
 }
 
-std::string text(const Vote& vote) {
-    return "vote " + std::to_string(vote.epoch.value) + ' ' + std::to_string(vote.view.value) +
-           ' ' + std::string(to_string(vote.kind)) + ' ' + vote.digest.hex();
+// As long as a real one, so that logs and memory have their true sizes.
+Bytes signature_of(NodeId node, std::uint64_t content) {
+    Bytes signature(64, '.');
+    std::to_chars(signature.data(), signature.data() + signature.size(), mix(content + node));
+    return signature;
 }
 
 Bytes sign_text(NodeId node, const std::string& content) {
-    return std::to_string(node) + ':' +
-           std::to_string(hash_text(std::to_string(node) + '|' + content));
+    return signature_of(node, hash_text(content));
 }
 
 std::string text(const Proposal& p) {
@@ -66,7 +69,11 @@ World::World(const WorldOptions& options) : options_(options), genesis_(digest_o
 }
 
 std::vector<NodeId> World::validators(Epoch epoch) const {
+    if (!options_.sets.empty()) {
+        return options_.sets[epoch.value % options_.sets.size()];
+    }
     std::vector<NodeId> seats;
+    seats.reserve(options_.validators);
     const std::uint64_t spare = options_.nodes - options_.validators;
     const std::uint64_t shift = spare == 0 ? 0 : epoch.value % options_.nodes;
     for (std::uint64_t i = 0; i < options_.validators; ++i) {
@@ -87,12 +94,18 @@ std::optional<ReplicaIndex> World::index_of(Epoch epoch, NodeId node) const {
 
 EpochInfo World::epoch_info(Epoch epoch, NodeId node, const BlockDigest& base, Height height,
                             std::optional<Certificate> certificate) const {
-    return {epoch,  options_.validators,   index_of(epoch, node), base,
-            height, std::move(certificate)};
+    return {epoch,
+            static_cast<std::uint16_t>(validators(epoch).size()),
+            index_of(epoch, node),
+            base,
+            height,
+            std::move(certificate),
+            block(base).facts.view};
 }
 
 const Block& World::create(const BlockFacts& facts, const std::set<std::uint32_t>& transactions,
-                           std::uint64_t salt, bool valid, bool executable) {
+                           std::uint64_t salt, bool valid, bool executable,
+                           std::optional<TimeMs> time) {
     std::string content =
         "block " + std::to_string(facts.epoch.value) + ' ' + std::to_string(facts.view.value) +
         ' ' + std::to_string(facts.height.value) + ' ' + facts.parent.hex() + ' ' +
@@ -101,7 +114,10 @@ const Block& World::create(const BlockFacts& facts, const std::set<std::uint32_t
         content += ' ' + std::to_string(transaction);
     }
     const BlockDigest digest = digest_of(content);
-    return blocks_.emplace(digest, Block{digest, facts, transactions, valid, executable})
+    const TimeMs parent = exists(facts.parent) ? block(facts.parent).time : kGenesisTime;
+    return blocks_
+        .emplace(digest, Block{digest, facts, transactions, valid, executable,
+                               time.value_or(TimeMs{parent.value + 1})})
         .first->second;
 }
 
@@ -111,7 +127,11 @@ const Block& World::block(const BlockDigest& digest) const {
     return found->second;
 }
 
-Bytes World::sign(NodeId node, const Vote& vote) { return sign_text(node, text(vote)); }
+Bytes World::sign(NodeId node, const Vote& vote) {
+    const std::uint64_t place = mix(mix(vote.epoch.value) + vote.view.value);
+    return signature_of(
+        node, mix(place + static_cast<std::uint64_t>(vote.kind)) ^ hash_text(vote.digest.view()));
+}
 Bytes World::sign(NodeId node, const Proposal& proposal) { return sign_text(node, text(proposal)); }
 Bytes World::sign(NodeId node, const ViewReport& report) { return sign_text(node, text(report)); }
 

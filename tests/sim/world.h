@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -19,12 +20,15 @@ namespace sanquan::sim {
 
 using NodeId = std::uint16_t;
 
+constexpr TimeMs kGenesisTime{1'000'000'000};
+
 struct Block {
     BlockDigest digest;
     consensus::BlockFacts facts;
     std::set<std::uint32_t> transactions;
     bool valid = true;       // passes the checks before a vote
     bool executable = true;  // can be executed on its parent
+    TimeMs time = kGenesisTime;
 };
 
 struct WorldOptions {
@@ -32,6 +36,8 @@ struct WorldOptions {
         4;  // all that exist; the last ones may be outside the first validator set
     std::uint16_t validators = 4;    // size of every epoch's set
     std::uint64_t epoch_blocks = 0;  // every so many blocks a boundary; 0: one epoch for ever
+    // If given, the epochs take these sets in turn, whatever their sizes.
+    std::vector<std::vector<NodeId>> sets{};
 };
 
 class World {
@@ -49,10 +55,11 @@ class World {
         std::optional<consensus::Certificate> certificate) const;
 
     [[nodiscard]] const BlockDigest& genesis() const { return genesis_; }
-    // A new block; its digest covers everything in it and `salt`.
+    // A new block; its digest covers `salt` and all but the time, which defaults to 1 ms after the parent's.
     const Block& create(const consensus::BlockFacts& facts,
                         const std::set<std::uint32_t>& transactions, std::uint64_t salt,
-                        bool valid = true, bool executable = true);
+                        bool valid = true, bool executable = true,
+                        std::optional<TimeMs> time = std::nullopt);
     [[nodiscard]] const Block& block(const BlockDigest& digest) const;
     [[nodiscard]] bool exists(const BlockDigest& digest) const { return blocks_.contains(digest); }
     [[nodiscard]] bool is_boundary(Height height) const {
