@@ -163,6 +163,9 @@ bool Script::dispatch(const Command& command) {
     if (kMachine.contains(command.verb)) {
         return machine(command);
     }
+    if (command.verb == "clock" || command.verb == "pause") {
+        return clocks(command);
+    }
     if (kSpeak.contains(command.verb)) {
         return speak(command);
     }
@@ -268,6 +271,22 @@ void Script::run_ticks(std::uint64_t ticks) {
         }
     }
     stage_->deliver_all();
+}
+
+bool Script::clocks(const Command& command) {
+    const std::int64_t amount = std::stoll(command.words.at(0));
+    for (const NodeId id : nodes_in(command.value("node"))) {
+        sim::SimNode& node = stage_->node(id);
+        if (command.verb == "clock") {
+            node.clock_offset_ms = amount;
+            continue;
+        }
+        for (std::int64_t i = 0; i < amount && node.up(); ++i) {
+            node.tick(/*missed=*/true);
+        }
+    }
+    stage_->work();
+    return true;
 }
 
 bool Script::machine(const Command& command) {

@@ -48,6 +48,7 @@ class Script {
     bool setup(const Command& command);
     bool network(const Command& command);
     bool machine(const Command& command);
+    bool clocks(const Command& command);
     bool speak(const Command& command);
     bool expect(const Command& command);
     bool expect_votes(const Command& command, NodeId node);

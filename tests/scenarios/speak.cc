@@ -310,6 +310,13 @@ bool Script::expect_status(const Command& command, const std::string& what, Node
     std::uint64_t actual = 0;
     if (what == "height") {
         actual = one.chain().back().facts.height.value;
+    } else if (what == "time") {
+        actual =
+            stage_->world().block(one.chain().back().digest).time.value - sim::kGenesisTime.value;
+    } else if (what == "loaded-blocks") {
+        for (const BlockDigest& digest : one.blocks()) {
+            actual += stage_->world().block(digest).transactions.empty() ? 0U : 1U;
+        }
     } else if (what == "stored") {
         actual = one.has_durable_block(block_named(command.value("block"))) ? 1 : 0;
     } else if (what == "votes-logged") {
