@@ -1,6 +1,9 @@
 #include "node/runtime/block_supply.h"
 
+#include <algorithm>
+#include <chrono>
 #include <memory>
+#include <utility>
 
 #include "node/base/log.h"
 #include "node/net/peer_message.h"
@@ -94,11 +97,34 @@ void BlockSupply::fetch_missing() {
 }
 
 void BlockSupply::ask(ReplicaIndex validator, const BlockDigest& digest) {
-    wanted_.insert(digest);
+    const SharedFrame question = encode_peer_message(FetchBlockMessage{digest});
     if (validator.value < seat_.count()) {
-        parts_.network.send(seat_.validators[validator.value].name, Lane::kConsensus,
-                            encode_peer_message(FetchBlockMessage{digest}));
+        parts_.network.send(seat_.validators[validator.value].name, Lane::kConsensus, question);
     }
+    const std::size_t turn = wanted_[digest]++;
+    if (turn < seat_.count()) {
+        return;
+    }
+    // The validators have had their turns. An audit node or a former validator may still hold the block.
+    is_starved_ = true;
+    auto others = parts_.network.connected();
+    std::erase_if(others, [this](const PeerInfo& peer) {
+        return !peer.pinned ||
+               std::any_of(seat_.validators.begin(), seat_.validators.end(),
+                           [&](const Validator& one) { return one.name == peer.name; });
+    });
+    if (!others.empty()) {
+        parts_.network.send(others[turn % others.size()].number, Lane::kConsensus, question);
+    }
+}
+
+bool BlockSupply::take_catch_up(Strand::Clock::time_point now) {
+    constexpr auto kPause = std::chrono::seconds(10);
+    if (!std::exchange(is_starved_, false) || now < next_catch_up_) {
+        return false;
+    }
+    next_catch_up_ = now + kPause;
+    return true;
 }
 
 void BlockSupply::add_proposed(View view, const SharedBlock& block) {

@@ -4,7 +4,7 @@
 // Owned by the effects runner; runs on the consensus strand.
 #pragma once
 
-#include <set>
+#include <map>
 
 #include "node/runtime/block_memory.h"
 #include "node/runtime/event_queue.h"
@@ -32,6 +32,8 @@ class BlockSupply {
     void fetch(const consensus::FetchBlock& request);
     // Asks the next validator for blocks that must be executed and are still missing.
     void fetch_missing();
+    // Whether to begin catching up because no validator delivers a block; true at most every ten seconds.
+    bool take_catch_up(Strand::Clock::time_point now);
 
     // What peers bring.
     void add_proposed(View view, const SharedBlock& block);
@@ -58,7 +60,9 @@ class BlockSupply {
     EventQueue& events_;
     BlockMemory memory_;
     MissingBlocks execute_when_here_;
-    std::set<BlockDigest> wanted_;
+    std::map<BlockDigest, std::size_t> wanted_;  // and how often each was asked for
+    bool is_starved_ = false;                    // every validator was asked for some block in vain
+    Strand::Clock::time_point next_catch_up_;
 };
 
 }  // namespace sanquan::node

@@ -53,6 +53,9 @@ Strand::Clock::time_point EffectsRunner::after_batch() {
     input_.forget_verified();
     publish();
     const auto now = Strand::Clock::now();
+    if (blocks_.take_catch_up(now)) {
+        catch_up_.begin();
+    }
     const auto catch_up = catch_up_.on_tick(now);
     const auto tick = replica_->status().idle ? now + kIdleWake : events_.next_tick();
     return std::min(catch_up, tick);

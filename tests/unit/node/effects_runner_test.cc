@@ -14,6 +14,7 @@
 #include "ledger/model/genesis.h"
 #include "tests/support/catch.h"
 #include "tests/support/free_port.h"
+#include "tests/support/virtual_disk.h"
 #include "tests/unit/node/executor_bench.h"
 
 namespace sanquan::testing {
@@ -65,16 +66,48 @@ class MutePeer final : private NoEvents {
     std::unique_ptr<node::PeerNetwork> network_;
 };
 
+// A listed node without a seat, which tells when it is asked for a block.
+class AuditPeer final : private NoEvents {
+  public:
+    explicit AuditPeer(node::PinnedPeer other) {
+        auto options = options_of("audit");
+        options.follower = true;
+        options.peers = {std::move(other)};
+        network_ = node::PeerNetwork::make(std::move(options), *this).value();
+        network_->start();
+    }
+    [[nodiscard]] bool is_asked_for(const BlockDigest& digest) {
+        std::unique_lock lock(mutex_);
+        return changed_.wait_for(lock, kDeadline, [&] { return asked_.contains(digest); });
+    }
+
+  private:
+    bool on_frame(const node::PeerInfo&, Bytes body) override {
+        const auto message = node::decode_peer_message(body).value();
+        if (const auto* fetch = std::get_if<node::FetchBlockMessage>(&message)) {
+            const std::lock_guard lock(mutex_);
+            asked_.insert(fetch->digest);
+            changed_.notify_all();
+        }
+        return true;
+    }
+    std::mutex mutex_;
+    std::condition_variable changed_;
+    std::set<BlockDigest> asked_;
+    std::unique_ptr<node::PeerNetwork> network_;  // last, so that it stops first
+};
+
 class RunnerBench : public ExecutorBench {
   public:
-    RunnerBench() {
+    explicit RunnerBench(node::VoteRecorder* recorder = nullptr) {
         verifier.set_validators(genesis_validators(genesis));
         auto options = options_of("node");
         options.listen = address_;
-        options.peers = {{"mute", spki_hash(key_of("mute")).value(), {}, /*validator=*/true}};
+        options.peers = {{"mute", spki_hash(key_of("mute")).value(), {}, /*validator=*/true},
+                         {"audit", spki_hash(key_of("audit")).value(), {}}};
         network_ = node::PeerNetwork::make(std::move(options), events_).value();
         runner_ = std::make_unique<node::EffectsRunner>(node::RunnerParts{
-            genesis.chain, nullptr, nullptr, verifier, *executor, *blocks, pool, *network_,
+            genesis.chain, nullptr, recorder, verifier, *executor, *blocks, pool, *network_,
             std::chrono::milliseconds(10), std::chrono::milliseconds(kDriftMs),
             [this] { return now; }, std::nullopt,
             [this](const node::PeerInfo&, const BlockDigest& digest) {
@@ -105,6 +138,11 @@ class RunnerBench : public ExecutorBench {
         peer_ = network_->connected().front();
         runner_->input().on_connected(peer_);
         return mute;
+    }
+    [[nodiscard]] std::unique_ptr<AuditPeer> connect_audit_peer() {
+        network_->start();
+        return std::make_unique<AuditPeer>(
+            node::PinnedPeer{"node", spki_hash(key_of("node")).value(), address_});
     }
     [[nodiscard]] const node::PeerNetwork& network() const { return *network_; }
     [[nodiscard]] const node::PeerInfo& peer() const { return peer_; }
@@ -246,6 +284,32 @@ TEST_CASE("no block is made ready for who does not read", "[node][runner]") {
     REQUIRE(bench.network().connected().size() == 1);
     const auto has_dropped = [&] { return bench.network().counters().frames_dropped > 0; };
     CHECK_FALSE(ask_until(has_dropped, std::chrono::milliseconds(500)));
+}
+
+TEST_CASE("a block that no validator delivers is asked of an audit node", "[node][runner]") {
+    RunnerBench bench;
+    const auto audit = bench.connect_audit_peer();
+    const auto block = bench.block_at(Height{3});
+    bench.notarize(*block);
+    CHECK(audit->is_asked_for(block->digest));
+}
+
+TEST_CASE("a halted node stays halted until its operator clears the mark", "[node][runner]") {
+    tests::VirtualDisk disk;
+    REQUIRE(VoteLog::create(disk, "/votes"));
+    const auto is_halted_after = [&](int notarizations) {
+        const auto recorder = node::VoteRecorder::open(disk, "/votes", Chain{}).value();
+        RunnerBench bench(recorder.get());
+        for (int i = 0; i < notarizations; ++i) {
+            bench.notarize(*bench.block_at(Height{3}));
+        }
+        return bench.snapshot().replica.halted;
+    };
+    CHECK_FALSE(is_halted_after(1));
+    CHECK(is_halted_after(2));
+    CHECK(is_halted_after(1));
+    REQUIRE(disk.remove_file("/votes/HALTED"));
+    CHECK_FALSE(is_halted_after(1));
 }
 
 }  // namespace sanquan::testing
