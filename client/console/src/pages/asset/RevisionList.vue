@@ -16,8 +16,8 @@ interface Revision {
 const props = defineProps<{ path: string }>();
 const revisions = usePages(props.path, () => ({}), (answer: { revisions: Revision[] }) => answer.revisions, 10);
 
-// Dataset.description is the digest of the published record, whereas details.description is the text.
-const nameOf = (field: string) => (field === 'description' ? 'digest' : field.replace('details.', ''));
+// A dataset's `description` is the digest of its published record, and the usual word for `issued` speaks of money.
+const nameOf = (field: string) => ({ description: 'digest', issued: t('发布日期', 'issued') })[field] ?? field.replace('details.', '');
 const renamed = (earlier: object) => Object.fromEntries(Object.entries(earlier).map(([field, value]) => [nameOf(field), value]));
 </script>
 

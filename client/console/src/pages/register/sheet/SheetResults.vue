@@ -26,6 +26,8 @@ const within = (name: string) => entries.value.filter(({ state, notes }) => (nam
 const groups = computed(() => Object.entries({ '': { zh: '全部', en: 'All' }, ...STATES, noted: { zh: '有提示', en: 'With notes' } })
   .map(([name, label]) => ({ name, label, size: within(name).length })).filter(({ size }) => size));
 const ready = computed(() => within('ready').length);
+const refusals = computed(() => within('refused').map(({ result }) => result?.code ?? '')
+  .reduce((sizes, code) => sizes.set(code, (sizes.get(code) ?? 0) + 1), new Map<string, number>()));
 
 // Nobody may sign rows that were checked under other choices. Forgetting them also ends a run.
 const forget = () => (entries.value = []);
@@ -40,8 +42,7 @@ const run = (goal: 'ready' | 'registered') => attempt(async () => {
     if (entries.value.length === 0) return;
     [entries.value, progress.value] = [[...entries.value], fraction];
   }
-  entries.value = [...entries.value];
-});
+}).then(() => (entries.value = [...entries.value]));
 
 const notesOf = ({ notes }: Entry) => notes.map((note) => (note.field ? fieldLabel(note.field) + t('：', ': ') : '') + text(note));
 const reasonOf = ({ state, result }: Entry) => (state === 'refused' && result ? [explain(result.code), ...(result.facts ?? []).map(({ name, value }) => `${name}=${value}`)] : []);
@@ -64,6 +65,7 @@ async function saveReport() {
       <progress v-if="busy" :value="progress" :aria-label="t('进度', 'Progress')" />
     </div>
     <NoticeBar v-if="failure" kind="bad" :title="failure">{{ t('请重新检查后继续，已登记的行不会重复登记。', 'Check the rows again to continue. No row is registered twice.') }}</NoticeBar>
+    <NoticeBar v-for="[code, size] in refusals" :key="code" kind="bad">{{ t(`${count(size)} 行被拒绝：`, `${count(size)} refused: `) }}{{ explain(code) }}</NoticeBar>
     <NoticeBar v-if="within('known').length" kind="warn">
       {{ t('编号已登记的行不会改动账本。如需更新，请使用 sanquan import catalogue --update；如果是另一批数据，请更换目录名。',
            'Rows with a registered identifier change nothing. To update them, use sanquan import catalogue --update. If they are different datasets, change the catalogue name.') }}

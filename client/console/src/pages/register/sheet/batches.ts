@@ -1,6 +1,6 @@
 // Tries out or registers many entries, a batch at a time. Each entry succeeds or fails alone.
 import { SanquanError } from '@sanquan/client';
-import { explain } from '../../../frame';
+import { explain, t } from '../../../frame';
 import { credentials } from '../../../frame/session';
 import { connect } from '../../../frame/signing/keys';
 import type { Receipt } from '../../../frame/signing/transact';
@@ -56,5 +56,9 @@ export async function* advance(entries: Entry[], goal: 'ready' | 'registered'): 
     const { code, results } = answer.receipt as Receipt;
     if (results?.length !== batch.length) throw new Error(explain(code));
     batch.forEach((entry, index) => record(entry, results[index], goal));
+    // Each batch is tried alone, so a quota shows only now. Going on would fill the ledger with refusals.
+    if (goal === 'registered' && done + 1 < batches.length && batch.some(({ state }) => state === 'refused')) {
+      throw new Error(t('账本拒绝了部分已通过检查的行，其余各行未提交。', 'The ledger refused rows that had passed the check, so the rest were not sent.'));
+    }
   }
 }
