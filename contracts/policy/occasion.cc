@@ -35,7 +35,7 @@ Occasion::Occasion(const ReadView& view, const Context& context, std::string_vie
     describe_trade(operation, created);
     describe_oversight(operation, created);
     if (const auto& transfer = operation.transfer_shares();
-        transfer.has_licence() && gate == "grant") {
+        transfer.has_licence() && gate.starts_with("grant")) {
         // The licence that pays for shares goes the other way.
         set_deal(transfer.licence().asset(), transfer.buyer(), transfer.seller());
         values_["purpose"] = named_purposes(transfer.licence().constraints());

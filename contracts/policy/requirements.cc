@@ -33,6 +33,8 @@ constexpr auto kGatesOfOperations = std::to_array<GateOfOperation>({
     {wire::Operation::kProcessAsset, "process"},
     {wire::Operation::kRecordCollection, "collect"},
     {wire::Operation::kGrantRight, "grant"},
+    {wire::Operation::kGrantRight, "grant-usage",
+     [](const wire::Operation& one) { return one.grant_right().right() == wire::USAGE; }},
     {wire::Operation::kRecordUse, "use"},
     {wire::Operation::kCreateListing, "list"},
     {wire::Operation::kPlaceOrder, "order"},
@@ -43,6 +45,8 @@ constexpr auto kGatesOfOperations = std::to_array<GateOfOperation>({
     {wire::Operation::kTransferShares, "sell",
      [](const wire::Operation& one) { return !one.transfer_shares().asset().empty(); }},
     {wire::Operation::kTransferShares, "grant",
+     [](const wire::Operation& one) { return one.transfer_shares().has_licence(); }},
+    {wire::Operation::kTransferShares, "grant-usage",
      [](const wire::Operation& one) { return one.transfer_shares().has_licence(); }},
     {wire::Operation::kSubmitBid, "bid"},
     // No row can silence a party to a dispute.

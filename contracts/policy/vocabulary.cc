@@ -18,6 +18,7 @@ constexpr auto kGates = std::to_array<GateInfo>({
     {"process", "asset step standard operator outsourced"},
     {"collect", "asset"},
     {"grant", "asset seller buyer purpose destination"},
+    {"grant-usage", "asset seller buyer purpose destination"},
     {"use", "asset seller buyer price purpose destination"},
     {"list", "asset listing seller mode price purpose"},
     {"order", kOrderOperands},
