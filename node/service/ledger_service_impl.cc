@@ -195,7 +195,15 @@ Result<Bytes> LedgerServiceImpl::prove_receipt(const TransactionId& id) const {
 }
 
 Result<Bytes> LedgerServiceImpl::prove_state(ByteView key, std::optional<Height> at) const {
-    return Prover(parts_.genesis, parts_.blocks, parts_.state).state(key, at);
+    // A block that becomes final during the proof takes its state away, and the next attempt finds the new one.
+    constexpr int kAttempts = 4;
+    const Prover prover(parts_.genesis, parts_.blocks, parts_.state);
+    for (int attempt = 1;; ++attempt) {
+        Result<Bytes> proof = prover.state(key, at);
+        if (proof || proof.error().code != Code::kNotSealed || attempt == kAttempts) {
+            return proof;
+        }
+    }
 }
 
 Result<Bytes> LedgerServiceImpl::trust_file() const {
