@@ -1616,6 +1616,10 @@ paths:
                   divergence: {type: string, description: "which block, and the rule that it breaks or the first key that differs"}
                   halted: {type: string, description: what proved to this node that too many validators are faulty; else empty}
                   abstaining: {type: string, description: why this validator may not vote for now and what ends that; empty when it may}
+                  storage_faults:
+                    type: object
+                    additionalProperties: {type: integer}
+                    description: reads and writes that failed or found damage since the node started, by store; normally empty
                   rules: {type: integer, description: the rules version in force at this height}
                   rules_known: {type: integer, description: the newest rules version that this node's program knows}
                   next_rules: {type: integer, description: the version of an enacted upgrade; absent when none is pending}

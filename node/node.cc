@@ -1,6 +1,7 @@
 #include "node/node.h"
 
 #include <chrono>
+#include <cstdlib>
 #include <fstream>
 #include <sstream>
 
@@ -13,6 +14,14 @@
 
 namespace sanquan::node {
 namespace {
+
+// A rule cannot be stopped half-way, and nothing may be answered or signed from damaged state.
+[[noreturn]] void exit_for_state_damage(const Error& error) {
+    constexpr int kDamagedData = 5;  // kExitDamaged of node/commands/command.h
+    log(LogLevel::kError, "state_damaged",
+        {{"error", to_string(error)}, {"action", "the node stops; see docs/operating/recover.md"}});
+    std::_Exit(kDamagedData);
+}
 
 constexpr std::size_t kVerdictsMax = 200'000;
 // Clients, gossip (of all peers together), serving listed nodes and others: the last ones' answers are built when their
@@ -185,6 +194,7 @@ Status Node::open_stores(const NodeConfig& config) {
     StateOptions options;
     options.hash = genesis_.chain.hash;
     options.reappends_per_entry = genesis_.message.state_reappends_per_entry();
+    options.on_damage = exit_for_state_damage;
     SANQUAN_TRY_ASSIGN(state_, StateStore::open(env, directory_->file("state"), options));
     SANQUAN_TRY_ASSIGN(auto kv, open_leveldb(directory_->file("blocks")));
     SANQUAN_TRY_ASSIGN(blocks_, BlockStore::open(std::move(kv), genesis_.chain.hash));

@@ -299,7 +299,8 @@ Status check_invariants(const StateStore& state) {
 
 // The gateway's index, which may be missing: every entry, with all checksums.
 Status read_history_index(Env& env, const std::string& directory) {
-    if (!env.exists(directory)) {
+    SANQUAN_TRY_ASSIGN(const bool has_index, is_present(env, directory));
+    if (!has_index) {
         return {};
     }
     SANQUAN_TRY_ASSIGN(const auto index, open_leveldb(directory));
@@ -321,7 +322,8 @@ Result<DataReport> verify_shadow(const std::filesystem::path& directory, ShadowD
     DataReport report;
     SANQUAN_TRY_ASSIGN(const auto identity, DataDirectory::read_identity(env, directory.string()));
     report.chain = identity.chain;
-    if (env.exists(held.file("votes"))) {  // an audit node has none
+    SANQUAN_TRY_ASSIGN(const bool has_votes, is_present(env, held.file("votes")));
+    if (has_votes) {  // an audit node has none
         SANQUAN_TRY(verify_votes(env, held.file("votes")));
     }
     SANQUAN_TRY_ASSIGN(auto kv, open_leveldb(held.file("blocks")));
@@ -366,9 +368,9 @@ Result<DataReport> verify_shadow(const std::filesystem::path& directory, ShadowD
         return fail(Code::kStateMismatch, state + ": another root than execution gives at block " +
                                               std::to_string(last.value));
     }
-    if (stored->height() == last) {
-        SANQUAN_TRY(compare_states(*stored, *again, report));
-    }
+    report.state_ahead = stored->height().value - last.value;
+    SANQUAN_TRY(report.state_ahead > 0 ? stored->truncate_to(last) : Status());  // in the shadow
+    SANQUAN_TRY(compare_states(*stored, *again, report));
     // ORDER: after the comparisons, so that damage is not taken for a rule that failed.
     if (const Status status = check_invariants(*again); !status) {
         return tl::unexpected(at_block(last, status.error()));

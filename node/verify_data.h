@@ -23,6 +23,7 @@ struct DataReport {
         began_at;  // executed again from here on: genesis, or the snapshot that the node began with
     Height height;
     StateRoot state_root;
+    std::uint64_t state_ahead = 0;  // blocks that a crash left in the state log alone
     std::uint64_t transactions = 0;
     std::uint64_t keys = 0;
     std::uint64_t signatures = 0;

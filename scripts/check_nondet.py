@@ -39,6 +39,7 @@ BANS = [
     ("assert", EVERYWHERE, CPP, r"(?<![\w.])assert\s*\(", "use SANQUAN_ASSERT, which is never compiled out"),
     ("using-std", EVERYWHERE, CPP, r"\busing\s+namespace\s+std\s*;", "name what you use"),
     ("raw-new", EVERYWHERE, CPP, r"(?<!operator )\bnew\b(?=\s*[\w:(])|\bdelete\b(?=\s*(?:\[\s*\]\s*)?[\w*(])", "use std::make_unique, a container, or std::unique_ptr<T>(new T) for a private constructor"),
+    ("db-snapshot", EVERYWHERE, CPP, r"\bGetSnapshot\b", "with a snapshot, LevelDB 1.23 can bring old values back; use one iterator"),
     ("repair-db", EVERYWHERE, CPP, r"\bRepairDB\b", "repairing drops records silently; refuse to start instead"),
 ]
 # A private constructor is out of make_unique's reach: the owner takes the object in the same expression.

@@ -44,7 +44,8 @@ Result<DirectoryIdentity> decode(ByteView bytes) {
 
 Status DataDirectory::create(Env& env, const std::string& path, const DirectoryIdentity& identity) {
     SANQUAN_TRY(env.make_directory(path));
-    if (env.exists(path_of(path))) {
+    SANQUAN_TRY_ASSIGN(const bool is_taken, is_present(env, path_of(path)));
+    if (is_taken) {
         return fail(Code::kDirectoryExists, path);
     }
     return write_file_atomically(env, path, std::string(kFile), encode(identity));

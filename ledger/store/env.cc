@@ -2,6 +2,17 @@
 
 namespace sanquan {
 
+Result<bool> is_present(Env& env, const std::string& path) {
+    if (env.exists(path)) {
+        return true;
+    }
+    const auto size = env.file_size(path);
+    if (!size && size.error().code != Code::kNotFound) {
+        return tl::unexpected(size.error());
+    }
+    return size.has_value();
+}
+
 Result<Bytes> read_whole_file(Env& env, const std::string& path, std::uint64_t bytes_max) {
     SANQUAN_TRY_ASSIGN(const std::uint64_t size, env.file_size(path));
     if (size > bytes_max) {

@@ -60,6 +60,7 @@ class Env {
     virtual Result<std::unique_ptr<RandomFile>> open_random(const std::string& path) = 0;
     // kNotFound when there is no such file.
     virtual Result<std::uint64_t> file_size(const std::string& path) = 0;
+    // Also false when the disk cannot tell; use is_present() where absence decides something.
     virtual bool exists(const std::string& path) = 0;
     // Names of the files in a directory, sorted.
     virtual Result<std::vector<std::string>> list(const std::string& directory) = 0;
@@ -79,6 +80,8 @@ class Env {
 // The operating system's files.
 Env& posix_env();
 
+// False only if the disk says that there is no such file or directory; kIo.
+Result<bool> is_present(Env& env, const std::string& path);
 // The whole file; kNotFound, kTooLong above `bytes_max`.
 Result<Bytes> read_whole_file(Env& env, const std::string& path, std::uint64_t bytes_max);
 // Writes through a temporary name, syncs, renames and syncs the directory: the file is old or new,

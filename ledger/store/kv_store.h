@@ -48,7 +48,8 @@ class KvStore {
 
     // The value, or nothing; kIo, kCorrupt.
     virtual Result<std::optional<Bytes>> get(ByteView key) const = 0;
-    // Applies the batch atomically; durable on return when `sync`. After an error the caller stops.
+    // Applies the batch atomically; durable on return when `sync`. After an error the batch is either whole or absent,
+    // and the next call reopens the database.
     virtual Status write(const KvBatch& batch, bool sync) = 0;
     // The pairs of the range in key order.
     virtual Result<std::vector<std::pair<Bytes, Bytes>>> scan(const KvRange& range) const = 0;

@@ -5,16 +5,23 @@
 // repair), and a ledger has peers to copy from.
 #include <leveldb/cache.h>
 #include <leveldb/db.h>
-#include <leveldb/env.h>
 #include <leveldb/filter_policy.h>
 #include <leveldb/write_batch.h>
+#include <sys/resource.h>
 
 #include <algorithm>
-#include <filesystem>
+#include <atomic>
+#include <cerrno>
+#include <cstring>
+#include <mutex>
 #include <set>
+#include <shared_mutex>
 
 #include "ledger/store/kv_store.h"
+#include "ledger/store/leveldb_env.h"
 #include "ledger/store/leveldb_tail.h"
+#include "ledger/store/leveldb_witness.h"
+#include "ledger/store/storage_faults.h"
 
 namespace sanquan {
 namespace {
@@ -26,37 +33,35 @@ constexpr int kBloomBitsPerKey = 10;
 leveldb::Slice slice(ByteView bytes) { return {bytes.data(), bytes.size()}; }
 ByteView view(const leveldb::Slice& bytes) { return {bytes.data(), bytes.size()}; }
 
-// LevelDB seldom names the file that is damaged, so the directory is named here.
-tl::unexpected<Error> failure(const std::string& directory, const leveldb::Status& status) {
-    const std::string text = status.ToString();
-    if (status.IsIOError() && text.find("lock ") != std::string::npos) {
-        return fail(Code::kDirectoryLocked, text);
-    }
-    return fail(status.IsCorruption() || status.IsInvalidArgument() ? Code::kCorrupt : Code::kIo,
-                directory + ": " + text);
+bool is_held_by_another(const std::string& directory, const std::string& text) {
+    const std::string front = "IO error: lock " + directory + "/LOCK: ";
+    return text == front + "already held by process" || text == front + std::strerror(EAGAIN) ||
+           text == front + std::strerror(EACCES);
 }
 
-// A new file is another file than what a link of that name leads to. LevelDB may number a file anew that a crash left
-// behind, and truncates it: in a shadow of a directory (node/base/shadow_directory.h) the file behind the link must not change.
-class LinkFreeEnv final : public leveldb::EnvWrapper {
-  public:
-    LinkFreeEnv() : EnvWrapper(leveldb::Env::Default()) {}
-    leveldb::Status NewWritableFile(const std::string& path,
-                                    leveldb::WritableFile** file) override {
-        std::error_code error;
-        if (std::filesystem::is_symlink(path, error) && !std::filesystem::remove(path, error)) {
-            return leveldb::Status::IOError(path, error.message());
-        }
-        return EnvWrapper::NewWritableFile(path, file);
+// LevelDB seldom names the file that is damaged, so the directory is named here.
+Error error_of(const std::string& directory, const leveldb::Status& status) {
+    const std::string text = status.ToString();
+    if (is_held_by_another(directory, text)) {
+        return {Code::kDirectoryLocked, text};
     }
-};
+    return {status.IsIOError() ? Code::kIo : Code::kCorrupt, directory + ": " + text};
+}
+
+// BOUND: every open table holds a descriptor, and a node has five databases.
+int open_tables_max() {
+    ::rlimit limit{};
+    ::getrlimit(RLIMIT_NOFILE, &limit);
+    return static_cast<int>(std::min<::rlim_t>(limit.rlim_cur / 6, 1'000));
+}
 
 // Without CURRENT, LevelDB takes a directory for a new one, and removes the files of the database that was there.
 Status check_vacant_or_whole(const std::string& directory) {
-    static const std::set<std::string> kLeftByAttempt{"LOCK", "LOG", "LOG.old", "MANIFEST-000001",
-                                                      "000001.dbtmp"};
+    static const std::set<std::string> kLeftByAttempt{
+        "LOCK", "LOG", "LOG.old", "MANIFEST-000001", "000001.dbtmp", "SYNCED-MANIFEST"};
     Env& env = posix_env();
-    if (!env.exists(directory) || env.exists(directory + "/CURRENT")) {
+    SANQUAN_TRY_ASSIGN(const bool is_whole, is_present(env, directory + "/CURRENT"));
+    if (is_whole) {
         return {};
     }
     SANQUAN_TRY_ASSIGN(const std::vector<std::string> names, env.list(directory));
@@ -67,20 +72,41 @@ Status check_vacant_or_whole(const std::string& directory) {
                      : fail(Code::kCorrupt, directory + ": files of a database without CURRENT");
 }
 
+// Checks what LevelDB would overlook, and returns the salt.
+Result<Bytes> check_before_opening(const std::string& directory) {
+    SANQUAN_TRY(check_vacant_or_whole(directory));
+    SANQUAN_TRY_ASSIGN(Bytes salt, read_salt(posix_env(), directory));
+    SANQUAN_TRY(check_leveldb_logs(posix_env(), directory, salt));
+    return salt;
+}
+
 class LevelDbStore final : public KvStore {
   public:
-    Status open(const std::string& directory);
+    explicit LevelDbStore(std::string directory) : directory_(std::move(directory)) {}
+    // Keeps the database open for one operation. It reopens it after a failed write, because LevelDB would then either
+    // refuse all writes or append records that it cannot read back.
+    Result<std::shared_lock<std::shared_mutex>> hold() const;
     Result<std::optional<Bytes>> get(ByteView key) const override;
     Status write(const KvBatch& batch, bool sync) override;
     Result<std::vector<std::pair<Bytes, Bytes>>> scan(const KvRange& range) const override;
 
   private:
+    Status open() const;
+    tl::unexpected<Error> failure(const leveldb::Status& status) const {
+        return storage_fault(directory_, error_of(directory_, status));
+    }
+
     std::string directory_;
-    Bytes salt_;
     bool was_synced_ = false;  // the write before
-    std::unique_ptr<leveldb::Cache> cache_;
-    std::unique_ptr<const leveldb::FilterPolicy> filter_;
-    std::unique_ptr<leveldb::DB> db_;  // after what it uses, so that it goes first
+    std::unique_ptr<leveldb::Env> env_ = make_leveldb_env();
+    std::unique_ptr<leveldb::Cache> cache_{leveldb::NewLRUCache(kCacheBytes)};
+    std::unique_ptr<const leveldb::FilterPolicy> filter_{
+        leveldb::NewBloomFilterPolicy(kBloomBitsPerKey)};
+    mutable std::atomic<bool> must_open_ = true;
+    mutable std::shared_mutex mutex_;  // guards what follows
+    mutable bool was_open_ = false;
+    mutable Bytes salt_;
+    mutable std::unique_ptr<leveldb::DB> db_;  // after what it uses, so that it goes first
 };
 
 leveldb::ReadOptions checked_reads() {
@@ -89,53 +115,70 @@ leveldb::ReadOptions checked_reads() {
     return options;
 }
 
-Status LevelDbStore::open(const std::string& directory) {
-    directory_ = directory;
-    cache_.reset(leveldb::NewLRUCache(kCacheBytes));
-    filter_.reset(leveldb::NewBloomFilterPolicy(kBloomBitsPerKey));
-    static LinkFreeEnv env;
+Result<std::shared_lock<std::shared_mutex>> LevelDbStore::hold() const {
+    for (;;) {
+        if (std::shared_lock shared(mutex_); !must_open_) {
+            return shared;
+        }
+        const std::unique_lock alone(mutex_);
+        if (const Status opened = must_open_ ? open() : Status(); !opened) {
+            return storage_fault(directory_, opened.error());
+        }
+        must_open_ = false;
+        was_open_ = true;
+    }
+}
+
+Status LevelDbStore::open() const {
+    db_.reset();
     leveldb::Options options;
-    options.env = &env;
-    options.create_if_missing = true;
+    options.env = env_.get();
+    options.create_if_missing = !was_open_;
+    options.max_open_files = open_tables_max();
     options.reuse_logs = false;  // which appends to a file that is there
     options.paranoid_checks = true;
     options.block_cache = cache_.get();
     options.filter_policy = filter_.get();
     options.write_buffer_size = kWriteBufferBytes;
-    SANQUAN_TRY(check_vacant_or_whole(directory));
-    SANQUAN_TRY_ASSIGN(salt_, read_salt(posix_env(), directory));
+    auto salt = check_before_opening(directory_);
+    if (!salt && means_lost_bytes(salt.error())) {
+        salt.error().code = Code::kCorrupt;
+    }
+    SANQUAN_TRY_ASSIGN(salt_, std::move(salt));
     leveldb::DB* db = nullptr;
-    leveldb::Status status = leveldb::DB::Open(options, directory, &db);
+    leveldb::Status status = leveldb::DB::Open(options, directory_, &db);
     if (status.IsCorruption()) {
-        SANQUAN_TRY_ASSIGN(const bool was_torn, cut_torn_tail(posix_env(), directory, salt_));
+        SANQUAN_TRY_ASSIGN(const bool was_torn, cut_torn_tail(posix_env(), directory_, salt_));
         if (was_torn) {
-            status = leveldb::DB::Open(options, directory, &db);
+            status = leveldb::DB::Open(options, directory_, &db);
         }
     }
     if (!status.ok()) {
-        return failure(directory_, status);
+        return tl::unexpected(error_of(directory_, status));
     }
     db_.reset(db);
     // ORDER: after the opening, which begins a new log, so that no log holds writes from before there was a mark.
     if (salt_.empty()) {
-        SANQUAN_TRY_ASSIGN(salt_, make_salt(posix_env(), directory));
+        SANQUAN_TRY_ASSIGN(salt_, make_salt(posix_env(), directory_));
     }
     return {};
 }
 
 Result<std::optional<Bytes>> LevelDbStore::get(ByteView key) const {
+    SANQUAN_TRY_ASSIGN(const auto held, hold());
     Bytes value;
     const leveldb::Status status = db_->Get(checked_reads(), slice(key), &value);
     if (status.IsNotFound()) {
         return std::optional<Bytes>();
     }
     if (!status.ok()) {
-        return failure(directory_, status);
+        return failure(status);
     }
     return std::optional(std::move(value));
 }
 
 Status LevelDbStore::write(const KvBatch& batch, bool sync) {
+    SANQUAN_TRY_ASSIGN(const auto held, hold());
     leveldb::WriteBatch updates;
     if (sync || was_synced_) {
         updates.Delete(slice(salt_));  // the mark (leveldb_tail.h); random, so it is no one's key
@@ -151,7 +194,8 @@ Status LevelDbStore::write(const KvBatch& batch, bool sync) {
     leveldb::WriteOptions options;
     options.sync = sync;
     if (const leveldb::Status status = db_->Write(options, &updates); !status.ok()) {
-        return failure(directory_, status);
+        must_open_ = true;
+        return failure(status);
     }
     return {};
 }
@@ -192,6 +236,7 @@ void seek_forward(leveldb::Iterator& at, const KvRange& range) {
 }
 
 Result<std::vector<std::pair<Bytes, Bytes>>> LevelDbStore::scan(const KvRange& range) const {
+    SANQUAN_TRY_ASSIGN(const auto held, hold());
     std::vector<std::pair<Bytes, Bytes>> found;
     const std::unique_ptr<leveldb::Iterator> at(db_->NewIterator(checked_reads()));
     if (range.backward) {
@@ -208,7 +253,7 @@ Result<std::vector<std::pair<Bytes, Bytes>>> LevelDbStore::scan(const KvRange& r
         }
     }
     if (!at->status().ok()) {
-        return failure(directory_, at->status());
+        return failure(at->status());
     }
     return found;
 }
@@ -216,8 +261,9 @@ Result<std::vector<std::pair<Bytes, Bytes>>> LevelDbStore::scan(const KvRange& r
 }  // namespace
 
 Result<std::unique_ptr<KvStore>> open_leveldb(const std::string& directory) {
-    auto store = std::make_unique<LevelDbStore>();
-    SANQUAN_TRY(store->open(directory));
+    SANQUAN_TRY(posix_env().make_directory(directory));
+    auto store = std::make_unique<LevelDbStore>(directory);
+    SANQUAN_TRY(store->hold());
     return std::unique_ptr<KvStore>(std::move(store));
 }
 

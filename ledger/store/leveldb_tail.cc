@@ -13,7 +13,6 @@ namespace {
 
 constexpr std::size_t kBlockBytes = 32U << 10U;
 constexpr std::size_t kHeaderBytes = 7;
-constexpr std::uint64_t kLogBytesMax = 1U << 30U;
 constexpr std::size_t kBatchHeadBytes = 12;
 constexpr std::string_view kSaltFile = "SALT";
 constexpr std::size_t kSaltBytes = 16;
@@ -115,7 +114,8 @@ bool begins_after(ByteView log, std::size_t from, ByteView salt) {
 
 Result<Bytes> read_salt(Env& env, const std::string& directory) {
     const std::string path = directory + "/" + std::string(kSaltFile);
-    if (!env.exists(path)) {
+    SANQUAN_TRY_ASSIGN(const bool has_salt, is_present(env, path));
+    if (!has_salt) {
         return Bytes();
     }
     SANQUAN_TRY_ASSIGN(const auto file, env.open_random(path));
@@ -143,13 +143,19 @@ std::optional<std::size_t> before_torn_tail(ByteView log, ByteView salt) {
     return is_torn ? std::optional(whole) : std::nullopt;
 }
 
+std::optional<std::size_t> find_loss(ByteView log, ByteView salt, std::uint64_t confirmed) {
+    const std::size_t whole = whole_records(log);
+    return whole < confirmed || begins_after(log, whole, salt) ? std::optional(whole)
+                                                               : std::nullopt;
+}
+
 Result<bool> cut_torn_tail(Env& env, const std::string& directory, ByteView salt) {
     const auto cut = [&](const std::string& name, ByteView mark) -> Result<bool> {
         if (name.empty() || !env.exists(directory + "/" + name)) {
             return false;
         }
         SANQUAN_TRY_ASSIGN(const Bytes log,
-                           read_whole_file(env, directory + "/" + name, kLogBytesMax));
+                           read_whole_file(env, directory + "/" + name, kLevelDbLogBytesMax));
         const auto whole = before_torn_tail(log, mark);
         if (whole) {
             SANQUAN_TRY(
@@ -160,7 +166,7 @@ Result<bool> cut_torn_tail(Env& env, const std::string& directory, ByteView salt
     // The list of files is such a log, too. Each of its records is synced before the next: all count as marked.
     std::string list;
     if (env.exists(directory + "/CURRENT")) {
-        SANQUAN_TRY_ASSIGN(list, read_whole_file(env, directory + "/CURRENT", kLogBytesMax));
+        SANQUAN_TRY_ASSIGN(list, read_whole_file(env, directory + "/CURRENT", kLevelDbLogBytesMax));
         list.resize(list.find_last_not_of('\n') + 1);
     }
     SANQUAN_TRY_ASSIGN(const bool list_was_torn, cut(list, {}));

@@ -13,12 +13,15 @@
 //   SALT     := salt (16) ‖ CRC-32C of it (4), big-endian
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 
 #include "ledger/store/env.h"
 
 namespace sanquan {
+
+constexpr std::uint64_t kLevelDbLogBytesMax = 1U << 30U;
 
 // The salt in the database's file SALT; empty while there is none. kCorrupt, kIo.
 Result<Bytes> read_salt(Env& env, const std::string& directory);
@@ -28,6 +31,9 @@ Result<Bytes> make_salt(Env& env, const std::string& directory);
 // How many bytes of `log` are whole records, when the rest is a torn tail; nothing when there is none. Without a salt
 // every record counts as marked.
 std::optional<std::size_t> before_torn_tail(ByteView log, ByteView salt);
+
+// Where the whole records of `log` end, if that is before its `confirmed` bytes or before a marked write.
+std::optional<std::size_t> find_loss(ByteView log, ByteView salt, std::uint64_t confirmed);
 
 // Cuts a torn tail off the newest log and the list of files (MANIFEST) of a database; whether there was one. A file behind
 // a link stays as it is. kIo.

@@ -189,7 +189,9 @@ Result<std::vector<std::string>> PosixEnv::list(const std::string& directory) {
 Status PosixEnv::make_directory(const std::string& directory) {
     for (std::size_t at = directory.find('/', 1);; at = directory.find('/', at + 1)) {
         const std::string part = directory.substr(0, at);
-        if (::mkdir(part.c_str(), 0700) != 0 && errno != EEXIST) {
+        if (::mkdir(part.c_str(), 0700) == 0) {
+            SANQUAN_TRY(sync_directory(part + "/.."));
+        } else if (errno != EEXIST) {
             return os_failure("cannot make directory", part);
         }
         if (at == std::string::npos) {
@@ -225,8 +227,10 @@ Result<std::unique_ptr<FileLock>> PosixEnv::lock_file(const std::string& path) {
         return os_failure("cannot open", path);
     }
     if (::flock(number, LOCK_EX | LOCK_NB) != 0) {
-        ::close(number);
-        return fail(Code::kDirectoryLocked, path + " is locked by another process");
+        const Descriptor unlocked(number);
+        return errno == EWOULDBLOCK
+                   ? fail(Code::kDirectoryLocked, path + " is locked by another process")
+                   : os_failure("cannot lock", path);
     }
     PosixFileLock::held().insert(path);
     return std::unique_ptr<FileLock>(std::make_unique<PosixFileLock>(path, number));

@@ -5,6 +5,7 @@
 
 #include "ledger/base/assert.h"
 #include "ledger/state/read_meter.h"
+#include "ledger/store/storage_faults.h"
 
 namespace sanquan {
 namespace {
@@ -121,9 +122,23 @@ Result<Bytes> StateLog::read(std::uint64_t offset, std::size_t length) const {
     }
     count_read(length);
     if (file == nullptr) {
-        SANQUAN_TRY_ASSIGN(file, env_.open_random(path_of(start)));
+        auto opened = env_.open_random(path_of(start));
+        if (!opened) {
+            // kNotFound would tell the caller that the log never held these bytes.
+            return offset < begin()
+                       ? tl::unexpected(opened.error())
+                       : storage_fault(directory_, {Code::kIo, opened.error().context});
+        }
+        file = *std::move(opened);
     }
-    return file->read(within, length);
+    Result<Bytes> bytes = file->read(within, length);
+    if (!bytes) {
+        return storage_fault(directory_, bytes.error());
+    }
+    if (bytes->size() < length) {
+        return storage_fault(directory_, {Code::kCorrupt, path_of(start) + " has lost its end"});
+    }
+    return bytes;
 }
 
 Status StateLog::scan(std::uint64_t offset, std::uint64_t sequence, OnTorn on_torn,
@@ -148,9 +163,6 @@ Status StateLog::scan_segment(std::uint64_t start, std::uint64_t offset, std::ui
     const bool is_last = start == segments_.rbegin()->first;
     const Segment& segment = segments_.at(start);
     SANQUAN_TRY_ASSIGN(const Bytes bytes, read(offset, segment.bytes - (offset - start)));
-    if (bytes.size() != segment.bytes - (offset - start)) {
-        return fail(Code::kIo, "the state log shrank while it was read");
-    }
     ByteView rest = bytes;
     while (!rest.empty()) {
         const std::uint64_t at = offset + (bytes.size() - rest.size());

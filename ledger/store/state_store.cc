@@ -15,6 +15,7 @@
 #include "ledger/store/state_checkpoint.h"
 #include "ledger/store/state_log.h"
 #include "ledger/store/state_recovery.h"
+#include "ledger/store/storage_faults.h"
 #include "ledger/store/tombstone_store.h"
 
 namespace sanquan {
@@ -308,14 +309,15 @@ Result<StateOutline> StateStore::outline_at(Height at, std::uint64_t log_bytes_m
     for (;;) {
         auto outline = head()->outline_at(at, log_bytes_max);
         if (outline || outline.error().code != Code::kNotSealed) {
-            return outline;
+            return std::move(outline).or_else(note_state_damage);
         }
     }
 }
 
 Result<StateChunk> StateStore::chunk(const StateOutline& outline, std::uint64_t first,
                                      std::size_t bytes_max) const {
-    return make_chunk(*parts_->log, parts_->base->hasher(), outline, first, bytes_max);
+    return make_chunk(*parts_->log, parts_->base->hasher(), outline, first, bytes_max)
+        .or_else(note_state_damage);
 }
 
 Result<StateRoot> StateStore::root_at(Height height) const {

@@ -49,7 +49,8 @@ Result<std::vector<VoteRecord>> parse_vote_records(ByteView body) {
 
 Status VoteLog::create(Env& env, const std::string& directory) {
     SANQUAN_TRY(env.make_directory(directory));
-    if (env.exists(path_of(directory, kFile))) {
+    SANQUAN_TRY_ASSIGN(const bool has_log, is_present(env, path_of(directory, kFile)));
+    if (has_log) {
         return fail(Code::kVoteLogExists, directory);
     }
     return begin_anew(env, directory);

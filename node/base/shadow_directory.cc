@@ -32,7 +32,8 @@ Result<std::unique_ptr<FileLock>> lock_for_reading(const std::string& path) {
         return fail(Code::kIo, "cannot open " + path + ": " + std::strerror(errno));
     }
     auto lock = std::make_unique<ReadOnlyLock>(descriptor);
-    if (::flock(descriptor, LOCK_EX | LOCK_NB) != 0) {
+    // NFS grants a reader only a shared lock. Where there are no locks at all, no node can run either.
+    if (::flock(descriptor, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
         return fail(Code::kDirectoryLocked, path + " is locked; stop the node first");
     }
     return std::unique_ptr<FileLock>(std::move(lock));

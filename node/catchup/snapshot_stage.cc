@@ -220,12 +220,14 @@ bool has_snapshot(Env& env, const std::string& data_directory) {
 
 Status install_snapshot(Env& env, const std::string& data_directory) {
     const std::string stage = stage_of(data_directory);
-    if (!env.exists(stage + "/" + kComplete)) {
+    SANQUAN_TRY_ASSIGN(const bool is_complete, is_present(env, stage + "/" + kComplete));
+    if (!is_complete) {
         return {};
     }
     // Any step may be the last one before a crash: the next opening goes on with those that are left.
     for (const std::string name : {"/state", "/blocks"}) {
-        if (env.exists(stage + name)) {
+        SANQUAN_TRY_ASSIGN(const bool is_staged, is_present(env, stage + name));
+        if (is_staged) {
             SANQUAN_TRY(remove_all(data_directory + name));
             SANQUAN_TRY(env.rename_file(stage + name, data_directory + name));
             SANQUAN_TRY(env.sync_directory(data_directory));
@@ -240,7 +242,8 @@ Status install_snapshot(Env& env, const std::string& data_directory) {
 Status discard_snapshot(Env& env, const std::string& data_directory) {
     const std::string stage = stage_of(data_directory);
     // ORDER: the outline goes first: without it whatever a crash leaves belongs to nothing.
-    if (env.exists(stage + "/" + kOutline)) {
+    SANQUAN_TRY_ASSIGN(const bool has_outline, is_present(env, stage + "/" + kOutline));
+    if (has_outline) {
         SANQUAN_TRY(env.remove_file(stage + "/" + kOutline));
         SANQUAN_TRY(env.sync_directory(stage));
     }

@@ -22,8 +22,8 @@ int exit_code_of(const Error& error, bool running) {
     };
     const auto found = kCodes.find(error.code);
     // A start without room needs what a node needs that ran out of it: room, and another start.
-    const bool is_storage =
-        running || error.context.find(std::strerror(ENOSPC)) != std::string::npos;
+    const bool is_storage = running || error.context.ends_with(std::strerror(EIO)) ||
+                            error.context.find(std::strerror(ENOSPC)) != std::string::npos;
     return found != kCodes.end() ? found->second : is_storage ? kExitStorage : kExitConfig;
 }
 

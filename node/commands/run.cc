@@ -16,7 +16,9 @@
 
 #include "ledger/console/console_files.h"
 #include "ledger/crypto/key_store.h"
+#include "ledger/store/storage_faults.h"
 #include "node/base/log.h"
+#include "node/base/log_limiter.h"
 #include "node/commands/command.h"
 #include "node/gateway/gateway.h"
 #include "node/node.h"
@@ -158,6 +160,20 @@ class SignalWatch {
     std::thread thread_;
 };
 
+// Logs at most one line per store and second, since any client can repeat a read that fails.
+void log_storage_faults() {
+    listen_for_storage_faults(
+        [limiter = LogLimiter()](const std::string& store, const Error& error) mutable {
+            if (const auto left_out = limiter.admit(store, LogLimiter::Clock::now())) {
+                log(LogLevel::kError, "storage_fault",
+                    {{"store", store},
+                     {"error", to_string(error)},
+                     {"left_out", *left_out},
+                     {"action", "check the disk; see docs/operating/recover.md"}});
+            }
+        });
+}
+
 struct RunningNode {
     std::unique_ptr<Node> node;
     std::unique_ptr<Gateway> gateway;  // none: no API
@@ -210,6 +226,7 @@ int run(const RunFlags& flags) {
     if (const Status status = start_log(config->log.level, config->log.file); !status) {
         return refuse(status.error());
     }
+    log_storage_faults();
     const std::size_t connections = reserve_descriptors(config->limits);
     bool must_reopen = false;
     do {

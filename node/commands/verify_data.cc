@@ -68,6 +68,7 @@ void print(const DataReport& report, bool json) {
                                              {"transactions", report.transactions},
                                              {"keys", report.keys},
                                              {"signatures", report.signatures},
+                                             {"state_ahead", report.state_ahead},
                                              {"ok", true}})
                   << '\n';
         return;
@@ -75,7 +76,13 @@ void print(const DataReport& report, bool json) {
     std::cout << "chain " << report.chain.hex() << "\nbegan_at " << report.began_at.value
               << "\nheight " << report.height.value << "\nstate_root " << report.state_root.hex()
               << "\ntransactions " << report.transactions << "\nkeys " << report.keys
-              << "\nsignatures " << report.signatures << "\nok\n";
+              << "\nsignatures " << report.signatures << '\n';
+    if (report.state_ahead > 0) {
+        std::cout << "state_ahead " << report.state_ahead
+                  << " (blocks that only the state log holds, as after a crash; the next start "
+                     "drops them)\n";
+    }
+    std::cout << "ok\n";
 }
 
 int verify(const std::filesystem::path& directory, bool json) {

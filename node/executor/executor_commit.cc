@@ -4,6 +4,7 @@
 
 #include "contracts/apply_block.h"
 #include "contracts/governance/restart.h"
+#include "ledger/base/limits.h"
 #include "node/base/log.h"
 #include "node/executor/executor.h"
 
@@ -287,10 +288,17 @@ Status Executor::recover_heights(const GenesisBlock& genesis) {
                         std::to_string(parts_.blocks.first_height()->value) +
                         ": state/ was lost; remove blocks/ too, and the node takes a new snapshot");
     }
+    // No crash leaves the state further ahead than the blocks of one batch.
+    if (parts_.state.height().value > stored.value + limits::kUnfinalizedDepthMax + 1) {
+        return fail(Code::kCorrupt,
+                    "state/ reaches block " + std::to_string(parts_.state.height().value) +
+                        ", but blocks/ ends at " + std::to_string(stored.value) +
+                        ": the disk lost confirmed writes; see docs/operating/recover.md");
+    }
     // A state log that lost everything is made again from the blocks.
     SANQUAN_TRY(recover_genesis_state(genesis));
     if (parts_.state.height() > stored) {
-        log(LogLevel::kInfo, "state_cut_back", {{"from", parts_.state.height()}, {"to", stored}});
+        log(LogLevel::kWarn, "state_cut_back", {{"from", parts_.state.height()}, {"to", stored}});
         SANQUAN_TRY(parts_.state.truncate_to(stored));
     }
     while (parts_.state.height() < stored) {

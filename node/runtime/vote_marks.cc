@@ -17,7 +17,7 @@ Status VoteMarks::mark_halted() {
         "This validator saw contradicting certificates. See docs/operating/recover.md.\n");
 }
 
-bool VoteMarks::is_halted() const { return env_.exists(path(kHaltedMark)); }
+bool VoteMarks::is_halted() const { return is_present(env_, path(kHaltedMark)).value_or(true); }
 
 Status VoteMarks::mark_joined(TimeMs now) {
     return write_file_atomically(env_, directory_, kJoinedMark, std::to_string(now.value));
@@ -25,7 +25,8 @@ Status VoteMarks::mark_joined(TimeMs now) {
 
 Result<TimeMs> VoteMarks::load_joined() const {
     TimeMs time{};
-    if (!env_.exists(path(kJoinedMark))) {
+    SANQUAN_TRY_ASSIGN(const bool is_marked, is_present(env_, path(kJoinedMark)));
+    if (!is_marked) {
         return time;
     }
     SANQUAN_TRY_ASSIGN(const Bytes text, read_whole_file(env_, path(kJoinedMark), kJoinedBytesMax));
@@ -40,7 +41,8 @@ Result<TimeMs> VoteMarks::load_joined() const {
 }
 
 Status VoteMarks::clear_joined() {
-    if (!env_.exists(path(kJoinedMark))) {
+    SANQUAN_TRY_ASSIGN(const bool is_marked, is_present(env_, path(kJoinedMark)));
+    if (!is_marked) {
         return {};
     }
     SANQUAN_TRY(env_.remove_file(path(kJoinedMark)));

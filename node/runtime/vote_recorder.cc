@@ -13,7 +13,7 @@ constexpr std::uint64_t kRewriteBytes = 64U << 20U;
 Result<std::unique_ptr<VoteRecorder>> VoteRecorder::open(Env& env, const std::string& directory,
                                                          const Chain& chain) {
     std::unique_ptr<VoteRecorder> recorder(new VoteRecorder(env, directory));
-    recorder->log_lost_ = env.exists(directory + "/" + kLossMark);
+    SANQUAN_TRY_ASSIGN(recorder->log_lost_, is_present(env, directory + "/" + kLossMark));
     if (recorder->log_lost_) {
         // ORDER: the mark stays until the abstain record is durable, so a crash in between abstains again. Whatever log
         // is here is not read: it may be damaged, or missing.

@@ -58,8 +58,15 @@ Result<IntakeAnswer> Intake::admit(const SharedTransaction& transaction, bool fr
         before_pool(id);
     }
     const SharedExecution head = parts_.head();
-    if (parts_.pool.find(id) != nullptr || parts_.blocks.find_transaction(id)) {
+    if (parts_.pool.find(id) != nullptr) {
         return IntakeAnswer{id, true};
+    }
+    const auto place = parts_.blocks.find_transaction(id);
+    if (place) {
+        return IntakeAnswer{id, true};
+    }
+    if (place.error().code != Code::kNotFound) {
+        return tl::unexpected(place.error());  // it may be final; another node can tell
     }
     const std::uint64_t now = parts_.wall_clock().value;
     const std::uint64_t until = transaction->body.valid_until_ms();

@@ -6,6 +6,7 @@
 
 #include <ctime>
 
+#include "ledger/store/storage_faults.h"
 #include "node/service/ledger_service_impl.h"
 
 namespace sanquan::node {
@@ -61,6 +62,16 @@ void add_state(Sheet& sheet, const StateStore::Figures& state) {
     sheet.gauge("sanquan_state_keys", "Keys of the state.", number(state.live_keys));
     sheet.gauge("sanquan_state_entries", "Entries ever appended.", number(state.entries));
     sheet.gauge("sanquan_state_log_bytes", "State log on disk.", number(state.log_bytes));
+}
+
+void add_storage_faults(Sheet& sheet) {
+    auto faults = storage_faults();
+    for (const char* store :
+         {"blocks", "state", "tombstones", "index", "index-alerts", "index-search"}) {
+        sheet.counter("sanquan_storage_faults_total",
+                      "Reads and writes that failed or found damage.", number(faults[store]),
+                      {{"store", store}});
+    }
 }
 
 void add_full_check(Sheet& sheet, const FullCheck& check) {
@@ -135,6 +146,7 @@ std::string LedgerServiceImpl::metrics() const {
     if (parts_.full_check != nullptr) {
         add_full_check(sheet, *parts_.full_check);
     }
+    add_storage_faults(sheet);
     add_network(sheet, parts_.network.counters());
     add_state(sheet, parts_.state.figures());
     sheet.gauge("sanquan_vote_log_bytes", "Vote log on disk.", number(consensus.vote_log_bytes));

@@ -13,6 +13,7 @@
 #include "ledger/model/state_keys.h"
 #include "ledger/state/read_view.h"
 #include "ledger/state/state_version.h"
+#include "ledger/store/storage_faults.h"
 
 namespace sanquan::node {
 
@@ -22,7 +23,7 @@ class PastView final : public ReadView {
     static Result<std::shared_ptr<const PastView>> open(std::shared_ptr<const StateVersion> version,
                                                         Height at) {
         // Any key tells: history begins at one height for all of them.
-        SANQUAN_TRY(version->get_at(keys::network(), at));
+        SANQUAN_TRY(version->get_at(keys::network(), at).or_else(note_state_damage));
         return std::shared_ptr<const PastView>(new PastView(std::move(version), at));
     }
 
@@ -32,6 +33,7 @@ class PastView final : public ReadView {
             if (value) {
                 return std::move(*value);
             }
+            note_state_damage(value.error());
             const std::lock_guard lock(mutex_);
             failure_ = tl::unexpected(std::move(value).error());
         }

@@ -4,6 +4,7 @@
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/proof.pb.h"
 #include "ledger/proof/trust.h"
+#include "ledger/store/storage_faults.h"
 #include "node/catchup/checked_range.h"
 #include "node/net/peer_message.h"
 
@@ -95,6 +96,7 @@ Result<Bytes> Prover::state(ByteView key, std::optional<Height> at) const {
         proof = at ? version->prove_absent_at(key, *at) : version->prove_absent(key);
     }
     if (!proof) {
+        note_state_damage(proof.error());
         return proof;
     }
     return make_state_voucher(genesis_.chain, parts, key, *proof, at);

@@ -176,6 +176,7 @@ GATES = {
         ban("using-std", "client/planted.cc", "using namespace std;"),
         ban("raw-new", "node/planted.cc", "auto* p = new Session(x);"),
         ban("raw-new", "node/planted.h", "void f() { delete p; }"),
+        ban("db-snapshot", "ledger/store/planted.cc", "db->GetSnapshot();"),
         ban("repair-db", "ledger/store/planted.cc", "leveldb::RepairDB(path, options);"),
         ("promise", planted("node/planted.cc", f"// {PROMISE} later\n"), ["node/planted.cc:1", "promise:"]),
         ("idle exception", planted("scripts/ban_allow.json", json.dumps(

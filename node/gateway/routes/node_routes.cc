@@ -10,6 +10,7 @@
 #include "ledger/codec/json_format.h"
 #include "ledger/model/block.h"
 #include "ledger/model/genesis.h"
+#include "ledger/store/storage_faults.h"
 #include "node/gateway/http/problem.h"
 #include "node/gateway/routes/routes.h"
 
@@ -43,6 +44,8 @@ Result<Answer> show_status(const RouteContext& context) {
     body["divergence"] = status.divergence;
     body["halted"] = status.halted;
     body["abstaining"] = status.abstaining;
+    const auto faults = storage_faults();
+    body["storage_faults"] = json::object(faults.begin(), faults.end());
     const StateSnapshot state = context.ledger.state();
     body["rules"] = contracts::rules_at(*state.view, status.height);
     body["rules_known"] = kNewestRules;

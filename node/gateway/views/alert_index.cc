@@ -5,8 +5,6 @@
 #include <utility>
 #include <vector>
 
-#include "ledger/store/memory_kv_store.h"
-
 namespace sanquan::node {
 namespace {
 
@@ -31,28 +29,25 @@ Bytes alert_key(const alerts::AlertId& id) {
     return key;
 }
 
-Result<std::unique_ptr<KvStore>> open_empty_store(const std::filesystem::path& directory) {
-    if (directory.empty()) {
-        return std::make_unique<MemoryKvStore>();
-    }
-    std::error_code error;
-    std::filesystem::remove_all(directory, error);
-    if (error) {
-        return fail(Code::kIo, "cannot clear the stored alerts: " + error.message());
-    }
-    return open_leveldb(directory.string());
-}
-
 }  // namespace
 
 AlertIndex::AlertIndex(const LedgerService& ledger, std::shared_ptr<const HistoryIndex> history,
                        std::filesystem::path directory)
-    : ledger_(ledger), history_(std::move(history)), directory_(std::move(directory)) {}
+    : ledger_(ledger), history_(std::move(history)), store_(nullptr, std::move(directory)) {}
+
+Status AlertIndex::start_over() {
+    complete_ = {};
+    detector_ = {};
+    thresholds_.reset();
+    inspected_.reset();
+    unwritten_ = {};
+    return store_.clear();
+}
 
 Result<Height> AlertIndex::reach(Height wanted) {
     std::unique_lock lock(mutex_);
-    if (!store_) {
-        SANQUAN_TRY_ASSIGN(store_, open_empty_store(directory_));
+    if (!thread_.joinable()) {
+        SANQUAN_TRY(start_over());
         thread_ = std::jthread([this](const std::stop_token& stop) { follow(stop); });
     }
     wanted_ = std::max(wanted_, wanted);
@@ -68,7 +63,12 @@ Status AlertIndex::walk(const alerts::AlertId& after, Height to,
                         const std::function<bool(alerts::Alert&)>& visit) const {
     KvRange range{"a", alert_key(after), kAlertsPerScan};
     while (true) {
-        SANQUAN_TRY_ASSIGN(const auto records, store_->scan(range));
+        std::unique_lock lock(mutex_);
+        if (complete_ < to) {
+            return fail(Code::kTimeout, "the alerts are being rebuilt; ask again");
+        }
+        SANQUAN_TRY_ASSIGN(const auto records, store_.scan(range));
+        lock.unlock();
         for (const auto& record : records) {
             SANQUAN_TRY_ASSIGN(auto alert, alerts::decode_alert(record.second));
             if (alert.id.place.height > to || !visit(alert)) {
@@ -85,6 +85,7 @@ Status AlertIndex::walk(const alerts::AlertId& after, Height to,
 void AlertIndex::follow(const std::stop_token& stop) {
     std::unique_lock lock(mutex_);
     while (!stop.stop_requested()) {
+        const Status usable = store_.is_damaged() ? start_over() : Status();
         const Height from = complete_.next();
         // Work through what the journal has before waiting for the rest.
         const Height indexed = history_->indexed();
@@ -94,7 +95,7 @@ void AlertIndex::follow(const std::stop_token& stop) {
             continue;
         }
         lock.unlock();
-        const auto reached = advance(from, to);
+        const auto reached = usable.and_then([&] { return advance(from, to); });
         lock.lock();
         complete_ = reached.value_or(complete_);
         const bool has_failed = !reached && reached.error().code != Code::kTimeout;
@@ -125,7 +126,7 @@ Result<Height> AlertIndex::advance(Height from, Height to) {
         SANQUAN_TRY(inspect(row));
     }
     if (!unwritten_.empty()) {
-        SANQUAN_TRY(store_->write(unwritten_, /*sync=*/false));
+        SANQUAN_TRY(store_.write(unwritten_));
         unwritten_ = {};
     }
     return rows.size() < kTradesPerAdvance ? to : Height{inspected_->height.value - 1};

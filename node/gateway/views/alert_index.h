@@ -27,19 +27,20 @@ class AlertIndex {
     // Waits briefly for the alerts up to `wanted`, and returns the height up to which they are complete.
     // kHistoryPruned, kIo, kCorrupt.
     Result<Height> reach(Height wanted);
-    // Visits the alerts after `after` until `visit` returns false. `to` must have been reached. kIo, kCorrupt.
+    // Visits the alerts after `after` until `visit` returns false. `to` must have been reached. kIo; kTimeout while
+    // damaged alerts are rebuilt.
     Status walk(const alerts::AlertId& after, Height to,
                 const std::function<bool(alerts::Alert&)>& visit) const;
 
   private:
+    Status start_over();  // needs the mutex
     void follow(const std::stop_token& stop);
     Result<Height> advance(Height from, Height to);
     Status inspect(const journal::Row& row);
 
     const LedgerService& ledger_;
     const std::shared_ptr<const HistoryIndex> history_;
-    const std::filesystem::path directory_;
-    std::unique_ptr<KvStore> store_;  // set before the thread starts
+    IndexStore store_;
 
     // Only the thread uses these. They outlast a failure, so that it resumes at the same row.
     alerts::Detector detector_;
@@ -47,7 +48,7 @@ class AlertIndex {
     std::optional<journal::Place> inspected_;
     KvBatch unwritten_;
 
-    std::mutex mutex_;  // guards what follows
+    mutable std::mutex mutex_;  // guards what follows
     std::condition_variable_any changed_;
     Height wanted_;
     Height complete_;

@@ -50,7 +50,7 @@ Status IndexStore::write(const KvBatch& batch) {
 
 Error IndexStore::report_damage() const {
     is_damaged_ = true;
-    return {Code::kTimeout, "the journal's index was damaged and is being rebuilt; ask again"};
+    return {Code::kTimeout, "an index of this node was damaged and is being rebuilt; ask again"};
 }
 
 Status IndexStore::clear() {

@@ -1,0 +1,153 @@
+#include "ledger/store/leveldb_env.h"
+
+#include <cerrno>
+#include <condition_variable>
+#include <cstring>
+#include <deque>
+#include <filesystem>
+#include <mutex>
+#include <stop_token>
+#include <thread>
+#include <utility>
+
+#include "ledger/store/env.h"
+#include "ledger/store/leveldb_witness.h"
+
+namespace sanquan {
+namespace {
+
+// Never NotFound: DB::Get would pass that on as "no such key".
+leveldb::Status failed_read(const Error& error) {
+    return means_lost_bytes(error) ? leveldb::Status::Corruption(error.context)
+                                   : leveldb::Status::IOError(error.context);
+}
+
+// Reads with pread. LevelDB would map the table into memory, where an unreadable page is a SIGBUS.
+class TableFile final : public leveldb::RandomAccessFile {
+  public:
+    TableFile(std::string path, std::unique_ptr<RandomFile> file)
+        : path_(std::move(path)), file_(std::move(file)) {}
+
+    leveldb::Status Read(std::uint64_t offset, std::size_t length, leveldb::Slice* result,
+                         char* scratch) const override {
+        const Result<Bytes> bytes = file_->read(offset, length);
+        if (!bytes) {
+            return failed_read(bytes.error());
+        }
+        if (bytes->size() < length) {
+            return leveldb::Status::Corruption(path_, "the file is too short");
+        }
+        *result = {scratch, bytes->copy(scratch, length)};
+        return {};
+    }
+
+  private:
+    std::string path_;
+    std::unique_ptr<RandomFile> file_;
+};
+
+class WitnessedLog final : public leveldb::WritableFile {
+  public:
+    WitnessedLog(std::unique_ptr<leveldb::WritableFile> file, LogWitness witness)
+        : file_(std::move(file)), witness_(std::move(witness)) {
+        witness_.confirm(0);
+    }
+
+    leveldb::Status Append(const leveldb::Slice& data) override {
+        bytes_ += data.size();
+        return file_->Append(data);
+    }
+    leveldb::Status Close() override { return file_->Close(); }
+    leveldb::Status Flush() override { return file_->Flush(); }
+    leveldb::Status Sync() override {
+        leveldb::Status status = file_->Sync();
+        if (status.ok()) {
+            witness_.confirm(bytes_);
+        }
+        return status;
+    }
+
+  private:
+    std::unique_ptr<leveldb::WritableFile> file_;
+    LogWitness witness_;
+    std::uint64_t bytes_ = 0;
+};
+
+class DatabaseEnv final : public leveldb::EnvWrapper {
+  public:
+    DatabaseEnv() : EnvWrapper(leveldb::Env::Default()) {}
+
+    leveldb::Status NewRandomAccessFile(const std::string& path,
+                                        leveldb::RandomAccessFile** file) override {
+        auto opened = posix_env().open_random(path);
+        *file = opened ? std::make_unique<TableFile>(path, *std::move(opened)).release() : nullptr;
+        return *file != nullptr ? leveldb::Status() : failed_read(opened.error());
+    }
+
+    // LevelDB may reuse the number of a file that a crash left behind, and truncates that file. In a shadow directory
+    // (node/base/shadow_directory.h) the file behind the link must not change.
+    leveldb::Status NewWritableFile(const std::string& path,
+                                    leveldb::WritableFile** file) override {
+        std::error_code error;
+        if (std::filesystem::is_symlink(path, error) && !std::filesystem::remove(path, error)) {
+            return leveldb::Status::IOError(path, error.message());
+        }
+        return is_leveldb_log(path) ? begin_log(path, file) : target()->NewWritableFile(path, file);
+    }
+
+    // In doubt a file is there: LevelDB answers a missing CURRENT by starting an empty database.
+    bool FileExists(const std::string& path) override {
+        return is_present(posix_env(), path).value_or(true);
+    }
+
+    // By default all databases share one thread, so that rebuilding an index would hold up the blocks.
+    void Schedule(void (*function)(void*), void* argument) override {
+        const std::lock_guard lock(mutex_);
+        tasks_.emplace_back(function, argument);
+        if (!thread_.joinable()) {
+            thread_ = std::jthread([this](const std::stop_token& stop) { work(stop); });
+        }
+        scheduled_.notify_one();
+    }
+
+  private:
+    leveldb::Status begin_log(const std::filesystem::path& path, leveldb::WritableFile** file) {
+        LogWitness witness(path);
+        if (leveldb::Status status = target()->NewWritableFile(path, file); !status.ok()) {
+            return status;
+        }
+        std::unique_ptr<leveldb::WritableFile> plain(std::exchange(*file, nullptr));
+        // ORDER: the name is durable before the first write is confirmed.
+        if (const Status synced = posix_env().sync_directory(path.parent_path()); !synced) {
+            return leveldb::Status::IOError(synced.error().context);
+        }
+        *file = std::make_unique<WitnessedLog>(std::move(plain), std::move(witness)).release();
+        return {};
+    }
+
+    void work(const std::stop_token& stop) {
+        std::unique_lock lock(mutex_);
+        while (scheduled_.wait(lock, stop, [this] { return !tasks_.empty(); })) {
+            const auto [function, argument] = tasks_.front();
+            tasks_.pop_front();
+            lock.unlock();
+            function(argument);
+            lock.lock();
+        }
+    }
+
+    std::mutex mutex_;  // guards what follows
+    std::condition_variable_any scheduled_;
+    std::deque<std::pair<void (*)(void*), void*>> tasks_;
+    std::jthread thread_;  // last, so that it ends first
+};
+
+}  // namespace
+
+std::unique_ptr<leveldb::Env> make_leveldb_env() { return std::make_unique<DatabaseEnv>(); }
+
+bool means_lost_bytes(const Error& error) {
+    return error.code == Code::kNotFound || error.context.ends_with(std::strerror(EIO));
+}
+
+}  // namespace sanquan
