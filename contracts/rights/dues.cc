@@ -59,7 +59,9 @@ Dues dues_of(const ReadView& view, const Context& context, const wire::AssetReco
     for (const auto& [code, best] : entitlements_by_asset(stakes, pool)) {
         for (const wire::OwnershipShare& owner : best.stake->record.owners()) {
             const std::string& id = owner.organisation();
-            if (best.stake->is_source && share_of(asset, id) > 0) {
+            const std::uint64_t given_up =
+                std::max<std::uint64_t>(owned_part(best.by_default, owner), 1);
+            if (best.stake->is_source && share_of(asset, id) >= given_up) {
                 dues[id] += owned_part(best.stated, owner);
             } else {
                 dues[id] += owned_part(std::max(best.stated, best.pooled), owner);

@@ -1,8 +1,8 @@
 // What each owner is owed of a price: the share in its grant times its ownership, whatever else a
 // product contains. Listings, paid uses and sales of products all ask here. Pure.
 //
-// Stated shares add up. The default share counts once per owner, and a co-owner of the product has
-// traded it for that ownership. Grants of rules version 1 divide one default share among them.
+// Stated shares add up. The default share counts once per owner, and whoever owns at least as much of
+// the product has traded it for that. Grants of rules version 1 divide one default share among them.
 #pragma once
 
 #include <cstdint>

@@ -82,6 +82,7 @@ class Shares {
 
     Claims claims_on(const Board& board, const Payment& payment) {
         Claims claims{payment, {}};
+        const auto product = board.read_before<wire::AssetRecord>(keys::asset(payment.asset));
         for (const auto& [id, grant] : sources_of(board, payment.asset, payment.grant)) {
             const wire::GrantRight& terms = root_terms(board, grant);
             // A least price binds the holder's customers. The owners have set the holder's own price themselves.
@@ -95,8 +96,10 @@ class Shares {
                 Claim& claim = claims.of_owners[owner.organisation()];
                 const std::uint64_t owned = owner.basis_points();
                 claim.granted_points += terms.owners_basis_points() * owned / kBasisPointsWhole;
-                claim.default_points =
-                    std::max(claim.default_points, kLeastShare * owned / kBasisPointsWhole);
+                const std::uint64_t by_default = kLeastShare * owned / kBasisPointsWhole;
+                const bool is_replaced =
+                    id != payment.asset && share_of(product, {owner.organisation()}) >= by_default;
+                claim.default_points = std::max(claim.default_points, is_replaced ? 0 : by_default);
                 claim.least_price = std::max(claim.least_price, least_price);
             }
         }
