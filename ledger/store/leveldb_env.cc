@@ -48,7 +48,7 @@ class TableFile final : public leveldb::RandomAccessFile {
 
 class WitnessedLog final : public leveldb::WritableFile {
   public:
-    WitnessedLog(std::unique_ptr<leveldb::WritableFile> file, LogWitness witness)
+    WitnessedLog(std::unique_ptr<leveldb::WritableFile> file, SyncWitness witness)
         : file_(std::move(file)), witness_(std::move(witness)) {
         witness_.confirm(0);
     }
@@ -69,7 +69,7 @@ class WitnessedLog final : public leveldb::WritableFile {
 
   private:
     std::unique_ptr<leveldb::WritableFile> file_;
-    LogWitness witness_;
+    SyncWitness witness_;
     std::uint64_t bytes_ = 0;
 };
 
@@ -112,7 +112,7 @@ class DatabaseEnv final : public leveldb::EnvWrapper {
 
   private:
     leveldb::Status begin_log(const std::filesystem::path& path, leveldb::WritableFile** file) {
-        LogWitness witness(path);
+        SyncWitness witness = make_leveldb_witness(path);
         if (leveldb::Status status = target()->NewWritableFile(path, file); !status.ok()) {
             return status;
         }

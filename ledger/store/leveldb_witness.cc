@@ -5,8 +5,6 @@
 #include <string_view>
 #include <system_error>
 
-#include "ledger/base/checksum.h"
-#include "ledger/proof/big_endian.h"
 #include "ledger/store/leveldb_tail.h"
 
 namespace sanquan {
@@ -15,7 +13,6 @@ namespace {
 constexpr std::string_view kManifestPrefix = "MANIFEST-";
 constexpr const char* kLogWitness = "SYNCED";
 constexpr const char* kManifestWitness = "SYNCED-MANIFEST";
-constexpr std::size_t kWitnessBytes = 20;
 
 struct LogName {
     bool is_manifest = false;
@@ -31,43 +28,6 @@ std::optional<LogName> parse_log_name(std::string_view name) {
                                                                              : std::nullopt;
 }
 
-struct Confirmed {
-    std::uint64_t number = 0;  // no file has 0
-    std::uint64_t bytes = 0;
-};
-
-Bytes encode_witness(const Confirmed& confirmed) {
-    Bytes out;
-    append_u64(out, confirmed.number);
-    append_u64(out, confirmed.bytes);
-    append_u32(out, crc32c(out));
-    return out;
-}
-
-Result<Confirmed> load_witness(Env& env, const std::string& path) {
-    SANQUAN_TRY_ASSIGN(const bool is_there, is_present(env, path));
-    if (!is_there) {
-        return Confirmed();
-    }
-    SANQUAN_TRY_ASSIGN(const auto file, env.open_random(path));
-    SANQUAN_TRY_ASSIGN(const Bytes bytes, file->read(0, kWitnessBytes + 1));
-    if (bytes.find_first_not_of('\0') == Bytes::npos) {
-        return Confirmed();  // a power cut came before it reached the disk
-    }
-    if (bytes.size() == kWitnessBytes) {
-        const Confirmed confirmed{load_u64(bytes), load_u64(ByteView(bytes).substr(8))};
-        if (encode_witness(confirmed) == bytes) {
-            return confirmed;
-        }
-    }
-    return fail(Code::kCorrupt, path + " is damaged; remove this file and start again");
-}
-
-tl::unexpected<Error> lost_writes(const std::string& what) {
-    return fail(Code::kCorrupt,
-                what + ": the disk lost confirmed writes; see docs/operating/recover.md");
-}
-
 Status check_log(Env& env, const std::string& path, ByteView salt, std::uint64_t confirmed) {
     SANQUAN_TRY_ASSIGN(const Bytes log, read_whole_file(env, path, kLevelDbLogBytesMax));
     const auto offset = find_loss(log, salt, confirmed);
@@ -81,31 +41,22 @@ bool is_leveldb_log(const std::filesystem::path& file) {
     return parse_log_name(file.filename().string()).has_value();
 }
 
-LogWitness::LogWitness(const std::filesystem::path& log) {
+SyncWitness make_leveldb_witness(const std::filesystem::path& log) {
     const LogName name = parse_log_name(log.filename().string()).value_or(LogName());
-    number_ = name.number;
-    const auto path = log.parent_path() / (name.is_manifest ? kManifestWitness : kLogWitness);
-    std::error_code error;
-    std::filesystem::remove(path, error);  // it may be a link into a directory that is only read
-    if (!error) {
-        file_.open(path, std::ios::binary);
-    }
-}
-
-void LogWitness::confirm(std::uint64_t bytes) {
-    file_.seekp(0) << encode_witness({number_, bytes}) << std::flush;
+    return {log.parent_path() / (name.is_manifest ? kManifestWitness : kLogWitness), name.number};
 }
 
 Status check_leveldb_logs(Env& env, const std::string& directory, ByteView salt) {
     const std::string folder = directory + "/";
-    SANQUAN_TRY_ASSIGN(const Confirmed of_log, load_witness(env, folder + kLogWitness));
-    SANQUAN_TRY_ASSIGN(const Confirmed of_manifest, load_witness(env, folder + kManifestWitness));
+    SANQUAN_TRY_ASSIGN(const ConfirmedLog of_log, load_witness(env, folder + kLogWitness));
+    SANQUAN_TRY_ASSIGN(const ConfirmedLog of_manifest,
+                       load_witness(env, folder + kManifestWitness));
     SANQUAN_TRY_ASSIGN(const auto names, env.list(directory));
     // LevelDB removes a log only after it has begun a newer one.
     bool has_newest = of_log.number == 0;
     for (const std::string& name : names) {
         if (const auto log = parse_log_name(name)) {
-            const Confirmed& confirmed = log->is_manifest ? of_manifest : of_log;
+            const ConfirmedLog& confirmed = log->is_manifest ? of_manifest : of_log;
             SANQUAN_TRY(check_log(env, folder + name, log->is_manifest ? ByteView() : salt,
                                   log->number == confirmed.number ? confirmed.bytes : 0));
             has_newest = has_newest || (!log->is_manifest && log->number >= of_log.number);

@@ -4,17 +4,52 @@
 
 #include "ledger/proof/big_endian.h"
 #include "ledger/state/record_format.h"
+#include "ledger/store/sync_witness.h"
 
 namespace sanquan {
 namespace {
 
 constexpr std::string_view kFile = "votes.log";
-constexpr std::string_view kFirstBody = "SQVL\2";  // body of record 0: magic and version
+constexpr std::string_view kVotesWitness = "SYNCED";  // it knows the log by its salt
+constexpr std::string_view kFirstBody = "SQVL\2";     // body of record 0: magic and version
 // This node wrote the log, and cannot vote without it, so no size is refused.
 constexpr std::uint64_t kLogBytesMax = std::numeric_limits<std::uint64_t>::max();
 
 std::string path_of(const std::string& directory, std::string_view name) {
     return directory + "/" + std::string(name);
+}
+
+class WitnessedVotes final : public AppendFile {
+  public:
+    WitnessedVotes(std::unique_ptr<AppendFile> file, const std::string& directory, ConfirmedLog log)
+        : file_(std::move(file)),
+          witness_(path_of(directory, kVotesWitness), log.number),
+          bytes_(log.bytes) {
+        witness_.confirm(bytes_);
+    }
+    Status append(ByteView bytes) override {
+        bytes_ += bytes.size();
+        return file_->append(bytes);
+    }
+    Status sync() override {
+        SANQUAN_TRY(file_->sync());
+        witness_.confirm(bytes_);
+        return {};
+    }
+
+  private:
+    std::unique_ptr<AppendFile> file_;
+    SyncWitness witness_;
+    std::uint64_t bytes_;
+};
+
+Result<std::unique_ptr<AppendFile>> open_votes(Env& env, const std::string& directory,
+                                               ConfirmedLog log) {
+    SANQUAN_TRY_ASSIGN(auto file, env.open_append(path_of(directory, kFile)));
+    if (&env == &posix_env()) {  // a witness is a real file, and only a real disk needs one
+        file = std::make_unique<WitnessedVotes>(std::move(file), directory, log);
+    }
+    return file;
 }
 
 Bytes make_record(ByteView body, std::uint64_t sequence, RecordSalt salt) {
@@ -68,6 +103,7 @@ Result<VoteLog::Content> VoteLog::read(Env& env, const std::string& directory) {
         return fail(Code::kVoteLogMissing, path);
     }
     SANQUAN_TRY(bytes);
+    SANQUAN_TRY_ASSIGN(const auto confirmed, load_witness(env, path_of(directory, kVotesWitness)));
     Content content;
     content.file_bytes = bytes->size();
     ByteView rest = *bytes;
@@ -79,6 +115,9 @@ Result<VoteLog::Content> VoteLog::read(Env& env, const std::string& directory) {
         // missing.
         const bool ends = scanned.end == RecordEnd::kTorn || scanned.end == RecordEnd::kEnd;
         if (ends && content.records > 0) {
+            if (confirmed.number == content.salt && at < confirmed.bytes) {
+                return lost_writes(path + " breaks off at offset " + std::to_string(at));
+            }
             return content;
         }
         if (scanned.end != RecordEnd::kRecord || (at == 0 && scanned.body != kFirstBody)) {
@@ -108,7 +147,7 @@ Result<std::unique_ptr<VoteLog>> VoteLog::open(Env& env, const std::string& dire
     log->sequence_ = content.records;
     log->salt_ = content.salt;
     log->size_bytes_ = content.intact_bytes;
-    SANQUAN_TRY_ASSIGN(log->file_, env.open_append(path));
+    SANQUAN_TRY_ASSIGN(log->file_, open_votes(env, directory, {log->salt_, log->size_bytes_}));
     return log;
 }
 
@@ -149,6 +188,7 @@ Status VoteLog::rewrite(const std::vector<VoteRecord>& keep) {
     SANQUAN_TRY(usable());
     Bytes body;
     append_votes(body, keep);
+    salt_ = draw_salt();  // so that the old witness says nothing about the new log
     Bytes content = make_record(kFirstBody, 0, salt_);
     if (!body.empty()) {
         content.append(make_record(body, 1, salt_));
@@ -158,7 +198,8 @@ Status VoteLog::rewrite(const std::vector<VoteRecord>& keep) {
         !status) {
         return broken(status.error());
     }
-    Result<std::unique_ptr<AppendFile>> file = env_.open_append(path_of(directory_, kFile));
+    Result<std::unique_ptr<AppendFile>> file =
+        open_votes(env_, directory_, {salt_, content.size()});
     if (!file) {
         return broken(file.error());
     }

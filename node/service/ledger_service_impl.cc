@@ -1,5 +1,6 @@
 #include "node/service/ledger_service_impl.h"
 
+#include "ledger/store/storage_faults.h"
 #include "node/base/log.h"
 #include "node/service/past_view.h"
 #include "node/service/prover.h"
@@ -172,7 +173,8 @@ StateReplay LedgerServiceImpl::replay() const {
 }
 
 Status LedgerServiceImpl::walk_changes(Height from, const ChangesVisitor& visit) const {
-    return walk_state_changes(*parts_.executor.head()->state, from, visit);
+    return walk_state_changes(*parts_.executor.head()->state, from, visit)
+        .or_else(note_state_damage);
 }
 
 Result<BlockHeader> LedgerServiceImpl::header_of(Height height) const {

@@ -1,7 +1,7 @@
 # Real processes; each case makes its own networks on free loopback ports. Two processors: one case at a time.
 foreach(case agree kill_loop restart_all late_audit quorum_lost abstaining idle snapshot walk catalogue_search rules_upgrade guarantees policy alerts
              usage bad_config bad_keys bad_directory wrong_network torn_and_flipped altered_state queries console cover_sheet
-             disk_full read_only clock_skew clocks_corrected split_in_half split_off_one import_trades import_catalogue journal desk statement_views policy_guide guides reports mirror
+             disk_full disk_faults read_only clock_skew clocks_corrected split_in_half split_off_one import_trades import_catalogue journal desk statement_views policy_guide guides reports mirror
              hostile_peers hostile_clients api_contract printed_examples notation start_script four_organisations fifth_validator quick_start validators_change lost_logs init_asks_peers)
   add_test(NAME e2e_${case}
            COMMAND ${CMAKE_COMMAND} -E env PYTHONDONTWRITEBYTECODE=1 python3
@@ -28,3 +28,8 @@ endif()
 add_library(skewed_clock MODULE skewed_clock.cc)
 target_compile_options(skewed_clock PRIVATE ${SANQUAN_WARNINGS})
 set_target_properties(skewed_clock PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+
+# Preloaded by the case disk_faults.
+add_library(faulty_disk MODULE faulty_disk.cc)
+target_compile_options(faulty_disk PRIVATE ${SANQUAN_WARNINGS})
+set_target_properties(faulty_disk PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

@@ -240,6 +240,9 @@ def torn_and_flipped(bin_dir):
             expect(f"{victim.name} stops", victim.stop() == 0)
             log = next(victim.data.glob(pattern))
             log.write_bytes(log.read_bytes()[:log.stat().st_size // 2])
+            if pattern.startswith("blocks"):  # they were confirmed, so the operator has to accept the loss
+                refused(victim, DAMAGED)
+                (victim.data / "blocks/SYNCED").unlink()
             network.start([victim])
             network.agreed(max(heights_of(network.submit(3, node=victim))))
         expect(f"{victim.name} stops", victim.stop() == 0)

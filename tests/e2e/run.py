@@ -18,6 +18,7 @@ import catalogue_import_cases
 import cli_cases
 import console_cases
 import desk_cases
+import disk_cases
 import epoch_cases
 import fault_cases
 import guarantee
@@ -41,7 +42,7 @@ CASES = [*process_cases.CASES, *refusal_cases.CASES, *fault_cases.CASES, *hostil
          *notation_cases.CASES, *journal_cases.CASES, *alert_cases.CASES, *report_cases.CASES, *desk_cases.CASES,
          *import_cases.CASES, *catalogue_import_cases.CASES, *search_cases.CASES, *statement_cases.CASES, *console_cases.CASES,
          *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES, *query_cases.CASES, guarantee.guarantees,
-         policy_walk.policy]
+         *disk_cases.CASES, policy_walk.policy]
 
 
 SKIPPED = 77  # SKIP_RETURN_CODE in CMakeLists.txt

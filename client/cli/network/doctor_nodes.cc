@@ -9,6 +9,7 @@
 #include "client/cli/shell/program.h"
 #include "client/cli/shell/record_json.h"
 #include "client/lib/transaction_builder.h"
+#include "ledger/codec/strict_json.h"
 
 namespace sanquan::cli {
 namespace {
@@ -150,6 +151,29 @@ void check_time(const States& up, Findings& findings) {
     }
 }
 
+void check_storage(const NodeState& node, Findings& findings) {
+    client::HttpRequest request;
+    request.target = "/v1/status";
+    const auto answer = client::HttpClient(node.address).request(request, kMetricsTimeout);
+    const auto status = parse_strict_json(answer ? answer->body : std::string());
+    const auto* faults = status && status->is_object()
+                             ? status->get_object().if_contains("storage_faults")
+                             : nullptr;
+    if (faults == nullptr || !faults->is_object()) {
+        return;
+    }
+    for (const auto& fault : faults->get_object()) {
+        const std::string store = visible(std::string(fault.key()));
+        const bool mends_itself = store.starts_with("index");
+        findings.push_back({!mends_itself,
+                            node.address.name,
+                            {"has met damage or disk errors in its store " + store,
+                             "存储 " + store + " 出现数据损坏或磁盘错误"},
+                            {"look for storage_fault in its log, and see docs/operating/recover.md",
+                             "请在其日志中查找 storage_fault，并参阅 docs/operating/recover.md"}});
+    }
+}
+
 // What one node has measured of the others' clocks.
 void check_clocks(const NodeState& witness, Findings& findings) {
     constexpr std::string_view kMetric = "sanquan_clock_skew_ms{leader=\"";
@@ -193,6 +217,9 @@ Findings check_nodes(Context& context, const std::vector<NodeState>& states) {
     }
     if (up.empty()) {
         return findings;
+    }
+    for (const auto* state : up) {
+        check_storage(*state, findings);
     }
     check_builds(up, findings);
     check_agreement(up, findings);

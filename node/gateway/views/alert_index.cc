@@ -95,7 +95,7 @@ void AlertIndex::follow(const std::stop_token& stop) {
             continue;
         }
         lock.unlock();
-        const auto reached = usable.and_then([&] { return advance(from, to); });
+        const auto reached = usable ? advance(from, to) : tl::unexpected(usable.error());
         lock.lock();
         complete_ = reached.value_or(complete_);
         const bool has_failed = !reached && reached.error().code != Code::kTimeout;

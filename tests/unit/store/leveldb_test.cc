@@ -1,14 +1,18 @@
 // Goal: a LevelDB database opens after any power cut and without what was never confirmed; damage of what was is refused.
 // Method: a log that LevelDB wrote, cut off at every byte and with every sector zeroed; then LevelDB itself on some of them.
+#include <sys/resource.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <csignal>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
 
 #include "ledger/store/kv_store.h"
 #include "ledger/store/leveldb_tail.h"
+#include "ledger/store/storage_faults.h"
+#include "ledger/store/vote_log.h"
 #include "tests/support/catch.h"
 
 namespace sanquan {
@@ -30,18 +34,22 @@ class Database {
     }
     [[nodiscard]] Bytes salt() const { return read_salt(posix_env(), path_.string()).value(); }
     [[nodiscard]] fs::path file(const std::string& name) const { return path_ / name; }
-    [[nodiscard]] fs::path log() const {
+    [[nodiscard]] fs::path log() const { return find(".log"); }
+    // As if the power had failed before the last sync returned.
+    void forget_syncs() const { fs::remove(file("SYNCED")); }
+    [[nodiscard]] fs::path find(const std::string& extension) const {
         for (const auto& entry : fs::directory_iterator(path_)) {
-            if (entry.path().extension() == ".log") {
+            if (entry.path().extension() == extension) {
                 return entry.path();
             }
         }
-        FAIL("no log");
+        FAIL("no such file");
         return {};
     }
 
   private:
-    fs::path path_ = fs::temp_directory_path() / ("sanquan_leveldb_" + std::to_string(::getpid()));
+    fs::path path_ =
+        fs::temp_directory_path() / ("sanquan block disk " + std::to_string(::getpid()));
 };
 
 Bytes read(const fs::path& path) {
@@ -147,6 +155,7 @@ TEST_CASE("a zeroed sector is torn in the last record and damage in any other",
 TEST_CASE("a database opens without a write that a power cut tore", "[store][leveldb]") {
     const Database database;
     const auto ends = fill(database, {900, 100, 70'000});
+    database.forget_syncs();
     const Bytes log = read(database.log());
     const auto has = [&](const std::string& key) {
         const auto store = database.open();
@@ -206,6 +215,7 @@ TEST_CASE("a torn write that holds bytes like a later one is torn all the same",
     }
     const Database database;
     fill_with(database, {value_of(900), value_of(100), value});
+    database.forget_syncs();
     const std::size_t sector = GENERATE(3U, 60U, 100U);
     write(database.log(), without_sector(read(database.log()), sector));
     const auto store = database.open();
@@ -274,6 +284,126 @@ TEST_CASE("a database that was being made is made again", "[store][leveldb]") {
     write(database.file("MANIFEST-000001"), "half");
     write(database.file("000001.dbtmp"), "");
     CHECK(database.open().has_value());
+}
+
+TEST_CASE("a log that lost confirmed writes is refused", "[store][leveldb]") {
+    const Database database;
+    fill(database, {900, 900, 900});
+    fs::path file = database.log();
+    if (GENERATE(false, true)) {
+        file = database.file("MANIFEST-000002");
+    }
+    const Bytes log = read(file);
+    REQUIRE_FALSE(log.empty());
+    SECTION("all zeros") { write(file, Bytes(log.size(), '\0')); }
+    SECTION("a byte short") { fs::resize_file(file, log.size() - 1); }
+    SECTION("empty") { write(file, ""); }
+    SECTION("missing") { fs::remove(file); }
+    SECTION("a zeroed first sector, even without a witness") {
+        database.forget_syncs();
+        write(file, without_sector(log, 0));
+    }
+    for (int start = 0; start < 2; ++start) {
+        const auto store = database.open();
+        REQUIRE_FALSE(store.has_value());
+        CHECK(store.error().code == Code::kCorrupt);
+    }
+    write(file, log);
+    CHECK(database.open().value()->get("3").value().has_value());
+}
+
+TEST_CASE("a witness that a power cut left behind refuses nothing", "[store][leveldb]") {
+    const Database database;
+    fill(database, {9'000});
+    const Bytes stale = read(database.file("SYNCED"));
+    fill(database, {100});
+    write(database.file("SYNCED"), GENERATE_COPY(stale, Bytes(), Bytes(stale.size(), '\0')));
+    CHECK(database.open().has_value());
+}
+
+TEST_CASE("a table that cannot be read is a counted error that names it", "[store][leveldb]") {
+    const Database database;
+    fill(database, {9'000, 9'000});
+    REQUIRE(database.open());  // makes a table of the log
+    const auto store = database.open().value();
+    const fs::path table = database.find(".ldb");
+    SECTION("it vanished") { fs::remove(table); }
+    SECTION("it shrank while it was open") {
+        REQUIRE(store->get("1"));
+        fs::resize_file(table, 0);
+    }
+    const std::string name = table.parent_path().filename();
+    const auto before = storage_faults()[name];
+    const auto value = store->get("2");
+    REQUIRE_FALSE(value.has_value());
+    CHECK(value.error().code == Code::kCorrupt);
+    CHECK(value.error().context.find(table.string()) != std::string::npos);
+    CHECK_FALSE(store->scan({{}, {}, 9}).has_value());
+    CHECK(storage_faults()[name] == before + 2);
+}
+
+Status write_without_room(KvStore& store, const KvBatch& batch) {
+    ::rlimit old{};
+    ::getrlimit(RLIMIT_FSIZE, &old);
+    const ::rlimit tight{1'000, old.rlim_max};
+    const auto handler = std::signal(SIGXFSZ, SIG_IGN);
+    ::setrlimit(RLIMIT_FSIZE, &tight);
+    Status status = store.write(batch, /*sync=*/true);
+    ::setrlimit(RLIMIT_FSIZE, &old);
+    std::signal(SIGXFSZ, handler);
+    return status;
+}
+
+TEST_CASE("writes that follow a failed one last", "[store][leveldb]") {
+    const Database database;
+    auto store = database.open().value();
+    KvBatch batch;
+    batch.put("key", value_of(50'000));
+    const Status failed = write_without_room(*store, batch);
+    REQUIRE_FALSE(failed);
+    CHECK(failed.error().code == Code::kIo);  // although the path contains "lock "
+    REQUIRE(store->write(batch, /*sync=*/true));
+    store.reset();
+    CHECK(database.open().value()->get("key").value() == batch.items()[0].value);
+}
+
+TEST_CASE("a database compacts in the background and closes", "[store][leveldb]") {
+    const Database database;
+    for (int start = 0; start < 12; ++start) {
+        fill(database, {100, 100});
+    }
+    auto store = database.open().value();
+    KvBatch batch;
+    batch.put("large", Bytes(17U << 20U, 'x'));
+    for (int turn = 0; turn < 3; ++turn) {  // the third waits until the first is in a table
+        REQUIRE(store->write(batch, /*sync=*/false));
+    }
+    store.reset();
+    CHECK(database.open().value()->scan({{}, {}, 9}).value().size() == 3);
+}
+
+TEST_CASE("a vote log that lost confirmed votes is refused", "[store][witness]") {
+    const Database folder;
+    const std::string votes = folder.file("votes");
+    REQUIRE(VoteLog::create(posix_env(), votes));
+    const auto log = VoteLog::open(posix_env(), votes).value();
+    const auto empty = log->size_bytes();
+    REQUIRE(log->append({{1, "a vote"}}));
+    REQUIRE(log->sync());
+    const Bytes witness = read(votes + "/SYNCED");
+    fs::resize_file(votes + "/votes.log", empty);
+    CHECK_FALSE(VoteLog::read(posix_env(), votes).has_value());
+    REQUIRE(log->rewrite({}));  // shorter by right, even if the witness lags
+    write(votes + "/SYNCED", witness);
+    CHECK(VoteLog::read(posix_env(), votes).has_value());
+}
+
+TEST_CASE("a file that cannot be looked up is not absent", "[store]") {
+    const Database folder;
+    fs::create_directory(folder.file(""));
+    fs::create_symlink("loop", folder.file("loop"));
+    CHECK_FALSE(is_present(posix_env(), folder.file("loop")).has_value());
+    CHECK_FALSE(is_present(posix_env(), folder.file("none")).value());
 }
 
 }  // namespace
