@@ -271,6 +271,8 @@ class Play {
         for (std::uint16_t index = 0; index < kNodes && (move.b & 8U) != 0; ++index) {
             signatures.emplace(ReplicaIndex{index},
                                sim::World::sign(kVillain, certificate.subject));
+            stage_.checker().on_villain_vote(
+                {certificate.subject, ReplicaIndex{index}, signatures.at(ReplicaIndex{index})});
         }
         certificate.signatures.assign(signatures.begin(), signatures.end());
         if ((move.b & 16U) != 0) {

@@ -1,6 +1,4 @@
 # The scenarios and the explorer use the build of consensus/ that has a switch per rule.
-sanquan_library(simulation_mutable SOURCES ../sim/checker.cc ../sim/sim_node.cc ../sim/world.cc
-                DEPENDS sanquan_consensus_mutable)
 sanquan_program(sanquan_scenarios SOURCES main.cc script.cc speak.cc stage.cc DEPENDS sanquan_simulation_mutable)
 add_test(NAME scenarios COMMAND sanquan_scenarios ${CMAKE_CURRENT_SOURCE_DIR}
                                 --spec ${PROJECT_SOURCE_DIR}/consensus/SPEC.md)

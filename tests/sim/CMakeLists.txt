@@ -1,6 +1,9 @@
 set(SANQUAN_SIM_SOURCES checker.cc sim_node.cc world.cc)
-sanquan_library(simulation SOURCES ${SANQUAN_SIM_SOURCES} simulator.cc villains.cc DEPENDS sanquan_consensus)
-sanquan_program(sanquan_sim SOURCES main.cc DEPENDS sanquan_simulation)
+sanquan_library(simulation SOURCES ${SANQUAN_SIM_SOURCES} DEPENDS sanquan_consensus)
+# The same on the build of consensus/ that has a switch per rule.
+sanquan_library(simulation_mutable SOURCES ${SANQUAN_SIM_SOURCES} DEPENDS sanquan_consensus_mutable)
+sanquan_program(sanquan_sim SOURCES drills.cc faults.cc main.cc simulator.cc villains.cc witness.cc
+                DEPENDS sanquan_simulation_mutable)
 
 add_test(NAME sim_seeds COMMAND sanquan_sim --seeds 1..60 --ticks 1500)
 add_test(NAME sim_deterministic COMMAND sanquan_sim --seeds 1..6 --ticks 500 --twice)

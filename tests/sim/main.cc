@@ -1,19 +1,49 @@
 // sanquan_sim: runs seeds, prints one line per failure with the command that replays it.
+#include <algorithm>
 #include <chrono>
 #include <cstdio>
 #include <cstdlib>
+#include <map>
 #include <string>
 
+#include "consensus/rules.h"
+#include "tests/sim/drills.h"
 #include "tests/sim/simulator.h"
 
 namespace {
 
 using namespace sanquan::sim;
+using sanquan::consensus::Rule;
+
+bool suspend(const std::string& number) {
+    const std::map<std::string, Rule> rules{
+        {"5.4", Rule::kNextPage},
+        {"9.1", Rule::kAbstainAfterLoss},
+        {"9.10", Rule::kSureByBoundary},
+        {"12.1", Rule::kNoPostdating},
+        {"12.2", Rule::kSmallestStep},
+        {"12.3", Rule::kNoBackdating},
+        {"12.4", Rule::kFollowOtherClocks},
+        {"12.5", Rule::kShortDoubt},
+        {"12.6", Rule::kForgivePause},
+        {"13.1", Rule::kPace},
+        {"13.2", Rule::kForgetOldVotes},
+        {"13.3", Rule::kEmptyWhenStalled},
+        {"13.4", Rule::kAnchor},
+    };
+    if (!rules.contains(number)) {
+        return false;
+    }
+    set_enforced(rules.at(number), false);
+    return true;
+}
+
+constexpr std::uint16_t kSizes[] = {7, 4, 4, 5, 4, 7, 4, 6};
 
 struct Arguments {
     std::uint64_t first = 1;
     std::uint64_t last = 20;
-    std::uint16_t nodes = 0;    // 0: alternate 4 and 7
+    std::uint16_t nodes = 0;    // 0: those of kSizes in turn
     std::uint64_t seconds = 0;  // 0: exactly the seeds given; else until the time is over
     std::uint64_t ticks = 3'000;
     bool trace = false;
@@ -21,13 +51,18 @@ struct Arguments {
     bool crash_steps = false;
     std::uint64_t crash_step = 0;
     bool crash_after = false;
+    const Drill* drill = nullptr;
+    std::string without;
 };
 
 int usage() {
     std::fprintf(
         stderr,
-        "usage: sanquan_sim [--seeds A..B] [--nodes 4|7] [--seconds S | --minutes M] [--ticks T]\n"
+        "usage: sanquan_sim [--seeds A..B] [--nodes 4..7] [--seconds S | --minutes M] [--ticks T]\n"
         "                   [--twice] [--trace] [--crash-steps | --crash-step K [--crash-after]]\n"
+        "                   [--drill NAME] [--without RULE]\n"
+        "  --drill    one accident of drills.cc; prints the worst figure of all seeds\n"
+        "  --without  switches a rule of SPEC.md off, and succeeds at the first violation\n"
         "  --seconds  goes on with further seeds until the time is over\n"
         "  --crash-steps  no trouble but one crash, in a run for each durable step, before and "
         "after it\n"
@@ -65,6 +100,15 @@ bool parse(int argc, char** argv, Arguments& out) {
                 out.seconds = 60 * std::strtoull(value.c_str(), nullptr, 10);
             } else if (flag == "--crash-step") {
                 out.crash_step = std::strtoull(value.c_str(), nullptr, 10);
+            } else if (flag == "--drill") {
+                const auto drill = std::ranges::find_if(
+                    drills(), [&](const Drill& one) { return value == one.name; });
+                if (drill == drills().end()) {
+                    return false;
+                }
+                out.drill = &*drill;
+            } else if (flag == "--without" && suspend(value)) {
+                out.without = value;
             } else if (flag == "--ticks") {
                 out.ticks = std::strtoull(value.c_str(), nullptr, 10);
             } else {
@@ -77,12 +121,12 @@ bool parse(int argc, char** argv, Arguments& out) {
 
 struct Totals {
     std::uint64_t runs = 0, failures = 0, events = 0, crashes = 0, blocks = 0, evidence = 0,
-                  epochs = 0, lost = 0;
+                  epochs = 0, lost = 0, orders = 0, figure = 0;
 };
 
-SimResult run_one(const SimOptions& options, bool twice, Totals& totals) {
+SimResult run_one(const SimOptions& options, const Arguments& arguments, Totals& totals) {
     auto result = Simulator(options).run();
-    if (twice && Simulator(options).run().trace_hash != result.trace_hash) {
+    if (arguments.twice && Simulator(options).run().trace_hash != result.trace_hash) {
         result.violations.push_back("determinism: the same seed gave another trace");
     }
     ++totals.runs;
@@ -92,12 +136,20 @@ SimResult run_one(const SimOptions& options, bool twice, Totals& totals) {
     totals.evidence += result.evidence;
     totals.epochs += result.epochs;
     totals.lost += result.lost_logs;
+    totals.orders += result.restart_orders;
+    totals.figure = std::max(totals.figure, result.figure);
     if (!result.violations.empty()) {
         ++totals.failures;
         std::string step;
         if (options.steady) {
             step = " --crash-step " + std::to_string(options.crash_step) +
                    (options.crash_after ? " --crash-after" : "");
+        }
+        if (options.drill != nullptr) {
+            step += std::string(" --drill ") + options.drill->name;
+        }
+        if (!arguments.without.empty()) {
+            step += " --without " + arguments.without;
         }
         std::printf(
             "FAILED seed=%llu nodes=%u villain=%s trace=%016llx\n  %s\n"
@@ -111,13 +163,13 @@ SimResult run_one(const SimOptions& options, bool twice, Totals& totals) {
 }
 
 // The run without a crash tells how many durable steps there are.
-void run_crash_steps(SimOptions options, bool twice, Totals& totals) {
+void run_crash_steps(SimOptions options, const Arguments& arguments, Totals& totals) {
     options.steady = true;
-    const std::uint64_t steps = run_one(options, twice, totals).durable_steps;
+    const std::uint64_t steps = run_one(options, arguments, totals).durable_steps;
     for (options.crash_step = 1; options.crash_step <= steps; ++options.crash_step) {
         for (const bool after : {false, true}) {
             options.crash_after = after;
-            run_one(options, twice, totals);
+            run_one(options, arguments, totals);
         }
     }
 }
@@ -135,28 +187,30 @@ int main(int argc, char** argv) {
         return std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
     };
     Totals totals;
-    for (std::uint64_t seed = arguments.first;; ++seed) {
+    for (std::uint64_t seed = arguments.first; arguments.without.empty() || totals.failures == 0;
+         ++seed) {
         if (arguments.seconds > 0 ? seconds_passed() > static_cast<double>(arguments.seconds)
                                   : seed > arguments.last) {
             break;
         }
         SimOptions options;
         options.seed = seed;
-        options.nodes = arguments.nodes != 0 ? arguments.nodes : (seed % 3 == 0 ? 7 : 4);
+        options.nodes = arguments.nodes != 0 ? arguments.nodes : kSizes[seed % std::size(kSizes)];
+        options.drill = arguments.drill;
         options.trouble_ticks = arguments.ticks;
         options.trace = arguments.trace;
         options.steady = arguments.crash_step > 0;
         options.crash_step = arguments.crash_step;
         options.crash_after = arguments.crash_after;
         if (arguments.crash_steps) {
-            run_crash_steps(options, arguments.twice, totals);
+            run_crash_steps(options, arguments, totals);
         } else {
-            run_one(options, arguments.twice, totals);
+            run_one(options, arguments, totals);
         }
     }
     std::printf(
         "%llu runs, %llu failed: %llu events, %llu blocks, %llu crashes, %llu lost logs, %llu "
-        "epochs, "
+        "epochs, %llu restart orders, "
         "%llu pieces of evidence, %.1f s\n",
         static_cast<unsigned long long>(totals.runs),
         static_cast<unsigned long long>(totals.failures),
@@ -165,6 +219,11 @@ int main(int argc, char** argv) {
         static_cast<unsigned long long>(totals.crashes),
         static_cast<unsigned long long>(totals.lost),
         static_cast<unsigned long long>(totals.epochs),
+        static_cast<unsigned long long>(totals.orders),
         static_cast<unsigned long long>(totals.evidence), seconds_passed());
-    return totals.failures == 0 && totals.runs > 0 ? 0 : 1;
+    if (const Drill* drill = arguments.drill) {
+        std::printf("%s: %llu %s\n", drill->name, static_cast<unsigned long long>(totals.figure),
+                    drill->unit);
+    }
+    return (totals.failures == 0) == arguments.without.empty() && totals.runs > 0 ? 0 : 1;
 }

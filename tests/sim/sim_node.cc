@@ -136,6 +136,14 @@ void SimNode::follow_restart(const BlockDigest& restart, bool fresh_key) {
     }
 }
 
+std::uint64_t SimNode::log_bytes() const {
+    std::uint64_t bytes = 0;
+    for (const Bytes& record : log_) {
+        bytes += record.size();
+    }
+    return bytes;
+}
+
 bool SimNode::executed(const BlockDigest& digest) const {
     const auto found = executed_.find(digest);
     return found != executed_.end() && found->second;
@@ -486,6 +494,9 @@ void SimNode::catch_up() {
     start_epoch();  // if the last stored block is a boundary, what follows belongs to the next epoch
     std::size_t stop = chain_.size();
     for (std::size_t i = chain_.size(); i < source.size(); ++i) {
+        if (source[i].facts.boundary && !source[i].finalization) {
+            break;  // only the operator takes a node across a restart order
+        }
         if (source[i].finalization) {
             stop = i + 1;
             for (std::size_t j = chain_.size(); j < stop; ++j) {

@@ -107,6 +107,7 @@ class SimNode {
     [[nodiscard]] const consensus::Replica& replica() const { return *replica_; }
     [[nodiscard]] const std::vector<ChainEntry>& chain() const { return chain_; }
     [[nodiscard]] const std::vector<Bytes>& log() const { return log_; }
+    [[nodiscard]] std::uint64_t log_bytes() const;
     [[nodiscard]] bool has_block(const BlockDigest& digest) const {
         return blocks_.contains(digest);
     }

@@ -2,8 +2,9 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <numeric>
 
-#include "consensus/record_codec.h"
+#include "tests/sim/drills.h"
 #include "tests/sim/villains.h"
 
 namespace sanquan::sim {
@@ -12,9 +13,9 @@ using namespace consensus;
 
 namespace {
 
-constexpr std::uint64_t kUnitsPerTick = 10;
 constexpr std::uint64_t kCalmTicksMax = 20'000;
 constexpr std::uint64_t kCalmBlocks = 6;
+constexpr std::uint64_t kPaceBlocks = 14;
 
 std::string brief(const NetMessage& net) {
     if (net.block_request) {
@@ -56,16 +57,36 @@ std::string brief(const NetMessage& net) {
         *net.message);
 }
 
+// Five sets of 4 to 7 out of 8 nodes, in any order.
+std::vector<std::vector<NodeId>> random_sets(Random& random) {
+    std::vector<std::vector<NodeId>> sets(5, std::vector<NodeId>(8));
+    for (auto& set : sets) {
+        std::iota(set.begin(), set.end(), NodeId{0});
+        for (std::size_t i = 1; i < set.size(); ++i) {
+            std::swap(set[i], set[random.below(i + 1)]);
+        }
+        set.resize(4 + random.below(4));
+    }
+    return sets;
+}
+
 WorldOptions world_options(const SimOptions& options) {
     // Epochs and rotation follow from the seed, so that one number replays everything.
     Random random(options.seed ^ 0xE90C4ULL);
     WorldOptions world;
     world.validators = options.nodes;
     world.nodes = options.nodes;
-    if (random.percent(50)) {
+    if (options.drill == nullptr && random.percent(60)) {
         world.epoch_blocks = 4 + random.below(12);
         if (random.percent(60)) {
             world.nodes = static_cast<std::uint16_t>(options.nodes + 1);
+        }
+        if (!options.steady && random.percent(30)) {
+            world.nodes = 8;
+            world.sets = {{0, 1, 2, 3}, {4, 5, 6, 7}};
+            if (random.percent(60)) {
+                world.sets = random_sets(random);
+            }
         }
     }
     return world;
@@ -96,6 +117,7 @@ Simulator::Simulator(const SimOptions& options)
       random_(options.seed),
       world_(world_options(options)),
       checker_(world_),
+      witness_(world_, checker_),
       timing_(sim_timing()) {
     for (NodeId id = 0; id < world_.options().nodes; ++id) {
         nodes_.push_back(std::make_unique<SimNode>(id, world_, timing_, *this));
@@ -106,11 +128,11 @@ Simulator::Simulator(const SimOptions& options)
 Simulator::~Simulator() = default;
 
 void Simulator::choose_setting() {
-    if (options_.steady) {
+    if (options_.steady || options_.drill != nullptr) {
         result_.villain = "none";
         return;
     }
-    const std::uint64_t f = (options_.nodes - 1U) / 3U;
+    const std::uint64_t f = tolerated();
     const std::uint64_t villains = random_.percent(70) ? 1 + random_.below(f) : 0;
     result_.villain = villains == 0 ? "none" : "";
     for (std::uint64_t i = 0; i < villains; ++i) {
@@ -123,9 +145,9 @@ void Simulator::choose_setting() {
         result_.villain += (i > 0 ? "+" : "") + villains_[id]->name();
     }
     crash_permille_ = random_.below(4) * 3;
-    // A node that lost its log is unavailable until a quorum of others answered: it uses up one
-    // fault.
-    amnesia_percent_ = villains_.size() < f && random_.percent(60) ? 30 : 0;
+    amnesia_percent_ = random_.percent(70) ? 50 : 0;
+    reckless_ = random_.percent(30);
+    clock_percent_ = random_.below(3) * 15;
 }
 
 void Simulator::note(const std::string& what) {
@@ -149,8 +171,7 @@ bool Simulator::cut(NodeId from, NodeId to) const {
 }
 
 void Simulator::isolate() {
-    for (NodeId id = 0; id < options_.nodes && isolated_.size() < (options_.nodes - 1U) / 3U;
-         ++id) {
+    for (NodeId id = 0; id < options_.nodes && isolated_.size() < tolerated(); ++id) {
         if (!villains_.contains(id)) {
             isolated_.insert(id);
         }
@@ -173,11 +194,16 @@ void Simulator::transmit(NodeId from, NodeId to, const NetMessage& message) {
         villain->second->outgoing(to, message);
         return;
     }
+    const auto* query = message.message ? std::get_if<ViewQuery>(&*message.message) : nullptr;
+    // Whoever lost its last blocks may be back in an epoch that is over, where nobody needs its votes.
+    if (query != nullptr && query->epoch == latest_epoch()) {
+        witness_.on_query(from, query->epoch);
+    }
     deliver_later(from, to, message);
 }
 
 void Simulator::deliver_later(NodeId from, NodeId to, const NetMessage& message) {
-    if (to >= nodes_.size() || to == from) {
+    if (to >= nodes_.size() || to == from || (loses && loses(from, to, message))) {
         return;
     }
     ++sent_;
@@ -197,6 +223,9 @@ void Simulator::deliver_later(NodeId from, NodeId to, const NetMessage& message)
 }
 
 void Simulator::task_ready(NodeId node, Task task) {
+    if (task.kind == Task::Kind::kCheck) {
+        witness_.on_seen(node, task.proposal->digest, task.arrived);
+    }
     Happening happening;
     happening.kind = Happening::Kind::kTask;
     happening.time = now_ + 1 + random_.below(task_max_);
@@ -212,11 +241,20 @@ void Simulator::task_ready(NodeId node, Task task) {
     schedule(std::move(happening));
 }
 
-void Simulator::on_signed(NodeId node, const SignedVote& vote) { checker_.on_vote(node, vote); }
+void Simulator::on_signed(NodeId node, const SignedVote& vote) {
+    checker_.on_vote(node, vote);
+    witness_.on_vote(node, vote.vote);
+}
 
 void Simulator::on_decided(NodeId node, const Vote& vote) {
     const SimNode& voter = *nodes_[node];
-    checker_.on_decided(node, vote, voter.replica().status().view, voter.executed(vote.digest));
+    if (vote.kind == VoteKind::kNotarize) {
+        witness_.on_seen(node, vote.digest, voter.clock());
+    }
+    // The replica's own word can count against it, but cannot clear it.
+    const View seen = witness_.view_of(node, vote.epoch);
+    checker_.on_decided(node, vote, seen > vote.view ? seen : voter.replica().status().view,
+                        voter.executed(vote.digest));
 }
 
 void Simulator::on_signed(NodeId node, const SignedProposal& proposal) {
@@ -227,6 +265,9 @@ void Simulator::on_commit(NodeId node, const Commit& commit) {
     note("node " + std::to_string(node) + " commits height " +
          std::to_string(commit.blocks.back().facts.height.value));
     checker_.on_commit(node, commit);
+    for (const CommittedBlock& block : commit.blocks) {
+        witness_.on_final(block.digest);
+    }
 }
 
 void Simulator::on_evidence(NodeId node, const Evidence& evidence) {
@@ -235,17 +276,6 @@ void Simulator::on_evidence(NodeId node, const Evidence& evidence) {
              brief({pair->second, {}, {}}));
     }
     checker_.on_evidence(node, evidence);
-}
-
-// Whether an honest node's blocks may go: another validator has them all. What only an audit node has is gone, since single
-// blocks are asked of validators alone.
-bool Simulator::is_stored_elsewhere(NodeId id) const {
-    const Epoch epoch = nodes_[id]->epoch();
-    return checker_.honest(id) && std::any_of(nodes_.begin(), nodes_.end(), [&](const auto& other) {
-               return other->id() != id && checker_.honest(other->id()) &&
-                      world_.index_of(epoch, other->id()) &&
-                      other->chain().size() >= nodes_[id]->chain().size();
-           });
 }
 
 // Villains serve no blocks, and nobody may depend on them.
@@ -263,22 +293,14 @@ void Simulator::handle(const Happening& happening) {
             Happening next = happening;
             next.time = now_ + kUnitsPerTick;
             schedule(std::move(next));
-            if (node.up()) {
-                node.tick();
-                check_waiting(id);
-            }
+            node.tick();
             if (const auto villain = villains_.find(id); villain != villains_.end()) {
                 villain->second->tick();
             }
             break;
         }
         case Happening::Kind::kDeliver:
-            note(std::to_string(happening.from) + "->" + std::to_string(id) + ' ' +
-                 brief(*happening.message));
-            if (const auto villain = villains_.find(id); villain != villains_.end()) {
-                villain->second->incoming(happening.from, *happening.message);
-            }
-            node.deliver(happening.from, *happening.message);
+            deliver(happening.from, id, *happening.message);
             break;
         case Happening::Kind::kTask:
             if (happening.life == lives_[id]) {
@@ -287,94 +309,29 @@ void Simulator::handle(const Happening& happening) {
             break;
         case Happening::Kind::kRestart:
             if (!node.up() && happening.life == lives_[id]) {
-                // One node that waits, now or in a later epoch, is all that n = 4 can spare.
-                const bool spare =
-                    lost_log_.empty() && std::none_of(recovered_.begin(), recovered_.end(),
-                                                      [this](const auto& recovered) {
-                                                          return may_wait_again(recovered.first);
-                                                      });
-                const bool lost =
-                    !calm_ && spare && checker_.honest(id) && random_.percent(amnesia_percent_);
-                if (lost) {
-                    lost_log_.insert(id);
-                    recovered_.erase(id);
-                    ++result_.lost_logs;
-                    const std::uint64_t how = random_.below(3);
-                    // What no other node has is gone for good, whatever the protocol does.
-                    if (how == 0 || (how == 1 && !is_stored_elsewhere(id))) {
-                        node.lose_log();
-                    } else if (how == 1) {
-                        node.lose_disk();
-                    } else {
-                        node.restore_log(random_.below(node.log().size() + 1));
-                    }
-                }
-                const bool went_back = !lost && !calm_ && spare && is_stored_elsewhere(id) &&
-                                       random_.percent(amnesia_percent_);
-                if (went_back) {
-                    node.prune_log();
-                    node.lose_blocks(Height{random_.below(node.chain().size())});
-                }
-                note("restart " + std::to_string(id) +
-                     (lost        ? " without its log"
-                      : went_back ? " without its last blocks"
-                                  : ""));
-                node.start();
-                hint_isolated(id);
-                for (std::uint32_t i = 0; i < transactions_; ++i) {
-                    node.add_transaction(i);
-                }
+                damage_disk(id);
+                start(id);
             }
             break;
     }
-    note_recovery(id);
 }
 
-// With the way to its threshold on disk, a node counts among the honest again.
-void Simulator::note_recovery(NodeId id) {
-    const SimNode& node = *nodes_[id];
-    // Without a seat it does not wait yet: it will, once it gets one.
-    const bool has_seat =
-        world_.options().epoch_blocks == 0 || world_.index_of(node.epoch(), id).has_value();
-    if (!has_seat || !node.up() || node.replica().status().abstaining || node.unsynced() != 0) {
-        return;
+void Simulator::deliver(NodeId from, NodeId to, const NetMessage& net) {
+    if (options_.drill == nullptr || options_.trace) {
+        note(std::to_string(from) + "->" + std::to_string(to) + ' ' + brief(net));
     }
-    if (lost_log_.erase(id) != 0 || recovered_.contains(id)) {
-        recovered_[id] = node.epoch();
+    if (const auto villain = villains_.find(to); villain != villains_.end()) {
+        villain->second->incoming(from, net);
+        if (!villain->second->hears(from)) {
+            return;
+        }
     }
-}
-
-// Whether the node, which has recovered its log, may have to ask again in a later epoch, or does so now (SPEC 9.7, 9.9).
-bool Simulator::may_wait_again(NodeId id) const {
-    if (world_.options().epoch_blocks == 0) {
-        return false;
+    const auto* certificate = net.message ? std::get_if<Certificate>(&*net.message) : nullptr;
+    if (certificate != nullptr && checker_.honest(from) &&
+        certificate->subject.epoch == nodes_[to]->epoch()) {
+        witness_.on_certificate(to, certificate->subject);
     }
-    bool is_sure = false;
-    for (const Bytes& bytes : nodes_[id]->log()) {
-        const auto record = consensus::decode_record(bytes).value();
-        const auto* threshold = std::get_if<consensus::ThresholdRecord>(&record);
-        is_sure = (is_sure || (threshold != nullptr && threshold->view == View{1})) &&
-                  !std::holds_alternative<consensus::AbstainRecord>(record);
-    }
-    return !is_sure;
-}
-
-// A replica waits only after its log was lost; once recovered, it waits again at the beginning of epochs alone, and no more
-// once it is sure (SPEC 9.7 to 9.9).
-void Simulator::check_waiting(NodeId id) {
-    const Epoch epoch = nodes_[id]->epoch();
-    // Whoever lost its last blocks may be back in an epoch that is over, where nobody needs its votes.
-    const bool is_over = std::any_of(nodes_.begin(), nodes_.end(),
-                                     [&](const auto& node) { return node->epoch() > epoch; });
-    if (!checker_.honest(id) || lost_log_.contains(id) || is_over ||
-        !nodes_[id]->replica().status().abstaining) {
-        return;
-    }
-    const auto recovered = recovered_.find(id);
-    if (recovered == recovered_.end() || recovered->second == epoch || !may_wait_again(id)) {
-        checker_.violation("recovery: node " + std::to_string(id) +
-                           " abstains though its log was not lost");
-    }
+    nodes_[to]->deliver(from, net);
 }
 
 void Simulator::perform(NodeId id, const Task& task) {
@@ -420,7 +377,7 @@ void Simulator::run_until(std::uint64_t time) {
     while (!queue_.empty() && queue_.top().time <= time && checker_.violations().empty()) {
         const Happening happening = queue_.top();
         queue_.pop();
-        now_ = happening.time;
+        now_ = std::max(now_, happening.time);  // a pause makes it late
         handle(happening);
     }
     now_ = time;
@@ -484,6 +441,15 @@ void Simulator::trouble() {
         if (!options_.steady && isolated_.empty() && random_.percent(30)) {
             hint_reach();
         }
+        if (random_.percent(clock_percent_)) {
+            disturb_clock();
+        }
+        if (random_.percent(clock_percent_ / 5)) {
+            pause(random_.below(200));
+        }
+        if (reckless_ && lacks_quorum() && random_.percent(10)) {
+            order_restart();
+        }
         if (random_.percent(crash_permille_ * 2)) {
             crash(static_cast<NodeId>(random_.below(nodes_.size())), random_.percent(50));
         }
@@ -509,40 +475,95 @@ void Simulator::heal() {
     task_max_ = 5;
     crash_permille_ = 0;
     note("heal");
-    run_until(now_ + 250 * kUnitsPerTick);
+    set_clocks(0);
+    if (clock_percent_ > 0) {
+        nodes_[random_.below(size())]->clock_offset_ms = -1'000;
+    }
+    if (!options_.steady) {
+        retire_some();
+    }
+    run_for(250);
+    // A new connection begins catching up, which finds the blocks that only an audit node still has.
+    for (NodeId id = 0; id < size() && blocks_lost_; ++id) {
+        task_ready(id, {Task::Kind::kCatchUp, {}, {}, {}, {}});
+    }
+}
+
+bool Simulator::load(std::uint64_t blocks, std::uint64_t ticks_max) {
+    const std::uint64_t goal = agreed() + blocks;
+    const auto is_behind = [&](const auto& node) {
+        return node->up() && checker_.honest(node->id()) && node->chain().size() <= goal;
+    };
+    std::uint64_t next_height = 0;
+    for (std::uint64_t ticks = 1; ticks <= ticks_max && checker_.violations().empty(); ++ticks) {
+        if (agreed() >= next_height && agreed() < goal) {
+            next_height = agreed() + 1;
+            submit();
+        }
+        run_for(1);
+        if (std::ranges::none_of(nodes_, is_behind)) {
+            return true;
+        }
+        // With more than f faults the protocol promises agreement only, and the operators step in.
+        if (ticks % 1'000 == 0 && reckless_ && lacks_quorum()) {
+            order_restart();
+        }
+    }
+    return false;
+}
+
+void Simulator::demand(const std::string& what, std::uint64_t figure, std::uint64_t bound) {
+    if (figure > bound) {
+        checker_.violation(what + ": " + std::to_string(figure) + ", at most " +
+                           std::to_string(bound));
+    }
 }
 
 void Simulator::check_progress() {
-    const std::uint64_t start = agreed();
-    std::uint64_t slowest = 0;
-    for (std::uint64_t ticks = 0; ticks < kCalmTicksMax && checker_.violations().empty();
-         ticks += 20) {
-        if (ticks % 60 == 0) {
-            submit();
-        }
-        run_until(now_ + 20 * kUnitsPerTick);
-        slowest = ~0ULL;
-        for (NodeId id = 0; id < nodes_.size(); ++id) {
-            if (checker_.honest(id)) {
-                slowest = std::min(slowest, nodes_[id]->chain().back().facts.height.value);
-            }
-        }
-        if (slowest >= start + kCalmBlocks) {
-            return;
+    const std::uint64_t before = agreed();
+    if (!load(kCalmBlocks, kCalmTicksMax) && checker_.violations().empty()) {
+        checker_.violation("liveness: all is healed, yet an honest node stays below height " +
+                           std::to_string(before + kCalmBlocks));
+    }
+}
+
+// Once the timeouts have come down again, a block takes little time, few views and few bytes.
+void Simulator::check_pace() {
+    delay_max_ = 6;
+    task_max_ = 2;
+    for (const auto& node : nodes_) {
+        for (std::uint16_t seat = 0; seat < size(); ++seat) {
+            node->step(ReachChanged{ReplicaIndex{seat}, true});
         }
     }
-    if (checker_.violations().empty()) {
-        checker_.violation(
-            "liveness: all is healed, yet the slowest honest node stands at height " +
-            std::to_string(slowest) + ", " + std::to_string(start) + " before the calm");
+    load(kPaceBlocks, kCalmTicksMax);
+    const auto logged = [this] {
+        std::uint64_t bytes = 0;
         for (const auto& node : nodes_) {
-            if (options_.trace) {
-                std::printf("--- node %u %s\n%s\n", node->id(),
-                            checker_.honest(node->id()) ? "" : "villain",
-                            node->up() ? node->replica().describe().c_str() : "down");
-            }
+            bytes += checker_.honest(node->id()) ? node->log_bytes() : 0;
         }
+        return bytes / size();
+    };
+    note("pace");
+    const TimeMs began = now();
+    const std::uint64_t views = witness_.views();
+    const std::uint64_t bytes = logged();
+    const std::uint64_t orders = result_.restart_orders;
+    load(kPaceBlocks, kCalmTicksMax);
+    if (orders == result_.restart_orders) {
+        demand("pace: ms a block", (now().value - began.value) / kPaceBlocks, 3'000);
+        demand("pace: views a block", (witness_.views() - views) / kPaceBlocks, 3);
+        demand("pace: bytes logged a block", (logged() - bytes) / kPaceBlocks, 5'000);
     }
+}
+
+void Simulator::run_drill(const Drill& drill) {
+    delay_max_ = 4;
+    task_max_ = 2;
+    load(3 + random_.below(8), kCalmTicksMax);
+    note(drill.name);
+    result_.figure = drill.measure(*this);
+    demand(std::string(drill.name) + ", " + drill.unit, result_.figure, drill.bound);
 }
 
 void Simulator::check_quiet() {
@@ -553,6 +574,9 @@ void Simulator::check_quiet() {
     const std::uint64_t before = sent_;
     const std::uint64_t height = agreed();
     run_until(now_ + 1'000 * kUnitsPerTick);
+    if (reckless_ && lacks_quorum()) {
+        return;
+    }
     // Five heartbeats, each one block: proposal, opening, three rounds of votes. Twice that is
     // quiet enough.
     const std::uint64_t n = world_.options().nodes;
@@ -577,18 +601,28 @@ SimResult Simulator::run() {
     for (const auto& [id, villain] : villains_) {
         villain->begin();
     }
-    trouble();
-    heal();
-    check_progress();
-    if (!options_.steady) {
-        check_quiet();
+    if (options_.drill != nullptr) {
+        run_drill(*options_.drill);
+    } else {
+        trouble();
+        heal();
+        check_progress();
+        if (!options_.steady) {
+            check_pace();
+            check_quiet();
+        }
+    }
+    for (const auto& node : nodes_) {
+        if (options_.trace && !checker_.violations().empty()) {
+            std::printf("--- node %u %s\n%s\n", node->id(),
+                        checker_.honest(node->id()) ? "" : "villain",
+                        node->up() ? node->replica().describe().c_str() : "down");
+        }
     }
     result_.violations = checker_.violations();
     result_.height = agreed();
     result_.evidence = checker_.evidence_seen();
-    for (const auto& node : nodes_) {
-        result_.epochs = std::max(result_.epochs, node->epoch().value);
-    }
+    result_.epochs = latest_epoch().value;
     return result_;
 }
 

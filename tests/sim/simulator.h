@@ -2,11 +2,12 @@
 // trace hash.
 //
 // A run has three parts: trouble (loss, delay, duplication, partitions, crashes at every kind of
-// moment), calm (all is healed, everybody is up), and quiet (no work left: the network must fall
+// moment), calm (all is healed, but up to f nodes stay away), and quiet (no work left: the network must fall
 // silent between heartbeats).
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <queue>
@@ -16,11 +17,17 @@
 
 #include "tests/sim/checker.h"
 #include "tests/sim/sim_node.h"
+#include "tests/sim/witness.h"
 #include "tests/sim/world.h"
 
 namespace sanquan::sim {
 
 class Villain;
+struct Drill;
+
+constexpr std::uint64_t kUnitsPerTick = 10;
+constexpr std::uint64_t kTickMs = 50;  // which makes the first timeout 1 s and the heartbeat 10 s
+constexpr std::int64_t kHourMs = 3'600'000;
 
 // SplitMix64: small, and the same everywhere.
 class Random {
@@ -44,6 +51,7 @@ struct SimOptions {
     bool steady = false;
     std::uint64_t crash_step = 0;  // 0: none
     bool crash_after = false;
+    const Drill* drill = nullptr;  // takes the place of trouble, calm and quiet
 };
 
 struct SimResult {
@@ -56,6 +64,8 @@ struct SimResult {
     std::uint64_t epochs = 0;
     std::uint64_t lost_logs = 0;
     std::uint64_t durable_steps = 0;
+    std::uint64_t restart_orders = 0;
+    std::uint64_t figure = 0;  // what the drill measured
     std::string villain;
 };
 
@@ -75,6 +85,24 @@ class Simulator : public Surroundings {
     void on_evidence(NodeId node, const consensus::Evidence& evidence) override;
     std::uint64_t random() override { return random_.next(); }
     const SimNode* peer(NodeId node) const override;
+    [[nodiscard]] TimeMs now() const override {
+        return {kGenesisTime.value + now_ * kTickMs / kUnitsPerTick};
+    }
+
+    // For drills.
+    void run_for(std::uint64_t ticks) { run_until(now_ + ticks * kUnitsPerTick); }
+    // Keeps a transaction waiting until all running honest nodes have stored so many more blocks; false if time ran out.
+    bool load(std::uint64_t blocks, std::uint64_t ticks_max);
+    void submit();
+    void stop(NodeId id);
+    void start(NodeId id);
+    // All processes stand still while the clocks go on.
+    void pause(std::uint64_t ticks);
+    void set_clocks(std::int64_t offset_ms);
+    [[nodiscard]] NodeId size() const { return world_.options().nodes; }
+    [[nodiscard]] SimNode& node(NodeId id) { return *nodes_[id]; }
+    [[nodiscard]] const Witness& witness() const { return witness_; }
+    std::function<bool(NodeId from, NodeId to, const NetMessage&)> loses;
 
     // For villains.
     void deliver_later(NodeId from, NodeId to, const NetMessage& message);
@@ -109,11 +137,20 @@ class Simulator : public Surroundings {
     void hint_reach();
     void hint_isolated(NodeId node);
     [[nodiscard]] bool is_stored_elsewhere(NodeId id) const;
+    [[nodiscard]] Epoch latest_epoch() const;
+    [[nodiscard]] std::uint64_t tolerated() const;
+    [[nodiscard]] bool is_excused(NodeId id, Epoch epoch) const;
+    [[nodiscard]] bool can_spare_one() const;
+    [[nodiscard]] bool lacks_quorum() const;
+    void disturb_clock();
+    void damage_disk(NodeId id);
+    void retire_some();
+    void order_restart();
     void heal();
-    void submit();
-    void check_waiting(NodeId id);
-    void note_recovery(NodeId id);
-    [[nodiscard]] bool may_wait_again(NodeId id) const;
+    void deliver(NodeId from, NodeId to, const NetMessage& net);
+    void run_drill(const Drill& drill);
+    void demand(const std::string& what, std::uint64_t figure, std::uint64_t bound);
+    void check_pace();
     void check_progress();
     void check_quiet();
     void note(const std::string& what);
@@ -124,13 +161,13 @@ class Simulator : public Surroundings {
     Random random_;
     World world_;
     Checker checker_;
+    Witness witness_;
     consensus::Timing timing_;
     std::vector<std::unique_ptr<SimNode>> nodes_;
     std::map<NodeId, std::unique_ptr<Villain>> villains_;
     std::map<NodeId, std::uint64_t> lives_;
     std::map<NodeId, std::uint64_t> ordered_until_;  // syncs and stores of a node finish in order
-    std::set<NodeId> lost_log_;  // up again without their log; count as faulty for power cuts
-    std::map<NodeId, Epoch> recovered_;  // of these, in which epoch they voted again, durably
+    std::set<NodeId> gone_;                          // down for good
     std::set<std::pair<NodeId, NodeId>> cuts_;
     std::set<NodeId> isolated_;
     std::priority_queue<Happening, std::vector<Happening>, std::greater<>> queue_;
@@ -142,6 +179,9 @@ class Simulator : public Surroundings {
     std::uint64_t duplicate_percent_ = 0;
     std::uint64_t crash_permille_ = 0;
     std::uint64_t amnesia_percent_ = 0;
+    std::uint64_t clock_percent_ = 0;
+    bool reckless_ = false;  // logs are lost however many nodes have failed already
+    bool blocks_lost_ = false;
     bool calm_ = false;
     std::uint32_t transactions_ = 0;
     std::uint64_t sent_ = 0;

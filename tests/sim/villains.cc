@@ -1,5 +1,8 @@
 #include "tests/sim/villains.h"
 
+#include <array>
+#include <utility>
+
 #include "tests/sim/simulator.h"
 
 namespace sanquan::sim {
@@ -208,7 +211,7 @@ class Liar : public Villain {
         if (!own) {
             return;
         }
-        for (std::uint16_t i = 0; i < simulator_->world().options().validators; ++i) {
+        for (std::uint16_t i = 0; i < simulator_->world().validators(epoch).size(); ++i) {
             everyone.signatures.emplace_back(ReplicaIndex{i}, World::sign(id_, subject));
             one.signatures.emplace_back(*own, World::sign(id_, subject));
         }
@@ -264,6 +267,91 @@ class Staller : public Villain {
     }
 };
 
+// Dates its blocks far off, or just at the bounds, where the voters disagree. It vouches for every block.
+class Misdater : public Villain {
+  public:
+    using Villain::Villain;
+    [[nodiscard]] std::string name() const override { return "misdater"; }
+    void outgoing(NodeId to, const NetMessage& message) override { send(to, message); }
+    void incoming(NodeId /*from*/, const NetMessage& message) override {
+        if (const auto* seen =
+                message.message ? std::get_if<SignedProposal>(&*message.message) : nullptr) {
+            const Proposal& proposal = seen->proposal;
+            vote_all({proposal.epoch, proposal.view, VoteKind::kNotarize, proposal.digest});
+        }
+    }
+    void tick() override {
+        constexpr std::array<std::int64_t, 6> kOffsets{-kHourMs, -5'000, -3'950,
+                                                       530,      9'000,  kHourMs};
+        simulator_->node(id_).clock_offset_ms =
+            kOffsets.at(simulator_->dice().below(kOffsets.size()));
+    }
+};
+
+// Two whole replicas with one key. Each talks to a part of the network, and the parts change.
+class Twins : public Villain, private Surroundings {
+  public:
+    Twins(Simulator& simulator, NodeId id, SimNode inside)
+        : Villain(simulator, id), second_(std::move(inside)) {
+        second_.attach(*this);
+        second_.twin = 1;
+    }
+    [[nodiscard]] std::string name() const override { return "twins"; }
+    void begin() override { second_.start(); }
+    [[nodiscard]] bool hears(NodeId from) const override {
+        return ((first_part_ >> from) & 1U) != 0;
+    }
+    void outgoing(NodeId to, const NetMessage& message) override {
+        if (hears(to)) {
+            send(to, message);
+        }
+    }
+    void incoming(NodeId from, const NetMessage& message) override {
+        if (second_hears(from)) {
+            second_.deliver(from, message);
+            work();
+        }
+    }
+    void tick() override {
+        if (simulator_->dice().percent(1)) {
+            first_part_ = random();
+            shared_part_ = random();
+        }
+        second_.tick();
+        work();
+    }
+
+  private:
+    [[nodiscard]] bool second_hears(NodeId node) const {
+        return !hears(node) || ((shared_part_ >> node) & 1U) != 0;
+    }
+    void work() {
+        while (!tasks_.empty()) {
+            for (const Task& task : std::exchange(tasks_, {})) {
+                second_.perform(task);
+            }
+        }
+    }
+    void transmit(NodeId /*from*/, NodeId to, const NetMessage& message) override {
+        if (second_hears(to)) {
+            send(to, message);
+        }
+    }
+    void task_ready(NodeId /*node*/, Task task) override { tasks_.push_back(std::move(task)); }
+    using Surroundings::on_signed;
+    void on_signed(NodeId /*node*/, const SignedVote& said) override {
+        simulator_->checker().on_villain_vote(said);
+    }
+    std::uint64_t random() override { return simulator_->random(); }
+    [[nodiscard]] TimeMs now() const override { return simulator_->now(); }
+    [[nodiscard]] const SimNode* peer(NodeId node) const override { return simulator_->peer(node); }
+
+    SimNode second_;
+    std::vector<Task> tasks_;
+    std::uint64_t first_part_ = ~0ULL;  // a bit for each node
+    std::uint64_t shared_part_ = ~0ULL;
+};
+
 }  // namespace
 
 std::unique_ptr<Villain> make_villain(Simulator& simulator, NodeId id, SimNode& inside,
@@ -285,6 +373,10 @@ std::unique_ptr<Villain> make_villain(Simulator& simulator, NodeId id, SimNode& 
             return std::make_unique<Liar>(simulator, id, inside);
         case 7:
             return std::make_unique<Saboteur>(simulator, id, inside);
+        case 8:
+            return std::make_unique<Misdater>(simulator, id);
+        case 9:
+            return std::make_unique<Twins>(simulator, id, inside);
         default:
             return std::make_unique<Staller>(simulator, id);
     }

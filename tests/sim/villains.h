@@ -21,6 +21,8 @@ class Villain {
     virtual void outgoing(NodeId to, const NetMessage& message) = 0;
     // A message that reached the villain, also handed to the replica inside.
     virtual void incoming(NodeId /*from*/, const NetMessage& /*message*/) {}
+    // Whether the replica inside gets what this node sends.
+    [[nodiscard]] virtual bool hears(NodeId /*from*/) const { return true; }
     virtual void tick() {}
     // Once, when everybody is up.
     virtual void begin() {}
@@ -34,9 +36,9 @@ class Villain {
     NodeId id_;
 };
 
-// One of: silent, withholder, equivocator, double voter, replayer, nuller, liar, saboteur, staller.
+// One of: silent, withholder, equivocator, double voter, replayer, nuller, liar, saboteur, staller, misdater, twins.
 std::unique_ptr<Villain> make_villain(Simulator& simulator, NodeId id, SimNode& inside,
                                       std::uint64_t which);
-constexpr std::uint64_t kVillainKinds = 9;
+constexpr std::uint64_t kVillainKinds = 11;
 
 }  // namespace sanquan::sim
