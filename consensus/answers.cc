@@ -124,7 +124,7 @@ void Replica::Core::repeat() {
     // The newest notarization makes work pending everywhere (SPEC 7.2); the opening lets others
     // follow.
     const Certificate* opening = opening_of(view_);
-    for (auto at = views_.rbegin(); at != views_.rend(); ++at) {
+    for (auto at = views_.rbegin(); at != views_.rend() && notarized_above_finalized(); ++at) {
         if (at->second.notarization) {
             if (&*at->second.notarization != opening) {
                 send(Everyone{}, *at->second.notarization);
@@ -189,10 +189,11 @@ void Replica::Core::ask_for_missing() {
     if (!leading && !enforced(Rule::kAskForMissing)) {
         return;
     }
-    for (View at = finalized_.view.next(); at < view_; at = at.next()) {
+    const bool voting =
+        current != nullptr && current->proposal && !current->own.notarize && !current->refused;
+    gapless_ = std::max(gapless_, finalized_.view);
+    for (View at = (voting ? finalized_.view : gapless_).next(); at < view_; at = at.next()) {
         const ViewState* view = find_view(at);
-        const bool voting =
-            current != nullptr && current->proposal && !current->own.notarize && !current->refused;
         // A voter may lack the one of two split certificates that the proposal builds on.
         const bool lacking = view == nullptr || (!view->notarization && !view->nullification) ||
                              (voting && (!view->notarization || !view->nullification));
@@ -200,6 +201,7 @@ void Replica::Core::ask_for_missing() {
             ask_certificates(Everyone{}, at, View{view_.value - 1});
             return;
         }
+        gapless_ = std::max(gapless_, at);
     }
 }
 
@@ -230,8 +232,9 @@ void Replica::Core::ask_next_page() {
 }
 
 void Replica::Core::fetch_blocks() {
-    for (auto& [digest, block] : blocks_.all()) {
-        if (!block.wanted || block.facts || block.fetch_wait > 0) {
+    for (const BlockDigest& digest : blocks_.missing()) {
+        BlockState& block = blocks_.entry(digest);
+        if (block.fetch_wait > 0) {
             continue;
         }
         // One after the other, so that a silent peer delays a block but cannot withhold it (V20).

@@ -52,6 +52,19 @@ BlockTable::Path BlockTable::path(const BlockDigest& tip, const BlockDigest& com
     return path;
 }
 
+void BlockTable::want(const BlockDigest& digest) {
+    entry(digest).wanted = true;
+    missing_.insert(digest);
+}
+
+const std::set<BlockDigest>& BlockTable::missing() {
+    std::erase_if(missing_, [this](const BlockDigest& digest) {
+        const BlockState* block = find(digest);
+        return block == nullptr || !block->wanted || block->facts;
+    });
+    return missing_;
+}
+
 void BlockTable::retain(const std::set<BlockDigest>& keep) {
     std::erase_if(blocks_, [&keep](const auto& block) { return !keep.contains(block.first); });
 }

@@ -25,6 +25,9 @@ class BlockTable {
     // Creates an empty entry if there is none. BOUND: called for digests of certificates and of the
     // leader's first proposal of a view only, and pruned at every commit.
     BlockState& entry(const BlockDigest& digest) { return blocks_[digest]; }
+    void want(const BlockDigest& digest);
+    // The wanted blocks that are not here. Every event asks, so it must not cost a walk through all blocks.
+    [[nodiscard]] const std::set<BlockDigest>& missing();
     [[nodiscard]] const BlockState* find(const BlockDigest& digest) const;
     [[nodiscard]] std::optional<BlockFacts> facts(const BlockDigest& digest) const;
     [[nodiscard]] std::optional<bool> executed(const BlockDigest& digest) const;
@@ -44,10 +47,10 @@ class BlockTable {
     void retain(const std::set<BlockDigest>& keep);
     void clear() { blocks_.clear(); }
     [[nodiscard]] const std::map<BlockDigest, BlockState>& all() const { return blocks_; }
-    [[nodiscard]] std::map<BlockDigest, BlockState>& all() { return blocks_; }
 
   private:
     std::map<BlockDigest, BlockState> blocks_;
+    std::set<BlockDigest> missing_;
 };
 
 }  // namespace sanquan::consensus

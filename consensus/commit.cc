@@ -12,9 +12,8 @@ void Replica::Core::need_block(const BlockDigest& digest) {
     if (digest == committed_.digest) {
         return;
     }
-    BlockState& block = blocks_.entry(digest);
-    if (!block.wanted) {
-        block.wanted = true;
+    if (!blocks_.entry(digest).wanted) {
+        blocks_.want(digest);
         follow_ancestors(digest);
     }
 }
@@ -28,8 +27,7 @@ void Replica::Core::follow_ancestors(const BlockDigest& digest) {
             facts->height.value > committed_.height.value + limits::kFetchDepthMax) {
             return;
         }
-        BlockState& parent = blocks_.entry(facts->parent);
-        parent.wanted = true;
+        blocks_.want(facts->parent);
         need_execution(facts->parent);
         at = facts->parent;
     }

@@ -200,6 +200,7 @@ class Replica::Core {
     // These two spare each event a walk through all views. Both may name views that are pruned.
     std::set<View> undecided_;  // notarized, and may still get a finalize or nullify vote here
     View last_notarized_;
+    View gapless_;  // every view up to this one is final or has a certificate here
 
     Finalized finalized_;  // highest finalization seen; its block may still be on its way
     Finalized committed_;  // highest block handed over by Commit

@@ -30,6 +30,7 @@ void Replica::Core::enter_epoch(const EpochInfo& info) {
     blocks_.clear();
     uncommitted_.clear();
     paging_.reset();
+    gapless_ = View{};
     reports_.clear();
     nonce_.reset();
     nonce_asked_ = false;

@@ -67,7 +67,8 @@ void Replica::Core::on(const TickElapsed& event) {
     answered_.clear();
     ask_next_page();
     catch_up_wait_ = catch_up_wait_ > 0 ? catch_up_wait_ - 1 : 0;
-    for (auto& [digest, block] : blocks_.all()) {
+    for (const BlockDigest& digest : blocks_.missing()) {
+        BlockState& block = blocks_.entry(digest);
         block.fetch_wait = block.fetch_wait > 0 ? block.fetch_wait - 1 : 0;
     }
     const bool leader_waits =
