@@ -323,9 +323,8 @@ Result<DataReport> verify_shadow(const std::filesystem::path& directory, ShadowD
     SANQUAN_TRY_ASSIGN(const auto identity, DataDirectory::read_identity(env, directory.string()));
     report.chain = identity.chain;
     SANQUAN_TRY_ASSIGN(const bool has_votes, is_present(env, held.file("votes")));
-    if (has_votes) {  // an audit node has none
-        SANQUAN_TRY(verify_votes(env, held.file("votes")));
-    }
+    // An audit node has none.
+    SANQUAN_TRY(has_votes ? verify_votes(env, held.file("votes")) : Status());
     SANQUAN_TRY_ASSIGN(auto kv, open_leveldb(held.file("blocks")));
     SANQUAN_TRY_ASSIGN(const auto blocks, BlockStore::open_recorded(std::move(kv)));
     SANQUAN_TRY_ASSIGN(const Bytes file, blocks->block(Height{0}));

@@ -1,5 +1,7 @@
 #include "ledger/store/leveldb_env.h"
 
+#include <leveldb/env.h>
+
 #include <cerrno>
 #include <condition_variable>
 #include <cstring>

@@ -2,11 +2,13 @@
 // fault of the disk, or die of one. Only leveldb_store.cc uses it.
 #pragma once
 
-#include <leveldb/env.h>
-
 #include <memory>
 
 #include "ledger/base/result.h"
+
+namespace leveldb {
+class Env;
+}  // namespace leveldb
 
 namespace sanquan {
 
