@@ -466,6 +466,15 @@ void Node::fail_for_good(const Error& error) {
 
 void Node::on_connected(const PeerInfo& peer) {
     runner_->input().on_connected(peer);
+    if (peer.validator) {
+        // It missed our gossip, and it may be the next leader.
+        timers_->post([this, number = peer.number] {
+            for (std::vector<Bytes>& transactions : intake_->backlog()) {
+                network_->send(number, Lane::kTransactions,
+                               encode_peer_message(TransactionsMessage{std::move(transactions)}));
+            }
+        });
+    }
     if (snapshot_join_ != nullptr) {
         snapshot_join_->on_connected();
     }

@@ -9,6 +9,7 @@
 #include <mutex>
 #include <set>
 #include <thread>
+#include <utility>
 
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/peer.pb.h"
@@ -30,7 +31,10 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr std::chrono::milliseconds kBackoffFirst = 100ms;
-constexpr std::chrono::milliseconds kBackoffLast = 5s;
+// With jitter, a healed partition goes unnoticed for up to 1.5 times this long.
+constexpr std::chrono::milliseconds kBackoffLast = 2s;
+// A starting node tries every peer once, since their back-off has grown meanwhile. The lower name gets this head start.
+constexpr auto kDialHeadStart = 200ms;
 // A node that is not to dial first does so after this long without a connection: the other one may not know its address,
 // or be refused because its key changed while this node was away.
 constexpr auto kTurnOfTheOther = 3s;
@@ -404,6 +408,10 @@ class PeerNetwork::Core : public std::enable_shared_from_this<PeerNetwork::Core>
         auto backoff = kBackoffFirst;
         auto alone_since = std::chrono::steady_clock::now();
         bool is_other_turn = false;
+        bool is_starting = true;
+        if (!is_first) {
+            co_await opener_->sleep(kDialHeadStart);
+        }
         for (const PinnedPeer* pin = find_pin(name);
              !opener_->is_stopping() && pin != nullptr && !pin->address.host.empty();
              pin = find_pin(name)) {
@@ -411,7 +419,8 @@ class PeerNetwork::Core : public std::enable_shared_from_this<PeerNetwork::Core>
             const auto began = std::chrono::steady_clock::now();
             const bool is_here = is_connected(name);
             alone_since = is_here ? began : alone_since;
-            if (is_here || (!is_first && began < alone_since + kTurnOfTheOther)) {
+            const bool may_dial = std::exchange(is_starting, false) || is_first;
+            if (is_here || (!may_dial && began < alone_since + kTurnOfTheOther)) {
                 co_await opener_->sleep(kLookAgain);
                 continue;
             }

@@ -245,6 +245,28 @@ Intake::Clock::time_point Intake::gossip_due(Clock::time_point now) {
     return next;
 }
 
+std::vector<std::vector<Bytes>> Intake::backlog() {
+    std::vector<std::vector<Bytes>> frames;
+    std::size_t bytes = 0;
+    std::size_t frame_end = 0;
+    const std::lock_guard lock(mutex_);
+    for (auto sent = own_.begin(); sent != own_.end() && bytes < parts_.share.bytes;) {
+        const auto transaction = parts_.pool.find(sent->second.id);
+        if (!transaction) {
+            sent = own_.erase(sent);  // so that the next connection does not pay for it again
+            continue;
+        }
+        if (bytes >= frame_end) {
+            frames.emplace_back();
+            frame_end = bytes + kBatchBytes;
+        }
+        bytes += transaction->raw.size();
+        frames.back().push_back(transaction->raw);
+        ++sent;
+    }
+    return frames;
+}
+
 std::vector<Intake::Gossip> Intake::take_early(Clock::time_point now) {
     std::vector<Gossip> due;
     while (!early_.empty() && early_.begin()->first <= now) {

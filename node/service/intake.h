@@ -64,6 +64,8 @@ class Intake {
     // Gossips what was held back, and again what clients gave us and still waits; when it wants to be called again at
     // the latest.
     Clock::time_point gossip_due(Clock::time_point now);
+    // Frames for a validator that has just connected: our clients' waiting transactions, up to one peer's share.
+    std::vector<std::vector<Bytes>> backlog();
 
     // Why the transaction may not stand in a block now, if so.
     Status check(const Transaction& transaction) const;
