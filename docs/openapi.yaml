@@ -1568,6 +1568,8 @@ paths:
         and again when it knows more. Blocks before the stream's begin come at the pace of the address's budget; a
         newcomer may take the place of a stream when the node has no other for it. HISTORY_PRUNED: this node began later than
         the block to resume at; ask another one, or resume at the height that /v1/status tells.
+        A request with `Accept: text/event-stream` and no cursor first gets an `id` without an event, so that it can resume
+        even before its first block.
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
         - {name: after, in: query, schema: {$ref: "#/components/schemas/Number64"}}

@@ -226,8 +226,17 @@ awaitable<Status> Connection::connect(Deadline deadline) {
     }
     stream_ = std::make_unique<Stream>(context_, trust_->context);
     auto& socket = beast::get_lowest_layer(*stream_);
+    boost::system::error_code connect_error = asio::error::host_not_found;
+    auto untried = static_cast<int>(endpoints->size());
+    for (auto entry = endpoints->begin(); connect_error && untried > 0; ++entry, --untried) {
+        // Each address gets its share of the time, so that a silent one cannot hide the next.
+        const tcp::endpoint address = entry->endpoint();
+        socket.close();
+        socket.expires_after((deadline - std::chrono::steady_clock::now()) / untried);
+        auto [error] = co_await socket.async_connect(address, kWait);
+        connect_error = error;
+    }
     socket.expires_at(deadline);
-    auto [connect_error, endpoint] = co_await socket.async_connect(*endpoints, kWait);
     if (connect_error) {
         co_return tl::unexpected(network_error(node_, connect_error, "connecting"));
     }

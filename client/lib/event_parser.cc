@@ -39,6 +39,7 @@ void EventParser::take_line(std::string_view line, std::vector<LedgerEvent>& eve
         if (!data_.empty() && document && document->is_object()) {
             events.push_back({type_, id_, std::move(document->get_object())});
         }
+        cursor_ = id_;
         type_.clear();
         data_.clear();
         return;

@@ -17,6 +17,8 @@ class EventParser {
     // The events that are complete with `piece`; data that is no JSON object, and events of more
     // than 16 MiB, are dropped.
     std::vector<LedgerEvent> feed(std::string_view piece);
+    // Where to resume: the last id that a blank line completed, with or without an event.
+    [[nodiscard]] const std::string& cursor() const { return cursor_; }
 
   private:
     void take_line(std::string_view line, std::vector<LedgerEvent>& events);
@@ -24,6 +26,7 @@ class EventParser {
     std::string type_;
     std::string id_;
     std::string data_;
+    std::string cursor_;
 };
 
 }  // namespace sanquan::client

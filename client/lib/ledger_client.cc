@@ -287,6 +287,7 @@ Status LedgerClient::follow(std::optional<std::uint64_t> after,
     while (failures < nodes_.size()) {
         HttpRequest request;
         request.target = "/v1/events";
+        request.headers.emplace_back("Accept", "text/event-stream");
         if (!cursor.empty()) {
             request.headers.emplace_back("Last-Event-ID", cursor);
         }
@@ -297,15 +298,15 @@ Status LedgerClient::follow(std::optional<std::uint64_t> after,
             nodes_[current_].stream(request, kEventIdle, [&](std::string_view piece) {
                 for (auto& event : parser.feed(piece)) {
                     failures = 0;
-                    if (!event.id.empty()) {
-                        cursor = event.id;
-                    }
                     wanted = wanted && on_event(event);
                 }
                 return wanted;
             });
         if (!wanted) {
             return {};
+        }
+        if (!parser.cursor().empty()) {
+            cursor = parser.cursor();
         }
         ++failures;
         current_ = (current_ + 1) % nodes_.size();

@@ -81,6 +81,7 @@ Status configure_tls(asio::ssl::context& context, const GatewayConfig& config,
 
 // What a stop leaves to answers that are on their way.
 constexpr auto kLastAnswers = std::chrono::seconds(1);
+constexpr auto kLastAlerts = std::chrono::milliseconds(250);
 
 // How a coroutine ends: what it throws goes on to run_handlers(), which tells it in the log.
 void rethrow(const std::exception_ptr& thrown) {
@@ -184,6 +185,8 @@ Gateway::~Gateway() { stop(); }
 void Gateway::stop() {
     if (!parts_->threads.empty()) {
         parts_->shared->underway->wait_for_none(kLastAnswers);
+        parts_->shared->stopping.request_stop();
+        parts_->shared->unclosed->wait_for_none(kLastAlerts);
     }
     {
         const std::lock_guard lock(parts_->shared->alive->mutex);

@@ -58,8 +58,9 @@ class Http(VectorTest):
 
     def test_request_line_and_host(self):
         lines = ("", "GET /", "get / HTTP/1.1", "BREW / HTTP/1.1", "GET  / HTTP/1.1", "GET / HTTP/1.1 ", "GET / HTTP/2.0",
-                 "GET / HTTP/1.10", "GET / RTSP/1.0", "GET http://node.test/ HTTP/1.1", "OPTIONS * HTTP/1.1")
-        self.judge([request(hosts=["[::1]:80"]), request(line="GET / HTTP/1.0", hosts=[])],
+                 "GET / HTTP/1.10", "GET / RTSP/1.0", "GET http://a@node.test/ HTTP/1.1", "OPTIONS * HTTP/1.1")
+        self.judge([request(hosts=["[::1]:80"]), request(line="GET / HTTP/1.0", hosts=[]),
+                    request(line="GET http://node.test/ HTTP/1.1"), request(line="\r\nGET / HTTP/1.1")],
                    [request(line=line) for line in lines]
                    + [request(hosts=hosts) for hosts in ([], [""], ["a", "a"], ["a b"], ["a@b"])])
 

@@ -5,9 +5,12 @@
 #include <boost/asio/write.hpp>
 #include <boost/json/object.hpp>
 #include <boost/json/serialize.hpp>
+#include <functional>
+#include <stop_token>
 
 #include "ledger/state/read_meter.h"
 #include "node/base/wall_clock.h"
+#include "node/gateway/http/http_date.h"
 #include "node/net/await.h"
 
 namespace sanquan::node {
@@ -31,23 +34,27 @@ struct Bell {
     bool has_rung = false;  // while nobody waited, too
 };
 
+// INVARIANT: only the stream owns the bell: the node may hold copies of the listener for longer than the
+// io_context lives.
+std::function<void()> make_ringer(const SessionShared& shared, const std::shared_ptr<Bell>& bell) {
+    return [weak = std::weak_ptr(bell), alive = shared.alive] {
+        const std::lock_guard lock(alive->mutex);
+        const auto rung = alive->value ? weak.lock() : nullptr;
+        if (rung != nullptr) {
+            const auto executor = rung->timer.get_executor();
+            asio::post(executor, [rung] {
+                rung->has_rung = true;
+                rung->timer.cancel();
+            });
+        }
+    };
+}
+
 class Subscription {
   public:
     Subscription(SessionShared& shared, const std::shared_ptr<Bell>& bell)
-        : ledger_(shared.ledger) {
-        // INVARIANT: only the stream owns the bell: the node may hold copies of the listener for longer than the
-        // io_context lives.
-        handle_ = ledger_.subscribe([weak = std::weak_ptr(bell), alive = shared.alive](Height) {
-            const std::lock_guard lock(alive->mutex);
-            const auto rung = alive->value ? weak.lock() : nullptr;
-            if (rung != nullptr) {
-                const auto executor = rung->timer.get_executor();
-                asio::post(executor, [rung] {
-                    rung->has_rung = true;
-                    rung->timer.cancel();
-                });
-            }
-        });
+        : ledger_(shared.ledger), on_stop_(shared.stopping.get_token(), make_ringer(shared, bell)) {
+        handle_ = ledger_.subscribe([ring = make_ringer(shared, bell)](Height) { ring(); });
     }
     Subscription(const Subscription&) = delete;
     Subscription& operator=(const Subscription&) = delete;
@@ -55,6 +62,7 @@ class Subscription {
 
   private:
     LedgerService& ledger_;
+    std::stop_callback<std::function<void()>> on_stop_;
     std::uint64_t handle_ = 0;
 };
 
@@ -72,7 +80,7 @@ Result<EventTexts::Text> read_event(SessionShared& shared, Height height,
 
 constexpr std::string_view kHead =
     "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nCache-Control: no-store\r\n"
-    "X-Content-Type-Options: nosniff\r\nConnection: close\r\n\r\n";
+    "X-Content-Type-Options: nosniff\r\nConnection: close\r\n";
 
 }  // namespace
 
@@ -109,13 +117,17 @@ EventStream::EventStream(Stream& stream, std::shared_ptr<SessionShared> shared, 
       certificate_end_(certificate_end) {}
 
 bool EventStream::has_ended() {
-    return !socket().socket().is_open() || (certificate_end_ && *certificate_end_ < wall_clock());
+    return !socket().socket().is_open() || shared_->stopping.stop_requested() ||
+           (certificate_end_ && *certificate_end_ < wall_clock());
 }
 
-asio::awaitable<void> EventStream::run() {
+asio::awaitable<void> EventStream::run(bool needs_cursor) {
     auto bell = std::make_shared<Bell>(stream_.get_executor());
     const Subscription subscription(*shared_, bell);
-    std::string head(kHead);
+    std::string head = std::string(kHead) + "Date: " + http_date() + "\r\n\r\n";
+    if (needs_cursor) {
+        head += "id: " + std::to_string(sent_.value) + "\n\n";
+    }
     if (sent_ > start_) {
         head += ": waiting for blocks after " + std::to_string(sent_.value) +
                 "; this node is only at height " + std::to_string(start_.value) + "\n\n";
@@ -125,7 +137,7 @@ asio::awaitable<void> EventStream::run() {
     }
     std::string told;  // the last alarm
     std::chrono::seconds silent(0);
-    while (true) {
+    while (!has_ended()) {
         bell->has_rung = false;
         const NodeStatus status = shared_->ledger.status();
         if (status.alarm() != told) {

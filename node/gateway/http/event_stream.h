@@ -41,7 +41,8 @@ class EventStream {
                 Height after, std::optional<TimeMs> certificate_end);
     // Sends head and events from the block after `after` on, until the client goes or its certificate
     // has ended; a comment every 15 s keeps it open.
-    boost::asio::awaitable<void> run();
+    // With `needs_cursor` the stream opens with an id, so that a reader can resume before its first block.
+    boost::asio::awaitable<void> run(bool needs_cursor);
 
   private:
     [[nodiscard]] bool has_ended();

@@ -1,6 +1,9 @@
 #include "node/gateway/http/problem.h"
 
+#include <algorithm>
+#include <boost/beast/core/string.hpp>
 #include <boost/json/serialize.hpp>
+#include <charconv>
 
 namespace sanquan::node {
 namespace {
@@ -99,10 +102,24 @@ Answer problem(const Error& error, Language language, json::object more,
 Answer problem(const Error& error, Language language) { return problem(error, language, {}); }
 
 Language preferred_language(std::string_view accept_language) {
-    const auto chinese = accept_language.find("zh");
-    const auto english = accept_language.find("en");
-    return chinese != std::string_view::npos && chinese < english ? Language::kChinese
-                                                                  : Language::kEnglish;
+    Language best = Language::kEnglish;
+    double best_weight = 0;
+    while (!accept_language.empty()) {
+        std::string_view range = accept_language.substr(0, accept_language.find(','));
+        accept_language.remove_prefix(std::min(range.size() + 1, accept_language.size()));
+        range.remove_prefix(std::min(range.find_first_not_of(" \t"), range.size()));
+        double weight = 1;  // RFC 9110, 12.4.2
+        if (const auto equals = range.find('='); equals != std::string_view::npos) {
+            std::from_chars(range.data() + equals + 1, range.data() + range.size(), weight);
+        }
+        const auto primary = range.substr(0, range.find_first_of("-_; \t"));
+        const bool is_chinese = boost::beast::iequals(primary, "zh");
+        if (weight > best_weight && (is_chinese || boost::beast::iequals(primary, "en"))) {
+            best = is_chinese ? Language::kChinese : Language::kEnglish;
+            best_weight = weight;
+        }
+    }
+    return best;
 }
 
 }  // namespace sanquan::node

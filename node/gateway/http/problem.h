@@ -33,7 +33,7 @@ Answer problem(const Error& error, Language language, boost::json::object more,
 // The HTTP status that stands for a code.
 unsigned http_status(Code code);
 
-// "zh" before "en" in Accept-Language (RFC 9110, 12.5.4) chooses Chinese.
+// Whichever of "zh" and "en" weighs more in Accept-Language (RFC 9110, 12.5.4), or comes first. The default is English.
 Language preferred_language(std::string_view accept_language);
 
 }  // namespace sanquan::node

@@ -63,6 +63,30 @@ Result<std::string_view> take_line(std::string_view& rest) {
     return line;
 }
 
+bool is_host(std::string_view host) {
+    constexpr std::string_view kMarks = "-._~:[]%";
+    return !host.empty() && host.size() <= 255 &&
+           std::all_of(host.begin(), host.end(), [&](char c) {
+               return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+                      kMarks.find(c) != std::string_view::npos;
+           });
+}
+
+// The path and query of a target in absolute form (RFC 9112, 3.2.2). Any other target stays as it is.
+std::string origin_form(std::string_view target) {
+    for (const std::string_view scheme : {"https://", "http://"}) {
+        if (lower(target.substr(0, scheme.size())) != scheme) {
+            continue;
+        }
+        const auto end = std::min(target.find_first_of("/?", scheme.size()), target.size());
+        if (is_host(target.substr(scheme.size(), end - scheme.size()))) {
+            const auto rest = target.substr(end);
+            return std::string(rest.starts_with('/') ? "" : "/").append(rest);
+        }
+    }
+    return std::string(target);
+}
+
 Status parse_request_line(std::string_view line, RequestHead& head) {
     const auto first = line.find(' ');
     const auto last = line.rfind(' ');
@@ -71,7 +95,7 @@ Status parse_request_line(std::string_view line, RequestHead& head) {
         return refuse("the request line must be METHOD SP TARGET SP VERSION");
     }
     head.method = std::string(line.substr(0, first));
-    head.target = std::string(line.substr(first + 1, last - first - 1));
+    head.target = origin_form(line.substr(first + 1, last - first - 1));
     const auto version = line.substr(last + 1);
     if (http::string_to_verb(head.method) == http::verb::unknown) {
         return refuse("unknown method");
@@ -109,15 +133,6 @@ Status parse_field(std::string_view line, RequestHead& head) {
     }
     head.headers.emplace_back(lower(line.substr(0, colon)), value);
     return {};
-}
-
-bool is_host(std::string_view host) {
-    constexpr std::string_view kMarks = "-._~:[]%";
-    return !host.empty() && host.size() <= 255 &&
-           std::all_of(host.begin(), host.end(), [&](char c) {
-               return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-                      kMarks.find(c) != std::string_view::npos;
-           });
 }
 
 // What the fields of message framing say together (RFC 9112, 3.2, 6.1, 6.2).
@@ -197,6 +212,9 @@ Result<RequestHead> parse_request_head(ByteView head_bytes) {
 }
 
 Result<std::size_t> check_http_request(ByteView raw) {
+    if (raw.starts_with(kLineEnd)) {
+        raw.remove_prefix(kLineEnd.size());  // RFC 9112, 2.2
+    }
     const auto end = raw.find("\r\n\r\n");
     if (end == ByteView::npos) {
         return refuse("the request head is incomplete");

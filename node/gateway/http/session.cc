@@ -7,6 +7,7 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/write.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
+#include <boost/beast/core/string.hpp>
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/read.hpp>
 #include <boost/beast/http/string_body.hpp>
@@ -19,6 +20,7 @@
 #include "node/gateway/http/client_certificate.h"
 #include "node/gateway/http/event_stream.h"
 #include "node/gateway/http/growing_body.h"
+#include "node/gateway/http/http_date.h"
 #include "node/gateway/http/problem.h"
 #include "node/gateway/http/request_head.h"
 #include "node/net/address_count.h"
@@ -40,6 +42,15 @@ constexpr auto kLingerMax = std::chrono::seconds(2);
 // How a seat's loss reaches its connection, if that still lives; used on the connection's strand only.
 struct Leash {
     std::function<void()> cut;
+    // Set while the session waits for a request. Cancelling the read leaves the socket open for close_notify (RFC 8446, 6.1).
+    asio::ip::tcp::socket* idle = nullptr;
+
+    void end_if_idle() const {
+        if (idle != nullptr) {
+            boost::system::error_code ignored;
+            idle->cancel(ignored);
+        }
+    }
 };
 
 // Where the reply of a handler and the waiting session meet.
@@ -113,7 +124,7 @@ class Session {
           body_share_(shared_->gate, remote_) {
         leash_->cut = [this] { cut(); };
     }
-    ~Session() { leash_->cut = nullptr; }
+    ~Session() { *leash_ = {}; }
     Session(const Session&) = delete;
     Session& operator=(const Session&) = delete;
 
@@ -129,9 +140,15 @@ class Session {
         if (!co_await shake_hands()) {
             co_return;
         }
+        Underway::Mark unclosed(*shared_->unclosed);
+        const std::stop_callback<std::function<void()>> on_stop(
+            shared_->stopping.get_token(), [this] {
+                asio::post(stream_.get_executor(), [leash = leash_] { leash->end_if_idle(); });
+            });
         bool open = true;
-        while (open) {
+        while (open && !shared_->stopping.stop_requested()) {
             Result<RequestHead> head = co_await read_head();
+            leash_->idle = nullptr;
             if (!head) {
                 head_only_ = false;
                 if (head.error().code != Code::kUnreachable) {
@@ -143,6 +160,8 @@ class Session {
             body_share_.give_back();
         }
         co_await close();
+        unclosed.end();
+        co_await drop_rest();
     }
 
   private:
@@ -163,14 +182,31 @@ class Session {
         co_return !error;
     }
 
+    // The stream's own deadline closes the socket, so it serves only as a backstop here.
+    void begin_idling() {
+        socket().expires_after(shared_->limits.idle + kLingerMax);
+        leash_->idle = &socket().socket();
+        idle_timer_.expires_after(shared_->limits.idle);
+        idle_timer_.async_wait([leash = leash_](const boost::system::error_code& cancelled) {
+            if (!cancelled) {
+                leash->end_if_idle();
+            }
+        });
+    }
+
     // kUnreachable: the client has gone or was silent; nothing is to be answered.
     awaitable<Result<RequestHead>> read_head() {
-        socket().expires_after(shared_->limits.idle);
+        begin_idling();
         head_bytes_ = 0;
         bool started = buffer_.size() > 0;
+        bool has_skipped = false;
         while (true) {
             const auto data = buffer_.data();
             const std::string_view bytes(static_cast<const char*>(data.data()), data.size());
+            if (bytes.starts_with("\r\n") && !std::exchange(has_skipped, true)) {
+                buffer_.consume(2);  // RFC 9112, 2.2
+                continue;
+            }
             const auto end = bytes.find("\r\n\r\n");
             if (end != std::string_view::npos) {
                 head_bytes_ = end + 4;
@@ -187,6 +223,7 @@ class Session {
             buffer_.commit(size);
             if (!started) {
                 started = true;
+                leash_->idle = nullptr;
                 socket().expires_after(shared_->limits.head);
             }
         }
@@ -196,7 +233,7 @@ class Session {
         if (head.content_length.value_or(0) > limits::kHttpBodyBytesMax) {
             co_return fail(Code::kTooLong, "the body exceeds 2 MiB");
         }
-        if (head.header("expect") == "100-continue") {
+        if (beast::iequals(head.header("expect"), "100-continue")) {
             static constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
             auto [error, size] = co_await asio::async_write(
                 stream_, asio::buffer(kContinue.data(), kContinue.size()), kWait);
@@ -286,6 +323,9 @@ class Session {
             refusal.charge = refusal.charge || announced > 0;
             co_return co_await send(std::move(refusal), keep_alive);
         }
+        // A hand-written reader may take an id without data for an event, so only those that name the format get one.
+        const bool needs_cursor = call->last_event_id.empty() && call->query.empty() &&
+                                  call->accept.find(kEventStream) != std::string::npos;
         seat_.set_busy(true);
         Underway::Mark underway(*shared_->underway);
         Answer answer = co_await ask(*route, std::move(*call));
@@ -304,7 +344,7 @@ class Session {
             EventStream events(
                 stream_, shared_, remote_, *answer.events_after,
                 certificate_ ? std::optional(certificate_->not_after) : std::nullopt);
-            co_await events.run();
+            co_await events.run(needs_cursor);
             co_return false;
         }
         co_return co_await send(std::move(answer), keep_alive);
@@ -346,6 +386,7 @@ class Session {
         message.version(11);
         message.result(answer.status);
         message.set(http::field::content_type, answer.content_type);
+        message.set(http::field::date, http_date());
         message.set("X-Content-Type-Options", "nosniff");
         message.set(http::field::cache_control, "no-store");
         for (const auto& [name, value] : answer.headers) {
@@ -376,8 +417,11 @@ class Session {
 
     awaitable<void> close() {
         socket().expires_after(std::chrono::seconds(1));
+        if (shared_->stopping.stop_requested()) {
+            // A stop does not wait for the client's own close_notify.
+            SSL_set_shutdown(stream_.native_handle(), SSL_RECEIVED_SHUTDOWN);
+        }
         co_await stream_.async_shutdown(kWait);
-        co_await drop_rest();
     }
 
     // RFC 9112, 9.6: a connection that is closed with bytes unread is reset, and takes the refusal of a large body with it.
@@ -399,6 +443,7 @@ class Session {
     AdmissionGate::Seat seat_;
     std::shared_ptr<Leash> leash_;
     beast::ssl_stream<beast::tcp_stream> stream_;
+    asio::steady_timer idle_timer_{stream_.get_executor()};
     char first_;
     BodyShare body_share_;            // of the request that is served
     std::weak_ptr<Meeting> meeting_;  // that it waits for

@@ -10,6 +10,7 @@
 #include <condition_variable>
 #include <memory>
 #include <mutex>
+#include <stop_token>
 #include <utility>
 
 #include "node/gateway/http/admission_gate.h"
@@ -75,6 +76,9 @@ struct SessionShared {
     };
     std::shared_ptr<Alive> alive = std::make_shared<Alive>();
     std::shared_ptr<Underway> underway = std::make_shared<Underway>();
+    // A stop asks idle sessions and event streams to end, and waits for those that still owe their close_notify.
+    std::stop_source stopping = {};
+    std::shared_ptr<Underway> unclosed = std::make_shared<Underway>();
 };
 
 // Serves `socket`; returns when the connection has ended.

@@ -49,6 +49,27 @@ TEST_CASE("a follower whose node goes away resumes at the next one where it stoo
     CHECK(ids == Ids{"1", "2", "3", "4", "5"});
 }
 
+TEST_CASE("a follower that is cut off before its first block misses none", "[gateway][events]") {
+    Server first;
+    Server second;
+    first.ledger.grow_to(3);
+    second.ledger.grow_to(5);
+    client::LedgerClient client(first.ledger.chain(), {first.address, second.address});
+    std::string id;
+    auto following = std::async(std::launch::async, [&] {
+        return client.follow(std::nullopt, [&](const LedgerEvent& event) {
+            id = event.id;
+            return false;
+        });
+    });
+    CHECK(eventually([&] { return first.ledger.listeners() == 1; }));
+    first.gateway.reset();
+    CHECK(following.wait_for(kIdle) == std::future_status::ready);
+    second.gateway.reset();
+    CHECK(following.get());
+    CHECK(id == "4");
+}
+
 TEST_CASE("Last-Event-ID is where a cut stream goes on, and wins over ?after=",
           "[gateway][events]") {
     Server server;

@@ -231,14 +231,6 @@ TEST_CASE("events begin after the cursor and name codes, not amounts", "[gateway
     CHECK(boost::json::serialize(events[0].data).find("4242") == std::string::npos);
 }
 
-bool eventually(const std::function<bool()>& holds) {
-    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(20);
-    while (!holds() && std::chrono::steady_clock::now() < deadline) {
-        std::this_thread::yield();
-    }
-    return holds();
-}
-
 std::string post_request(const std::string& target, const std::string& body) {
     return "POST " + target +
            " HTTP/1.1\r\nHost: a\r\nContent-Type: application/x-protobuf\r\n"
@@ -493,11 +485,28 @@ TEST_CASE("addresses are counted by what one client may have", "[gateway]") {
     CHECK(counted("2001:db8:1:2::9") != counted("2001:db8:1:3::9"));
 }
 
+TEST_CASE("an idle connection ends with close_notify", "[gateway]") {
+    GatewayLimits limits;
+    limits.idle = std::chrono::milliseconds(50);
+    const Server server(limits);
+    asio::io_context context;
+    asio::ssl::context tls(asio::ssl::context::tls_client);
+    asio::ssl::stream<asio::ip::tcp::socket> stream(context, tls);
+    stream.next_layer().connect({asio::ip::make_address("127.0.0.1"), server.gateway->port()});
+    stream.handshake(asio::ssl::stream_base::client);
+    boost::system::error_code error;
+    std::string answer;
+    asio::read(stream, asio::dynamic_buffer(answer), error);
+    CHECK(error == asio::error::eof);
+}
+
 TEST_CASE("HEAD is answered as GET without its content", "[gateway]") {
     Server server;
     const auto ask = [&](const std::string& method, const std::string& target) {
-        return raw_exchange(
+        std::string answer = raw_exchange(
             server, method + " " + target + " HTTP/1.1\r\nHost: n\r\nConnection: close\r\n\r\n");
+        const auto date = answer.find("Date: ");  // two answers may fall into different seconds
+        return answer.erase(date, answer.find('\n', date) + 1 - date);
     };
     for (const char* target :
          {"/v1/status", "/healthz", "/v1/nothing", "/v1/balances/X", "/v1/blocks/x"}) {

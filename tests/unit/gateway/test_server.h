@@ -1,8 +1,11 @@
 // A gateway on a free port over a fake ledger, as clients find it.
 #pragma once
 
+#include <chrono>
+#include <functional>
 #include <memory>
 #include <string>
+#include <thread>
 
 #include "client/lib/ledger_client.h"
 #include "ledger/crypto/tls_certificate.h"
@@ -33,6 +36,14 @@ struct Server {
     std::unique_ptr<Gateway> gateway;
     client::NodeAddress address;
 };
+
+inline bool eventually(const std::function<bool()>& holds) {
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(20);
+    while (!holds() && std::chrono::steady_clock::now() < deadline) {
+        std::this_thread::yield();
+    }
+    return holds();
+}
 
 // An issue of money by X-BANK.
 inline client::SignedTransaction sample_transaction(const Chain& chain, const SigningKey& key) {
