@@ -16,7 +16,8 @@ std::string abstaining_text(const consensus::ReplicaStatus& replica) {
         return {};
     }
     const std::string why =
-        "votes of an earlier life may be missing from its log (init --after-loss, a restored "
+        "votes of an earlier life may be missing from its log (init --after-loss or --joining, a "
+        "restored "
         "directory, or a vote of its own that another node showed it); ";
     return why + (replica.threshold
                       ? "it votes again from view " + std::to_string(replica.threshold->value) +
@@ -58,7 +59,8 @@ NodeStatus LedgerServiceImpl::status() const {
     if (consensus.replica.halted) {
         status.halted =
             "two certificates contradict each other: more validators are faulty than the ledger "
-            "tolerates; this node's log holds the proof (event evidence)";
+            "tolerates; this node's log holds the proof (event evidence). A validator stays halted "
+            "until its operator removes votes/HALTED (docs/operating/recover.md)";
     }
     status.abstaining = abstaining_text(consensus.replica);
     return status;
