@@ -37,8 +37,8 @@ int init(const InitFlags& flags) {
                                 : flags.joining  ? Beginning::kJoining
                                                  : Beginning::kNew;
     if (beginning == Beginning::kNew && !flags.first_start) {
-        const Status status =
-            start_log("error", {}).and_then([&] { return check_first_start(*config); });
+        const Status logging = start_log("error", {});
+        const Status status = logging ? check_first_start(*config) : logging;
         if (!status) {
             return refuse(status.error());
         }
