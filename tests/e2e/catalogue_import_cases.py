@@ -129,6 +129,63 @@ def refused_revision(steward):
     expect(f"access narrows all the same: {row}", row["status"] == "refused" and steward.show(row)["asset"]["access"] == "NON_PUBLIC")
 
 
+def closed_stays_closed(steward):
+    row, = steward.run([dataset("v", "Valves")], assets_registered=1)
+    steward.run([dataset("v", "Valves", accessLevel="non-public")], "--update", revised=1)
+    for _ in range(2):
+        steward.run([dataset("v", "Valves", accessLevel="")], "--update", "--access", "public")
+        expect("a default reopens nothing", steward.show(row)["asset"]["access"] == "NON_PUBLIC")
+    steward.run([dataset("v", "Valves")], "--update", revised=1)
+    expect("the file reopens what it closed", steward.show(row)["asset"]["access"] == "PUBLIC")
+    steward.run([dataset("u", "Pumps", accessLevel="")], assets_registered=1)
+    expect("the flag is named", "--access public" in steward.said)
+    steward.run(None, "--update", "--access", "public", revised=1)
+
+
+def protections_by_hand(steward):
+    row, = steward.run([dataset("c", "Clinics")], assets_registered=1)
+    steward.send({"revise_dataset": {"asset": row["asset"], "dataset": {"access": "NON_PUBLIC"}, "source_class": "PERSONAL_DATA",
+                                     "reason": "names patients"}})
+    steward.run([dataset("c", "Clinics", modified="2026-02-01")], "--update", "--source-class", "PUBLIC_DATA", revised=1)
+    asset = steward.show(row)["asset"]
+    expect("a new date undoes neither", (asset["access"], asset["source_class"]) == ("NON_PUBLIC", "PERSONAL_DATA"))
+    steward.run(None, "--update", "--refresh", revised=1)
+
+
+def stated_access(steward):
+    mixed = [{"accessRestriction": {"restrictionStatus": status}} for status in ("unrestricted", "restricted")]
+    for text, levels in (("名称,共享类型\n甲,无条件共享\n", ["RESTRICTED_PUBLIC"]),
+                         ("名称,共享类型,是否向社会开放\n甲,无条件共享,否\n乙,无条件共享,是\n", ["NON_PUBLIC", "PUBLIC"]),
+                         (json.dumps({"dataset": [dataset("1", "Pay", accessLevel=None, distribution=mixed)]}), ["NON_PUBLIC"])):
+        read = steward.network.cli("--json", "catalogue", "read", "-", "--publisher", "Port", "--access", "public", stdin=text).stdout
+        expect(f"{text} is {levels}", [json.loads(line)["dataset"]["access"] for line in read.splitlines()] == levels)
+
+
+def renumbered_rows(steward):
+    def run(titles, *flags, **counts):
+        steward.file.write_text("id,title,publisher\n" + "".join(f"{n},{title},Farm\n" for n, title in enumerate(titles.split(), 1)))
+        steward.run(None, "--catalogue", "farm", *flags, **counts)
+
+    run("Oats Rye Hops", assets_registered=3)
+    run("Oats Hops", "--update", code=3, revised=0, marked_gone=0)
+    run("Oats Rye Flax Hops", code=3, assets_registered=0)
+    run("Oats Spelt Hops Flax", "--update", revised=1, assets_registered=1)
+    run("Spelt Oats Hops Flax", "--update", "--refresh", revised=2)
+
+
+def moved_portal(steward):
+    for address, new in (("http://www.bay.example/data.json", 1), ("https://bay.example/data.json", 0)):
+        steward.file.write_text(json.dumps({"@id": address, "dataset": [dataset("q", "Quays")]}))
+        steward.run(None, assets_registered=new, organisations_registered=new)
+    steward.run(None, "--catalogue", "bya", "--dry-run", new=1)
+    expect("a second registration is announced", "http://www.bay.example/data.json" in steward.said)
+
+
+def released_dry_run(steward):
+    rows = steward.run([dataset("z", "Zoos"), {"identifier": "y"}], "--dry-run")
+    expect("the report tells usable records apart", [row["registered"] for row in rows] == [True, False])
+
+
 def own_export(steward):
     for form in ("dcat", "dcat-us"):
         text = steward.network.cli("export", "catalogue", "--format", form).stdout
@@ -142,7 +199,8 @@ def import_catalogue(bin_dir):
     """Only differences are sent, namesakes stay apart, and earlier imports and exports are recognised."""
     with Network(bin_dir, validators=1, kind="demo") as network:
         network.start()
-        for part in (updates, owners, released_import, merged_owner, refused_revision, own_export):
+        for part in (updates, owners, released_import, merged_owner, refused_revision, closed_stays_closed, protections_by_hand,
+                     stated_access, renumbered_rows, moved_portal, released_dry_run, own_export):
             part(Steward(network))
     with Network(bin_dir, validators=1, kind="demo", flags=("--rules", "1")) as network:
         network.start()

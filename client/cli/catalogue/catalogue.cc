@@ -134,6 +134,7 @@ CatalogueRecord& enter_record(const CatalogueImport& job, HarvestedDataset& read
     record.title = title.zh().empty() ? title.en() : title.zh();
     record.digest = to_hex(read.dataset.description());
     record.has_access = read.has_access;
+    record.states_access = read.states_access;
     for (const HarvestNote& note : read.notes) {
         ++job.catalogue.notes[note.field + " " + note.why];
     }

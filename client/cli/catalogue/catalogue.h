@@ -73,6 +73,7 @@ struct CatalogueRecord {
     std::string left_out;
     Bytes packed;  // a RegisterAsset; encoded, it takes a third of the memory
     bool has_access = false;
+    bool states_access = false;
     bool is_exported = false;  // it comes from this ledger's own export
     Publisher* publisher = nullptr;
     std::string sector;
@@ -123,7 +124,10 @@ Status load_records(const CatalogueImport& job);
 Status identify_catalogue(const CatalogueImport& job);
 
 // Decides which records have changed, and appends those that are gone.
-void compare_records(const CatalogueImport& job);
+Status compare_records(const CatalogueImport& job);
+
+// Stops a spreadsheet whose identifiers have moved to other rows: its assets would come to describe each other's data.
+Status find_renumbering(const CatalogueImport& job);
 
 // Finds what the ledger would refuse wholesale: missing sectors, and owners that the sender may not register.
 void find_obstacles(const CatalogueImport& job);

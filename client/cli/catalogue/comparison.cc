@@ -15,7 +15,20 @@ namespace {
 
 constexpr std::size_t kUnquestionedGoneMax = 10;
 
-Difference compare_record(const CatalogueImport& job, CatalogueRecord& record) {
+// SECURITY: neither a stale record nor a default may reopen what somebody has closed.
+Result<bool> stays_closed(const CatalogueImport& job, const CatalogueRecord& record,
+                          bool has_same_digest) {
+    const HeldDataset& held = *record.held;
+    if (!held.is_revised) {
+        return !record.states_access && !has_same_digest;
+    }
+    if (!record.states_access || has_same_digest || record.is_exported) {
+        return true;
+    }
+    return job.ledger.is_access_set_by_hand(job.context, held.code);
+}
+
+Result<Difference> compare_record(const CatalogueImport& job, CatalogueRecord& record) {
     const HeldDataset& held = *record.held;
     wire::RegisterAsset fields = record.unpack();
     wire::Dataset& dataset = *fields.mutable_dataset();
@@ -25,14 +38,17 @@ Difference compare_record(const CatalogueImport& job, CatalogueRecord& record) {
                                                           held.digest == record.released_digest);
     if (!record.has_access) {
         dataset.set_access(held.access);
-    } else if (dataset.access() < held.access && held.is_revised && !job.flags.refresh &&
-               (has_same_digest || record.is_exported)) {
-        // SECURITY: a stale file must not reopen what somebody has closed on the ledger.
-        dataset.set_access(held.access);
-        job.warn(
-            "access was narrowed on the ledger and stays so; --update --refresh asks for the "
-            "file's access",
-            "账本上已收紧开放范围，予以保留；如需以文件为准，请加 --update --refresh");
+    } else if (dataset.access() < held.access && !job.flags.refresh) {
+        SANQUAN_TRY_ASSIGN(const bool is_closed, stays_closed(job, record, has_same_digest));
+        if (is_closed) {
+            dataset.set_access(held.access);
+            job.warn(
+                "the ledger's narrower access stays; --update --refresh asks for the wider one",
+                "账本上的开放范围更窄，予以保留；如需放宽，请加 --update --refresh");
+        }
+    }
+    if (held.source_class == wire::PERSONAL_DATA) {
+        fields.clear_source_class();  // a flag for the whole file must not lift one asset's duties
     }
     const bool keeps_class = !job.ledger.has_revisions() ||
                              fields.source_class() == held.source_class ||
@@ -134,7 +150,7 @@ void find_obstacle_to_new(const CatalogueImport& job, CatalogueRecord& record) {
 
 }  // namespace
 
-void compare_records(const CatalogueImport& job) {
+Status compare_records(const CatalogueImport& job) {
     std::size_t matched = 0;
     for (CatalogueRecord& record : job.catalogue.records) {
         if (record.held != nullptr) {
@@ -142,7 +158,7 @@ void compare_records(const CatalogueImport& job) {
             record.asset = record.held->code;
             record.sector = sector_of(record.asset);
             if (record.difference != Difference::kSame) {
-                record.difference = compare_record(job, record);
+                SANQUAN_TRY_ASSIGN(record.difference, compare_record(job, record));
             }
         }
     }
@@ -151,6 +167,7 @@ void compare_records(const CatalogueImport& job) {
         std::ranges::none_of(job.catalogue.records, &CatalogueRecord::is_exported)) {
         append_gone(job, matched);
     }
+    return {};
 }
 
 void find_obstacles(const CatalogueImport& job) {
@@ -165,6 +182,12 @@ void find_obstacles(const CatalogueImport& job) {
                 "government body's unless --kind and --source-class say otherwise",
                 "规则版本 1 不保留说明和数据地址；未用 --kind 和 --source-class "
                 "指明时，按政府机构的公共数据登记");
+        }
+        if (record.difference == Difference::kNew && !record.has_access) {
+            job.warn(
+                "no access is stated, so only members see the entry; for open data, add --update "
+                "--access public",
+                "未注明访问级别，仅成员可见；如属开放数据，请加 --update --access public");
         }
         if (record.is_outdated() && job.flags.update && !job.ledger.has_revisions()) {
             job.catalogue.obstacles.insert(

@@ -177,6 +177,19 @@ Result<wire::RegisterAsset> Holdings::load_fields(const std::string& code) {
     return fields;
 }
 
+Result<bool> Holdings::is_access_set_by_hand(const Context& context, const std::string& code) {
+    bool is_by_hand = false;
+    const auto take = [&](const json::object& revision) {
+        const auto changed = listed_texts(revision, "fields");
+        if (std::ranges::count(changed, "access") > 0) {
+            is_by_hand = std::ranges::count(changed, "description") == 0;
+        }
+    };
+    SANQUAN_TRY(read_list(context, *this, "/v1/assets/" + code + "/revisions?limit=100",
+                          "revisions", take));
+    return is_by_hand;
+}
+
 Result<Holdings> load_holdings(Context& context, const std::string& as) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     Holdings ledger;

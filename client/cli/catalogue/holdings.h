@@ -55,6 +55,8 @@ struct Holdings {
     [[nodiscard]] const HeldDataset* find(const std::string& code) const;
     // The fields of the asset's dataset and details. This asks a node.
     Result<wire::RegisterAsset> load_fields(const std::string& code);
+    // Whether the last revision of its access left the record's digest alone. This asks a node.
+    Result<bool> is_access_set_by_hand(const Context& context, const std::string& code);
 };
 
 // Reads as the organisation `as`, or anonymously.

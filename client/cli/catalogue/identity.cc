@@ -22,6 +22,7 @@ constexpr std::string_view kGeneratedPrefix = "catalogue:";
 constexpr std::size_t kSerialBytesMax =
     19;  // anybody's catalogue may have an identifier this short
 constexpr std::size_t kTitleSamplesMax = 8;
+constexpr std::size_t kRenumberingSamplesMax = 32;
 
 struct Pairing {
     CatalogueRecord* record = nullptr;
@@ -157,6 +158,15 @@ std::string generated_name(const Catalogue& catalogue) {
     return std::string(kGeneratedPrefix) + short_hash(content);
 }
 
+// A portal stays the same when it moves to https or drops its www.
+std::string_view bare_address(std::string_view address) {
+    for (const std::string_view start : {"https://", "http://", "www."}) {
+        address.remove_prefix(address.starts_with(start) ? start.size() : 0);
+    }
+    address.remove_suffix(address.ends_with('/') ? 1 : 0);
+    return address;
+}
+
 // A name that a person chose, or another catalogue's address, is never overruled by one of its own kind.
 bool may_continue(const CatalogueImport& job, const std::string& name) {
     const bool is_address = name.find("://") != std::string::npos || name.starts_with("urn:");
@@ -214,12 +224,81 @@ Status ask_which(const Context& context, const std::string& name) {
                     visible(name) + "'");
 }
 
+void warn_of_copies(const CatalogueImport& job, const Overlap& overlap) {
+    for (const Pairing& pair : overlap.same_publisher) {
+        if (pair.record->held == nullptr && pair.has_same_digest()) {
+            ++job.catalogue
+                  .findings[job.context.say(
+                                "another catalogue has the same record; to continue that one, use "
+                                "--catalogue '",
+                                "另一目录中已有相同记录；如需沿用该目录，请用 --catalogue '") +
+                            visible(overlap.name) + "'"];
+        }
+    }
+}
+
+// The row that has newly taken over the title of this record's asset, or null.
+Result<const CatalogueRecord*> find_new_row(const CatalogueImport& job,
+                                            const CatalogueRecord& record) {
+    SANQUAN_TRY_ASSIGN(const auto fields, job.ledger.load_fields(record.asset));
+    const auto& titles = fields.dataset().title();
+    const std::string& title = titles.zh().empty() ? titles.en() : titles.zh();
+    const auto is_that_dataset = [&](const CatalogueRecord& row) {
+        return row.title == title && row.publisher != nullptr &&
+               row.publisher->key == record.held->path;
+    };
+    const auto row = std::ranges::find_if(job.catalogue.records, is_that_dataset);
+    if (row == job.catalogue.records.end() || is_that_dataset(record)) {
+        return nullptr;
+    }
+    if (row->held == nullptr) {
+        return record.difference == Difference::kGone ? nullptr : &*row;
+    }
+    SANQUAN_TRY_ASSIGN(const bool had_title, has_same_title(job.ledger, {&*row, row->held}));
+    return had_title && row->held->path == row->publisher->key ? nullptr : &*row;
+}
+
 }  // namespace
+
+Status find_renumbering(const CatalogueImport& job) {
+    if (job.catalogue.harvest.form != "sheet" || job.flags.refresh) {
+        return {};
+    }
+    std::vector<const CatalogueRecord*> outdated;
+    for (const CatalogueRecord& record : job.catalogue.records) {
+        if (record.is_outdated()) {
+            outdated.push_back(&record);
+        }
+    }
+    // A shift always reaches the last row, so the samples start there.
+    const std::size_t samples = std::min(kRenumberingSamplesMax, outdated.size());
+    for (std::size_t i = samples; i > 0; --i) {
+        const CatalogueRecord& record = *outdated[(i * outdated.size() / samples) - 1];
+        SANQUAN_TRY_ASSIGN(const auto* row, find_new_row(job, record));
+        if (row != nullptr) {
+            job.catalogue.obstacles.insert(
+                visible(row->place + ": " + row->title + " (" + record.identifier + " → " +
+                        row->identifier + ")") +
+                job.context.say(
+                    " has another identifier than before. Rights follow the identifier, so restore "
+                    "the earlier ones. If only titles have changed, add --refresh.",
+                    " 的编号与此前不同。权利随编号而定，请恢复原编号；如确实只是名称有变，请加 "
+                    "--refresh。"));
+            break;
+        }
+    }
+    return {};
+}
 
 Status identify_catalogue(const CatalogueImport& job) {
     Catalogue& catalogue = job.catalogue;
     catalogue.name = stated_name(job);
     auto overlaps = find_overlaps(job);
+    const auto moved = std::ranges::find(overlaps, bare_address(catalogue.name),
+                                         [](const Overlap& one) { return bare_address(one.name); });
+    if (job.flags.catalogue.empty() && !catalogue.name.empty() && moved != overlaps.end()) {
+        catalogue.name = moved->name;
+    }
     if (const auto own = std::ranges::find(overlaps, catalogue.name, &Overlap::name);
         own != overlaps.end()) {
         attach(own->same_publisher);
@@ -246,6 +325,9 @@ Status identify_catalogue(const CatalogueImport& job) {
     }
     if (catalogue.name.empty()) {
         catalogue.name = generated_name(catalogue);
+    }
+    for (const Overlap& overlap : overlaps) {
+        warn_of_copies(job, overlap);
     }
     return {};
 }

@@ -26,7 +26,10 @@ const char* status_word(const CatalogueRecord& record) {
     return record.delivery == Delivery::kRefused ? "refused" : "unanswered";
 }
 
-json::object report_entry(const Context& context, const CatalogueRecord& record) {
+json::object report_entry(const CatalogueImport& job, const CatalogueRecord& record) {
+    // Scripts for release 0.1 find the usable records of a dry run by "registered".
+    const bool would_register = job.flags.dry_run && !job.flags.is_check &&
+                                record.difference == Difference::kNew && record.refusal.empty();
     const Publisher nobody;
     const Publisher& publisher = record.publisher != nullptr ? *record.publisher : nobody;
     json::object entry{
@@ -36,8 +39,8 @@ json::object report_entry(const Context& context, const CatalogueRecord& record)
         {"title", record.title},
         {"status", status_word(record)},
         {"asset", record.asset},
-        {"registered", !record.asset.empty()},
-        {"why_not", why_not(context, record)},
+        {"registered", !record.asset.empty() || would_register},
+        {"why_not", why_not(job.context, record)},
         {"publisher", publisher.path},
         {"owner", publisher.name.en.empty() ? publisher.name.zh : publisher.name.en},
         {"owner_id", publisher.owner},
@@ -84,7 +87,7 @@ void write_import_report(const CatalogueImport& job, std::ostream& report) {
         report << kSheetByteOrderMark << csv_row(columns);
     }
     for (const CatalogueRecord& record : job.catalogue.records) {
-        const json::object entry = report_entry(job.context, record);
+        const json::object entry = report_entry(job, record);
         if (!is_csv) {
             report << json::serialize(entry) << '\n';
             continue;

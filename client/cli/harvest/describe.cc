@@ -238,11 +238,17 @@ class Describer {
     void write_access() {
         const json::value& given = term(terms_, {"accessLevel", "accessRights"});
         std::string text = each(given).size() > 1 ? "" : address_of(given);
+        record_.states_access =
+            !given.is_null() ||
+            std::ranges::any_of(each(term(terms_, {"distribution"})), [](const json::value& one) {
+                return !term(one, {"accessRestriction"}).is_null();
+            });
         if (given.is_null()) {
-            text = common_to_distributions({"accessRestriction", "restrictionStatus"});
-            text = text.empty() ? options_.access : text;
+            text = record_.states_access
+                       ? common_to_distributions({"accessRestriction", "restrictionStatus"})
+                       : options_.access;
         }
-        record_.has_access = !given.is_null() || !text.empty();
+        record_.has_access = record_.states_access || !text.empty();
         wire::AccessLevel level = wire::NON_PUBLIC;
         if (!record_.has_access) {
             note("access", "", "NON_PUBLIC", "not stated", "未注明");

@@ -50,6 +50,7 @@ struct HarvestedDataset {
     wire::OrganisationKind owner_kind{};        // zero unless stated
     wire::SourceClass source_class{};           // zero unless stated
     bool has_access = false;                    // otherwise it is NON_PUBLIC for want of --access
+    bool states_access = false;                 // by itself, without --access
     std::vector<std::string> subjects;
     std::vector<HarvestNote> notes;
 };

@@ -44,7 +44,8 @@ constexpr auto kInventoryFields = std::to_array<InventoryField>({
      "licence-url license-url 许可 许可协议 许可证 授权协议 授权方式 授權方式 授權說明網址 "
      "licencia"},
     {"access", "accessLevel",
-     "accessRights 开放类型 开放属性 开放方式 访问级别 共享类型 共享属性 使用對象"},
+     "accessRights 开放类型 开放属性 开放方式 访问级别 是否向社会开放 是否开放 是否公开 共享类型 "
+     "共享属性 使用對象"},
     {"period", "accrualPeriodicity",
      "update-frequency frequency periodicity 更新周期 更新频率 更新頻率"},
     {"issued", "issued",
@@ -142,6 +143,13 @@ json::value inventory_terms(const json::value& row, const Matches& matches,
     for (std::size_t i = 0; i < matches.size(); ++i) {
         terms[kInventoryFields[i].term] =
             matches[i].empty() ? json::value() : term(row, {matches[i]});
+        // Under any other heading, such as 是否涉密, "yes" may mean the opposite.
+        if (is_among(matches[i], {"是否向社会开放", "是否开放", "是否公开"})) {
+            json::value& answer = terms[kInventoryFields[i].term];
+            if (const std::string word = label_of(answer); is_among(word, {"是", "否"})) {
+                answer = word == "是" ? "public" : "non-public";
+            }
+        }
     }
     if (matches.front().empty()) {
         std::string path;

@@ -206,15 +206,17 @@ std::string usual_licence(std::string_view text) {
 }
 
 std::string usual_access(std::string_view text) {
-    static const Spellings kLevels = {{"PUBLIC",
-                                       "public open unrestricted 公开 公開 开放 開放 无条件开放 "
-                                       "普遍开放 完全开放 无条件共享 一般民眾"},
-                                      {"RESTRICTED_PUBLIC",
-                                       "restricted restricted-public 受限 受限公开 受限开放 "
-                                       "有条件开放 依申请开放 依申请公开 有条件共享"},
-                                      {"NON_PUBLIC",
-                                       "non-public private closed confidential sensitive 不公开 "
-                                       "不公開 非公开 不开放 不予开放 不共享 不予共享"}};
+    // 共享 is sharing within government, so even 无条件共享 is not public.
+    static const Spellings kLevels = {
+        {"PUBLIC",
+         "public open unrestricted 公开 公開 开放 開放 无条件开放 "
+         "普遍开放 完全开放 一般民眾"},
+        {"RESTRICTED_PUBLIC",
+         "restricted restricted-public 受限 受限公开 受限开放 "
+         "有条件开放 依申请开放 依申请公开 有条件公开 有条件共享 无条件共享"},
+        {"NON_PUBLIC",
+         "non-public private closed confidential sensitive 不公开 "
+         "不公開 非公开 不开放 不予开放 不共享 不予共享"}};
     return kLevels.find(entry_name(text)).value_or("");
 }
 

@@ -88,7 +88,7 @@ function datasetOf(row: RowReader, headings: string[]): wire.Dataset {
     title: bilingual(title, row.line('title_en')),
     description: sha256(canonical(headings, row.cells)),
     publisher,
-    access: row.required('access', readAccess) as wire.Dataset['access'],
+    access: row.required('access', (cell) => readAccess(cell, headings[row.plan.columns.access])) as wire.Dataset['access'],
     license: row.line('licence'),
     media_type: readMediaType(row.line('format')) ?? 'application/octet-stream',
     accrual_periodicity: row.optional('period', readPeriod),

@@ -8,11 +8,15 @@ export function oneOf(spellings: Record<string, string>) {
   return (cell: string) => known.get(folded(cell));
 }
 
-export const readAccess = oneOf({
-  PUBLIC: 'open|公开|公開|开放|完全开放|普遍开放|无条件开放|无条件共享|一般民眾',
-  RESTRICTED_PUBLIC: 'restricted|受限|受限公开|受限开放|有条件公开|有条件开放|依申请开放|依申请公开|有条件共享',
+const namedAccess = oneOf({
+  PUBLIC: 'open|公开|公開|开放|完全开放|普遍开放|无条件开放|一般民眾',
+  RESTRICTED_PUBLIC: 'restricted|受限|受限公开|受限开放|有条件公开|有条件开放|依申请开放|依申请公开|有条件共享|无条件共享',
   NON_PUBLIC: 'private|closed|不公开|不公開|非公开|不开放|不予开放|不共享|不予共享',
 });
+const answeredAccess = oneOf({ PUBLIC: '是', NON_PUBLIC: '否' });
+/** Under any other heading, such as 是否涉密, "yes" may mean the opposite. */
+export const readAccess = (cell: string, heading = '') =>
+  namedAccess(cell) ?? (['是否向社会开放', '是否开放', '是否公开'].includes(heading) ? answeredAccess(cell) : undefined);
 export const readLevel = oneOf({ GENERAL: '一般|一般数据', IMPORTANT: '重要|重要数据', CORE: '核心|核心数据' });
 export const readSourceClass = oneOf({ PUBLIC_DATA: 'public|公共数据', ENTERPRISE_DATA: 'enterprise|企业数据', PERSONAL_DATA: 'personal|个人数据' });
 
