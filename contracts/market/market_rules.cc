@@ -7,6 +7,7 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
+#include "contracts/market/fair_split.h"
 #include "contracts/money/balances.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_rules.h"
@@ -225,6 +226,9 @@ Verdict may_deliver(const ReadView& view, const Context& context, const wire::Or
     SANQUAN_TRY_PASS(check_grant({licence, order.seller(), 0, order.id()}, context, view));
     if (listing.terms().split_size() != 0) {
         SANQUAN_TRY_PASS(check_owners_paid(view, context, listing.terms(), order.seller()));
+        // Shares may have changed hands since the order.
+        SANQUAN_TRY_PASS(
+            check_fair_split(view, context, listing.terms(), order.seller(), order.price()));
     }
     return tradable(view, context, order.asset(), purposes_of(listing.terms(), order.purpose()));
 }

@@ -44,11 +44,12 @@ class Purchases {
                         {sale.buyer(), sale.asset()});
         }
         // A buyer cannot be harmed by a grant or a delivery that it signs itself, or by a grant that it holds.
-        const bool is_burden = move.operation.has_grant_right() || move.operation.has_deliver();
+        const bool delivers = move.operation.has_deliver() || move.operation.has_sign_agreement();
+        const bool is_burden = move.operation.has_grant_right() || delivers;
         for (auto& [purchase, goods] : seen_) {
             if (is_burden && (move.signers.contains(purchase.first) ||
                               move.operation.grant_right().holder() == purchase.first)) {
-                const auto ids = board.changed(move.operation.has_deliver() ? "order" : "grant");
+                const auto ids = board.changed(delivers ? "order" : "grant");
                 goods.insert(ids.begin(), ids.end());
             }
         }

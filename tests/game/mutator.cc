@@ -5,7 +5,9 @@ namespace sanquan::game {
 void Mutator::learn(wire::Operation operation) {
     walk(operation, [&](Message& message) {
         for (const Field* field : fields_set(message)) {
-            if (field->cpp_type() == Field::CPPTYPE_STRING && !field->is_repeated()) {
+            const bool is_reused =
+                field->type() == Field::TYPE_STRING || field->name() == "content";
+            if (is_reused && !field->is_repeated()) {
                 seen_[field->name()].insert(message.GetReflection()->GetString(message, field));
             }
         }
