@@ -323,8 +323,9 @@ Result<DataReport> verify_shadow(const std::filesystem::path& directory, ShadowD
     SANQUAN_TRY_ASSIGN(const auto identity, DataDirectory::read_identity(env, directory.string()));
     report.chain = identity.chain;
     SANQUAN_TRY_ASSIGN(const bool has_votes, is_present(env, held.file("votes")));
-    // An audit node has none.
-    SANQUAN_TRY(has_votes ? verify_votes(env, held.file("votes")) : Status());
+    if (has_votes) {  // an audit node has none
+        SANQUAN_TRY(verify_votes(env, held.file("votes")));
+    }
     SANQUAN_TRY_ASSIGN(auto kv, open_leveldb(held.file("blocks")));
     SANQUAN_TRY_ASSIGN(const auto blocks, BlockStore::open_recorded(std::move(kv)));
     SANQUAN_TRY_ASSIGN(const Bytes file, blocks->block(Height{0}));
@@ -375,14 +376,13 @@ Result<DataReport> verify_shadow(const std::filesystem::path& directory, ShadowD
         return tl::unexpected(at_block(last, status.error()));
     }
     // ORDER: last, since its message says that all else is in order.
-    if (const Status status = read_history_index(env, held.file("index")); !status) {
-        Error error = status.error();
-        if (error.code == Code::kCorrupt) {
-            error.context +=
+    if (Status status = read_history_index(env, held.file("index")); !status) {
+        if (status.error().code == Code::kCorrupt) {
+            status.error().context +=
                 "; the ledger's data is in order, and this index is derived from it: remove the "
                 "folder index, and the node builds it again";
         }
-        return tl::unexpected(std::move(error));
+        return tl::unexpected(status.error());
     }
     return report;
 }
