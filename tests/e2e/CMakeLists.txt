@@ -2,6 +2,7 @@
 foreach(case agree kill_loop restart_all late_audit quorum_lost abstaining idle snapshot walk catalogue_search rules_upgrade guarantees policy alerts
              usage bad_config bad_keys bad_directory wrong_network torn_and_flipped altered_state queries console cover_sheet
              disk_full disk_faults read_only clock_skew clocks_corrected split_in_half split_off_one import_trades import_catalogue journal desk statement_views policy_guide guides reports mirror
+             clocks_step_back slow_clock power_cut common_pause early_transaction http_standards second_address
              hostile_peers hostile_clients api_contract printed_examples notation start_script four_organisations fifth_validator quick_start validators_change lost_logs init_asks_peers)
   add_test(NAME e2e_${case}
            COMMAND ${CMAKE_COMMAND} -E env PYTHONDONTWRITEBYTECODE=1 python3
@@ -14,17 +15,18 @@ foreach(case agree kill_loop restart_all late_audit quorum_lost abstaining idle 
 endforeach()
 # These mostly wait for one command after another, so two can run side by side.
 foreach(case guarantees alerts queries import_trades import_catalogue journal desk statement_views policy_guide guides reports mirror notation console cover_sheet
-             usage bad_config bad_keys bad_directory printed_examples quick_start catalogue_search)
+             usage bad_config bad_keys bad_directory printed_examples quick_start catalogue_search
+             slow_clock early_transaction http_standards second_address)
   set_tests_properties(e2e_${case} PROPERTIES PROCESSORS 1)
 endforeach()
 set_tests_properties(e2e_guarantees e2e_policy PROPERTIES TIMEOUT 480)
 # Where this user may mount nothing, not even in a namespace of its own.
-set_tests_properties(e2e_disk_full e2e_read_only PROPERTIES SKIP_RETURN_CODE 77)
+set_tests_properties(e2e_disk_full e2e_read_only e2e_second_address PROPERTIES SKIP_RETURN_CODE 77)
 if(DEFINED ENV{SANQUAN_LONG})
-  set_tests_properties(e2e_kill_loop e2e_idle PROPERTIES TIMEOUT 1800)
+  set_tests_properties(e2e_kill_loop e2e_power_cut e2e_idle PROPERTIES TIMEOUT 1800)
 endif()
 
-# Preloaded by the cases clock_skew and clocks_corrected.
+# Preloaded by the cases with wrong clocks.
 add_library(skewed_clock MODULE skewed_clock.cc)
 target_compile_options(skewed_clock PRIVATE ${SANQUAN_WARNINGS})
 set_target_properties(skewed_clock PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
@@ -33,3 +35,8 @@ set_target_properties(skewed_clock PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_R
 add_library(faulty_disk MODULE faulty_disk.cc)
 target_compile_options(faulty_disk PRIVATE ${SANQUAN_WARNINGS})
 set_target_properties(faulty_disk PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+
+# Preloaded by the case power_cut.
+add_library(power_supply MODULE power_supply.cc)
+target_compile_options(power_supply PRIVATE ${SANQUAN_WARNINGS})
+set_target_properties(power_supply PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

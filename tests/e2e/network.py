@@ -220,9 +220,15 @@ class Network:
             raise Failure(f"{' '.join(command)}: exit {done.returncode}\n{done.stdout}{done.stderr}")
         return done
 
-    def start(self, nodes=None):
+    def library(self, name):
+        """The path of a library to preload. The loader would skip a missing one with only a warning."""
+        path = self.bin_dir.resolve() / f"lib{name}.so"
+        expect(f"{path} is built", path.exists())
+        return str(path)
+
+    def start(self, nodes=None, *, env=None):
         for node in nodes or self.nodes:
-            node.start()
+            node.start(env=env)
         for node in nodes or self.nodes:
             self.answers(node)
 

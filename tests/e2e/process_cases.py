@@ -1,8 +1,6 @@
 """What nodes agree on, and what survives kill -9."""
 
 import json
-import os
-import random
 import shutil
 import subprocess
 import time
@@ -32,41 +30,6 @@ def agree(bin_dir):
         expect(f"verify-data: {output}", code == 0 and output.endswith("ok\n"))
         code, output = network.validators[0].verify_data("--json")
         expect(f"verify-data --json: {output}", code == 0 and json.loads(output)["ok"] is True)
-
-
-def kill_loop(bin_dir):
-    """kill -9 of a random validator, and of all at once, in mid-load, again and again: nothing final is lost."""
-    seed = int(os.environ.get("E2E_SEED", random.randrange(1 << 32)))
-    print(f"  E2E_SEED={seed}")
-    dice = random.Random(seed)
-    restarts = []
-    with Network(bin_dir) as network:
-        network.start()
-        final = []
-        for turn in range(100 if LONG else 6):
-            before = network.height()
-            load = network.load(40)
-            blocks = dice.randrange(1, 4)
-            wait_for("the load is under way", lambda: network.height() >= before + blocks)
-            victims = network.nodes if turn % 3 == 2 else [dice.choice(network.validators)]
-            for victim in victims:
-                victim.kill()
-            began = time.monotonic()
-            network.start(victims)
-            restarts.append(time.monotonic() - began)
-            answers = load.finish()
-            expect(f"with one of four gone the load goes on: {answers}", len(victims) > 1 or heights_of(answers))
-            final += answers
-            final += network.submit(2)
-            network.agreed(max(heights_of(final)))
-        on_ledger(network, final)
-        for node in network.nodes:
-            node.stop()
-        for node in network.validators[:1] + network.audits:
-            code, output = node.verify_data()
-            expect(f"verify-data of {node.name}: {output}", code == 0)
-        print(f"  {len(heights_of(final))} final, {len(final) - len(heights_of(final))} unanswered; "
-              f"kill to answer at most {max(restarts):.2f} s")
 
 
 def restart_all(bin_dir):
@@ -188,4 +151,4 @@ def walk(bin_dir):
                  lambda: steps() >= {str(step) for step in range(1, 11)})
 
 
-CASES = [agree, kill_loop, restart_all, late_audit, quorum_lost, abstaining, idle, snapshot, walk]
+CASES = [agree, restart_all, late_audit, quorum_lost, abstaining, idle, snapshot, walk]

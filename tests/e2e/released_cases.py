@@ -11,6 +11,7 @@ import pathlib
 import subprocess
 import sys
 
+from clock_cases import correct_under_load, run_with_slow_clock
 from epoch_cases import decide, operate
 from network import Failure, Network, expect, heights_of, on_ledger, wait_for
 from upgrade_cases import (
@@ -135,12 +136,21 @@ def old_client_on_new_rules(old, new):
         stop_and_verify(network.audits)
 
 
+def wrong_clocks(old, new):
+    """Three new validators carry an old one through corrected clocks, and a slow new one follows two old ones."""
+    for steps, released in ((correct_under_load, 1), (run_with_slow_clock, 2)):
+        with Network(new, flags=("--rules", "1")) as network:
+            for node in network.validators[:released]:
+                node.program = old / "sanquan-node"
+            steps(network)
+
+
 def main():
     if len(sys.argv) != 2:
         sys.exit(__doc__)
     old, new = released_programs(), pathlib.Path(sys.argv[1]).resolve()
     failed = False
-    for case in (rolling_upgrade, missed_upgrade, old_nodes_on_a_new_genesis, old_client_on_new_rules):
+    for case in (rolling_upgrade, missed_upgrade, old_nodes_on_a_new_genesis, old_client_on_new_rules, wrong_clocks):
         print(f"{case.__name__}: {case.__doc__}", flush=True)
         try:
             case(old, new)

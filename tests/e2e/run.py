@@ -16,13 +16,16 @@ import alert_cases
 import api_cases
 import catalogue_import_cases
 import cli_cases
+import clock_cases
 import console_cases
+import crash_cases
 import desk_cases
 import disk_cases
 import epoch_cases
 import fault_cases
 import guarantee
 import hostile_cases
+import http_cases
 import import_cases
 import journal_cases
 import notation_cases
@@ -42,8 +45,8 @@ CASES = [*process_cases.CASES, *refusal_cases.CASES, *fault_cases.CASES, *hostil
          *notation_cases.CASES, *journal_cases.CASES, *alert_cases.CASES, *report_cases.CASES, *desk_cases.CASES,
          *import_cases.CASES, *catalogue_import_cases.CASES, *search_cases.CASES, *statement_cases.CASES, *console_cases.CASES,
          *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES, *query_cases.CASES, guarantee.guarantees,
-         *disk_cases.CASES, policy_walk.policy]
-
+         *disk_cases.CASES, *clock_cases.CASES, *crash_cases.CASES, *http_cases.CASES, policy_walk.policy]
+MOUNTING = (*fault_cases.MOUNTING, *http_cases.MOUNTING)
 
 SKIPPED = 77  # SKIP_RETURN_CODE in CMakeLists.txt
 UNSHARED = "SANQUAN_E2E_UNSHARED"
@@ -65,7 +68,7 @@ def without_mounts():
                                                        capture_output=True).returncode == 0:
         os.environ[UNSHARED] = "1"
         os.execvp("unshare", ["unshare", "-Urm", sys.executable, *sys.argv])
-    return list(fault_cases.MOUNTING)
+    return list(MOUNTING)
 
 
 def main():
@@ -74,7 +77,7 @@ def main():
     if unknown:
         sys.exit(f"no such case: {', '.join(sorted(unknown))}; there are: {', '.join(c.__name__ for c in CASES)}")
     chosen = [case for case in CASES if not wanted or case.__name__ in wanted]
-    skipped = without_mounts() if any(case in fault_cases.MOUNTING for case in chosen) else []
+    skipped = without_mounts() if any(case in MOUNTING for case in chosen) else []
     failed = []
     for case in chosen:
         if case in skipped:

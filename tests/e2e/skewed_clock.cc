@@ -1,19 +1,30 @@
 // Preloaded into a node: shifts what time it is by SKEW_SECONDS and leaves the monotonic clock alone.
+// If SKEW_WHILE names a file, removing that file corrects the clock.
 //
-// Used by tests/e2e/fault_cases.py. libfaketime does not start beside jemalloc, which asks for the time while it is
+// libfaketime does not start beside jemalloc, which asks for the time while it is
 // being set up; this calls the kernel and needs nothing set up.
+#include <fcntl.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
 #include <unistd.h>
 
+#include <cerrno>
 #include <cstdlib>
 #include <ctime>
 
 namespace {
 
+bool is_corrected() {
+    const char* file = std::getenv("SKEW_WHILE");
+    const int before = errno;
+    const bool is_gone = file != nullptr && ::syscall(SYS_faccessat, AT_FDCWD, file, F_OK) != 0;
+    errno = before;
+    return is_gone;
+}
+
 long skew_seconds() {
     const char* text = std::getenv("SKEW_SECONDS");
-    return text == nullptr ? 0 : std::strtol(text, nullptr, 10);
+    return text == nullptr || is_corrected() ? 0 : std::strtol(text, nullptr, 10);
 }
 
 }  // namespace
