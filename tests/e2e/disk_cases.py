@@ -1,6 +1,7 @@
 """Disks that lie or fail, under each store of one validator. Files are damaged by hand; faulty_disk.cc supplies the errors."""
 
 import contextlib
+import json
 import os
 import shutil
 
@@ -71,7 +72,7 @@ def check_index_writes(victim, play):
     first, second = play.member("first", 1_000), play.member("second", 100)
     asset = play.asset(first)
     victim.network.agreed()
-    victim.read.rows(ALERTS)
+    victim.read.ask(ALERTS)
     with victim.failing("UNWRITABLE", "index-"):
         for seller, buyer in ((first, second), (second, first)):
             play.do([seller, buyer], "trade_ownership", client_reference=play.unique(), asset=asset, seller=seller, buyer=buyer,
@@ -88,7 +89,8 @@ def check_index_writes(victim, play):
     wait_for("search works again", lambda: asset.encode() in victim.read.ask(SEARCH + asset).body)
     for target in (JOURNAL, ALERTS):
         wait_for(f"{target} works again", lambda target=target: victim.read.ask(target).status == 200)
-        expect(f"{target} is whole", victim.read.rows(target) == victim.read.rows(target, node=victim.network.validators[1]) != [])
+        own, other = (json.loads(victim.read.ask(target, node=node).body)["tables"][0]["rows"] for node in victim.network.validators[:2])
+        expect(f"{target} is whole", own and own == other)
     victim.restart()
     expect("the failed writes left no damage", victim.node.status()["storage_faults"] == {})
 
