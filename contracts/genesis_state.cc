@@ -3,8 +3,11 @@
 #include <map>
 #include <set>
 
+#include "contracts/core/rows.h"
 #include "contracts/core/rules.h"
 #include "ledger/codec/canonical.h"
+#include "ledger/model/day_span.h"
+#include "ledger/model/policy_keys.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/model/wire_keys.h"
 
@@ -153,6 +156,39 @@ Result<RulesVersion> genesis_rules(const wire::Genesis& genesis) {
     return kFirstRules;
 }
 
+std::string list_of_parameter(const wire::GenesisParameter& entry) {
+    return entry.name().substr(0, entry.name().find('.'));
+}
+
+// Genesis cannot gain a field, so its parameters carry the calendar's first rows.
+Status put_calendar(const wire::Genesis& genesis, Writer& writer) {
+    std::map<std::string, wire::RuleIndexRecord> indexes;
+    for (const auto& entry : genesis.parameters()) {
+        const std::string list = list_of_parameter(entry);
+        if (!is_calendar_list(list)) {
+            continue;
+        }
+        const std::string span = entry.name().substr(entry.name().find('.') + 1);
+        if (!parse_day_span(span) || entry.value() != 1) {
+            return fail(Code::kParameterOutOfBounds, entry.name());
+        }
+        wire::RuleRowRecord record;
+        auto& version = *record.add_versions();
+        version.set_version(1);
+        version.mutable_row()->set_table(list);
+        version.mutable_row()->set_key(span);
+        writer.put(keys::rule_row(list, span), record);
+        if (!indexes.contains(list)) {
+            indexes[std::string(kTablesIndex)].add_keys(list);
+        }
+        indexes[list].add_keys(span);
+    }
+    for (const auto& [name, index] : indexes) {
+        writer.put(keys::rule_index(name), index);
+    }
+    return {};
+}
+
 Status put_parameters(const Genesis& genesis, Writer& writer) {
     SANQUAN_TRY_ASSIGN(const RulesVersion rules, genesis_rules(genesis.message));
     std::map<std::string, std::uint64_t> values;
@@ -162,6 +198,9 @@ Status put_parameters(const Genesis& genesis, Writer& writer) {
         }
     }
     for (const auto& entry : genesis.message.parameters()) {
+        if (has(rules, Change::kRuleRows) && is_calendar_list(list_of_parameter(entry))) {
+            continue;
+        }
         values[entry.name()] = entry.value();
         if (entry.name() == kRulesParameter) {
             continue;
@@ -201,6 +240,7 @@ Result<StateWrites> genesis_state(const Genesis& genesis) {
     put_code_lists(genesis.message, writer);
     put_nodes(genesis, writer);
     SANQUAN_TRY(put_parameters(genesis, writer));
+    SANQUAN_TRY(put_calendar(genesis.message, writer));
     return writer.take();
 }
 

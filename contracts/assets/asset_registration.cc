@@ -142,7 +142,7 @@ Registered write_registration(const wire::RegisterAsset& operation, const Contex
     store(overlay, keys::asset_serial(operation.region(), operation.sector()), counter);
 
     const TimeMs notice_ends =
-        add_periods(context.chain.profile, context.time,
+        add_periods(overlay, context.chain.profile, context.time,
                     parameter(overlay, context, Parameter::kAssetNoticePeriods));
     Registered registered{format({operation.region(), operation.sector(), serial}),
                           make_record(operation, notice_ends)};

@@ -29,7 +29,7 @@ ByteView id_in(ByteView subject, ByteView type) {
 }
 
 TimeMs after_ratification_periods(TimeMs from, const Context& context, const ReadView& view) {
-    return add_periods(context.chain.profile, from,
+    return add_periods(view, context.chain.profile, from,
                        parameter(view, context, Parameter::kFreezeRatificationPeriods));
 }
 

@@ -15,7 +15,7 @@ namespace sanquan::contracts {
 namespace {
 
 TimeMs periods_after(TimeMs from, Parameter periods, const ReadView& view, const Context& context) {
-    return add_periods(context.chain.profile, from, parameter(view, context, periods));
+    return add_periods(view, context.chain.profile, from, parameter(view, context, periods));
 }
 
 // The asset's unratified freeze or suspension that ends last.

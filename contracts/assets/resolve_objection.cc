@@ -126,7 +126,7 @@ Outcome ResolveObjectionContract::apply(const Checked<Operation>& stage, Overlay
         appeal.set_resolution(operation.reason());
         appeal.set_resolved_ms(context.time.value);
     } else {
-        appeal_ends = add_periods(context.chain.profile, context.time,
+        appeal_ends = add_periods(overlay, context.chain.profile, context.time,
                                   parameter(overlay, context, Parameter::kAssetAppealPeriods));
         objection.set_resolved_by(context.sender);
         objection.set_resolution(operation.reason());

@@ -72,7 +72,7 @@ Outcome SeparateAssetContract::apply(const Checked<Operation>& stage, Overlay& o
     revision.set_reason(operation.reason());
 
     const TimeMs notice_ends =
-        add_periods(context.chain.profile, context.time,
+        add_periods(overlay, context.chain.profile, context.time,
                     parameter(overlay, context, Parameter::kAssetNoticePeriods));
     asset.mutable_owners(0)->set_organisation(operation.owner());
     asset.set_status(wire::ASSET_PUBLIC_NOTICE);

@@ -34,7 +34,8 @@ struct Hearing {
     const wire::MakeStatement& terms;
 
     [[nodiscard]] TimeMs after(Parameter periods) const {
-        return add_periods(context.chain.profile, context.time, parameter(view, context, periods));
+        return add_periods(view, context.chain.profile, context.time,
+                           parameter(view, context, periods));
     }
 };
 
@@ -46,7 +47,7 @@ TimeMs hearing_ends(const ReadView& view, const Context& context, const wire::Or
 
 Verdict require_undecided(const ReadView& view, const Context& context,
                           const wire::OrderRecord& order, const wire::DisputeRecord& dispute) {
-    const auto status = dispute_status(order, dispute, context.chain.profile, context.time);
+    const auto status = dispute_status(view, order, dispute, context.chain.profile, context.time);
     if (status == DisputeStatus::kDecided || status == DisputeStatus::kFinal) {
         return refuse(Code::kDisputeStatus, {fact("status", name_of(status))});
     }
@@ -75,7 +76,8 @@ Verdict hear_evidence(const Hearing& hearing, wire::DisputeRecord& dispute) {
 
 Verdict hear_appeal(const Hearing& hearing, wire::DisputeRecord& dispute) {
     const Context& context = hearing.context;
-    const auto status = dispute_status(hearing.order, dispute, context.chain.profile, context.time);
+    const auto status =
+        dispute_status(hearing.view, hearing.order, dispute, context.chain.profile, context.time);
     if (status != DisputeStatus::kDecided) {
         return refuse(Code::kDisputeStatus, {fact("status", name_of(status))},
                       {fact("status", name_of(DisputeStatus::kDecided))});

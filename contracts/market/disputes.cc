@@ -14,7 +14,8 @@ namespace sanquan::contracts {
 namespace {
 
 // A panel rules once its missing opinions cannot change the result, or once they are overdue.
-std::optional<Ruling> ruling_of_panel(const wire::Panel& panel, ChainProfile profile, TimeMs now) {
+std::optional<Ruling> ruling_of_panel(const ReadView& view, const wire::Panel& panel,
+                                      ChainProfile profile, TimeMs now) {
     std::vector<std::uint32_t> refunds;
     for (const wire::PanelSeat& seat : panel.seats()) {
         if (!seat.opinion().empty()) {
@@ -35,7 +36,7 @@ std::optional<Ruling> ruling_of_panel(const wire::Panel& panel, ChainProfile pro
     }
     return Ruling{supported, panel.appeal_periods() == 0
                                  ? ruled
-                                 : add_periods(profile, ruled, panel.appeal_periods())};
+                                 : add_periods(view, profile, ruled, panel.appeal_periods())};
 }
 
 }  // namespace
@@ -62,12 +63,12 @@ wire::DisputeRecord dispute_of(const ReadView& view, const wire::OrderRecord& or
     return dispute;
 }
 
-std::optional<Ruling> standing_ruling(const wire::DisputeRecord& dispute, ChainProfile profile,
-                                      TimeMs now) {
-    if (auto second = ruling_of_panel(dispute.appeal_panel(), profile, now)) {
+std::optional<Ruling> standing_ruling(const ReadView& view, const wire::DisputeRecord& dispute,
+                                      ChainProfile profile, TimeMs now) {
+    if (auto second = ruling_of_panel(view, dispute.appeal_panel(), profile, now)) {
         return second;
     }
-    auto first = ruling_of_panel(dispute.panel(), profile, now);
+    auto first = ruling_of_panel(view, dispute.panel(), profile, now);
     if (first && dispute.has_appeal()) {
         first->final_from = TimeMs{dispute.appeal_lapses_ms()};
     }
@@ -79,15 +80,15 @@ std::optional<Ruling> pending_ruling(const ReadView& view, const Context& contex
     if (!context.has(Change::kDisputePanels) || order.status() != wire::COMPLAINED) {
         return std::nullopt;
     }
-    return standing_ruling(dispute_of(view, order), context.chain.profile, context.time);
+    return standing_ruling(view, dispute_of(view, order), context.chain.profile, context.time);
 }
 
-DisputeStatus dispute_status(const wire::OrderRecord& order, const wire::DisputeRecord& dispute,
-                             ChainProfile profile, TimeMs now) {
+DisputeStatus dispute_status(const ReadView& view, const wire::OrderRecord& order,
+                             const wire::DisputeRecord& dispute, ChainProfile profile, TimeMs now) {
     if (order.status() != wire::COMPLAINED) {
         return DisputeStatus::kClosed;
     }
-    const auto ruling = standing_ruling(dispute, profile, now);
+    const auto ruling = standing_ruling(view, dispute, profile, now);
     if (!ruling) {
         return dispute.has_panel() ? DisputeStatus::kPanel : DisputeStatus::kOpened;
     }

@@ -25,14 +25,14 @@ struct Ruling {
 wire::DisputeRecord dispute_of(const ReadView& view, const wire::OrderRecord& order);
 
 // The ruling that stands at `now`: the highest refund that a majority of the panel supports.
-std::optional<Ruling> standing_ruling(const wire::DisputeRecord& dispute, ChainProfile profile,
-                                      TimeMs now);
+std::optional<Ruling> standing_ruling(const ReadView& view, const wire::DisputeRecord& dispute,
+                                      ChainProfile profile, TimeMs now);
 // The same, while the order waits for it to be carried out.
 std::optional<Ruling> pending_ruling(const ReadView& view, const Context& context,
                                      const wire::OrderRecord& order);
 
-DisputeStatus dispute_status(const wire::OrderRecord& order, const wire::DisputeRecord& dispute,
-                             ChainProfile profile, TimeMs now);
+DisputeStatus dispute_status(const ReadView& view, const wire::OrderRecord& order,
+                             const wire::DisputeRecord& dispute, ChainProfile profile, TimeMs now);
 
 // The panel of the present instance. It has no seats until it is convened.
 const wire::Panel& sitting_panel(const wire::DisputeRecord& dispute);

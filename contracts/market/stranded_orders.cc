@@ -25,7 +25,7 @@ bool buyer_judges_asset(const ReadView& view, const Context& context,
 
 TimeMs decision_deadline(const ReadView& view, const Context& context,
                          const wire::OrderRecord& order) {
-    return add_periods(context.chain.profile, TimeMs{order.acceptance_deadline_ms()},
+    return add_periods(view, context.chain.profile, TimeMs{order.acceptance_deadline_ms()},
                        parameter(view, context, Parameter::kComplaintPeriods));
 }
 

@@ -57,9 +57,9 @@ wire::StatementRecord draw_up(const ReadView& view, const Context& context, cons
     if (form.has_answer()) {
         *statement.mutable_answer_rule() = form.answer();
         if (terms.due_ms() == 0) {
-            terms.set_due_ms(
-                add_periods(context.chain.profile, context.time, form.answer().within_periods())
-                    .value);
+            terms.set_due_ms(add_periods(view, context.chain.profile, context.time,
+                                         form.answer().within_periods())
+                                 .value);
         }
     }
     return statement;

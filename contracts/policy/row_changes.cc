@@ -5,12 +5,14 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/periods.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rows.h"
 #include "contracts/core/rules.h"
 #include "contracts/policy/row_validity.h"
 #include "contracts/policy/rule_book.h"
 #include "contracts/policy/vocabulary.h"
+#include "ledger/model/day_span.h"
 #include "ledger/model/policy_keys.h"
 #include "ledger/model/state_keys.h"
 
@@ -51,8 +53,9 @@ wire::RuleRowRecord record_after(const wire::SetRuleRow& change, const ReadView&
     const wire::RuleRow& row = change.row();
     const std::uint64_t now = context.height.value;
     const std::uint64_t delay = parameter(view, context, Parameter::kActivationDelayBlocks);
-    const std::uint64_t begins =
-        is_permanent(row) ? now : std::max(change.activation_height(), now + delay);
+    const std::uint64_t begins = is_permanent(row) || is_calendar_list(row.table())
+                                     ? now
+                                     : std::max(change.activation_height(), now + delay);
     const wire::RuleRowRecord before = load_row_record(view, row.table(), row.key());
     wire::RuleRowRecord after;
     std::uint64_t latest = 0;
@@ -132,6 +135,24 @@ Verdict check_succession(const wire::RuleRow& row, const ReadView& view) {
     return kPass;
 }
 
+// SECURITY: only days to come can change, and at once, so a deadline that has passed stays passed.
+Verdict check_calendar_change(const wire::SetRuleRow& change, TimeMs now) {
+    const auto span = parse_day_span(change.row().key());
+    if (!span) {
+        return row_malformed("key", kDaySpanShape);
+    }
+    if (span->first <= calendar_day(now)) {
+        return row_malformed("key", "only days after today can change");
+    }
+    if (!change.row().sector().empty()) {
+        return row_malformed("sector", "leave it out: all sectors share one calendar");
+    }
+    return change.activation_height() == 0
+               ? kPass
+               : row_malformed("activation_height",
+                               "leave it out: the deciding vote changes the calendar at once");
+}
+
 // The other proposed requirements of a gate that apply now or will: key to sector.
 std::map<std::string, std::string> gate_neighbours(const wire::RuleRow& row, std::string_view gate,
                                                    const ReadView& view, Height height) {
@@ -202,6 +223,9 @@ Verdict check_row_change(const wire::SetRuleRow& change, const ReadView& view,
     SANQUAN_TRY_PASS(check_row(row, view, context.height));
     SANQUAN_TRY_PASS(check_built_in(row));
     SANQUAN_TRY_PASS(check_succession(row, view));
+    if (is_calendar_list(row.table())) {
+        SANQUAN_TRY_PASS(check_calendar_change(change, context.time));
+    }
     if (is_permanent(row) && change.activation_height() != 0) {
         return row_malformed("activation_height",
                              "leave it out: the deciding vote adds a region or currency at once");

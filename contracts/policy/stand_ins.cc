@@ -32,7 +32,7 @@ bool stands_in(const ReadView& view, const Context& context, std::string_view ma
                 require_listed(view, context, "stand-in", entry, sector).passed());
     };
     const auto periods = parameter(view, context, Parameter::kReviewPeriods);
-    return context.time >= add_periods(context.chain.profile, asked, periods) &&
+    return context.time >= add_periods(view, context.chain.profile, asked, periods) &&
            (is_named(wire::INFORMATISATION_AUTHORITY) || is_named(wire::LEADING_GROUP) ||
             is_named(wire::SECTOR_AUTHORITY, sector));
 }

@@ -59,7 +59,7 @@ Result<std::vector<contracts::Franchise>> live_franchises(const Source& source) 
 
 TimeMs office_deadline(const Source& source, std::uint64_t asked_ms) {
     return contracts::add_periods(
-        source.context.chain.profile, TimeMs{asked_ms},
+        source.state, source.context.chain.profile, TimeMs{asked_ms},
         parameter(source.state, source.context, contracts::Parameter::kReviewPeriods));
 }
 

@@ -28,7 +28,7 @@ Verdict check_procedure(const wire::OpenTender& operation, const Context& contex
 Verdict check_windows(const wire::OpenTender& operation, const Context& context,
                       const ReadView& view) {
     const auto ends = [&](std::uint64_t from_ms, Parameter periods) {
-        return add_periods(context.chain.profile, TimeMs{from_ms},
+        return add_periods(view, context.chain.profile, TimeMs{from_ms},
                            parameter(view, context, periods));
     };
     const TimeMs close_earliest = ends(operation.bids_open_ms(), Parameter::kTenderBiddingPeriods);
@@ -63,7 +63,7 @@ std::optional<wire::TenderRecord> open_tender(const ReadView& view, ByteView id,
 
 TimeMs award_deadline(const ReadView& view, const Context& context,
                       const wire::TenderRecord& tender) {
-    return add_periods(context.chain.profile, TimeMs{tender.terms().reveal_ends_ms()},
+    return add_periods(view, context.chain.profile, TimeMs{tender.terms().reveal_ends_ms()},
                        parameter(view, context, Parameter::kTenderAwardPeriods));
 }
 
@@ -117,7 +117,7 @@ Verdict OpenTenderContract::check(const Preflighted<Operation>& preflighted, con
     SANQUAN_TRY_PASS(
         require_unused_reference(view, context, kTenderReference, operation.reference()));
     const TimeMs notice_ends =
-        add_periods(context.chain.profile, context.time,
+        add_periods(view, context.chain.profile, context.time,
                     parameter(view, context, Parameter::kTenderNoticePeriods));
     if (operation.bids_open_ms() < notice_ends.value) {
         return refuse(Code::kNoticeTooShort,

@@ -110,9 +110,9 @@ void add_dispute(const StateSnapshot& state, ChainProfile profile, const wire::O
     }
     const wire::DisputeRecord dispute = contracts::dispute_of(*state.view, order);
     body["dispute"] = to_json(dispute);
-    body["dispute_status"] =
-        std::string(name_of(contracts::dispute_status(order, dispute, profile, state.time)));
-    if (const auto ruling = contracts::standing_ruling(dispute, profile, state.time)) {
+    body["dispute_status"] = std::string(
+        name_of(contracts::dispute_status(*state.view, order, dispute, profile, state.time)));
+    if (const auto ruling = contracts::standing_ruling(*state.view, dispute, profile, state.time)) {
         body["ruling"] = json::object{{"refund_basis_points", ruling->refund_basis_points},
                                       {"appeal_ends_ms", std::to_string(ruling->final_from.value)}};
     }

@@ -2,7 +2,9 @@
 #include "contracts/core/periods.h"
 
 #include "contracts/core/explain.h"
+#include "ledger/model/day_span.h"
 #include "tests/support/catch.h"
+#include "tests/unit/contracts/signed_transaction.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -22,12 +24,14 @@ TEST_CASE("times are written in ISO 8601", "[contracts][explain]") {
 }
 
 TEST_CASE("a demo period is a second", "[contracts][periods]") {
-    CHECK(add_periods(ChainProfile::kDemo, TimeMs{5}, 3).value == 3'005);
+    CHECK(add_periods(testing::MapView(StateWrites()), ChainProfile::kDemo, TimeMs{5}, 3).value ==
+          3'005);
 }
 
 TEST_CASE("a production period is a working day in China", "[contracts][periods]") {
     const auto end = [](std::uint64_t from, std::uint64_t count) {
-        return iso_time(add_periods(ChainProfile::kProduction, TimeMs{from}, count));
+        return iso_time(add_periods(testing::MapView(StateWrites()), ChainProfile::kProduction,
+                                    TimeMs{from}, count));
     };
     // From Friday noon: one working day ends with Monday, midnight in China being 16:00 UTC.
     CHECK(end(kFridayNoonInChina, 1) == "2027-01-04T16:00:00.000Z");
@@ -38,6 +42,17 @@ TEST_CASE("a production period is a working day in China", "[contracts][periods]
     CHECK(end(kFridayNoonInChina + 12 * kHourMs + kHourMs / 2, 1) == "2027-01-04T16:00:00.000Z");
     // No period: the day itself ends.
     CHECK(end(kFridayNoonInChina, 0) == "2027-01-01T16:00:00.000Z");
+}
+
+TEST_CASE("every date of the calendar is read as it is written", "[contracts][periods]") {
+    for (std::uint64_t day = 0; day < 47'482; ++day) {
+        REQUIRE(parse_calendar_day(iso_time(TimeMs{day * 24 * kHourMs}).substr(0, 10)) == day);
+    }
+    for (const char* wrong :
+         {"", "2027-02-29", "2027-13-01", "2027-1-01", "2027-0x-01", "2100-01-01",
+          "2027-01-02..2027-01-01", "2027-01-01..2027-02-01", "2027-01-01.."}) {
+        CHECK_FALSE(parse_day_span(wrong));
+    }
 }
 
 TEST_CASE("a fact is cut at a character", "[contracts][explain]") {
