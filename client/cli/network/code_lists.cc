@@ -128,7 +128,8 @@ Result<std::vector<CodeRow>> parse_code_list(std::string_view text, const std::s
     return rows;
 }
 
-Status load_code_lists(const std::filesystem::path& folder, wire::Genesis& genesis) {
+Status load_code_lists(const std::filesystem::path& folder, wire::Genesis& genesis,
+                       RulesVersion rules) {
     SANQUAN_TRY_ASSIGN(const CodeList sectors,
                        load_list(folder, "sectors.csv", kSectorsCsv, "code,kind,name_zh,name_en"));
     for (const CodeRow& row : sectors.rows) {
@@ -141,6 +142,11 @@ Status load_code_lists(const std::filesystem::path& folder, wire::Genesis& genes
     SANQUAN_TRY_ASSIGN(const CodeList regions,
                        load_list(folder, "regions.csv", kRegionsCsv, "code,level,name_zh"));
     for (const CodeRow& row : regions.rows) {
+        // The first release signs only a genesis with its own list: provinces, and Yunnan's prefectures.
+        if (folder.empty() && rules == kFirstRules && row.cells[1] != "province" &&
+            !row.cells[0].starts_with("53")) {
+            continue;
+        }
         auto& region = *genesis.add_regions();
         region.set_code(row.cells[0]);
         region.set_level(row.cells[1]);

@@ -13,6 +13,7 @@
 
 #include "ledger/base/result.h"
 #include "ledger/codec/genesis.pb.h"
+#include "ledger/model/rules_version.h"
 
 namespace sanquan::cli {
 
@@ -29,6 +30,7 @@ Result<std::vector<CodeRow>> parse_code_list(std::string_view text, const std::s
 // Fills sectors, regions and currencies in ascending order; `folder` empty: the embedded lists.
 // Currencies without an exponent are left out, but XTS, which gets 18. kIo, kTooLong, kBadConfig
 // (file and line).
-Status load_code_lists(const std::filesystem::path& folder, wire::Genesis& genesis);
+Status load_code_lists(const std::filesystem::path& folder, wire::Genesis& genesis,
+                       RulesVersion rules = kNewestRules);
 
 }  // namespace sanquan::cli

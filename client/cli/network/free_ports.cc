@@ -51,4 +51,25 @@ Result<std::vector<std::uint16_t>> free_ports(const std::string& host, std::size
     return ports;
 }
 
+Status check_port_free(const std::string& host, std::uint16_t port) {
+    using boost::asio::ip::tcp;
+    boost::asio::io_context context;
+    boost::system::error_code error;
+    const tcp::endpoint endpoint(boost::asio::ip::make_address(host, error), port);
+    tcp::acceptor acceptor(context);
+    acceptor.open(endpoint.protocol(), error);
+    if (!error) {
+        acceptor.set_option(tcp::acceptor::reuse_address(true), error);
+    }
+    if (!error) {
+        acceptor.bind(endpoint, error);
+    }
+    if (error == boost::asio::error::address_in_use) {
+        return fail(Code::kBadRequest,
+                    "port " + std::to_string(port) + " is in use on " + host +
+                        "; stop the program that has it, or choose another --base-port");
+    }
+    return {};
+}
+
 }  // namespace sanquan::cli

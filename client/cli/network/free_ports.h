@@ -13,4 +13,7 @@ namespace sanquan::cli {
 // are taken).
 Result<std::vector<std::uint16_t>> free_ports(const std::string& host, std::size_t count);
 
+// kBadRequest if another program listens on the port.
+Status check_port_free(const std::string& host, std::uint16_t port);
+
 }  // namespace sanquan::cli

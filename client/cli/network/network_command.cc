@@ -6,6 +6,7 @@
 #include "client/cli/network/console_command.h"
 #include "client/cli/network/network_files.h"
 #include "client/cli/network/node_process.h"
+#include "client/cli/network/plan_command.h"
 #include "client/cli/queries/node_status.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/host_port.h"
@@ -17,12 +18,13 @@ namespace json = boost::json;
 
 struct CreateFlags {
     NetworkOptions options;
+    fs::path plan;
     std::string kind = "production";
     std::string hash = "sha256";
     std::string layout = "four";
 };
 
-Status create(Context& context, CreateFlags& flags) {
+Status create(Context& context, CreateFlags& flags, bool host_given) {
     flags.options.demo = flags.kind == "demo";
     flags.options.sm3 = flags.hash == "sm3";
     if (flags.layout == "single") {
@@ -30,6 +32,12 @@ Status create(Context& context, CreateFlags& flags) {
     }
     if (flags.options.network_name.empty()) {
         flags.options.network_name = flags.options.demo ? "demo" : "sanquan";
+    }
+    SANQUAN_TRY(apply_plan(flags.plan, flags.options));
+    if (auto& plan = flags.options.plan; plan && (host_given || flags.options.base_port != 0)) {
+        for (auto& node : plan->nodes) {
+            node.host.clear();
+        }
     }
     SANQUAN_TRY_ASSIGN(const auto profile,
                        create_network(flags.options, [&flags](const std::string& node) {
@@ -47,7 +55,7 @@ Status create(Context& context, CreateFlags& flags) {
     show(context,
          {{"directory", directory},
           {"chain_id", profile.chain.id.hex()},
-          {"profile", flags.kind},
+          {"profile", flags.options.demo ? "demo" : "production"},
           {"nodes", std::move(nodes)}},
          std::string(context.say("Network created in ", "网络已创建于 ")) + directory +
              context.say("\nGenesis digest (chain id): ", "\n创世摘要（链编号）：") +
@@ -129,18 +137,27 @@ Status start(Context& context, const fs::path& directory, std::chrono::seconds d
              const std::vector<std::string>& only) {
     SANQUAN_TRY_ASSIGN(const auto profile, profile_in(directory));
     SANQUAN_TRY_ASSIGN(const auto names, chosen_nodes(directory, only));
+    const LogSizes earlier = log_sizes(directory, names);
     for (const auto& name : names) {
         SANQUAN_TRY(start_node(directory, name));
     }
     Progress progress(context, context.say("Waiting for the nodes", "等待节点"));
     SANQUAN_TRY(wait_until_all_answer(
-        directory, profile, only, deadline, [&](std::size_t answering, std::size_t expected) {
+        directory, profile, earlier, deadline, [&](std::size_t answering, std::size_t expected) {
             progress.update(std::to_string(answering) + "/" + std::to_string(expected));
         }));
     if (only.empty()) {
         SANQUAN_TRY(show_network(context, directory, /*judge_all=*/false));
         show_console_address(context, directory, profile);
+        return {};
     }
+    std::string text;
+    for (const auto& name : names) {
+        text += name + context.say(" is running\n", " 正在运行\n");
+    }
+    show(context, {{"running", json::array(names.begin(), names.end())}},
+         text + context.say("Next: ", "下一步：") + "sanquan network status --dir " +
+             directory.string());
     return {};
 }
 
@@ -148,8 +165,21 @@ Status stop(Context& context, const fs::path& directory, std::chrono::seconds de
             const std::vector<std::string>& only) {
     SANQUAN_TRY_ASSIGN(const auto names, chosen_nodes(directory, only));
     SANQUAN_TRY_ASSIGN(const std::size_t stopped, stop_nodes(directory, names, deadline));
-    show(context, {{"stopped", stopped}},
-         context.say("nodes stopped: ", "已停止节点：") + std::to_string(stopped));
+    std::string text = context.say("nodes stopped: ", "已停止节点：") + std::to_string(stopped);
+    if (auto profile = profile_in(directory); profile && stopped < names.size()) {
+        std::erase_if(profile->nodes,
+                      [&](const auto& node) { return std::ranges::count(names, node.name) == 0; });
+        for (const auto& state : ask_nodes(profile->nodes, std::chrono::milliseconds(1'000))) {
+            if (state.answered) {
+                text += '\n' + state.address.name +
+                        context.say(
+                            " still runs, but was not started here; stop it where it was started, "
+                            "for example with systemctl",
+                            " 仍在运行，但不是由本命令启动的；请在启动处停止，如使用 systemctl");
+            }
+        }
+    }
+    show(context, {{"stopped", stopped}}, text);
     return {};
 }
 
@@ -167,11 +197,9 @@ void add_create(CLI::App& network, Context& context) {
         "--validators", flags->options.validators,
         context.say("Number of validators: 1, or 4 to 128", "验证节点数：1，或 4 至 128"));
     command
-        ->add_option(
-            "--kind", flags->kind,
-            context.say("demo: periods are seconds; production: working days (Monday to Friday, "
-                        "including public holidays)",
-                        "demo：期限以秒计；production：以工作日计（周一至周五，含法定节假日）"))
+        ->add_option("--kind", flags->kind,
+                     context.say("demo: periods are seconds; production: working days",
+                                 "demo：期限以秒计；production：以工作日计"))
         ->check(CLI::IsMember({"demo", "production"}));
     command
         ->add_option("--rules", flags->options.rules,
@@ -187,8 +215,9 @@ void add_create(CLI::App& network, Context& context) {
                      context.say("four: four organisations; single: one node",
                                  "four：四个机构；single：单节点"))
         ->check(CLI::IsMember({"four", "single"}));
-    command->add_option("--name", flags->options.network_name,
-                        context.say("Name of the network in genesis", "创世文件中的网络名称"));
+    command->add_option(
+        "--name", flags->options.network_name,
+        context.say("Network name: a-z, 0-9, hyphen", "网络名称：a-z、0-9、连字符"));
     command->add_option(
         "--region", flags->options.region,
         context.say(
@@ -209,13 +238,16 @@ void add_create(CLI::App& network, Context& context) {
     command->add_option(
         "--codes", flags->options.codes,
         context.say("Folder of code lists (default: built in)", "代码表目录（默认内置）"));
+    add_plan_option(*command, context, flags->plan);
     command->footer(
         example_footer(context,
                        "sanquan network create --validators 4 --dir net --kind demo\n"
                        "  sanquan network create --template single --dir one") +
         context.say("Four organisations on four machines: sanquan network keys --help\n",
                     "四个机构各用一台机器：sanquan network keys --help\n"));
-    on_call(command, context, [&context, flags] { return create(context, *flags); });
+    on_call(command, context, [&context, flags, command] {
+        return create(context, *flags, command->count("--host") != 0);
+    });
 }
 
 struct RunFlags {
@@ -244,6 +276,7 @@ void add_network_commands(CLI::App& app, Context& context) {
                        "sanquan network create --validators 4 --dir net --kind demo\n"
                        "  sanquan network start --dir net && sanquan network status --dir net\n"
                        "  sanquan network stop --dir net"));
+    add_plan_command(*network, context);
     add_create(*network, context);
     add_network_part_commands(*network, context);
     const auto start_flags = std::make_shared<RunFlags>();

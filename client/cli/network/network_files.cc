@@ -49,7 +49,8 @@ wire::GenesisRole genesis_role(const PlannedOrganisation& organisation,
     role.set_organisation(organisation.id);
     role.set_role(planned.role);
     role.set_sector(planned.sector);
-    role.set_lead(planned.role == wire::SECTOR_AUTHORITY);
+    role.set_lead(planned.role == wire::SECTOR_AUTHORITY && planned.lead);
+    role.set_provider_kind(planned.service);
     return role;
 }
 
@@ -85,13 +86,13 @@ Status prepare_directory(const fs::path& directory) {
     return {};
 }
 
-std::string listen_of(const NetworkOptions& options) {
-    return options.listen.empty() ? listen_address(options.host) : options.listen;
+std::string listen_of(const NetworkOptions& options, const std::string& host) {
+    return options.listen.empty() ? listen_address(host) : options.listen;
 }
 
 Result<std::vector<std::uint16_t>> choose_ports(const NetworkOptions& options, std::size_t count) {
     if (options.base_port == 0) {
-        return free_ports(listen_of(options), count);
+        return free_ports(listen_of(options, options.host), count);
     }
     if (options.base_port + count > 65'536) {
         return fail(Code::kBadRequest, "--base-port " + std::to_string(options.base_port) +
@@ -103,7 +104,30 @@ Result<std::vector<std::uint16_t>> choose_ports(const NetworkOptions& options, s
     return ports;
 }
 
-// node.toml of every node, client.toml, start.sh and stop.sh.
+// Gives every node an address on this machine, unless the plan has done so.
+Status place_nodes(const NetworkOptions& options, NetworkPlan& plan) {
+    SANQUAN_TRY_ASSIGN(const auto ports, choose_ports(options, plan.nodes.size() * 2));
+    auto port = ports.begin();
+    for (auto& node : plan.nodes) {
+        if (node.host.empty()) {
+            node.host = options.host;
+            node.peer_port = *port++;
+            node.client_port = *port++;
+        }
+        if (node.host != plan.nodes.front().host) {
+            return fail(Code::kBadRequest,
+                        "the plan puts its nodes on several machines; run `sanquan network keys` "
+                        "on each, or add --host 127.0.0.1 to rehearse on this one");
+        }
+    }
+    for (const auto& node : plan.nodes) {
+        SANQUAN_TRY(check_port_free(listen_of(options, node.host), node.peer_port));
+        SANQUAN_TRY(check_port_free(listen_of(options, node.host), node.client_port));
+    }
+    return {};
+}
+
+// node.toml of every node, and client.toml.
 Status write_network_files(const fs::path& directory, const std::vector<NodeIdentity>& nodes,
                            const client::Profile& profile) {
     for (const auto& identity : nodes) {
@@ -120,9 +144,8 @@ Status write_network_files(const fs::path& directory, const std::vector<NodeIden
         SANQUAN_TRY(write_file(folder / "node.toml", node_toml_of(identity, std::move(peers)),
                                /*owner_only=*/false));
     }
-    SANQUAN_TRY(write_file(directory / "client.toml", client::profile_toml(profile),
-                           /*owner_only=*/false));
-    return write_scripts(directory);
+    return write_file(directory / "client.toml", client::profile_toml(profile),
+                      /*owner_only=*/false);
 }
 
 // "data-exchange" for X-DATA-EXCHANGE.
@@ -134,11 +157,9 @@ std::string alias_of(const std::string& organisation) {
     return alias;
 }
 
-// Keys of all, genesis and files; `ports`: two a node.
+// Keys of all, genesis and files.
 Result<client::Profile> fill_directory(const NetworkOptions& options, const NetworkPlan& plan,
-                                       wire::Genesis genesis,
-                                       const std::vector<std::uint16_t>& ports,
-                                       const InitialiseNode& initialise) {
+                                       wire::Genesis genesis, const InitialiseNode& initialise) {
     client::KeyRing keys(options.directory / "keys", options.directory / "keys" / "passphrase");
     for (const auto& organisation : ascending_organisations(plan)) {
         SANQUAN_TRY_ASSIGN(const auto* key, keys.create(organisation.id, KeyAlgorithm::kEd25519));
@@ -147,13 +168,15 @@ Result<client::Profile> fill_directory(const NetworkOptions& options, const Netw
     std::vector<NodeIdentity> nodes;
     for (const auto& node : plan.nodes) {
         SANQUAN_TRY_ASSIGN(auto identity, create_node_keys(options.directory, node));
-        identity.host = options.host;
-        identity.listen = listen_of(options);
-        identity.peer_port = ports[2 * nodes.size()];
-        identity.client_port = ports[2 * nodes.size() + 1];
+        identity.host = node.host;
+        identity.listen = listen_of(options, node.host);
+        identity.peer_port = node.peer_port;
+        identity.client_port = node.client_port;
         nodes.push_back(std::move(identity));
     }
-    SANQUAN_TRY_ASSIGN(auto profile, finish_network(options.directory, std::move(genesis), nodes));
+    SANQUAN_TRY_ASSIGN(auto profile,
+                       finish_network(options.directory, std::move(genesis), plan, nodes));
+    SANQUAN_TRY(write_scripts(options.directory));
     for (const auto& node : plan.nodes) {
         SANQUAN_TRY(initialise(node.name));
     }
@@ -161,6 +184,38 @@ Result<client::Profile> fill_directory(const NetworkOptions& options, const Netw
 }
 
 }  // namespace
+
+Result<NetworkPlan> plan_of(const NetworkOptions& options) {
+    if (options.plan) {
+        return *options.plan;
+    }
+    SANQUAN_TRY_ASSIGN(NetworkPlan plan, plan_network(options.validators));
+    wire::Genesis lists;
+    SANQUAN_TRY(load_code_lists(options.codes, lists));
+    const auto is_unlisted = [&](const PlannedRole& role) {
+        return !role.sector.empty() &&
+               std::none_of(lists.sectors().begin(), lists.sectors().end(),
+                            [&](const auto& sector) { return sector.code() == role.sector; });
+    };
+    for (auto& organisation : plan.organisations) {
+        std::erase_if(organisation.roles, is_unlisted);
+    }
+    return plan;
+}
+
+void name_organisations(const NetworkPlan& plan, client::Profile& profile) {
+    for (const auto& planned : plan.organisations) {
+        const auto known =
+            std::ranges::find(profile.organisations, planned.id, &client::ProfileOrganisation::id);
+        if (known != profile.organisations.end() && known->alias == planned.alias) {
+            continue;
+        }
+        std::erase_if(profile.organisations, [&](const auto& other) {
+            return other.id == planned.id || other.alias == planned.alias;
+        });
+        profile.organisations.push_back({planned.alias, planned.id});
+    }
+}
 
 SpkiHash NodeIdentity::tls_pin() const {
     const auto key = from_wire(tls_key);
@@ -229,7 +284,7 @@ Result<NodeIdentity> create_node_keys(const fs::path& directory, const PlannedNo
 }
 
 Result<wire::Genesis> genesis_frame(const NetworkOptions& options, const NetworkPlan& plan) {
-    wire::Genesis genesis;
+    wire::Genesis genesis = plan.code_lists.value_or(wire::Genesis());
     genesis.set_format(1);
     genesis.set_network(options.network_name);
     genesis.set_profile(options.demo ? wire::DEMO : wire::PRODUCTION);
@@ -264,10 +319,19 @@ Result<wire::Genesis> genesis_frame(const NetworkOptions& options, const Network
         rules.set_name(std::string(kRulesParameter));
         rules.set_value(options.rules);
     }
+    for (const std::string& name : plan.calendar) {
+        auto& days = *genesis.add_parameters();
+        days.set_name(name);
+        days.set_value(1);
+    }
+    std::sort(genesis.mutable_parameters()->begin(), genesis.mutable_parameters()->end(),
+              [](const auto& a, const auto& b) { return a.name() < b.name(); });
     genesis.set_heartbeat_ms(kHeartbeatMs);
     genesis.set_view_timeout_ms(kViewTimeoutMs);
     genesis.set_state_reappends_per_entry(kReappendsPerEntry);
-    SANQUAN_TRY(load_code_lists(options.codes, genesis));
+    if (!plan.code_lists) {
+        SANQUAN_TRY(load_code_lists(options.codes, genesis, options.rules));
+    }
     return genesis;
 }
 
@@ -275,7 +339,10 @@ Status check_region(const wire::Genesis& genesis, const std::string& region) {
     const auto& all = genesis.regions();
     const bool known = std::any_of(all.begin(), all.end(),
                                    [&](const auto& entry) { return entry.code() == region; });
-    return known ? Status() : fail(Code::kRegionUnknown, "--region '" + region + "'");
+    return known ? Status()
+                 : fail(Code::kRegionUnknown,
+                        "--region '" + region +
+                            "'; add other regions in a plan: sanquan network plan");
 }
 
 void add_organisation(const PlannedOrganisation& organisation, const std::string& region,
@@ -285,7 +352,7 @@ void add_organisation(const PlannedOrganisation& organisation, const std::string
     entry.mutable_name()->set_zh(organisation.name_zh);
     entry.mutable_name()->set_en(organisation.name_en);
     entry.set_kind(organisation.kind);
-    entry.set_region(region);
+    entry.set_region(organisation.region.empty() ? region : organisation.region);
     *entry.add_keys() = key;
     entry.set_threshold(1);
     for (const auto& role : organisation.roles) {
@@ -294,6 +361,7 @@ void add_organisation(const PlannedOrganisation& organisation, const std::string
 }
 
 Result<client::Profile> finish_network(const fs::path& directory, wire::Genesis genesis,
+                                       const NetworkPlan& plan,
                                        const std::vector<NodeIdentity>& nodes) {
     add_nodes(nodes, genesis);
     const Bytes file = encode(genesis);
@@ -305,6 +373,7 @@ Result<client::Profile> finish_network(const fs::path& directory, wire::Genesis 
         addresses.push_back(client_address(identity));
     }
     client::Profile profile = network_profile(checked, std::move(addresses));
+    name_organisations(plan, profile);
     SANQUAN_TRY(write_network_files(directory, nodes, profile));
     return profile;
 }
@@ -316,14 +385,14 @@ Result<client::Profile> create_network(const NetworkOptions& options,
         return fail(Code::kBadRequest,
                     "--host '" + options.host + "' must be a DNS name or an IP address");
     }
-    SANQUAN_TRY_ASSIGN(const NetworkPlan plan, plan_network(options.validators));
+    SANQUAN_TRY_ASSIGN(NetworkPlan plan, plan_of(options));
     SANQUAN_TRY_ASSIGN(wire::Genesis genesis, genesis_frame(options, plan));
     SANQUAN_TRY(check_region(genesis, options.region));
-    SANQUAN_TRY_ASSIGN(const auto ports, choose_ports(options, plan.nodes.size() * 2));
+    SANQUAN_TRY(place_nodes(options, plan));
     std::error_code ignored;
     const bool was_there = fs::exists(options.directory, ignored);
     SANQUAN_TRY(prepare_directory(options.directory));
-    auto profile = fill_directory(options, plan, std::move(genesis), ports, initialise);
+    auto profile = fill_directory(options, plan, std::move(genesis), initialise);
     if (!profile) {  // the corrected command wants the folder as it was: missing or empty
         for (const auto& entry : fs::directory_iterator(options.directory, ignored)) {
             fs::remove_all(entry.path(), ignored);

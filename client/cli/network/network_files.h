@@ -9,6 +9,7 @@
 
 #include <filesystem>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -39,8 +40,15 @@ struct NetworkOptions {
     fs::path codes;               // folder of code lists; empty: the embedded ones
     RulesVersion rules = kNewestRules;
     bool strict = false;
-    std::string policy = {};  // the named set of requirements, or none
+    std::string policy = {};               // the named set of requirements, or none
+    std::optional<NetworkPlan> plan = {};  // a written one
 };
+
+// The written plan, or the built-in one for the options' validators and sectors.
+Result<NetworkPlan> plan_of(const NetworkOptions& options);
+
+// Gives the profile the plan's aliases.
+void name_organisations(const NetworkPlan& plan, client::Profile& profile);
 
 // The public part of one node's key material.
 struct NodeIdentity {
@@ -70,9 +78,9 @@ Status check_region(const wire::Genesis& genesis, const std::string& region);
 void add_organisation(const PlannedOrganisation& organisation, const std::string& region,
                       const wire::PublicKey& key, wire::Genesis& genesis);
 
-// Enters nodes, checks genesis as a node would, and writes genesis.bin, client.toml, node.toml
-// files and scripts.
+// Enters nodes, checks genesis as a node would, and writes genesis.bin, client.toml and node.toml files.
 Result<client::Profile> finish_network(const fs::path& directory, wire::Genesis genesis,
+                                       const NetworkPlan& plan,
                                        const std::vector<NodeIdentity>& nodes);
 
 // The profile of a user of the network, with the files that lie beside client.toml: nodes as given, an alias for each

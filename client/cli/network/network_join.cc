@@ -12,6 +12,7 @@
 #include "client/lib/key_ring.h"
 #include "client/lib/transaction_builder.h"
 #include "ledger/base/limits.h"
+#include "ledger/model/organisation_id.h"
 #include "ledger/model/wire_keys.h"
 
 namespace sanquan::cli {
@@ -265,16 +266,28 @@ Status check_has_begun(const Genesis& genesis) {
             "wrong clock, and assemble genesis again if it was the assembling machine's");
 }
 
+Status check_as_agreed(const JoinOptions& options, const Genesis& genesis) {
+    Status status = options.agreed ? check_planned(genesis, *options.agreed)
+                                   : check_planned(genesis, options.validators, options.codes);
+    if (!status) {
+        status.error().context +=
+            options.agreed ? ". Nothing was signed; compare your plan with that of the assembler"
+                           : ". Nothing was signed; if the founders wrote a plan, add --plan FILE";
+    }
+    return status;
+}
+
 // Signs genesis, unless that is done or not for this folder to do, and keeps it.
 Status agree(const JoinOptions& options, const Genesis& genesis,
              const std::vector<NodeIdentity>& own, Joined& joined) {
     const auto* entry = find_organisation(genesis, options.organisation);
     const fs::path file = options.directory / (options.organisation + ".signature.json");
+    joined.founder = entry != nullptr;
     std::optional<std::string> statement;
     if (entry != nullptr && has_signed(options.organisation, file, genesis)) {
         joined.signature = file;
     } else if (entry != nullptr && !options.only_configure) {
-        SANQUAN_TRY(check_planned(genesis, options.validators, options.codes));
+        SANQUAN_TRY(check_as_agreed(options, genesis));
         SANQUAN_TRY(check_has_begun(genesis));
         SANQUAN_TRY_ASSIGN(statement, sign_genesis(options, genesis, *entry));
         joined.foreign_node = foreign_node(options.organisation, genesis, own);
@@ -291,10 +304,18 @@ Status agree(const JoinOptions& options, const Genesis& genesis,
 
 Result<Joined> join_network(const JoinOptions& options) {
     SANQUAN_TRY(check_listen(options.listen));
+    if (!check_organisation_id(options.organisation)) {
+        return fail(Code::kBadOrganisationId,
+                    "--organisation '" + options.organisation +
+                        "'; check its spelling, or give an alias together with --plan");
+    }
     SANQUAN_TRY_ASSIGN(const Genesis genesis, load_genesis(options.from));
     if (genesis.chain.id.hex() != options.digest) {
-        return fail(Code::kGenesisInvalid,
-                    "its digest is " + genesis.chain.id.hex() + ", not " + options.digest);
+        return fail(
+            Code::kGenesisInvalid,
+            "its digest is " + genesis.chain.id.hex() + ", not " + options.digest +
+                ". Do not sign it: confirm the digest with the other members, and ask who sent " +
+                options.from.string());
     }
     std::error_code ignored;
     fs::create_directories(options.directory, ignored);  // a member that runs no node comes without
@@ -302,9 +323,13 @@ Result<Joined> join_network(const JoinOptions& options) {
     SANQUAN_TRY_ASSIGN(const auto offered, client::load_profile(options.from));
     SANQUAN_TRY_ASSIGN(const auto addresses, peer_addresses(options.from, offered));
     SANQUAN_TRY_ASSIGN(auto profile, own_profile(options.directory, genesis, offered));
+    if (options.agreed && options.agreed->plan) {
+        name_organisations(*options.agreed->plan, profile);
+    }
     Joined joined;
     joined.network = genesis.message.network();
-    joined.region = genesis.message.organisations(0).region();
+    joined.region =
+        options.agreed ? options.agreed->region : genesis.message.organisations(0).region();
     joined.rules = rules_of(genesis.message);
     joined.strict = is_strict(genesis.message);
     joined.policy = policy_of(genesis.message);

@@ -23,8 +23,9 @@ struct JoinOptions {
     std::string digest;
     std::string listen;  // IP address for this machine's nodes; empty: as their host says
     fs::path codes;      // folder of code lists that genesis must have; empty: the embedded ones
-    std::size_t validators = 4;   // that the members agreed on
-    bool only_configure = false;  // signs nothing
+    std::size_t validators = 4;                 // that the members agreed on
+    bool only_configure = false;                // signs nothing
+    std::optional<NetworkOptions> agreed = {};  // a written plan, instead of codes and validators
 };
 
 struct JoinedNode {
@@ -39,6 +40,7 @@ struct Joined {
     ChainProfile kind = ChainProfile::kProduction;
     std::size_t validators = 0;
     std::uint32_t leading_group_quorum = 0;
+    bool founder = false;  // genesis lists the organisation
     bool strict = false;
     std::string policy = {};            // the named set of requirements, or none
     RulesVersion rules = kFirstRules;   // of genesis

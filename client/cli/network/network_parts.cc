@@ -1,5 +1,6 @@
 #include "client/cli/network/network_parts.h"
 
+#include <algorithm>
 #include <map>
 
 #include "client/cli/network/part_file.h"
@@ -43,7 +44,8 @@ Status check_organisation(const NetworkPlan& plan, const std::string& id) {
         }
     }
     return fail(Code::kBadRequest, "no organisation '" + id + "' in this plan: " + names +
-                                       "X-OPERATOR-5 to X-OPERATOR-128");
+                                       "X-OPERATOR-5 to X-OPERATOR-128; for your own organisations "
+                                       "add --plan FILE (sanquan network plan)");
 }
 
 // The node that the part is to describe, none for an organisation that runs none; refuses what would be refused later,
@@ -61,6 +63,13 @@ Result<std::optional<PlannedNode>> check_part(const PartOptions& options) {
             return fail(Code::kBadNodeName, "--node '" + options.node + "'");
         }
         return std::optional(PlannedNode{options.node, options.organisation, !options.audit});
+    }
+    if (options.plan && options.node.empty()) {
+        return std::optional<PlannedNode>();
+    }
+    if (options.plan) {
+        SANQUAN_TRY_ASSIGN(auto node, planned_node(*options.plan, options));
+        return std::optional(std::move(node));
     }
     // The names of nodes do not depend on how many there are.
     SANQUAN_TRY_ASSIGN(const auto plan, plan_network(limits::kValidatorsMax));
@@ -93,14 +102,66 @@ Status check_is_new(const PartOptions& options, const fs::path& file) {
 }
 
 // What the organisation runs on its machine for its part in the plan.
-std::string keys_command(const NetworkPlan& plan, const std::string& organisation) {
-    std::string command = "sanquan network keys --dir DIR --organisation " + organisation;
+std::string keys_command(const NetworkPlan& plan, const std::string& organisation,
+                         const std::string& name = {}) {
+    std::string command = std::string("sanquan network keys") +
+                          (plan.code_lists ? " --plan FILE" : "") + " --dir DIR --organisation " +
+                          organisation;
     for (const auto& node : plan.nodes) {
-        if (node.organisation == organisation) {
-            command += " --node " + node.name + " --host HOST --peer-port PORT --client-port PORT";
+        if (node.organisation == organisation && (name.empty() || node.name == name)) {
+            return command.append(" --node ")
+                .append(node.name)
+                .append(node.host.empty() ? " --host HOST --peer-port PORT --client-port PORT"
+                                          : "");
         }
     }
     return command;
+}
+
+bool runs_several_nodes(const NetworkPlan& plan, const std::string& organisation) {
+    return std::ranges::count(plan.nodes, organisation, &PlannedNode::organisation) > 1;
+}
+
+using PartsByOrganisation = std::map<std::string, std::vector<Part>>;
+
+Result<PartsByOrganisation> load_parts(const NetworkPlan& plan,
+                                       const std::vector<fs::path>& files) {
+    PartsByOrganisation parts;
+    for (const auto& file : files) {
+        SANQUAN_TRY_ASSIGN(auto part, load_part(file));
+        auto& own = parts[part.organisation];
+        for (const Part& other : own) {
+            if (!runs_several_nodes(plan, part.organisation) || !part.node || !other.node ||
+                part.node->node.name == other.node->node.name ||
+                part.key.key() != other.key.key()) {
+                return fail(Code::kBadRequest,
+                            "two parts of " + part.organisation +
+                                "; give one for each of its nodes, all made in one folder");
+            }
+        }
+        own.push_back(std::move(part));
+    }
+    return parts;
+}
+
+Result<NodeIdentity> offered_node(const NetworkPlan& plan, const PlannedNode& node,
+                                  const std::vector<Part>& parts) {
+    for (const Part& part : parts) {
+        const auto& offered = part.node;
+        if (offered && offered->node.name == node.name &&
+            offered->node.validator == node.validator &&
+            (node.host.empty() ||
+             (offered->host == node.host && offered->peer_port == node.peer_port &&
+              offered->client_port == node.client_port))) {
+            return *offered;
+        }
+    }
+    return fail(Code::kBadRequest,
+                node.organisation + "'s part has no " +
+                    (node.validator ? "validator " : "audit node ") + node.name +
+                    (node.host.empty() ? "" : " at the plan's address") + "; on its machine " +
+                    (runs_several_nodes(plan, node.organisation) ? "" : "remove the part and ") +
+                    "run: " + keys_command(plan, node.organisation, node.name));
 }
 
 Result<const SigningKey*> own_key(client::KeyRing& ring, const std::string& organisation) {
@@ -123,9 +184,57 @@ Result<Bytes> prove_possession(const PartOptions& options, const char* file) {
 
 }  // namespace
 
+Status follow_plan(const NetworkPlan& plan, PartOptions& options) {
+    options.plan = plan;
+    options.organisation = plan.id_of(options.organisation);
+    if (std::ranges::count(plan.organisations, options.organisation, &PlannedOrganisation::id) ==
+        0) {
+        return fail(Code::kBadRequest,
+                    "no organisation '" + options.organisation +
+                        "' in the plan; give the alias or id of one of its [[organisations]]");
+    }
+    std::string names;
+    std::vector<PlannedNode> meant;
+    for (const auto& node : plan.nodes) {
+        if (node.organisation == options.organisation) {
+            names.append(" ").append(node.name);
+            if (options.node.empty() || options.node == node.name) {
+                meant.push_back(node);
+            }
+        }
+    }
+    const bool has_address =
+        !options.host.empty() || options.peer_port != 0 || options.client_port != 0;
+    if (names.empty()) {
+        return options.node.empty() && !has_address
+                   ? Status()
+                   : fail(Code::kBadRequest, "the plan gives " + options.organisation +
+                                                 " no node; leave out --node and its address");
+    }
+    if (meant.size() != 1) {
+        return fail(Code::kBadRequest, "run this with --node once for each of:" + names);
+    }
+    const PlannedNode& node = meant.front();
+    options.node = node.name;
+    if (node.host.empty()) {
+        return {};
+    }
+    if (has_address) {
+        return fail(Code::kBadRequest, "the plan has the address of " + node.name +
+                                           "; leave out --host and the ports, or change the plan");
+    }
+    options.host = node.host;
+    options.peer_port = node.peer_port;
+    options.client_port = node.client_port;
+    return {};
+}
+
 Result<fs::path> create_part(const PartOptions& options) {
     SANQUAN_TRY_ASSIGN(const auto node, check_part(options));
-    const std::string subject = options.chain ? options.node : options.organisation;
+    const bool one_of_several =
+        options.plan && runs_several_nodes(*options.plan, options.organisation);
+    const std::string subject =
+        options.chain || one_of_several ? options.node : options.organisation;
     fs::path file = options.directory / (subject + ".part.json");
     SANQUAN_TRY(check_is_new(options, file));
     client::KeyRing ring(options.directory / "keys", options.directory / "keys" / "passphrase");
@@ -151,20 +260,23 @@ Result<fs::path> create_part(const PartOptions& options) {
 
 Result<client::Profile> assemble_network(const NetworkOptions& options,
                                          const std::vector<fs::path>& files) {
-    SANQUAN_TRY_ASSIGN(const auto plan, plan_network(options.validators));
-    std::map<std::string, Part> parts;
-    for (const auto& file : files) {
-        SANQUAN_TRY_ASSIGN(auto part, load_part(file));
-        const std::string id = part.organisation;
-        if (!parts.emplace(id, std::move(part)).second) {
-            return fail(Code::kBadRequest, "two parts of " + id);
-        }
-    }
+    SANQUAN_TRY_ASSIGN(const auto plan, plan_of(options));
+    SANQUAN_TRY_ASSIGN(const auto parts, load_parts(plan, files));
     SANQUAN_TRY_ASSIGN(wire::Genesis genesis, genesis_frame(options, plan));
     SANQUAN_TRY(check_region(genesis, options.region));
     std::map<std::string, PlannedOrganisation> ascending;
     for (const auto& organisation : plan.organisations) {
         ascending.emplace(organisation.id, organisation);
+    }
+    for (const auto& [id, part] : parts) {
+        if (!ascending.contains(id)) {
+            return fail(
+                Code::kBadRequest,
+                id + (options.plan
+                          ? " is not in the plan; add it there, or leave out its part"
+                          : " is not part of a network with " + std::to_string(options.validators) +
+                                " validators; check --validators, or add --plan FILE"));
+        }
     }
     for (const auto& [id, organisation] : ascending) {
         const auto part = parts.find(id);
@@ -176,27 +288,12 @@ Result<client::Profile> assemble_network(const NetworkOptions& options,
                                                .append(") is missing: ")
                                                .append(keys_command(plan, id)));
         }
-        add_organisation(organisation, options.region, part->second.key, genesis);
-    }
-    for (const auto& [id, part] : parts) {
-        if (!ascending.contains(id)) {
-            return fail(Code::kBadRequest, id + " is not part of a network with " +
-                                               std::to_string(options.validators) +
-                                               " validators; check --validators");
-        }
+        add_organisation(organisation, options.region, part->second.front().key, genesis);
     }
     std::vector<NodeIdentity> nodes;
     for (const auto& node : plan.nodes) {
-        const auto& offered = parts.at(node.organisation).node;
-        if (!offered || offered->node.name != node.name ||
-            offered->node.validator != node.validator) {
-            return fail(Code::kBadRequest, node.organisation + "'s part has no " +
-                                               (node.validator ? "validator " : "audit node ") +
-                                               node.name +
-                                               "; on its machine remove the part and run: " +
-                                               keys_command(plan, node.organisation));
-        }
-        nodes.push_back(*offered);
+        SANQUAN_TRY_ASSIGN(auto offered, offered_node(plan, node, parts.at(node.organisation)));
+        nodes.push_back(std::move(offered));
     }
     std::error_code error;
     if (fs::exists(options.directory / "genesis.bin", error)) {
@@ -206,7 +303,7 @@ Result<client::Profile> assemble_network(const NetworkOptions& options,
                 " already contains a genesis; remove that folder or choose another with --dir");
     }
     fs::create_directories(options.directory, error);
-    return finish_network(options.directory, std::move(genesis), nodes);
+    return finish_network(options.directory, std::move(genesis), plan, nodes);
 }
 
 }  // namespace sanquan::cli

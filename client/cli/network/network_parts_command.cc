@@ -7,6 +7,7 @@
 #include "client/cli/network/network_join.h"
 #include "client/cli/network/network_parts.h"
 #include "client/cli/network/node_process.h"
+#include "client/cli/network/plan_command.h"
 #include "client/cli/queries/node_register.h"
 #include "client/cli/queries/node_status.h"
 #include "client/cli/shell/command.h"
@@ -17,6 +18,7 @@ namespace {
 
 struct KeysFlags {
     PartOptions part;
+    fs::path plan;
     fs::path from;      // folder of the running network
     std::string chain;  // or its genesis digest
 };
@@ -41,6 +43,11 @@ Status make_part(Context& context, KeysFlags& flags) {
     if (flags.part.audit && !flags.part.chain) {
         return fail(Code::kBadRequest, "--audit requires --from or --chain");
     }
+    if (!flags.plan.empty()) {
+        SANQUAN_TRY_ASSIGN(const auto agreed, load_plan(flags.plan));
+        SANQUAN_TRY_ASSIGN(const auto plan, plan_of(agreed));
+        SANQUAN_TRY(follow_plan(plan, flags.part));
+    }
     SANQUAN_TRY_ASSIGN(const auto file, create_part(flags.part));
     show(context, {{"part", file.string()}},
          file.string() +
@@ -58,6 +65,7 @@ Status make_part(Context& context, KeysFlags& flags) {
 
 struct AssembleFlags {
     NetworkOptions options;
+    fs::path plan;
     std::string kind = "production";
     std::string hash = "sha256";
     std::vector<fs::path> parts;
@@ -69,6 +77,13 @@ Status assemble(Context& context, AssembleFlags& flags) {
     if (flags.options.network_name.empty()) {
         flags.options.network_name = flags.options.demo ? "demo" : "sanquan";
     }
+    SANQUAN_TRY(apply_plan(flags.plan, flags.options));
+    std::string agreed;
+    if (!flags.plan.empty()) {
+        agreed = " --plan " + flags.plan.filename().string();
+    } else if (flags.options.validators != JoinOptions().validators) {
+        agreed = " --validators " + std::to_string(flags.options.validators);
+    }
     SANQUAN_TRY_ASSIGN(const auto profile, assemble_network(flags.options, flags.parts));
     show(context,
          {{"directory", flags.options.directory.string()}, {"chain_id", profile.chain.id.hex()}},
@@ -76,11 +91,7 @@ Status assemble(Context& context, AssembleFlags& flags) {
              context.say("\nEach organisation confirms it over a separate channel, then runs:\n",
                          "\n各机构经另一渠道核对后执行：\n") +
              "  sanquan network join --dir MINE --from " + flags.options.directory.string() +
-             " --organisation ID --digest " + profile.chain.id.hex() +
-             (flags.options.validators == JoinOptions().validators
-                  ? std::string()
-                  : " --validators " + std::to_string(flags.options.validators)) +
-             '\n');
+             " --organisation ID --digest " + profile.chain.id.hex() + agreed + '\n');
     return {};
 }
 
@@ -101,6 +112,15 @@ std::string next_steps(const Context& context, const JoinOptions& options, const
         context.say("\nRules version at genesis: ", "\n初始规则版本：") +
         std::to_string(joined.rules) + (joined.strict ? " --strict" : "") +
         (joined.policy.empty() ? "" : " --policy " + joined.policy) + '\n';
+    if (!joined.founder) {
+        text += options.organisation +
+                context.say(
+                    " is not a founder, so nothing was signed. If it should be one, check "
+                    "--organisation; otherwise an authority must have registered it (sanquan org "
+                    "register)\n",
+                    " 不是创始机构，因此未签署。若应为创始机构，请核对 "
+                    "--organisation；否则须已由主管部门登记（sanquan org register）\n");
+    }
     if (joined.signature) {
         text += joined.signature->string() +
                 context.say("  send it to the others\n", "  请交给其他各方\n");
@@ -158,7 +178,13 @@ bool may_have_voted(const fs::path& directory, const std::string& name) {
     return false;
 }
 
-Status join(Context& context, const JoinOptions& options) {
+Status join(Context& context, JoinOptions options, const fs::path& plan_file) {
+    if (!plan_file.empty()) {
+        SANQUAN_TRY_ASSIGN(const auto agreed, load_plan(plan_file));
+        SANQUAN_TRY_ASSIGN(const auto plan, plan_of(agreed));
+        options.agreed = agreed;
+        options.organisation = plan.id_of(options.organisation);
+    }
     SANQUAN_TRY_ASSIGN(const auto joined, join_network(options));
     boost::json::array nodes;
     for (auto node = joined.nodes.begin(); node != joined.nodes.end(); ++node) {
@@ -192,6 +218,7 @@ Status join(Context& context, const JoinOptions& options) {
           {"region", joined.region},
           {"rules", joined.rules},
           {"strict", joined.strict},
+          {"founder", joined.founder},
           {"policy", joined.policy},
           {"validators", joined.validators},
           {"leading_group_quorum", joined.leading_group_quorum},
@@ -258,6 +285,8 @@ void add_keys(CLI::App& network, Context& context) {
     keys->add_flag("--audit", part.audit,
                    context.say("With --from or --chain: a node that never votes",
                                "与 --from 或 --chain 同用：从不投票的节点"));
+    add_plan_option(*keys, context, flags->plan);
+    keys->get_option("--plan")->excludes(from)->excludes("--chain");
     keys->footer(
         example_footer(context,
                        "sanquan network keys --dir mine --organisation X-DATA-EXCHANGE \\\n"
@@ -308,6 +337,7 @@ void add_assemble(CLI::App& network, Context& context) {
             "各机构所在地区（GB/T 2260）；资产登记于登记机构所在地区"));
     assembler->add_option("--codes", assembly->options.codes,
                           context.say("Folder of code lists", "代码表目录"));
+    add_plan_option(*assembler, context, assembly->plan);
     assembler->footer(example_footer(
         context, "sanquan network assemble --dir shared --validators 4 parts/*.part.json"));
     on_call(assembler, context, [&context, assembly] { return assemble(context, *assembly); });
@@ -354,10 +384,12 @@ void add_join(CLI::App& network, Context& context) {
         context.say(
             "Skip signing, if you have already signed or have replaced the key listed in genesis",
             "不签署：已经签署，或创世文件中的密钥此后已更换"));
+    const auto plan = std::make_shared<fs::path>();
+    add_plan_option(*joiner, context, *plan);
     joiner->footer(example_footer(context,
                                   "sanquan network join --dir mine --from shared --organisation "
                                   "X-DATA-EXCHANGE --digest d9d9…"));
-    on_call(joiner, context, [&context, joining] { return join(context, *joining); });
+    on_call(joiner, context, [&context, joining, plan] { return join(context, *joining, *plan); });
 }
 
 void add_signature_check(CLI::App& network, Context& context) {

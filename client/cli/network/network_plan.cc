@@ -59,6 +59,11 @@ void add_organisations(NetworkPlan& plan) {
 
 }  // namespace
 
+std::string NetworkPlan::id_of(const std::string& alias_or_id) const {
+    const auto found = std::ranges::find(organisations, alias_or_id, &PlannedOrganisation::alias);
+    return found == organisations.end() ? alias_or_id : found->id;
+}
+
 Result<NetworkPlan> plan_network(std::size_t validators) {
     if (validators == 0 || validators == 2 || validators == 3 ||
         validators > limits::kValidatorsMax) {

@@ -3,17 +3,21 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "ledger/base/result.h"
+#include "ledger/codec/genesis.pb.h"
 #include "ledger/codec/operations_party.pb.h"
 
 namespace sanquan::cli {
 
 struct PlannedRole {
     wire::Role role = wire::ROLE_UNSPECIFIED;
-    std::string sector;  // SECTOR_AUTHORITY: held as lead
+    std::string sector;  // of a SECTOR_AUTHORITY
+    bool lead = true;    // of that sector
+    wire::ProviderKind service = wire::PROVIDER_KIND_UNSPECIFIED;
 };
 
 struct PlannedOrganisation {
@@ -23,19 +27,40 @@ struct PlannedOrganisation {
     std::string name_en;
     wire::OrganisationKind kind = wire::GOVERNMENT_BODY;
     std::vector<PlannedRole> roles;
+    std::string region = {};  // empty: that of the network
 };
 
 struct PlannedNode {
     std::string name;          // "data-exchange"
     std::string organisation;  // id
     bool validator = true;     // else an audit node
+    std::string host = {};     // empty: the plan leaves the address open
+    std::uint16_t peer_port = 0;
+    std::uint16_t client_port = 0;
 };
 
 struct NetworkPlan {
     std::vector<PlannedOrganisation> organisations;
     std::vector<PlannedNode> nodes;  // validators first
     std::uint32_t leading_group_quorum = 2;
+    std::optional<wire::Genesis> code_lists;  // sectors, regions and currencies of a written plan
+    std::vector<std::string> calendar;        // as parameters of genesis (ledger/model/day_span.h)
+
+    [[nodiscard]] std::string id_of(const std::string& alias_or_id) const;
 };
+
+// How a plan spells the values 1 to `last` of a wire enum: "leading-group" for LEADING_GROUP.
+template <typename Enum>
+std::vector<std::string> plan_words(Enum last) {
+    std::vector<std::string> words;
+    for (int value = 1; value <= last; ++value) {
+        const auto* named = google::protobuf::GetEnumDescriptor<Enum>()->FindValueByNumber(value);
+        for (char& letter : words.emplace_back(named->name())) {
+            letter = letter == '_' ? '-' : static_cast<char>(letter - 'A' + 'a');
+        }
+    }
+    return words;
+}
 
 // The four organisations of the 2017 policy (sector authority, platform company, data exchange,
 // informatisation authority) with one validator each, an audit node of the regulator, a settlement

@@ -43,8 +43,9 @@ std::string read_text(const fs::path& file) {
     return text.str();
 }
 
-std::string log_tail(const fs::path& file) {
-    const std::string text = read_text(file);
+std::string log_tail(const fs::path& file, std::size_t from = 0) {
+    std::string text = read_text(file);
+    text.erase(0, from <= text.size() ? from : 0);
     return text.size() <= kLogTailBytes ? text : text.substr(text.size() - kLogTailBytes);
 }
 
@@ -162,15 +163,22 @@ Status start_node(const fs::path& directory, const std::string& name) {
     return {};
 }
 
+LogSizes log_sizes(const fs::path& directory, const std::vector<std::string>& names) {
+    LogSizes sizes;
+    for (const auto& name : names) {
+        std::error_code missing;
+        const auto size = fs::file_size(folder_of(directory, name) / "node.log", missing);
+        sizes[name] = missing ? 0 : size;
+    }
+    return sizes;
+}
+
 Status wait_until_all_answer(const fs::path& directory, const client::Profile& profile,
-                             const std::vector<std::string>& only, std::chrono::seconds deadline,
+                             const LogSizes& started, std::chrono::seconds deadline,
                              const std::function<void(std::size_t, std::size_t)>& on_progress) {
     std::vector<client::NodeAddress> expected;
-    const auto here = nodes_of(directory);
     for (const auto& node : profile.nodes) {
-        const bool ours = std::find(here.begin(), here.end(), node.name) != here.end();
-        if (ours &&
-            (only.empty() || std::find(only.begin(), only.end(), node.name) != only.end())) {
+        if (started.contains(node.name)) {
             expected.push_back(node);
         }
     }
@@ -183,11 +191,13 @@ Status wait_until_all_answer(const fs::path& directory, const client::Profile& p
                 ++answering;
                 continue;
             }
-            silent += (silent.empty() ? "" : ", ") + state.address.name;
+            silent +=
+                (silent.empty() ? "" : ", ") + state.address.name + " (" + state.failure + ")";
             if (!running_pid(directory, state.address.name)) {
                 const auto log = folder_of(directory, state.address.name) / "node.log";
                 return fail(Code::kIo, state.address.name + " has exited; the end of " +
-                                           log.string() + ":\n" + log_tail(log));
+                                           log.string() + ":\n" +
+                                           log_tail(log, started.at(state.address.name)));
             }
         }
         on_progress(answering, expected.size());

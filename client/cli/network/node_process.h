@@ -7,6 +7,7 @@
 #include <chrono>
 #include <filesystem>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -33,10 +34,14 @@ std::optional<int> running_pid(const fs::path& directory, const std::string& nam
 // already. kIo; kDirectoryLocked when it runs since before node.toml was changed.
 Status start_node(const fs::path& directory, const std::string& name);
 
+// By node, taken before a start, so that a failure shows only the lines of that start.
+using LogSizes = std::map<std::string, std::size_t>;
+LogSizes log_sizes(const fs::path& directory, const std::vector<std::string>& names);
+
 // Waits until every started node answers; kTimeout, or kIo with the end of the log of one that has
 // ended.
 Status wait_until_all_answer(const fs::path& directory, const client::Profile& profile,
-                             const std::vector<std::string>& only, std::chrono::seconds deadline,
+                             const LogSizes& started, std::chrono::seconds deadline,
                              const std::function<void(std::size_t, std::size_t)>& on_progress);
 
 // Sends SIGTERM and waits; the number of nodes that ended. kTimeout names those that did not.

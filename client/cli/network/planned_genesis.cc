@@ -25,27 +25,30 @@ void add_planned_node(const PlannedNode& planned, const Nodes& present, Nodes& n
     node.set_name(planned.name);
 }
 
-// The genesis that the plan gives with the keys, name, kind, region, hash and time of `present`.
-Result<wire::Genesis> plan_genesis(const wire::Genesis& present, std::size_t validators,
-                                   const std::filesystem::path& codes) {
-    SANQUAN_TRY_ASSIGN(const auto plan, plan_network(validators));
+// What the assembler may choose under the built-in plan.
+NetworkOptions chosen_options(const wire::Genesis& present) {
     NetworkOptions options;
     options.demo = present.profile() == wire::DEMO;
     options.sm3 = present.hash() == wire::SM3;
     options.network_name = present.network();
-    options.codes = codes;
+    options.region = present.organisations(0).region();  // which all must share
     options.rules = rules_of(present);
     options.strict = is_strict(present);
     options.policy = policy_of(present);
+    return options;
+}
+
+// The genesis that the options give with the keys and time of `present`.
+Result<wire::Genesis> plan_genesis(const wire::Genesis& present, const NetworkOptions& options) {
+    SANQUAN_TRY_ASSIGN(const auto plan, plan_of(options));
     SANQUAN_TRY_ASSIGN(wire::Genesis genesis, genesis_frame(options, plan));
     genesis.set_time_ms(present.time_ms());
     std::map<std::string, wire::PublicKey> keys;
     for (const auto& organisation : present.organisations()) {
         keys.emplace(organisation.id(), organisation.keys(0));  // check_genesis has seen one
     }
-    const std::string& region = present.organisations(0).region();  // which all must share
     for (const auto& organisation : ascending_organisations(plan)) {
-        add_organisation(organisation, region, keys[organisation.id], genesis);
+        add_organisation(organisation, options.region, keys[organisation.id], genesis);
     }
     for (const auto& node : plan.nodes) {
         if (node.validator) {
@@ -112,7 +115,14 @@ Status check_planned(const Genesis& genesis, std::size_t validators,
                                                " validators, expected " +
                                                std::to_string(validators) + " (--validators)");
     }
-    SANQUAN_TRY_ASSIGN(const auto expected, plan_genesis(genesis.message, validators, codes));
+    NetworkOptions options = chosen_options(genesis.message);
+    options.validators = validators;
+    options.codes = codes;
+    return check_planned(genesis, options);
+}
+
+Status check_planned(const Genesis& genesis, const NetworkOptions& agreed) {
+    SANQUAN_TRY_ASSIGN(const auto expected, plan_genesis(genesis.message, agreed));
     const json::object present = to_json(genesis.message);
     for (const auto& member : to_json(expected)) {
         const std::string name = member.key();

@@ -7,6 +7,7 @@
 
 #include <filesystem>
 
+#include "client/cli/network/network_files.h"
 #include "ledger/base/result.h"
 #include "ledger/model/genesis.h"
 #include "ledger/model/rules_version.h"
@@ -24,5 +25,8 @@ std::string policy_of(const wire::Genesis& genesis);
 // code lists that the members agreed on; empty: the embedded ones. kIo, kTooLong, kBadConfig of that folder.
 Status check_planned(const Genesis& genesis, std::size_t validators,
                      const std::filesystem::path& codes);
+
+// The same for a written plan, which leaves the assembler only the time to choose.
+Status check_planned(const Genesis& genesis, const NetworkOptions& agreed);
 
 }  // namespace sanquan::cli
