@@ -1,0 +1,162 @@
+"""Networks founded from a written plan, with the commands of docs/operating."""
+
+import contextlib
+import datetime
+import json
+import os
+import pathlib
+import re
+import shutil
+import socket
+import subprocess
+import tempfile
+import tomllib
+
+from network import expect
+from parts_cases import free_ports
+
+GUIDES = pathlib.Path(__file__).resolve().parents[2] / "docs" / "operating"
+CHINA = datetime.timezone(datetime.timedelta(hours=8))
+MISTAKES = [  # a piece of the example, what replaces it, and the remedy
+    ('name = "example"', 'name = "My Net"', "a-z"),
+    ("quorum = 2", "quorum = 3", "write 2"),
+    ("quorum = 2", 'quorum = "2"', "write a number"),
+    ("quorum = 2", "qorum = 2", "quorum"),
+    ("quorum = 2", "rules = 1", "strict = false"),
+    ("quorum = 2", 'strict = "no"', "true or false"),
+    ("quorum = 2", 'codes = "nowhere"', "sectors.csv"),
+    ('"2027-01-01"', '"2027-02-30"', "use a date"),
+    ('"2027-01-01"', "2027-01-01", "write it as"),
+    ('code = "J01"', 'code = "JR"', "two digits"),
+    ('code = "J01"', 'code = "W01"', "twice"),
+    ('"XPO"', '"CNY"', "already known"),
+    ('"510700"', '"519900"', "add it to `regions`"),
+    ('id = "91510700', 'id = "91510701', "social credit code"),
+    ('alias = "west"', 'alias = "east"', "choose another"),
+    ('["J01", "W01"]', '["S01"]', "no such sector"),
+    ('["exchange"]', '["exchang"]', "use one of"),
+    ('["exchange"]', '["platform-company"]', "tender"),
+    ('["exchange"]', '["informatisation-authority"]', "only one"),
+    ('organisation = "west"', 'organisation = "north"', "alias or id"),
+    ("west-1.example.org", "east-1.example.org", "another port"),
+]
+
+
+def blocks(page, language="sh"):
+    return re.findall(rf"```{language}\n(.*?)```", (GUIDES / page).read_text(), re.DOTALL)
+
+
+@contextlib.contextmanager
+def terminal(bin_dir):
+    """A folder, and a function that runs shell commands below it."""
+    environment = {**os.environ, "PATH": f"{pathlib.Path(bin_dir).resolve()}:{os.environ['PATH']}"}
+    with tempfile.TemporaryDirectory(prefix="sanquan-e2e-") as name:
+        root = pathlib.Path(name)
+
+        def run(script, at=".", refused=None):
+            done = subprocess.run(["bash", "-ec", script], cwd=root / at, env=environment, text=True, capture_output=True,
+                                  check=False, timeout=120)
+            said = done.stdout + done.stderr
+            expect(f"{script}: {said}", done.returncode != 0 and refused in said if refused else done.returncode == 0)
+            return said if refused else done.stdout
+
+        try:
+            yield root, run
+        finally:
+            for folder in {pid.parents[2] for pid in root.rglob("node.pid")}:
+                run(f"sanquan network stop --dir '{folder}'")
+
+
+def plan_on_one_machine(bin_dir):
+    """The printed plan and the example both work, and a wrong plan is refused with line and remedy."""
+    example = blocks("plan.md", "toml")[0]
+    write, rehearse = blocks("plan.md")
+    with terminal(bin_dir) as (root, run):
+        run(write + "sanquan network create --plan plan.toml --dir printed")
+        genesis = (root / "printed/genesis.bin").read_bytes()
+        expect("policy and duties are on", b"policy.yunnan" in genesis and b"mandate.limits_required" in genesis)
+        for right, wrong, remedy in MISTAKES:
+            (root / "plan.toml").write_text(example.replace(right, wrong, 1))
+            line = example[:example.index(right)].count("\n") + 1
+            said = run("sanquan network plan --check plan.toml", refused=remedy)
+            expect(f"line {line}: {said}", f"plan.toml:{line}:" in said)
+        (root / "plan.toml").write_text(example)
+        run("sanquan network create --plan plan.toml --dir no", refused="several machines")
+        run("sanquan network create --plan plan.toml --dir no --kind demo", refused="--kind")
+        with socket.create_server(("127.0.0.1", 0)) as taken:
+            run(f"sanquan network create --dir no --base-port {taken.getsockname()[1]}", refused="is in use")
+        run(rehearse)
+        expect("--only answers", "east-1 is running" in run("sanquan network start --dir trial --only east-1"))
+        run(blocks("create-a-network.md")[0])
+
+
+def found(root, run, text):
+    """Every founder follows several-machines.md in a folder of its own."""
+    keys, assemble, join, signatures, start = blocks("several-machines.md")
+    plan = tomllib.loads(text)
+    nodes = {one["alias"]: [node["name"] for node in plan["nodes"] if node["organisation"] == one["alias"]]
+             for one in plan["organisations"]}
+    for alias, own in nodes.items():
+        (root / alias).mkdir()
+        (root / alias / "plan.toml").write_text(text)
+        for option in [f" --node {name}" for name in own] if len(own) > 1 else [""]:
+            run(keys.replace("ALIAS", alias).strip() + option, alias)
+    digest = re.search("[0-9a-f]{64}", run("mkdir parts; cp ../*/mine/*.part.json parts\n" + assemble, "bank"))[0]
+    expect("no start script without keys", not (root / "bank/shared/start.sh").exists())
+    join = join.replace("DIGEST", digest)
+    joining = join.replace("ALIAS", "bank")
+    (root / "bank/other.toml").write_text(text.replace(', "auditor"', ""))
+    run(joining.replace("plan.toml", "other.toml"), "bank", refused="AUDITOR")
+    run(joining.replace(digest, "0" * 64), "bank", refused="Do not sign")
+    run(join.replace("ALIAS", "NONSENSE"), "bank", refused="BAD_ORGANISATION_ID")
+    for alias in nodes:
+        if alias != "bank":
+            shutil.copytree(root / "bank/shared", root / alias / "shared")
+        run(join.replace("ALIAS", alias), alias)
+    run("mkdir signatures; cp ../*/mine/*.signature.json signatures\n" + signatures, "bank")
+    for alias in ("data-office", "transport", "east"):
+        run(start.splitlines()[0], alias)
+    run(start, "west")
+
+
+def plan_on_several_machines(bin_dir):
+    """Five organisations found their own ledger, whose notices follow the calendar."""
+    today = datetime.datetime.now(CHINA).date()
+    monday = today + datetime.timedelta(days=14 - today.weekday())
+
+    def day(offset):
+        return monday + datetime.timedelta(days=offset)
+
+    ports = iter(free_ports(10))
+    text = re.sub(r"[\w-]+\.example\.org", "127.0.0.1", blocks("plan.md", "toml")[0])
+    text = re.sub(r"_port = \d+", lambda _: f"_port = {next(ports)}", text)
+    text = re.sub("holidays = .*\nworkdays = .*", f'holidays = ["{today}..{day(-1)}"]\nworkdays = ["{day(5)}"]', text)
+    with terminal(bin_dir) as (root, run):
+        found(root, run, text)
+
+        def act(alias, command, refused=None):
+            return run(f"sanquan --json --profile mine {command} --as {alias}", alias, refused)
+
+        def enact(row):
+            proposal = re.search(r"GP-[\w-]+", act("bank", f"govern code-list {row}"))[0]
+            for leader in ("data-office", "transport"):
+                act(leader, f"govern vote --proposal {proposal} --approve")
+
+        def expect_notice(number, last_day):
+            receipt = act("transport", f"asset register --identifier a{number} --catalogue c --title-en T --publisher P "
+                          "--media-type text/csv --access PUBLIC --owner transport:10000 --sector J01 --region 510104 "
+                          f"--level GENERAL --source-class PUBLIC_DATA --content {number:064} --officer transport")
+            expect(f"ten working days end with {last_day}: {json.loads(receipt)}", f"{last_day}T16:00:00" in receipt)
+
+        expect_notice(1, day(10))
+        enact(f"holiday {day(7)}..{day(8)}")
+        expect_notice(2, day(14))
+        enact(f"workday {day(5)} --retire")
+        expect_notice(3, day(15))
+        act("bank", f"govern code-list holiday {today}", refused="after today")
+        act("bank", "govern code-list holiday spring", refused="use a date")
+        act("bank", f"govern code-list holiday {day(1)} --sector J01", refused="one calendar")
+        act("bank", f"govern code-list holiday {day(1)} --at-height 9999", refused="at once")
+
+
+CASES = [plan_on_one_machine, plan_on_several_machines]
