@@ -83,6 +83,12 @@ std::vector<Fact> make_payout(const Payout& payout, const Context& context, Over
         for (const wire::OwnershipShare& owner : asset.owners()) {
             owners.push_back({owner.organisation(), owner.basis_points(), Portion::Kind::kOwner});
         }
+        // The largest owner bears the rounding if another would get nothing, unless that could use up its own part.
+        if (together.mapped() >= Amount(owners.size() * owners.size()) &&
+            require_every_owner_paid(together.mapped(), owners).refused()) {
+            std::ranges::max_element(owners, {}, &Portion::basis_points)->kind =
+                Portion::Kind::kSeller;
+        }
         add_parts(paid, together.mapped(), owners);
     }
     std::vector<Fact> facts;
