@@ -30,8 +30,12 @@ bool Node::on_snapshot_frame(const PeerInfo& peer, PeerMessage& message, std::si
         return true;
     };
     if (const auto* snapshot = std::get_if<FetchSnapshotMessage>(&message)) {
-        return answer([this, request = *snapshot, key = peer.key] {
-            return snapshot_server_->answer(request, key);
+        return answer([this, request = *snapshot, peer] {
+            SnapshotMessage offer = snapshot_server_->answer(request, peer.key);
+            if (peer.rules > kFirstRules) {
+                snapshot_server_->add_trust(genesis_, offer);
+            }
+            return offer;
         });
     }
     if (const auto* chunk = std::get_if<FetchChunkMessage>(&message)) {

@@ -6,12 +6,18 @@
 #include "ledger/base/limits.h"
 #include "ledger/state/state_outline.h"
 #include "node/base/log.h"
+#include "node/catchup/checked_range.h"
+#include "node/catchup/epoch_ends.h"
 
 namespace sanquan::node {
 namespace {
 
 // A snapshot is worked out from the log since its block: no more of it is read.
 constexpr std::uint64_t kLogBytesMax = 256U << 20U;
+// The rest of the frame is for twigs, headers and certificates.
+constexpr std::size_t kOfferedTrustBytesMax =
+    limits::kFrameBytesMax - (2 * SnapshotServer::kPartBytes);
+static_assert(kOfferedTrustBytesMax < limits::kFrameBytesMax);
 
 }  // namespace
 
@@ -38,6 +44,9 @@ Result<SnapshotMessage> SnapshotServer::certified(Height height) const {
     }
     SANQUAN_TRY_ASSIGN(const Bytes next, blocks_.certificate(height.next()));
     SANQUAN_TRY_ASSIGN(message.seal, decode_certificate(next));
+    if (is_of_restart(*message.finalization) || is_of_restart(*message.seal)) {
+        return fail(Code::kNotFound, "no validator signed the restart");
+    }
     SANQUAN_TRY_ASSIGN(message.headers, ranges_.headers_to(height, *message.seal));
     return message;
 }
@@ -137,6 +146,21 @@ SnapshotMessage SnapshotServer::answer(const FetchSnapshotMessage& request, cons
     message->first_twig = request.first_twig;
     message->twigs = encode_twigs(*outline, request.first_twig, kPartBytes);
     return *std::move(message);
+}
+
+void SnapshotServer::add_trust(const Genesis& genesis, SnapshotMessage& message) const {
+    if (!message.seal || message.first_twig > 0 || message.seal->subject.epoch == Epoch{}) {
+        return;
+    }
+    auto trust = load_trust_file(genesis, blocks_, *state_.snapshot(), message.seal->subject.epoch);
+    if (trust && trust->size() <= kOfferedTrustBytesMax) {
+        message.trust = *std::move(trust);
+        return;
+    }
+    log(LogLevel::kWarn, "snapshot_not_made",
+        {{"height", message.height},
+         {"why", trust ? "the chain of epochs exceeds one frame" : to_string(trust.error())}});
+    message = {};
 }
 
 ChunkMessage SnapshotServer::answer(const FetchChunkMessage& request, const SpkiHash& key,

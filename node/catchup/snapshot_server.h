@@ -11,6 +11,7 @@
 #include <memory>
 #include <mutex>
 
+#include "ledger/model/genesis.h"
 #include "ledger/store/state_store.h"
 #include "node/catchup/range_server.h"
 
@@ -31,6 +32,8 @@ class SnapshotServer {
     // `key` is the asker's.
     [[nodiscard]] SnapshotMessage answer(const FetchSnapshotMessage& request, const SpkiHash& key,
                                          Clock::time_point now = Clock::now());
+    // Adds the trust file to the first part of a snapshot after epoch 0. The first release cannot read it.
+    void add_trust(const Genesis& genesis, SnapshotMessage& message) const;
     // Without leaves when that snapshot is not here.
     [[nodiscard]] ChunkMessage answer(const FetchChunkMessage& request, const SpkiHash& key,
                                       Clock::time_point now = Clock::now());

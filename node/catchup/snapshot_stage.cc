@@ -8,6 +8,7 @@
 #include "ledger/proof/big_endian.h"
 #include "node/base/log.h"
 #include "node/catchup/checked_range.h"
+#include "node/catchup/epoch_ends.h"
 #include "node/net/framing.h"
 
 namespace sanquan::node {
@@ -37,6 +38,31 @@ Bytes encode_outline(SnapshotMessage front, const StateOutline& outline) {
     return file;
 }
 
+// Follows the validators from genesis to the epoch that seals the snapshot.
+Status verify_epochs(const Chain& chain, ByteView trust_file, Epoch epoch, SnapshotAnchor& anchor) {
+    if (epoch == Epoch{}) {
+        return {};
+    }
+    if (trust_file.empty()) {
+        return fail(
+            Code::kUnknownKey,
+            "the validators have changed since genesis, and this peer's release cannot prove that; "
+            "unless a newer peer offers a snapshot, this node executes all blocks");
+    }
+    SANQUAN_TRY_ASSIGN(const TrustChain trust, verify_trust(chain.id, trust_file));
+    // SECURITY: the seal then shows that every restart order in the file was followed (decision 0014).
+    if (trust.sets.back().epoch != epoch) {
+        return fail(Code::kCertificateInvalid,
+                    "the trust file does not end in the snapshot's epoch");
+    }
+    SANQUAN_TRY_ASSIGN(anchor.epoch_ends, make_epoch_end_entries(trust_file));
+    anchor.verifier = std::make_shared<Verifier>(chain, limits::kValidatorsMax);
+    for (const ValidatorSet& set : trust.sets) {
+        anchor.verifier->set_validators(set);
+    }
+    return {};
+}
+
 }  // namespace
 
 StateOutline outline_of(const SnapshotMessage& front) {
@@ -56,10 +82,11 @@ Result<SnapshotAnchor> check_anchor(const Chain& chain, Verifier& verifier,
     if (anchor.finalization.subject.kind != consensus::VoteKind::kFinalize) {
         return fail(Code::kCertificateInvalid, "it does not finalize the snapshot's block");
     }
+    SANQUAN_TRY(verify_epochs(chain, message.trust, message.seal->subject.epoch, anchor));
     SANQUAN_TRY_ASSIGN(const auto headers,
-                       check_headers(chain, verifier, message.headers,
+                       check_headers(chain, anchor.verifier_or(verifier), message.headers,
                                      anchor.finalization.subject.digest, *message.seal));
-    SANQUAN_TRY(verifier.check(anchor.finalization));
+    SANQUAN_TRY(anchor.verifier_or(verifier).check(anchor.finalization));
     anchor.next = headers.front();
     if (message.height.value == 0 || anchor.next.height != message.height.next()) {
         return fail(Code::kBlockInvalid, "the header is not that of the next block");
@@ -173,8 +200,8 @@ Result<std::vector<PastBlock>> SnapshotStage::to_past(
         }
     } else if (range.certificate) {
         // The blocks are proven by what follows them; this is for peers that will ask for them.
-        const auto headers = check_headers(parts_.chain, parts_.verifier, range.headers,
-                                           last.digest, *range.certificate);
+        const auto headers = check_headers(parts_.chain, anchor_.verifier_or(parts_.verifier),
+                                           range.headers, last.digest, *range.certificate);
         if (headers) {
             certificate = range.certificate;
             certified = headers->empty() ? certified : headers->back().height;
@@ -207,6 +234,7 @@ Status SnapshotStage::finish() {
     FinalizedBlock genesis;
     genesis.digest = genesis_block_digest(parts_.chain);
     genesis.block = parts_.genesis;
+    genesis.extra = anchor_.epoch_ends;
     SANQUAN_TRY(blocks_->finish(genesis, {anchor_.next.history_size, anchor_.next.history_root}));
     blocks_.reset();
     state_.reset();

@@ -10,6 +10,8 @@
 
 #include <memory>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "ledger/store/block_import.h"
 #include "ledger/store/state_import.h"
@@ -22,6 +24,11 @@ namespace sanquan::node {
 struct SnapshotAnchor {
     BlockHeader next;  // of the block after it: names the block, its result and the history
     consensus::Certificate finalization;  // of the block itself
+    // After epoch 0: knows the latest validators of the trust file. The node's own verifier must not learn them, since it
+    // keeps few epochs and may still have to check the blocks from genesis.
+    std::shared_ptr<Verifier> verifier;
+    std::vector<std::pair<Bytes, Bytes>> epoch_ends;  // entries for the block store
+    [[nodiscard]] Verifier& verifier_or(Verifier& own) const { return verifier ? *verifier : own; }
     [[nodiscard]] Height height() const { return Height{next.height.value - 1}; }
 };
 

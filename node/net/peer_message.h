@@ -73,6 +73,7 @@ struct SnapshotMessage {
     Digest upper;
     std::uint64_t first_twig = 0;
     Bytes twigs;
+    Bytes trust;  // after epoch 0: the trust file that leads to the validators of `seal`
 };
 struct FetchChunkMessage {
     Height height;

@@ -2,21 +2,21 @@
 
 #include <algorithm>
 
+#include "node/catchup/epoch_ends.h"
 #include "node/net/peer_message.h"
 
 namespace sanquan::node {
 namespace {
 
 // Adds what tells whether an earlier life of this validator may have signed in the epoch (SPEC 9.1, 9.10).
-Status load_beginning(const RunnerParts& parts, consensus::EpochInfo& info) {
+Status load_beginning(const RunnerParts& parts, ByteView base_header, consensus::EpochInfo& info) {
     if (parts.recorder == nullptr) {
         return {};
     }
-    SANQUAN_TRY_ASSIGN(Bytes raw, parts.blocks.block(info.base_height));
-    SANQUAN_TRY_ASSIGN(const Block base, decode_block(std::move(raw), parts.chain));
+    SANQUAN_TRY_ASSIGN(const BlockHeader base, decode_header(base_header));
     SANQUAN_TRY_ASSIGN(const TimeMs joined, parts.recorder->marks().load_joined());
-    info.base_view = base.header.view;
-    info.predates_log = base.header.time < joined;
+    info.base_view = base.view;
+    info.predates_log = base.time < joined;
     return {};
 }
 
@@ -39,13 +39,14 @@ Result<consensus::EpochInfo> load_epoch(const RunnerParts& parts, const Executed
     }
     if (span.first.value > 0) {
         info.base_height = Height{span.first.value - 1};
-        SANQUAN_TRY_ASSIGN(info.base, parts.blocks.digest(info.base_height));
-        SANQUAN_TRY_ASSIGN(const Bytes bytes, parts.blocks.certificate(info.base_height));
-        SANQUAN_TRY_ASSIGN(info.base_certificate, decode_certificate(bytes));
+        SANQUAN_TRY_ASSIGN(const SetChange end,
+                           load_epoch_end(parts.chain, parts.blocks, span.validators, span.first));
+        info.base = block_digest(parts.chain, end.header);
+        SANQUAN_TRY_ASSIGN(info.base_certificate, decode_certificate(end.certificate));
         if (is_of_restart(*info.base_certificate)) {
             info.base_certificate.reset();  // it would convince nobody: others catch up
         }
-        SANQUAN_TRY(load_beginning(parts, info));
+        SANQUAN_TRY(load_beginning(parts, end.header, info));
     }
     return info;
 }

@@ -6,6 +6,7 @@
 #include "ledger/proof/trust.h"
 #include "ledger/store/storage_faults.h"
 #include "node/catchup/checked_range.h"
+#include "node/catchup/epoch_ends.h"
 #include "node/net/peer_message.h"
 
 namespace sanquan::node {
@@ -16,26 +17,7 @@ Result<Block> Prover::load(Height height) const {
 }
 
 Result<Bytes> Prover::trust_to(Epoch epoch) const {
-    const auto state = state_.snapshot();
-    std::vector<SetChange> changes;
-    for (Epoch next{1}; next <= epoch; next = next.next()) {
-        const contracts::EpochSpan span = contracts::epoch_of(*state, next);
-        const Height boundary{span.first.value - 1};
-        SetChange change;
-        SANQUAN_TRY_ASSIGN(const Block block, load(boundary));
-        change.header = block.header_bytes;
-        SANQUAN_TRY_ASSIGN(change.certificate, blocks_.certificate(boundary));
-        change.validator_set = encode_validator_set(span.validators);
-        SANQUAN_TRY_ASSIGN(const auto certificate, decode_certificate(change.certificate));
-        if (is_of_restart(certificate)) {
-            // The order ends the epoch itself, or stands on the block that does.
-            const bool is_restart = certificate.subject.digest == block.digest;
-            SANQUAN_TRY_ASSIGN(const Block restart, load(is_restart ? boundary : boundary.next()));
-            change.restart = restart.transactions.front();
-        }
-        changes.push_back(std::move(change));
-    }
-    return make_trust_file(genesis_, changes);
+    return load_trust_file(genesis_, blocks_, *state_.snapshot(), epoch);
 }
 
 Result<VoucherParts> Prover::parts_from(Height first) const {
