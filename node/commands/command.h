@@ -36,6 +36,8 @@ struct Command {
 Command add_run_command(CLI::App& app);
 Command add_init_command(CLI::App& app);
 Command add_verify_data_command(CLI::App& app);
+Command add_backup_command(CLI::App& app);
+Command add_restore_command(CLI::App& app);
 Command add_restart_command(CLI::App& app);
 Command add_vectors_command(CLI::App& app);
 

@@ -4,6 +4,7 @@ foreach(case agree kill_loop restart_all late_audit quorum_lost abstaining idle 
              disk_full disk_faults read_only clock_skew clocks_corrected split_in_half split_off_one import_trades import_catalogue journal desk statement_views policy_guide guides reports mirror
              clocks_step_back slow_clock power_cut common_pause early_transaction http_standards second_address
              plan_on_one_machine plan_on_several_machines
+             backup_restore snapshot_after_epochs all_validators_lost
              hostile_peers hostile_clients api_contract printed_examples notation start_script four_organisations fifth_validator quick_start validators_change lost_logs init_asks_peers)
   add_test(NAME e2e_${case}
            COMMAND ${CMAKE_COMMAND} -E env PYTHONDONTWRITEBYTECODE=1 python3

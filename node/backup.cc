@@ -1,0 +1,123 @@
+#include "node/backup.h"
+
+#include <cstdint>
+#include <system_error>
+
+#include "node/node.h"
+#include "node/store_copy.h"
+#include "node/verify_data.h"
+
+namespace sanquan::node {
+namespace {
+
+namespace fs = std::filesystem;
+
+// Inside the target, which may be a mount point or the only folder that this user can write.
+constexpr const char* kUnfinishedFolder = "unfinished-copy";
+constexpr std::uint64_t kIdentityBytesMax = 1'024;
+
+using FillDirectory = std::function<Result<Height>(const fs::path&)>;
+
+Status check_copy_source(const NodeConfig& config, const fs::path& source, const char* remedy) {
+    for (const char* part : {"identity", "blocks/CURRENT", "state"}) {
+        SANQUAN_TRY_ASSIGN(const bool is_there, is_present(posix_env(), source / part));
+        if (!is_there) {
+            return fail(Code::kDirectoryMissing,
+                        (source / part).string() + " is missing; " + remedy);
+        }
+    }
+    SANQUAN_TRY_ASSIGN(const Genesis genesis, load_genesis(config));
+    SANQUAN_TRY_ASSIGN(const auto identity, DataDirectory::read_identity(posix_env(), source));
+    if (identity.chain != genesis.chain.id) {
+        return fail(Code::kWrongChainDirectory,
+                    source.string() + " belongs to chain " + identity.chain.short_hex() + ", and " +
+                        config.name + " to " + genesis.chain.id.short_hex() + "; check --config");
+    }
+    return {};
+}
+
+Status check_copy_target(const fs::path& target, const char* remedy) {
+    std::error_code error;
+    for (fs::directory_iterator at(target, error); !error && at != fs::directory_iterator();
+         at.increment(error)) {
+        const fs::path name = at->path().filename();
+        if (name != "lock" && name != "lost+found" && name != kUnfinishedFolder) {
+            return fail(Code::kDirectoryExists, target.string() + " is not empty; " + remedy);
+        }
+    }
+    return error ? fail(Code::kIo, target.string() + ": " + error.message()) : Status();
+}
+
+Status remove_unfinished_copy(const fs::path& target) {
+    std::error_code error;
+    fs::remove_all(target / kUnfinishedFolder, error);
+    return error ? fail(Code::kIo, target.string() + ": " + error.message()) : Status();
+}
+
+Result<Height> fill_and_install(const fs::path& target, const FillDirectory& fill,
+                                const BackupOptions& options) {
+    Env& env = posix_env();
+    const fs::path copy = target / kUnfinishedFolder / "data";
+    options.on_step("copying blocks and state to " + target.string());
+    SANQUAN_TRY_ASSIGN(const Height height, fill(copy));
+    if (options.verify) {
+        options.on_step("verifying the copy up to block " + std::to_string(height.value));
+        SANQUAN_TRY(verify_data(copy, target / kUnfinishedFolder / "check"));
+    }
+    // ORDER: the identity comes last, because nothing takes a folder without one for a data directory or a backup.
+    for (const char* part : {"votes", "state", "blocks", "identity"}) {
+        SANQUAN_TRY_ASSIGN(const bool is_there, is_present(env, copy / part));
+        if (is_there) {
+            SANQUAN_TRY(env.rename_file(copy / part, target / part));
+            SANQUAN_TRY(env.sync_directory(target));
+        }
+    }
+    return height;
+}
+
+Result<Height> write_directory(const fs::path& target, const char* remedy,
+                               const FillDirectory& fill, const BackupOptions& options) {
+    SANQUAN_TRY(posix_env().make_directory(target));
+    SANQUAN_TRY(check_copy_target(target, remedy));
+    SANQUAN_TRY_ASSIGN(const auto lock, posix_env().lock_file(target / "lock"));
+    SANQUAN_TRY(remove_unfinished_copy(target));
+    auto height = fill_and_install(target, fill, options);
+    const Status removed = remove_unfinished_copy(target);
+    SANQUAN_TRY(height ? removed : Status());
+    return height;
+}
+
+}  // namespace
+
+Result<Height> make_backup(const NodeConfig& config, const fs::path& backup,
+                           const BackupOptions& options) {
+    SANQUAN_TRY(
+        check_copy_source(config, config.data_dir, "check data_dir, and that the node has run"));
+    const auto fill = [&](const fs::path& copy) -> Result<Height> {
+        SANQUAN_TRY_ASSIGN(const Height height, copy_stores(config.data_dir, copy));
+        // ORDER: after the blocks, because the file says whether they need later rules.
+        SANQUAN_TRY_ASSIGN(
+            const Bytes identity,
+            read_whole_file(posix_env(), config.data_dir / "identity", kIdentityBytesMax));
+        SANQUAN_TRY(write_file_atomically(posix_env(), copy, "identity", identity));
+        return height;
+    };
+    return write_directory(backup, "give each backup a new folder", fill, options);
+}
+
+Result<Height> restore_backup(const NodeConfig& config, const fs::path& backup,
+                              const BackupOptions& options) {
+    SANQUAN_TRY(check_copy_source(config, backup,
+                                  "name a folder that `sanquan-node backup` has completed"));
+    const auto fill = [&](const fs::path& copy) -> Result<Height> {
+        NodeConfig staged = config;
+        staged.data_dir = copy;
+        SANQUAN_TRY(initialise(staged, Beginning::kAfterLoss));
+        return copy_stores(backup, copy);
+    };
+    return write_directory(config.data_dir,
+                           "stop the node, move that folder aside and run restore again", fill,
+                           options);
+}
+
+}  // namespace sanquan::node

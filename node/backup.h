@@ -1,0 +1,31 @@
+// Backups of a running node, and new data directories made from them (docs/operating/back-up.md).
+//
+// A backup is a data directory without votes and derived indexes. An old vote log would let a validator vote twice, so none
+// is ever copied. Called by the commands, on the main thread.
+#pragma once
+
+#include <filesystem>
+#include <functional>
+#include <string>
+
+#include "ledger/base/ids.h"
+#include "node/base/config.h"
+
+namespace sanquan::node {
+
+struct BackupOptions {
+    bool verify = true;  // check the copy as verify-data does
+    std::function<void(const std::string&)> on_step;
+};
+
+// Writes a backup into `backup`, which must be absent or empty, and answers its last block. kDirectoryMissing,
+// kDirectoryExists, kDirectoryLocked, kWrongChainDirectory, kIo, and what verify_data() refuses.
+Result<Height> make_backup(const NodeConfig& config, const std::filesystem::path& backup,
+                           const BackupOptions& options);
+
+// Fills the node's absent or empty data directory from a backup of any node of its chain. A validator will abstain first
+// (consensus/SPEC.md, 9.1). Errors as above.
+Result<Height> restore_backup(const NodeConfig& config, const std::filesystem::path& backup,
+                              const BackupOptions& options);
+
+}  // namespace sanquan::node

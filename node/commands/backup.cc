@@ -1,0 +1,112 @@
+// `sanquan-node backup` and `sanquan-node restore`.
+#include "node/backup.h"
+
+#include <CLI/CLI.hpp>
+#include <iostream>
+#include <memory>
+#include <string>
+
+#include "node/commands/command.h"
+
+namespace sanquan::node {
+namespace {
+
+constexpr const char* kHelpOfBackup = R"(Examples:
+  sanquan-node backup --config net/nodes/NAME/node.toml --to backups/monday
+
+The node may keep running. The backup holds every block that it had reported when the command began, and the state. It holds
+no keys and no votes, and it is not encrypted. What else belongs in the safe: docs/operating/back-up.md.
+)";
+
+constexpr const char* kHelpOfRestore = R"(Examples:
+  sanquan-node restore --config net/nodes/NAME/node.toml --from backups/monday
+
+The data directory must be absent or empty. A backup of any node of the same ledger will do. Votes are never restored: a
+validator abstains until the others have shown that it cannot vote twice. See docs/operating/back-up.md.
+)";
+
+struct BackupFlags {
+    std::string config;
+    std::string folder;
+    bool no_verify = false;
+
+    [[nodiscard]] BackupOptions options() const {
+        return {!no_verify, [](const std::string& step) { std::cerr << step << '\n'; }};
+    }
+};
+
+// The codes' own sentences speak of a node's directory and of init, which would mislead here.
+int refuse_copy(const Error& error, const std::string& source) {
+    const int code = exit_code_of(error, /*running=*/error.code == Code::kIo);
+    std::cerr << "sanquan-node: " << to_string(error) << '\n';
+    if (code == kExitDamaged) {
+        std::cerr << "  The copy of " << source
+                  << " is damaged and was discarded. Use another source, and check this one with "
+                     "`sanquan-node verify-data`.\n";
+    }
+    return code;
+}
+
+int run_backup(const BackupFlags& flags) {
+    const auto config = load_config(flags.config);
+    if (!config) {
+        return refuse(config.error());
+    }
+    const auto height = make_backup(*config, flags.folder, flags.options());
+    if (!height) {
+        return refuse_copy(height.error(), config->data_dir);
+    }
+    std::cout << "backed up " << config->name << " at block " << height->value << " to "
+              << flags.folder
+              << "\nThe backup holds no keys; docs/operating/back-up.md lists what belongs in the "
+                 "safe.\n";
+    return kExitOk;
+}
+
+int run_restore(const BackupFlags& flags) {
+    const auto config = load_config(flags.config);
+    if (!config) {
+        return refuse(config.error());
+    }
+    const auto height = restore_backup(*config, flags.folder, flags.options());
+    if (!height) {
+        return refuse_copy(height.error(), flags.folder);
+    }
+    std::cout << "restored " << config->name << " at block " << height->value << '\n';
+    if (config->role == NodeRole::kValidator) {
+        std::cout << "It will abstain until a quorum of the other validators has answered. Make "
+                     "sure that its old machine stays off.\n";
+    }
+    std::cout << "next: start its service, or run sanquan-node --config " << flags.config << '\n';
+    return kExitOk;
+}
+
+std::shared_ptr<BackupFlags> add_backup_flags(CLI::App& command, const char* folder,
+                                              const char* help) {
+    auto flags = std::make_shared<BackupFlags>();
+    command.add_option("--config", flags->config, "TOML file of this node")->required();
+    command.add_option(folder, flags->folder, help)->required();
+    command.add_flag("--no-verify", flags->no_verify,
+                     "Skip the check of the copy, which executes every block again");
+    return flags;
+}
+
+}  // namespace
+
+Command add_backup_command(CLI::App& app) {
+    CLI::App* command =
+        app.add_subcommand("backup", "Copy the ledger of a running or stopped node");
+    command->footer(kHelpOfBackup);
+    const auto flags = add_backup_flags(*command, "--to", "New or empty folder for the backup");
+    return {command, [flags] { return run_backup(*flags); }};
+}
+
+Command add_restore_command(CLI::App& app) {
+    CLI::App* command = app.add_subcommand("restore", "Create the data directory from a backup");
+    command->footer(kHelpOfRestore);
+    const auto flags =
+        add_backup_flags(*command, "--from", "Folder that `sanquan-node backup` wrote");
+    return {command, [flags] { return run_restore(*flags); }};
+}
+
+}  // namespace sanquan::node
