@@ -7,8 +7,8 @@
 namespace sanquan::consensus {
 namespace {
 
-constexpr std::uint64_t kStallForEmptyBlocks = 16;  // SPEC 13.3
-constexpr std::uint64_t kStallForAnchors = 64;      // SPEC 13.4
+constexpr std::uint64_t kStallForEmptyBlocks = 8;  // SPEC 13.3
+constexpr std::uint64_t kStallForAnchors = 64;     // SPEC 13.4
 
 }  // namespace
 
