@@ -10,6 +10,31 @@ add_test(NAME sim_deterministic COMMAND sanquan_sim --seeds 1..6 --ticks 500 --t
 add_test(NAME sim_crash_steps COMMAND sanquan_sim --seeds 1..2 --nodes 4 --ticks 300 --crash-steps)
 set_tests_properties(sim_seeds sim_deterministic sim_crash_steps PROPERTIES TIMEOUT 240 LABELS "sim")
 
+function(sanquan_sim_test name labels)
+  add_test(NAME sim_${name} COMMAND sanquan_sim ${ARGN})
+  set_tests_properties(sim_${name} PROPERTIES TIMEOUT 1200 LABELS "${labels}")
+endfunction()
+
+foreach(drill clocks_corrected leader_killed partition_healed all_restarted all_paused slow_clock fast_clock)
+  sanquan_sim_test(${drill} sim --drill ${drill} --seeds 1..24)
+endforeach()
+foreach(drill long_absence scattered_clocks hour_unfinalized hour_unnotarized)
+  sanquan_sim_test(${drill} "sim;slow" --drill ${drill} --seeds 1)
+endforeach()
+foreach(drill day_idle day_unfinalized day_unnotarized)
+  sanquan_sim_test(${drill} "sim;long" --drill ${drill} --seeds 1)
+endforeach()
+
+# The simulator must notice that a rule is missing. These end at the first violation.
+foreach(rule 9.1 9.10 12.1 12.2 12.3 12.4)
+  sanquan_sim_test(without_${rule} "sim;slow" --without ${rule} --seeds 1..500 --ticks 1500)
+endforeach()
+set(rules 5.4 12.6 13.1 13.3 13.4)
+set(drills long_absence all_paused hour_unfinalized hour_unnotarized scattered_clocks)
+foreach(rule drill IN ZIP_LISTS rules drills)
+  sanquan_sim_test(without_${rule} "sim;slow" --without ${rule} --drill ${drill} --seeds 1)
+endforeach()
+
 # Three minutes of ./check: seeds beyond those above, both sizes at once. ./check --long goes on for an hour.
 foreach(nodes 4 7)
   add_test(NAME sim_minutes_n${nodes} COMMAND sanquan_sim --seeds 1000..1000 --nodes ${nodes} --seconds 90)

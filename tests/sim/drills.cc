@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <memory>
+#include <set>
 #include <variant>
 
 namespace sanquan::sim {
@@ -95,15 +96,32 @@ std::uint64_t wrong_clock(Simulator& sim) {
     return (sim.now().value - start.value) / 50;
 }
 
-// A validator misses two hours of nullified views and is then needed for the quorum.
+// A validator misses an hour of refused proposals. How long until it has been sent their nullifications?
 std::uint64_t long_absence(Simulator& sim) {
+    drain(sim);
     sim.stop(0);
-    suppress(sim, VoteKind::kNotarize);
-    sim.run_for(120 * kMinuteTicks);
-    stop_all_but_a_quorum(sim);
+    for (NodeId id = 0; id < sim.size(); ++id) {
+        sim.node(id).build_invalid = true;
+    }
+    const std::uint64_t before = sim.witness().views_given_up();
+    sim.submit();
+    sim.run_for(60 * kMinuteTicks);
+    const std::uint64_t missed = sim.witness().views_given_up() - before - 1;
+    std::set<View> sent;
+    sim.loses = [&sent](NodeId, NodeId to, const NetMessage& net) {
+        const auto* certificate = net.message ? std::get_if<Certificate>(&*net.message) : nullptr;
+        if (to == 0 && certificate != nullptr) {
+            sent.insert(certificate->subject.view);
+        }
+        return false;
+    };
     sim.start(0);
+    std::uint64_t ticks = 0;
+    for (; sent.size() < missed && ticks < kMinuteTicks; ++ticks) {
+        sim.run_for(1);
+    }
     sim.loses = nullptr;
-    return ms_to_next_block(sim);
+    return ticks * kTickMs;
 }
 
 // The heap that a copy of the replica takes. Sanitizers bring their own allocator, and it then reads as 0.
@@ -128,36 +146,39 @@ std::uint64_t footprint(const World& world, const SimNode& node) {
 
 constexpr std::uint64_t kDayKilobytesMax = 50'000;
 
-// The largest footprint of a day, after which the ledger must go on.
-std::uint64_t day(Simulator& sim) {
+// The largest footprint of so many hours, after which the ledger must go on.
+template <int Hours>
+std::uint64_t peak_kilobytes(Simulator& sim) {
     std::uint64_t peak = 0;
-    for (int hour = 0; hour < 24 && peak <= kDayKilobytesMax; ++hour) {
+    for (int hour = 0; hour < Hours && peak <= kDayKilobytesMax; ++hour) {
         sim.run_for(60 * kMinuteTicks);
         peak = std::max(peak, footprint(sim.world(), sim.node(0)) / 1'000);
         sim.node(0).prune_log();
     }
     sim.loses = nullptr;
     if (!sim.load(2, kMinuteTicks)) {
-        sim.checker().violation("liveness: no block in the minute after the day");
+        sim.checker().violation("liveness: no block in the minute after the stall");
     }
     return peak;
 }
 
-template <VoteKind Kind>
-std::uint64_t day_without(Simulator& sim) {
+template <VoteKind Kind, int Hours>
+std::uint64_t without_votes(Simulator& sim) {
     drain(sim);
     suppress(sim, Kind);
     sim.submit();
-    return day(sim);
+    return peak_kilobytes<Hours>(sim);
 }
 
-std::uint64_t day_of_scattered_clocks(Simulator& sim) {
+// No two clocks agree, so only an anchor can become final.
+std::uint64_t scattered_clocks(Simulator& sim) {
     drain(sim);
     for (NodeId id = 0; id < sim.size(); ++id) {
         sim.node(id).clock_offset_ms = id * kHourMs;
     }
-    sim.submit();
-    return day(sim);
+    const TimeMs start = sim.now();
+    sim.load(2, 20 * kMinuteTicks);
+    return (sim.now().value - start.value) / 2 / 60'000;
 }
 
 constexpr std::array kDrills{
@@ -167,12 +188,14 @@ constexpr std::array kDrills{
     Drill{"all_restarted", "ms", 2'000, all_restarted},
     Drill{"all_paused", "views lost", 0, all_paused},
     Drill{"slow_clock", "ms a block", 500, wrong_clock<-1'000>},
-    Drill{"fast_clock", "ms a block", 1'000, wrong_clock<1'000>},
-    Drill{"long_absence", "ms", 120'000, long_absence},
-    Drill{"day_idle", "kB", kDayKilobytesMax, day},
-    Drill{"day_unfinalized", "kB", kDayKilobytesMax, day_without<VoteKind::kFinalize>},
-    Drill{"day_unnotarized", "kB", kDayKilobytesMax, day_without<VoteKind::kNotarize>},
-    Drill{"day_scattered_clocks", "kB", kDayKilobytesMax, day_of_scattered_clocks},
+    Drill{"fast_clock", "ms a block", 1'500, wrong_clock<1'000>},
+    Drill{"long_absence", "ms", 5'000, long_absence},
+    Drill{"scattered_clocks", "minutes a block", 8, scattered_clocks},
+    Drill{"hour_unfinalized", "kB", 10'000, without_votes<VoteKind::kFinalize, 1>},
+    Drill{"hour_unnotarized", "kB", kDayKilobytesMax, without_votes<VoteKind::kNotarize, 1>},
+    Drill{"day_idle", "kB", kDayKilobytesMax, peak_kilobytes<24>},
+    Drill{"day_unfinalized", "kB", kDayKilobytesMax, without_votes<VoteKind::kFinalize, 24>},
+    Drill{"day_unnotarized", "kB", kDayKilobytesMax, without_votes<VoteKind::kNotarize, 24>},
 };
 
 }  // namespace

@@ -66,7 +66,9 @@ void Simulator::start(NodeId id) {
 Epoch Simulator::latest_epoch() const {
     Epoch latest;
     for (const auto& node : nodes_) {
-        latest = std::max(latest, node->epoch());
+        if (checker_.honest(node->id())) {
+            latest = std::max(latest, node->epoch());
+        }
     }
     return latest;
 }

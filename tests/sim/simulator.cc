@@ -549,8 +549,12 @@ void Simulator::check_pace() {
     const std::uint64_t views = witness_.views();
     const std::uint64_t bytes = logged();
     const std::uint64_t orders = result_.restart_orders;
+    const std::uint32_t transaction = transactions_;
     load(kPaceBlocks, kCalmTicksMax);
     if (orders == result_.restart_orders) {
+        if (!witness_.is_final(transaction)) {
+            checker_.violation("pace: a waiting transaction is in no final block");
+        }
         demand("pace: ms a block", (now().value - began.value) / kPaceBlocks, 3'000);
         demand("pace: views a block", (witness_.views() - views) / kPaceBlocks, 3);
         demand("pace: bytes logged a block", (logged() - bytes) / kPaceBlocks, 5'000);

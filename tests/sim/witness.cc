@@ -57,7 +57,9 @@ void Witness::on_query(NodeId node, Epoch epoch) {
 }
 
 void Witness::on_final(const BlockDigest& digest) {
-    const BlockFacts& facts = world_->block(digest).facts;
+    const Block& block = world_->block(digest);
+    const BlockFacts& facts = block.facts;
+    transactions_.insert(block.transactions.begin(), block.transactions.end());
     if (!timely_.contains(digest)) {
         checker_->violation("time: no honest clock agreed with the block at height " +
                             std::to_string(facts.height.value));

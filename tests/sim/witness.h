@@ -33,6 +33,9 @@ class Witness {
     // The lowest view in which the node can be.
     [[nodiscard]] View view_of(NodeId node, Epoch epoch) { return views_[node][epoch]; }
     [[nodiscard]] bool has_lost(NodeId node) const { return losses_.contains(node); }
+    [[nodiscard]] bool is_final(std::uint32_t transaction) const {
+        return transactions_.contains(transaction);
+    }
     // Whether a lost log excuses the node from voting in this epoch.
     [[nodiscard]] bool may_wait(NodeId node, Epoch epoch) const;
     // The last block that may be final: the parent of a restart order.
@@ -56,6 +59,7 @@ class Witness {
     std::map<NodeId, Views> signed_;
     std::map<NodeId, Loss> losses_;
     std::set<BlockDigest> timely_;
+    std::set<std::uint32_t> transactions_;
     std::set<Place> voted_;
     std::set<Place> given_up_;
     Place last_word_at_;
