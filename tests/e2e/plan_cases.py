@@ -144,7 +144,7 @@ def plan_on_several_machines(bin_dir):
 
         def expect_notice(number, last_day):
             receipt = act("transport", f"asset register --identifier a{number} --catalogue c --title-en T --publisher P "
-                          "--media-type text/csv --access PUBLIC --owner transport:10000 --sector J01 --region 510104 "
+                          "--media-type text/csv --access PUBLIC --owner transport:10000 --sector J01 --region 510100 "
                           f"--level GENERAL --source-class PUBLIC_DATA --content {number:064} --officer transport")
             expect(f"ten working days end with {last_day}: {json.loads(receipt)}", f"{last_day}T16:00:00" in receipt)
 
