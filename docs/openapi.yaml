@@ -1618,6 +1618,8 @@ paths:
                   divergence: {type: string, description: "which block, and the rule that it breaks or the first key that differs"}
                   halted: {type: string, description: what proved to this node that too many validators are faulty; else empty}
                   abstaining: {type: string, description: why this validator may not vote for now and what ends that; empty when it may}
+                  health: {$ref: "#/components/schemas/NodeHealth"}
+                  evidence_against: {type: array, items: {type: string}, description: the validators that /v1/evidence names}
                   storage_faults:
                     type: object
                     additionalProperties: {type: integer}
@@ -1677,6 +1679,41 @@ paths:
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
+  /v1/evidence:
+    get:
+      operationId: listEvidence
+      tags: [network]
+      summary: Conflicting signed messages that this node has seen since it started; the first of each validator and kind
+      security: [{}, {challenge: []}, {certificate: []}]
+      responses:
+        "200":
+          description: Normally empty
+          content:
+            application/json:
+              schema:
+                title: EvidenceList
+                type: object
+                required: [evidence, stamp]
+                properties:
+                  evidence: {type: array, items: {$ref: "#/components/schemas/EvidenceEntry"}}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /readyz:
+    get:
+      operationId: getReadiness
+      tags: [network]
+      summary: 200 while the node is up to date and sees a quorum, otherwise 503
+      security: [{}]
+      responses:
+        "200":
+          description: ready
+          content: {application/json: {schema: {$ref: "#/components/schemas/Readiness"}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "503":
+          description: not ready
+          content: {application/json: {schema: {$ref: "#/components/schemas/Readiness"}}}
   /healthz:
     get:
       operationId: getHealth
@@ -2009,6 +2046,47 @@ components:
         number: {type: integer}
         detail: {type: string}
         transaction_id: {$ref: "#/components/schemas/Hex32"}
+    Readiness:
+      type: object
+      required: [status, reason, stamp]
+      properties:
+        status: {type: string, enum: [ready, no_quorum, catching_up, stalled, diverged, halted]}
+        reason: {type: string}
+        stamp: {$ref: "#/components/schemas/Stamp"}
+    NodeHealth:
+      type: object
+      properties:
+        state: {type: string, description: the status that /readyz reports}
+        reason: {type: string}
+        votes: {type: boolean}
+        wrong_vote_key: {type: boolean, description: this epoch lists the node as a validator with another key}
+        validators: {type: integer}
+        connected: {type: integer, description: "validators, including this node"}
+        voting: {type: integer}
+        needed: {type: integer}
+        blocks_behind: {$ref: "#/components/schemas/Number64"}
+        quiet_ms: {$ref: "#/components/schemas/Number64"}
+        uptime_ms: {$ref: "#/components/schemas/Number64"}
+        clock_ms: {$ref: "#/components/schemas/Number64"}
+        nodes: {type: array, items: {$ref: "#/components/schemas/NodePresence"}}
+    NodePresence:
+      type: object
+      properties:
+        name: {type: string}
+        validator: {type: boolean}
+        connected: {type: boolean}
+        votes: {type: boolean}
+        duplicated: {type: boolean, description: two processes seem to use its key}
+    EvidenceEntry:
+      type: object
+      properties:
+        validator: {type: string, description: empty when no single signer can be named}
+        kind: {type: string, enum: [two_notarize_votes, two_finalize_votes, nullify_and_finalize, two_proposals, conflicting_certificates]}
+        epoch: {$ref: "#/components/schemas/Number64"}
+        view: {$ref: "#/components/schemas/Number64"}
+        count: {$ref: "#/components/schemas/Number64"}
+        first: {type: string, description: a signed message as a peer frame in hexadecimal}
+        second: {type: string, description: the message that contradicts it}
     Health:
       type: object
       required: [status, reason, role, stamp]

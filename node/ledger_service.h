@@ -55,6 +55,45 @@ struct NodeStatus {
     [[nodiscard]] const std::string& alarm() const { return diverged ? divergence : halted; }
 };
 
+// A node of the ledger's register, as this node sees it.
+struct NodePresence {
+    std::string name;
+    bool validator = false;  // in this epoch
+    bool connected = false;
+    bool votes = false;
+    bool duplicated = false;  // two processes seem to use its key
+};
+
+// Whether a client should use this node now, and how close the ledger is to stopping.
+struct NodeHealth {
+    std::string state = "ready";  // or diverged, halted, catching_up, no_quorum, stalled
+    std::string reason;           // empty when ready
+    bool votes = false;
+    bool wrong_vote_key = false;
+    std::size_t validators = 0;
+    std::size_t connected = 0;  // validators, including this node
+    std::size_t voting = 0;
+    std::size_t needed = 0;
+    std::uint64_t blocks_behind = 0;
+    std::uint64_t quiet_ms = 0;  // since the height last rose
+    std::uint64_t uptime_ms = 0;
+    TimeMs clock;
+    std::vector<NodePresence> nodes;
+
+    [[nodiscard]] bool is_ready() const { return state == "ready"; }
+};
+
+// The first proof of one kind against one validator.
+struct EvidenceEntry {
+    std::string validator;  // empty when no single signer can be named
+    std::string kind;
+    Epoch epoch;
+    View view;
+    Bytes first;  // the two signed statements, as peer frames
+    Bytes second;
+    std::uint64_t count = 1;
+};
+
 using StateRecords = std::vector<std::pair<Bytes, Bytes>>;  // keys with their values, in key order
 
 // The committed state at one height; stays readable while held.
@@ -100,6 +139,9 @@ class LedgerService {
     [[nodiscard]] virtual const Chain& chain() const = 0;
     [[nodiscard]] virtual Bytes genesis() const = 0;
     [[nodiscard]] virtual NodeStatus status() const = 0;
+    [[nodiscard]] virtual NodeHealth health() const { return {}; }
+    // What this process has seen since it started.
+    [[nodiscard]] virtual std::vector<EvidenceEntry> evidence() const { return {}; }
 
     // `done` gets the admission refusal, or the outcome once the wished stage is reached; at the timeout what is final
     // though not sealed, else kTimeout.

@@ -77,6 +77,12 @@ std::uint64_t view_timeout_ms(const NodeConfig& config, const Genesis& genesis) 
                                                 : genesis.message.view_timeout_ms();
 }
 
+// Even an idle ledger makes a block per heartbeat, although a few leaders in a row may fail.
+std::chrono::milliseconds stall_after(const NodeConfig& config, const Genesis& genesis) {
+    return std::chrono::milliseconds(3 * heartbeat_ms(config, genesis) +
+                                     5 * view_timeout_ms(config, genesis));
+}
+
 consensus::Timing timing_of(const NodeConfig& config, const Genesis& genesis) {
     const auto ticks = [&](std::uint64_t ms) {
         return static_cast<std::uint32_t>(
@@ -376,11 +382,28 @@ void Node::make_service(const NodeConfig& config) {
             *executor_, std::chrono::hours(config.audit.whole_state_hours),
             [this](const Error& error, Height height) { service_->on_breach(error, height); });
     }
-    service_ = std::make_unique<LedgerServiceImpl>(ServiceParts{
-        genesis_, config.name, config.role == NodeRole::kAudit ? "audit" : "validator", build_id(),
-        config.role == NodeRole::kAudit ? &*tls_key_ : nullptr, *state_, *blocks_, *pool_,
-        *workers_, *verifier_, *executor_, *runner_, *network_, *intake_, *waiters_, wall_clock,
-        [this] { timers_->post([] {}); }, full_check_.get()});
+    service_ = std::make_unique<LedgerServiceImpl>(
+        ServiceParts{genesis_,
+                     config.name,
+                     config.role == NodeRole::kAudit ? "audit" : "validator",
+                     build_id(),
+                     config.role == NodeRole::kAudit ? &*tls_key_ : nullptr,
+                     *state_,
+                     *blocks_,
+                     *pool_,
+                     *workers_,
+                     *verifier_,
+                     *executor_,
+                     *runner_,
+                     *network_,
+                     *intake_,
+                     *waiters_,
+                     wall_clock,
+                     [this] { timers_->post([] {}); },
+                     full_check_.get(),
+                     config,
+                     vote_key_ ? &vote_key_->public_key() : nullptr,
+                     stall_after(config, genesis_)});
 }
 
 Status Node::start() {
@@ -393,7 +416,8 @@ Status Node::start() {
     network_->start();
     timers_->start([this] {
         const auto now = OutcomeWaiters::Clock::now();
-        const auto next = std::min(waiters_->expire(now), intake_->gossip_due(now));
+        const auto next = std::min(
+            {waiters_->expire(now), intake_->gossip_due(now), service_->watch_health(now)});
         return full_check_ == nullptr ? next : std::min(next, full_check_->on_timer(now));
     });
     log(LogLevel::kInfo, "node_started",
@@ -466,6 +490,7 @@ void Node::fail_for_good(const Error& error) {
 
 void Node::on_connected(const PeerInfo& peer) {
     runner_->input().on_connected(peer);
+    service_->on_connected(peer);
     if (peer.validator) {
         // It missed our gossip, and it may be the next leader.
         timers_->post([this, number = peer.number] {

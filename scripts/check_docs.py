@@ -163,7 +163,7 @@ def check_references(root, tree, problems):
 
 API = "docs/openapi.yaml"
 # A route's pattern in the gateway: a text of its own that begins with a slash.
-_ROUTE = re.compile(r'"(/(?:v1/[^"\s]+|healthz|metrics))"')
+_ROUTE = re.compile(r'"(/(?:v1/[^"\s]+|healthz|readyz|metrics))"')
 _CODE_WORD = re.compile(r"\b[A-Z][A-Z0-9]*_[A-Z0-9_]*[A-Z0-9]\b")
 
 

@@ -1,6 +1,8 @@
 #include "node/catchup/catch_up.h"
 
 #include <algorithm>
+#include <set>
+#include <string>
 
 #include "ledger/base/limits.h"
 #include "ledger/codec/block.pb.h"
@@ -47,6 +49,18 @@ std::vector<RangePlan::Span> CatchUp::held() const {
         spans.push_back({first, range.last});
     }
     return spans;
+}
+
+std::vector<Height> CatchUp::claims() const {
+    std::vector<Height> heights;
+    std::set<std::string> names;  // a node may connect with two keys
+    for (const PeerInfo& peer : active_ ? parts_.network.connected() : std::vector<PeerInfo>()) {
+        const auto claim = plan_.claim(peer.key);
+        if (claim && peer.validator && names.insert(peer.name).second) {
+            heights.push_back(*claim);
+        }
+    }
+    return heights;
 }
 
 void CatchUp::ask_more() {

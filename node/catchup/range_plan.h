@@ -81,6 +81,9 @@ class RangePlan {
 
     [[nodiscard]] bool waiting() const { return !requests_.empty(); }
     [[nodiscard]] std::uint32_t faults(const SpkiHash& key) const { return known(key).faults; }
+    [[nodiscard]] std::optional<Height> claim(const SpkiHash& key) const {
+        return known(key).claim;
+    }
     void drop_requests() { requests_.clear(); }
 
   private:

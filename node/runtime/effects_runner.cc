@@ -23,23 +23,6 @@ consensus::Nonce draw_nonce() {
     return nonce;
 }
 
-// Both signed halves stand in the log line, in the frames that brought them: whoever reads it can check them without
-// us.
-void log_evidence(const consensus::Evidence& evidence) {
-    std::visit(
-        [&](const auto& halves) {
-            const auto frame = [](const auto& half) {
-                return to_hex(*encode_peer_message(ConsensusMessage{consensus::Message{half}, {}}));
-            };
-            log(LogLevel::kError, "evidence",
-                {{"kind", static_cast<std::uint64_t>(evidence.kind)},
-                 {"first", frame(halves.first)},
-                 {"second", frame(halves.second)},
-                 {"action", "a validator broke the protocol; tell the leading group"}});
-        },
-        evidence.proof);
-}
-
 }  // namespace
 
 Strand::Clock::time_point EffectsRunner::after_batch() {
@@ -144,8 +127,7 @@ void EffectsRunner::begin(const Effects& effects) {
         events_.push(consensus::NonceDrawn{draw_nonce()});
     }
     for (const auto& evidence : effects.evidence) {
-        ++evidence_;
-        log_evidence(evidence);
+        evidence_.add(evidence, seat_);
     }
 }
 
@@ -281,7 +263,9 @@ void EffectsRunner::publish() {
     }
     const std::lock_guard lock(snapshot_mutex_);
     snapshot_.replica = status;
-    snapshot_.evidence = evidence_;
+    snapshot_.votes_heard = input_.votes_heard();
+    snapshot_.claims = catch_up_.claims();
+    snapshot_.awaits_snapshot = catch_up_.is_held();
     snapshot_.ahead_ms = input_.skew().ahead_ms();
     const std::uint64_t log_bytes = parts_.recorder == nullptr ? 0 : parts_.recorder->size_bytes();
     if (log_bytes / kVoteLogAlarmBytes > snapshot_.vote_log_bytes / kVoteLogAlarmBytes) {

@@ -18,6 +18,7 @@
 #include "node/catchup/catch_up.h"
 #include "node/runtime/block_supply.h"
 #include "node/runtime/event_queue.h"
+#include "node/runtime/evidence_book.h"
 #include "node/runtime/outbox.h"
 #include "node/runtime/peer_input.h"
 #include "node/runtime/runner_parts.h"
@@ -45,11 +46,14 @@ class EffectsRunner {
 
     struct Snapshot {  // what status pages show; taken after each batch of events
         consensus::ReplicaStatus replica;
-        std::uint64_t evidence = 0;
         std::uint64_t vote_log_bytes = 0;
         std::map<std::string, std::int64_t> ahead_ms;  // leaders' clocks (clock_skew.h)
+        std::map<std::string, std::uint64_t> votes_heard;
+        std::vector<Height> claims;
+        bool awaits_snapshot = false;
     };
     [[nodiscard]] Snapshot snapshot() const;
+    [[nodiscard]] const EvidenceBook& evidence() const { return evidence_; }
     [[nodiscard]] std::size_t waiting() const { return strand_.waiting(); }
 
   private:
@@ -82,7 +86,7 @@ class EffectsRunner {
     PeerInput input_;
     std::atomic<bool> work_pending_{false};  // written on the strand
     std::atomic<bool> failed_{false};
-    std::uint64_t evidence_ = 0;
+    EvidenceBook evidence_;
     std::uint64_t views_failed_ = 0;
 
     mutable std::mutex snapshot_mutex_;

@@ -75,6 +75,12 @@ void PeerInput::receive(const PeerInfo& peer, ConsensusMessage message) {
     if (!inboxes_.is_open(peer.number)) {
         return;
     }
+    // No signature check is needed here: a peer can only vouch for itself.
+    if (const auto* vote = std::get_if<consensus::SignedVote>(&message.message);
+        vote != nullptr && vote->vote.epoch == seat_.epoch && vote->signer.value < seat_.count() &&
+        seat_.validators[vote->signer.value].name == peer.name) {
+        ++votes_heard_[peer.name];
+    }
     if (!to_.replica_wants(message.message)) {
         // On a slow link a view may be over before its block is here, which is then asked for by its digest.
         if (const auto* late = std::get_if<consensus::SignedProposal>(&message.message)) {

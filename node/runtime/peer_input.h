@@ -51,6 +51,10 @@ class PeerInput {
     // The replica has taken all events, so it knows by itself which messages it has seen.
     void forget_verified() { verified_.clear(); }
     [[nodiscard]] const ClockSkew& skew() const { return skew_; }
+    // How many of its own votes each validator has sent, including those that came too late to matter.
+    [[nodiscard]] const std::map<std::string, std::uint64_t>& votes_heard() const {
+        return votes_heard_;
+    }
 
   private:
     void receive(const PeerInfo& peer, ConsensusMessage message);
@@ -71,6 +75,7 @@ class PeerInput {
     // How many messages of each slot were verified since the replica last took events.
     std::map<MessageSlot, int> verified_;
     ClockSkew skew_;
+    std::map<std::string, std::uint64_t> votes_heard_;  // BOUND: validators' names
 };
 
 }  // namespace sanquan::node

@@ -1,5 +1,10 @@
 #include "node/service/ledger_service_impl.h"
 
+#include <algorithm>
+
+#include "contracts/core/records.h"
+#include "ledger/codec/state_party.pb.h"
+#include "ledger/model/state_keys.h"
 #include "ledger/store/storage_faults.h"
 #include "node/base/log.h"
 #include "node/service/past_view.h"
@@ -66,8 +71,70 @@ NodeStatus LedgerServiceImpl::status() const {
     return status;
 }
 
+Vitals LedgerServiceImpl::vitals() const {
+    const SharedExecution head = parts_.executor.head();
+    EffectsRunner::Snapshot consensus = parts_.runner.snapshot();
+    Vitals now;
+    now.status = status();
+    now.votes_heard = std::move(consensus.votes_heard);
+    now.claims = std::move(consensus.claims);
+    const auto nodes = contracts::load_existing<wire::NodesRecord>(*head->state, keys::nodes());
+    now.listed.insert(nodes.names().begin(), nodes.names().end());
+    for (const Validator& one : head->epochs->at(head->height().next()).validators.validators) {
+        now.listed.insert(one.name);
+        now.validators.insert(one.name);
+        now.has_listed_key |= parts_.vote_key != nullptr && one.vote_key == *parts_.vote_key;
+    }
+    for (const PeerInfo& peer : parts_.network.connected()) {
+        if (peer.pinned) {
+            now.connected.insert(peer.name);
+        }
+    }
+    now.awaits_snapshot = consensus.awaits_snapshot && !now.connected.empty();
+    return now;
+}
+
+NodeHealth LedgerServiceImpl::health() const {
+    NodeHealth verdict = watch_.judge(vitals(), HealthWatch::Clock::now());
+    verdict.clock = parts_.wall_clock();
+    return verdict;
+}
+
+std::vector<EvidenceEntry> LedgerServiceImpl::evidence() const {
+    return parts_.runner.evidence().entries();
+}
+
+HealthWatch::Clock::time_point LedgerServiceImpl::watch_health(HealthWatch::Clock::time_point now) {
+    if (now >= next_look_) {
+        watch_.look(vitals(), now);
+        // From the end of this look, because the log drops an event that repeats within a second.
+        next_look_ = HealthWatch::Clock::now() + HealthWatch::kLookEvery;
+    }
+    return next_look_;
+}
+
+void LedgerServiceImpl::on_connected(const PeerInfo& peer) {
+    if (peer.pinned) {
+        const auto open = std::ranges::count(parts_.network.connected(), peer.key, &PeerInfo::key);
+        watch_.on_connected(peer.name, open > 1, HealthWatch::Clock::now());
+    }
+}
+
+OutcomeWaiters::Done LedgerServiceImpl::tallied(OutcomeWaiters::Done done) {
+    return [this, answer = std::move(done),
+            began = OutcomeWaiters::Clock::now()](Result<TransactionOutcome> outcome) {
+        if (!outcome) {
+            tally_.add_failure(outcome.error().code);
+        } else if (outcome->height.value > 0 && !outcome->duplicate) {
+            tally_.add_wait(OutcomeWaiters::Clock::now() - began);
+        }
+        answer(std::move(outcome));
+    };
+}
+
 void LedgerServiceImpl::submit(Bytes raw, WaitFor wait, std::chrono::milliseconds timeout,
                                std::function<void(Result<TransactionOutcome>)> done) {
+    done = tallied(std::move(done));
     if (wait == WaitFor::kAdmitted) {
         parts_.intake.submit(std::move(raw), {}, [this, done](Result<IntakeAnswer> answer) {
             if (!answer) {
@@ -240,6 +307,7 @@ void LedgerServiceImpl::on_final(const ExecutedBlock& block) {
         log_step(10, transaction->id, block.height(), block.header.view);
     }
     parts_.waiters.on_final(block);
+    tally_.add_receipts(block.receipts);
     std::vector<std::function<void(Height)>> listeners;
     {
         const std::lock_guard lock(mutex_);
@@ -262,6 +330,7 @@ bool LedgerServiceImpl::on_diverged(const Error& error, const ExecutedBlock& par
         log(LogLevel::kError, "diverged",
             {{"height", height},
              {"why", why},
+             {"node", parts_.name},
              {"action",
               is_result
                   ? "compare this node's build and disk with the others'; it does not go on"
@@ -276,6 +345,7 @@ void LedgerServiceImpl::on_breach(const Error& error, Height height) {
         log(LogLevel::kError, "whole_state_breach",
             {{"height", height},
              {"why", to_string(error)},
+             {"node", parts_.name},
              {"action",
               "the nodes agree on a state that no rule may lead to: keep the data, report "
               "it, and tell the leading group"}});

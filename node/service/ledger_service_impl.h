@@ -1,6 +1,6 @@
 // LedgerService over the node's parts: what the gateway may ask, answered from the finalized ledger.
 //
-// Thread-safe. Holds no state of its own but subscribers and the record of a divergence.
+// Thread-safe. Holds no state of its own but subscribers, the record of a divergence and what monitoring needs.
 #pragma once
 
 #include <map>
@@ -16,7 +16,9 @@
 #include "node/runtime/effects_runner.h"
 #include "node/service/divergence.h"
 #include "node/service/full_check.h"
+#include "node/service/health_watch.h"
 #include "node/service/intake.h"
+#include "node/service/outcome_tally.h"
 #include "node/service/outcome_waiters.h"
 
 namespace sanquan::node {
@@ -40,6 +42,9 @@ struct ServiceParts {
     std::function<TimeMs()> wall_clock;
     std::function<void()> on_deadline;  // a waiter with a deadline came
     const FullCheck* full_check;        // of an audit node
+    NodeConfig config;                  // as it was at the start
+    const PublicKey* vote_key;          // none for audit nodes
+    std::chrono::milliseconds stall_after;
 };
 
 class LedgerServiceImpl final : public LedgerService {
@@ -49,6 +54,8 @@ class LedgerServiceImpl final : public LedgerService {
     [[nodiscard]] const Chain& chain() const override { return parts_.genesis.chain; }
     [[nodiscard]] Bytes genesis() const override { return parts_.genesis.bytes; }
     [[nodiscard]] NodeStatus status() const override;
+    [[nodiscard]] NodeHealth health() const override;
+    [[nodiscard]] std::vector<EvidenceEntry> evidence() const override;
     void submit(Bytes raw, WaitFor wait, std::chrono::milliseconds timeout,
                 std::function<void(Result<TransactionOutcome>)> done) override;
     [[nodiscard]] Result<TransactionOutcome> find_transaction(
@@ -67,6 +74,11 @@ class LedgerServiceImpl final : public LedgerService {
     void unsubscribe(std::uint64_t handle) override;
     [[nodiscard]] std::string metrics() const override;
 
+    // From the timers' strand; returns when it is due again.
+    HealthWatch::Clock::time_point watch_health(HealthWatch::Clock::time_point now);
+    // From the network thread.
+    void on_connected(const PeerInfo& peer);
+
     // From the executor's strand.
     void on_final(const ExecutedBlock& block);
     // A certified block on `parent` is not valid here. True when the peers should be asked what `parent` wrote: its
@@ -78,11 +90,18 @@ class LedgerServiceImpl final : public LedgerService {
     void on_writes(const std::string& peer, const WritesMessage& writes);
 
   private:
+    [[nodiscard]] Vitals vitals() const;
+    // Wraps `done` so that its outcome is counted.
+    OutcomeWaiters::Done tallied(OutcomeWaiters::Done done);
     void answer_known(OutcomeWaiters::Ticket ticket, const TransactionId& id);
     [[nodiscard]] Result<BlockHeader> header_of(Height height) const;
 
     ServiceParts parts_;
     Divergence divergence_;
+    HealthWatch watch_{parts_.stall_after, HealthWatch::Clock::now()};
+    HealthWatch::Clock::time_point next_look_;
+    const TimeMs started_ = parts_.wall_clock();
+    OutcomeTally tally_;
     mutable std::mutex mutex_;  // guards what follows
     std::uint64_t next_handle_ = 1;
     std::map<std::uint64_t, std::function<void(Height)>> subscribers_;

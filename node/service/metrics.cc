@@ -1,10 +1,17 @@
 // Prometheus text of the node: gauges and counters filled from the parts when asked, nothing on the hot path.
+#include <openssl/pem.h>
+#include <openssl/x509.h>
 #include <prometheus/counter.h>
 #include <prometheus/gauge.h>
+#include <prometheus/histogram.h>
 #include <prometheus/registry.h>
 #include <prometheus/text_serializer.h>
+#include <unistd.h>
 
 #include <ctime>
+#include <filesystem>
+#include <fstream>
+#include <memory>
 
 #include "ledger/store/storage_faults.h"
 #include "node/service/ledger_service_impl.h"
@@ -23,6 +30,16 @@ class Sheet {
                  const std::map<std::string, std::string>& labels = {}) {
         prometheus::BuildCounter().Name(name).Help(help).Register(registry_).Add(labels).Increment(
             value);
+    }
+    void histogram(const std::string& name, const std::string& help,
+                   const std::vector<double>& bounds, const std::vector<double>& counts,
+                   double sum) {
+        prometheus::BuildHistogram()
+            .Name(name)
+            .Help(help)
+            .Register(registry_)
+            .Add({}, bounds)
+            .ObserveMultiple(counts, sum);
     }
     [[nodiscard]] std::string text() const {
         return prometheus::TextSerializer().Serialize(registry_.Collect());
@@ -81,6 +98,97 @@ void add_full_check(Sheet& sheet, const FullCheck& check) {
                 number(check.took_ms()) / 1e3);
 }
 
+void add_health(Sheet& sheet, const NodeHealth& health) {
+    sheet.gauge("sanquan_ready", "1 while /readyz answers 200.", health.is_ready() ? 1 : 0);
+    sheet.gauge("sanquan_votes", "1 while this node votes.", health.votes ? 1 : 0);
+    sheet.gauge("sanquan_validators", "Validators of this epoch.", number(health.validators));
+    sheet.gauge("sanquan_validators_connected", "Connected validators, including this node.",
+                number(health.connected));
+    sheet.gauge("sanquan_validators_needed", "Votes that a block needs.", number(health.needed));
+    sheet.gauge("sanquan_quorum_margin",
+                "Further failures that the ledger survives; negative without a quorum.",
+                number(health.voting) - number(health.needed));
+    sheet.gauge("sanquan_blocks_behind", "Blocks that this node has yet to fetch.",
+                number(health.blocks_behind));
+    for (const NodePresence& node : health.nodes) {
+        if (node.validator) {
+            sheet.gauge("sanquan_validator_voting",
+                        "1 while that validator is connected and votes.", node.votes ? 1 : 0,
+                        {{"validator", node.name}});
+        }
+        sheet.gauge("sanquan_key_used_twice", "1 while two processes seem to use that node's key.",
+                    node.duplicated ? 1 : 0, {{"peer", node.name}});
+    }
+}
+
+void add_evidence(Sheet& sheet, const std::vector<EvidenceEntry>& entries) {
+    std::uint64_t total = 0;
+    for (const EvidenceEntry& entry : entries) {
+        total += entry.count;
+        sheet.counter("sanquan_validator_evidence_total", "Proofs of misbehaviour, by signer.",
+                      number(entry.count), {{"validator", entry.validator}, {"kind", entry.kind}});
+    }
+    sheet.counter("sanquan_evidence_total", "Proofs of misbehaviour seen.", number(total));
+}
+
+void add_outcomes(Sheet& sheet, const OutcomeTally::Figures& figures) {
+    const auto& bounds = OutcomeTally::kBoundsSeconds;
+    sheet.histogram("sanquan_submit_seconds",
+                    "Time from a submission here to its final or sealed answer.",
+                    {bounds.begin(), bounds.end()}, {figures.waits.begin(), figures.waits.end()},
+                    figures.waited_seconds);
+    for (const auto& [stage, counts] :
+         {std::pair("submit", &figures.submissions), std::pair("rule", &figures.operations)}) {
+        for (const auto& [code, count] : *counts) {
+            sheet.counter("sanquan_refusals_total",
+                          "Submissions that failed here, and operations that a rule refused.",
+                          number(count), {{"stage", stage}, {"code", std::string(text(code))}});
+        }
+    }
+}
+
+// An unreadable certificate counts as expired, so that it raises the same alert.
+void add_certificate(Sheet& sheet, const char* port, const std::filesystem::path& file) {
+    const std::unique_ptr<BIO, decltype(&BIO_free)> source(BIO_new_file(file.c_str(), "re"),
+                                                           &BIO_free);
+    const std::unique_ptr<X509, decltype(&X509_free)> parsed(
+        source ? PEM_read_bio_X509(source.get(), nullptr, nullptr, nullptr) : nullptr, &X509_free);
+    std::tm end{};
+    const bool is_read = parsed && ASN1_TIME_to_tm(X509_get0_notAfter(parsed.get()), &end) == 1;
+    sheet.gauge("sanquan_certificate_end_seconds",
+                "Unix time at which the certificate file expires.",
+                is_read ? static_cast<double>(timegm(&end)) : 0, {{"port", port}});
+}
+
+void add_machine(Sheet& sheet, const NodeConfig& config, TimeMs started) {
+    sheet.counter("process_cpu_seconds_total", "Processor time of this process, user and system.",
+                  processor_seconds());
+    sheet.gauge("process_start_time_seconds", "Unix time at which the node started.",
+                number(started.value) / 1e3);
+    double pages = 0;
+    double resident = 0;
+    if (std::ifstream("/proc/self/statm") >> pages >> resident) {
+        sheet.gauge("process_resident_memory_bytes", "Resident memory.", resident * getpagesize());
+    }
+    std::error_code error;
+    std::uint64_t files = 0;
+    for (std::filesystem::directory_iterator file("/proc/self/fd", error), end;
+         !error && file != end; file.increment(error)) {
+        ++files;
+    }
+    sheet.gauge("process_open_fds", "Open files and sockets.", number(files));
+    sheet.gauge("process_max_fds", "Limit of open files and sockets.", getdtablesize());
+    if (const auto disk = std::filesystem::space(config.data_dir, error); !error) {
+        sheet.gauge("sanquan_disk_free_bytes", "Space left for data_dir.", number(disk.available));
+        sheet.gauge("sanquan_disk_size_bytes", "Size of the disk of data_dir.",
+                    number(disk.capacity));
+    }
+    add_certificate(sheet, "peer", config.keys.tls_certificate);
+    if (config.client.enabled) {
+        add_certificate(sheet, "client", config.client.tls_certificate);
+    }
+}
+
 }  // namespace
 
 std::string LedgerServiceImpl::metrics() const {
@@ -91,8 +199,8 @@ std::string LedgerServiceImpl::metrics() const {
     Sheet sheet;
     sheet.gauge("sanquan_info", "Constant 1, with the build and role.", 1,
                 {{"build", now.build}, {"role", now.role}, {"node", now.name}});
-    sheet.counter("process_cpu_seconds_total", "Processor time of this process, user and system.",
-                  processor_seconds());
+    add_machine(sheet, parts_.config, started_);
+    add_health(sheet, health());
     sheet.gauge("sanquan_height", "Height of the last finalized block.", number(now.height.value));
     sheet.gauge("sanquan_block_time_ms", "Time of the last finalized block.",
                 number(now.time.value));
@@ -109,8 +217,8 @@ std::string LedgerServiceImpl::metrics() const {
     sheet.gauge("sanquan_diverged",
                 "1 when a certified block is not valid here or has another result.",
                 now.diverged ? 1 : 0);
-    sheet.counter("sanquan_evidence_total", "Proofs of misbehaviour seen.",
-                  number(consensus.evidence));
+    add_evidence(sheet, evidence());
+    add_outcomes(sheet, tally_.figures());
     for (const auto& [leader, ahead] : consensus.ahead_ms) {
         sheet.gauge("sanquan_clock_skew_ms",
                     "Time of the leader's last proposal less this node's clock when it came.",

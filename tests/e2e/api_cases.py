@@ -214,7 +214,8 @@ def read_everything(api, market):
             "/v1/journal", "/v1/journal?format=csv", f"/v1/statement?party={cast.BUYER}", "/v1/time/2026-01-01",
             "/v1/changes?limit=3", f"/v1/changes?from={height}&types=asset,balance",
             "/v1/reports/alerts", "/v1/alerts",
-            "/v1/status", "/v1/checkpoints", "/v1/genesis", "/v1/genesis?format=binary", "/healthz", "/metrics"):
+            "/v1/status", "/v1/checkpoints", "/v1/genesis", "/v1/genesis?format=binary", "/healthz", "/metrics",
+            "/readyz", "/v1/evidence"):
         api.good("GET", target, **auditor)
     # What strangers may read has the same shape.
     for target in (f"/v1/transactions/{market.transaction}", "/v1/assets", f"/v1/assets/{asset}",

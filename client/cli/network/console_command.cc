@@ -37,7 +37,8 @@ void answer_browser(const BrowserRequest& request, const ConsoleFiles& files, No
                     BrowserConnection& browser) {
     const std::string path = request.path();
     const auto file = files.find(path);
-    const bool is_api = path.starts_with("/v1/") || path == "/healthz" || path == "/metrics";
+    const bool is_api =
+        path.starts_with("/v1/") || path == "/healthz" || path == "/readyz" || path == "/metrics";
     if (!is_from_console(request, file != files.end())) {
         browser.refuse(403, {Code::kForbidden, "open the address that `sanquan console` printed"});
     } else if (request.method != "GET" && request.method != "HEAD" &&

@@ -27,6 +27,9 @@ using Findings = std::vector<Finding>;
 // ports and disk. `states`: what the profile's nodes answered.
 Findings check_folder(Context& context, const std::vector<NodeState>& states);
 
+// Adds each clock that differs from most others, this machine's included.
+void check_clocks(const std::vector<NodeState>& states, Findings& findings);
+
 // The nodes together: who is down, behind, at odds, alone, on another release, or has a wrong clock.
 Findings check_nodes(Context& context, const std::vector<NodeState>& states);
 

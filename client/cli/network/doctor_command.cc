@@ -3,6 +3,7 @@
 #include <boost/json/array.hpp>
 
 #include "client/cli/network/doctor.h"
+#include "client/cli/network/survey.h"
 #include "client/cli/shell/command.h"
 
 namespace sanquan::cli {
@@ -12,7 +13,7 @@ namespace json = boost::json;
 
 Status doctor(Context& context) {
     SANQUAN_TRY_ASSIGN(const auto nodes, context.all_nodes());
-    const auto states = ask_nodes(nodes, std::chrono::milliseconds(3'000));
+    const auto states = ask_settled_nodes(nodes);
     Findings findings = check_folder(context, states);
     for (auto& finding : check_nodes(context, states)) {
         findings.push_back(std::move(finding));
@@ -34,6 +35,7 @@ Status doctor(Context& context) {
                 (context.chinese ? one.what.chinese : one.what.english) + "\n    " +
                 (context.chinese ? one.action.chinese : one.action.english) + '\n';
     }
+    text += quorum_line(context, make_survey(states));
     text += context.say("nodes asked: ", "已查询节点：") + std::to_string(states.size()) +
             context.say(", problems: ", "，问题：") + std::to_string(serious) + '\n';
     show(context, {{"well", serious == 0}, {"nodes", states.size()}, {"findings", std::move(list)}},
@@ -52,12 +54,12 @@ void add_doctor_command(CLI::App& app, Context& context) {
         context.say("Check the profile folder and its nodes for problems, and suggest fixes",
                     "检查配置目录及其节点，列出问题和处理办法"));
     command->footer(
-        std::string(
-            context.say("Checks files and permissions, certificates, ports, disk space, clocks, "
-                        "releases, heights, state roots and connections.\n"
-                        "Exits with 1 if there is a problem.\n",
-                        "检查文件及权限、证书、端口、磁盘、时钟、版本、高度、状态根与连接。\n"
-                        "有问题时退出码为 1。\n")) +
+        std::string(context.say(
+            "Checks files and permissions, certificates, ports, disk space, clocks, "
+            "releases, heights, state roots, connections, votes and the quorum.\n"
+            "Exits with 1 if there is a problem.\n",
+            "检查文件及权限、证书、端口、磁盘、时钟、版本、高度、状态根、连接、投票与法定数。\n"
+            "有问题时退出码为 1。\n")) +
         example_footer(context,
                        "sanquan doctor\n"
                        "  sanquan --profile net doctor --json | jq '.findings[] | .en'"));

@@ -1,25 +1,21 @@
 #include <algorithm>
-#include <charconv>
 #include <map>
 #include <set>
 
 #include "client/cli/network/doctor.h"
 #include "client/cli/network/node_process.h"
+#include "client/cli/network/survey.h"
 #include "client/cli/queries/root_comparison.h"
 #include "client/cli/shell/program.h"
 #include "client/cli/shell/record_json.h"
 #include "client/lib/transaction_builder.h"
-#include "ledger/codec/strict_json.h"
 
 namespace sanquan::cli {
 namespace {
 
 // An idle network makes a block every heartbeat, ten seconds unless genesis says otherwise.
 constexpr std::uint64_t kQuietMs = 60'000;
-// Half of what validators accept of a proposal by default (consensus.clock_drift_ms).
-constexpr std::int64_t kClockAheadMs = 250;
-constexpr std::int64_t kClockBehindMs = -5'000;  // the way of the message is in it
-constexpr auto kMetricsTimeout = std::chrono::milliseconds(5'000);
+constexpr std::uint64_t kLedgerAheadMs = 1'000;
 
 using States = std::vector<const NodeState*>;
 
@@ -87,21 +83,11 @@ void check_builds(const States& up, Findings& findings) {
                         {"finish the upgrade", "请完成升级"}});
 }
 
-// Behind or alone.
-void check_agreement(const States& up, Findings& findings) {
-    const auto* newest = *std::max_element(up.begin(), up.end(),
-                                           [](auto* a, auto* b) { return a->height < b->height; });
+// For nodes of the first release, which do not count validators.
+void check_connections(const States& up, Findings& findings) {
     for (const auto* state : up) {
         const std::string& name = state->address.name;
-        if (newest->time_ms > state->time_ms + kQuietMs) {
-            const std::string lag = std::to_string(newest->height - state->height);
-            findings.push_back({true,
-                                name,
-                                {"is " + lag + " blocks behind", "落后 " + lag + " 个区块"},
-                                {"it will catch up if it has peers and disk space; check its log",
-                                 "若连接与磁盘正常将自行追上：请查看其日志"}});
-        }
-        if (state->peers == 0 && up.size() > 1) {
+        if (state->readiness.empty() && state->peers == 0 && up.size() > 1) {
             findings.push_back({true,
                                 name,
                                 {"is not connected to any other node", "未与任何其他节点连接"},
@@ -132,74 +118,45 @@ void check_time(const States& up, Findings& findings) {
         newest = std::max(newest, state->time_ms);
     }
     const std::uint64_t now = client::now_ms().value;
-    if (newest > now + static_cast<std::uint64_t>(kClockAheadMs)) {
-        const std::string late = seconds(newest - now);
-        findings.push_back({true,
-                            "clock",
-                            {"this machine's clock is " + late + " s or more behind the ledger",
-                             "本机时钟比账本慢 " + late + " 秒以上"},
-                            {"timedatectl set-ntp true", "timedatectl set-ntp true"}});
-    } else if (now > newest + kQuietMs) {
+    const bool is_explained = std::ranges::any_of(up, [](const NodeState* state) {
+        return state->readiness == "no_quorum" || state->readiness == "stalled";
+    });
+    if (newest > now + kLedgerAheadMs) {
+        const std::string ahead = seconds(newest - now);
+        findings.push_back(
+            {true,
+             "clock",
+             {"block time is " + ahead + " s ahead of this machine's clock",
+              "区块时间比本机时钟快 " + ahead + " 秒"},
+             {"run timedatectl set-ntp true; if all clocks are right, wait until they reach block "
+              "time",
+              "请执行 timedatectl set-ntp true；若各时钟均准确，请等待其追上区块时间"}});
+    } else if (now > newest + kQuietMs && !is_explained) {
         const std::string quiet = seconds(now - newest);
         findings.push_back(
             {true,
              "ledger",
              {"no block for " + quiet + " s", quiet + " 秒内没有新区块"},
-             {"start the validators that are down: two thirds must be up; if all are, this "
+             {"start the validators that are down: more than two thirds must be up; if all are, "
+              "this "
               "machine's clock is ahead",
-              "请启动未运行的验证节点（须有三分之二在线）；若均在线，则本机时钟偏快"}});
+              "请启动未运行的验证节点（须有超过三分之二在线）；若均在线，则本机时钟偏快"}});
     }
 }
 
-void check_storage(const NodeState& node, Findings& findings) {
-    client::HttpRequest request;
-    request.target = "/v1/status";
-    const auto answer = client::HttpClient(node.address).request(request, kMetricsTimeout);
-    const auto status = parse_strict_json(answer ? answer->body : std::string());
-    const auto* faults = status && status->is_object()
-                             ? status->get_object().if_contains("storage_faults")
-                             : nullptr;
-    if (faults == nullptr || !faults->is_object()) {
-        return;
+void check_survey(const Survey& survey, Findings& findings) {
+    const auto& quorum = survey.quorum;
+    if (quorum && quorum->margin() <= 0 && quorum->voting < quorum->validators) {
+        findings.push_back(
+            {quorum->margin() < 0,
+             "validators",
+             quorum->text(),
+             {"bring back the validators that are down or do not vote, and stop no other",
+              "请恢复未运行或未投票的验证节点，期间不要停止其他节点"}});
     }
-    for (const auto& fault : faults->get_object()) {
-        const std::string store = visible(std::string(fault.key()));
-        const bool mends_itself = store.starts_with("index");
-        findings.push_back({!mends_itself,
-                            node.address.name,
-                            {"has met damage or disk errors in its store " + store,
-                             "存储 " + store + " 出现数据损坏或磁盘错误"},
-                            {"look for storage_fault in its log, and see docs/operating/recover.md",
-                             "请在其日志中查找 storage_fault，并参阅 docs/operating/recover.md"}});
-    }
-}
-
-// What one node has measured of the others' clocks.
-void check_clocks(const NodeState& witness, Findings& findings) {
-    constexpr std::string_view kMetric = "sanquan_clock_skew_ms{leader=\"";
-    client::HttpClient http(witness.address);
-    client::HttpRequest request;
-    request.target = "/metrics";
-    const auto answer = http.request(request, kMetricsTimeout);
-    const std::string text = answer ? answer->body : std::string();
-    for (auto at = text.find(kMetric); at != std::string::npos; at = text.find(kMetric, at + 1)) {
-        const auto name = at + kMetric.size();
-        const auto end = text.find("\"} ", name);
-        std::int64_t ahead = 0;
-        if (end == std::string::npos) {
-            return;
-        }
-        std::from_chars(text.data() + end + 3, text.data() + text.size(), ahead);
-        if (ahead > kClockAheadMs || ahead < kClockBehindMs) {
-            const std::string skew = std::to_string(ahead) + " ms";
-            findings.push_back({true,
-                                visible(text.substr(name, end - name)),
-                                {"its clock differs by " + skew + " from " + witness.address.name +
-                                     "'s; beyond the drift bound its blocks are refused",
-                                 "其时钟与 " + witness.address.name + " 相差 " + skew +
-                                     "；超出容许范围时其区块会被拒绝"},
-                                {"run timedatectl set-ntp true on both machines",
-                                 "在两台机器上执行 timedatectl set-ntp true"}});
+    for (const Symptom& symptom : survey.symptoms) {
+        if (!survey.repeats_quorum(symptom.finding)) {
+            findings.push_back(symptom.finding);
         }
     }
 }
@@ -218,14 +175,12 @@ Findings check_nodes(Context& context, const std::vector<NodeState>& states) {
     if (up.empty()) {
         return findings;
     }
-    for (const auto* state : up) {
-        check_storage(*state, findings);
-    }
+    check_survey(make_survey(states), findings);
     check_builds(up, findings);
-    check_agreement(up, findings);
+    check_connections(up, findings);
     check_roots(states, findings);
     check_time(up, findings);
-    check_clocks(*up.front(), findings);
+    check_clocks(states, findings);
     return findings;
 }
 

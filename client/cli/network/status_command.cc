@@ -9,6 +9,8 @@
 #include <set>
 
 #include "client/cli/network/alarm_watch.h"
+#include "client/cli/network/evidence_command.h"
+#include "client/cli/network/survey.h"
 #include "client/cli/queries/node_status.h"
 #include "client/cli/queries/root_comparison.h"
 #include "client/cli/shell/command.h"
@@ -37,6 +39,7 @@ json::object state_json(const NodeState& state, bool disagrees) {
             {"rules_known", state.rules_known},
             {"next_rules", state.next_rules},
             {"next_rules_height", std::to_string(state.next_rules_height)},
+            {"readiness", state.readiness},
             {"disagrees", disagrees},
             {"diverged", state.diverged},
             {"divergence", state.divergence},
@@ -79,10 +82,80 @@ json::object disagreement_json(const Disagreement& disagreement) {
     return {{"height", std::to_string(disagreement.height)}, {"nodes_by_root", std::move(roots)}};
 }
 
+// The word of the node's gravest symptom, or `otherwise`.
+std::string symptom_word(const Context& context, const Survey& survey, const std::string& name,
+                         const std::string& otherwise) {
+    for (const auto& [word, finding] : survey.symptoms) {
+        if (finding.subject == name && finding.serious) {
+            return paint(context, 'r', context.chinese ? word.chinese : word.english);
+        }
+    }
+    return otherwise;
+}
+
+std::string status_table(const Context& context, const std::vector<NodeState>& states,
+                         const Survey& survey, const std::set<std::string>& dissenters) {
+    std::vector<std::vector<std::string>> rows = {
+        {context.say("node", "节点"), context.say("role", "角色"), context.say("state", "状态"),
+         context.say("height", "高度"), context.say("peers", "已连节点"),
+         context.say("pool", "待处理"), context.say("state root", "状态根")}};
+    for (const NodeState& state : states) {
+        const std::string& name = state.address.name;
+        std::string word = state_word(context, state, context.say("well", "正常"));
+        if (state.is_well() && dissenters.contains(name)) {
+            word = paint(context, 'r', context.say("disagrees", "不一致"));
+        } else if (state.is_well() && state.abstaining.empty()) {
+            word = symptom_word(context, survey, name, word);
+        }
+        const auto own = std::ranges::find(state.seen, state.name, &SeenNode::name);
+        const bool follows =
+            state.role == "validator" && own != state.seen.end() && !own->validator;
+        rows.push_back({name, follows ? "follower" : state.role, word,
+                        state.answered ? std::to_string(state.height) : "-",
+                        std::to_string(state.peers), std::to_string(state.pool),
+                        state.state_root.substr(0, 16)});
+    }
+    for (const SeenNode& node : survey.unasked) {
+        const char* word = node.connected ? context.say("connected", "已连接")
+                                          : context.say("not connected", "未连接");
+        rows.push_back({node.name, node.validator ? "validator" : "follower",
+                        symptom_word(context, survey, node.name, word), "-", "-", "-", ""});
+    }
+    return table(context, rows);
+}
+
+std::string survey_text(const Context& context, const Survey& survey) {
+    std::string text = quorum_line(context, survey);
+    for (const auto& [word, finding] : survey.symptoms) {
+        if (!survey.repeats_quorum(finding)) {
+            text.append(finding.subject).append(context.say(": ", "："));
+            text += (context.chinese ? finding.what.chinese : finding.what.english) + '\n';
+        }
+    }
+    if (!survey.unasked.empty()) {
+        text += context.say(
+            "The ledger lists nodes that this profile lacks: run sanquan network refresh\n",
+            "账本上有本配置未列出的节点：请运行 sanquan network refresh\n");
+    }
+    return text;
+}
+
+json::value quorum_json(const std::optional<Quorum>& quorum) {
+    if (!quorum) {
+        return nullptr;
+    }
+    return {{"validators", quorum->validators},
+            {"connected", quorum->connected},
+            {"voting", quorum->voting},
+            {"needed", quorum->needed},
+            {"margin", quorum->margin()}};
+}
+
 // Shows all nodes, or the audit nodes alone, but always compares all. The exit code says whether all are well.
 Status status(Context& context, bool audit_only) {
     SANQUAN_TRY_ASSIGN(const auto nodes, context.all_nodes());
-    auto states = ask_nodes(nodes, std::chrono::milliseconds(3'000));
+    auto states = ask_settled_nodes(nodes);
+    Survey survey = make_survey(states);
     json::array disagreements;
     std::set<std::string> dissenters;
     std::string comparison;
@@ -98,32 +171,41 @@ Status status(Context& context, bool audit_only) {
                                      "仅一个节点作答，未比对状态根。\n");
         }
         std::erase_if(states, [](const NodeState& state) { return !state.address.audit; });
+        survey.unasked.clear();
+        std::erase_if(survey.symptoms, [&](const Symptom& symptom) {
+            return std::ranges::none_of(states, [&](const NodeState& state) {
+                return state.address.name == symptom.finding.subject;
+            });
+        });
     }
     json::array list;
-    std::vector<std::vector<std::string>> rows = {
-        {context.say("node", "节点"), context.say("role", "角色"), context.say("state", "状态"),
-         context.say("height", "高度"), context.say("peers", "已连节点"),
-         context.say("pool", "待处理"), context.say("state root", "状态根")}};
-    bool well = !states.empty() && disagreements.empty();
     for (const auto& state : states) {
-        well = well && state.is_well();
-        const bool disagrees = dissenters.contains(state.address.name);
-        list.push_back(state_json(state, disagrees));
-        rows.push_back(
-            {state.address.name, state.role,
-             disagrees && state.is_well() ? paint(context, 'r', context.say("disagrees", "不一致"))
-                                          : state_word(context, state, context.say("well", "正常")),
-             state.answered ? std::to_string(state.height) : "-", std::to_string(state.peers),
-             std::to_string(state.pool), state.state_root.substr(0, 16)});
+        list.push_back(state_json(state, dissenters.contains(state.address.name)));
     }
+    json::array problems;
+    for (const auto& [word, finding] : survey.symptoms) {
+        if (finding.serious) {
+            problems.push_back({{"subject", finding.subject},
+                                {"state", word.english},
+                                {"en", finding.what.english},
+                                {"zh", finding.what.chinese}});
+        }
+    }
+    const bool well = !states.empty() && disagreements.empty() && problems.empty() &&
+                      std::ranges::all_of(states, &NodeState::is_well) &&
+                      (!survey.quorum || survey.quorum->margin() >= 0);
     show(context,
          {{"nodes", std::move(list)},
           {"all_well", well},
+          {"quorum", quorum_json(survey.quorum)},
+          {"problems", std::move(problems)},
           {"disagreements", std::move(disagreements)}},
-         states.empty() ? context.say("the profile names no audit node: nothing was checked",
-                                      "配置中没有审计节点：未作任何检查")
-                        : table(context, rows) + rules_text(context, states) +
-                              reasons(context, states) + comparison);
+         states.empty()
+             ? context.say("the profile names no audit node: nothing was checked",
+                           "配置中没有审计节点：未作任何检查")
+             : status_table(context, states, survey, dissenters) + rules_text(context, states) +
+                   survey_text(context, survey) + reasons(context, states) + comparison +
+                   (well ? "" : context.say("next: sanquan doctor\n", "下一步：sanquan doctor\n")));
     if (!well) {
         context.exit = ExitCode::kFailed;
     }
@@ -229,6 +311,7 @@ void add_status_commands(CLI::App& app, Context& context) {
     audit_status->footer(example_footer(
         context, "sanquan audit status || echo 'an audit node disagrees, or is down'"));
     on_call(audit_status, context, [&context] { return status(context, /*audit_only=*/true); });
+    add_evidence_command(*audit, context);
 
     // The parser of flags would take -1 for the largest number there is.
     const CLI::Validator height(

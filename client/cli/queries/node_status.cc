@@ -1,10 +1,11 @@
 #include "client/cli/queries/node_status.h"
 
 #include <algorithm>
-#include <boost/json/object.hpp>
+#include <boost/json/value.hpp>
 #include <thread>
 
 #include "client/cli/shell/record_json.h"
+#include "client/lib/transaction_builder.h"
 #include "ledger/codec/strict_json.h"
 #include "ledger/model/rules_version.h"
 
@@ -13,12 +14,51 @@ namespace {
 
 namespace json = boost::json;
 
+bool is_set(const json::object& object, std::string_view name) {
+    const auto* value = object.if_contains(name);
+    return value != nullptr && *value == json::value(true);
+}
+
+void read_health(const json::object& body, TimeMs asked, NodeState& state) {
+    constexpr std::uint64_t kClockMsMax = 1ULL << 60U;  // so that differences cannot overflow
+    constexpr std::size_t kSeenMax = 4'096;
+    const json::object& health = member_object(body, "health");
+    state.readiness = member_text(health, "state");
+    state.wrong_vote_key = is_set(health, "wrong_vote_key");
+    state.votes_needed = member_number(health, "needed");
+    state.blocks_behind = member_number(health, "blocks_behind");
+    state.quiet_ms = member_number(health, "quiet_ms");
+    state.uptime_ms = member_number(health, "uptime_ms");
+    if (const auto told = std::min(member_number(health, "clock_ms"), kClockMsMax); told != 0) {
+        const auto half = static_cast<std::int64_t>(client::now_ms().value - asked.value) / 2;
+        state.clock = ClockReading{static_cast<std::int64_t>(told - asked.value) - half, half};
+    }
+    for (const json::object& node : member_objects(health, "nodes")) {
+        if (state.seen.size() < kSeenMax) {
+            state.seen.push_back({visible(member_text(node, "name")), is_set(node, "validator"),
+                                  is_set(node, "connected"), is_set(node, "votes"),
+                                  is_set(node, "duplicated")});
+        }
+    }
+    for (const auto& fault : member_object(body, "storage_faults")) {
+        state.damaged_stores.push_back(visible(fault.key()));
+    }
+    if (const auto* names = body.if_contains("evidence_against");
+        names != nullptr && names->is_array()) {
+        for (const json::value& name : names->get_array()) {
+            state.accused.push_back(name.is_string() ? visible(name.get_string()) : "");
+        }
+    }
+}
+
 NodeState ask(const client::NodeAddress& node, std::chrono::milliseconds timeout) {
     NodeState state;
     state.address = node;
+    state.name = node.name;
     client::HttpClient http(node);
     client::HttpRequest request;
     request.target = "/v1/status";
+    const TimeMs asked = client::now_ms();
     const auto response = http.request(request, timeout);
     if (!response) {
         state.failure = to_string(response.error());
@@ -31,6 +71,9 @@ NodeState ask(const client::NodeAddress& node, std::chrono::milliseconds timeout
         return state;
     }
     state.answered = true;
+    read_health(*body, asked, state);
+    state.name = visible(member_text(*body, "name"));
+    state.epoch = member_number(*body, "epoch");
     state.role = member_text(*body, "role");
     state.build = member_text(*body, "build");
     state.height = member_number(*body, "height");
@@ -44,8 +87,7 @@ NodeState ask(const client::NodeAddress& node, std::chrono::milliseconds timeout
     state.rules_known = std::max<std::uint64_t>(member_number(*body, "rules_known"), kFirstRules);
     state.next_rules = member_number(*body, "next_rules");
     state.next_rules_height = member_number(*body, "next_rules_height");
-    const auto* diverged = body->if_contains("diverged");
-    state.diverged = diverged != nullptr && diverged->is_bool() && diverged->get_bool();
+    state.diverged = is_set(*body, "diverged");
     state.divergence = member_text(*body, "divergence");
     state.halted = member_text(*body, "halted");
     state.abstaining = member_text(*body, "abstaining");

@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,13 +12,29 @@
 
 namespace sanquan::cli {
 
+// A node of the ledger's register, as the answering node sees it.
+struct SeenNode {
+    std::string name;
+    bool validator = false;
+    bool connected = false;
+    bool votes = false;
+    bool duplicated = false;  // two processes seem to use its key
+};
+
+struct ClockReading {
+    std::int64_t ahead_ms = 0;  // of this machine's clock
+    std::int64_t error_ms = 0;  // half the time that the answer took
+};
+
 struct NodeState {
     client::NodeAddress address;
     bool answered = false;
     std::string failure;  // when it did not answer
+    std::string name;     // on the ledger; as in the profile when it did not answer
     std::string role;
     std::string build;
     std::uint64_t height = 0;
+    std::uint64_t epoch = 0;
     std::uint64_t view = 0;
     std::uint64_t time_ms = 0;
     std::string state_root;
@@ -33,6 +50,19 @@ struct NodeState {
         halted;  // why it signs nothing more until a person has looked; empty when it is well
     std::string abstaining;  // why it may not vote for now; empty when it may
 
+    // The first release reports none of these.
+    std::string readiness;  // as /readyz says
+    bool wrong_vote_key = false;
+    std::uint64_t votes_needed = 0;
+    std::uint64_t blocks_behind = 0;
+    std::uint64_t quiet_ms = 0;
+    std::uint64_t uptime_ms = 0;
+    std::optional<ClockReading> clock;
+    std::vector<SeenNode> seen;
+    std::vector<std::string> damaged_stores;
+    std::vector<std::string> accused;  // validators against which it holds evidence
+
+    [[nodiscard]] bool is_starting() const { return !readiness.empty() && uptime_ms < 3'000; }
     // Who abstains does its part again by itself: that is no failure.
     [[nodiscard]] bool is_well() const { return answered && !diverged && halted.empty(); }
 };

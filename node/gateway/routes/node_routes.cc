@@ -3,6 +3,7 @@
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
 #include <boost/json/serialize.hpp>
+#include <set>
 
 #include "contracts/core/versions.h"
 #include "ledger/base/limits.h"
@@ -22,6 +23,30 @@ namespace json = boost::json;
 constexpr double kMetricsTokens = 10;  // gathered afresh each time
 
 Stamp stamp_of(const NodeStatus& status) { return {status.height, status.state_root, status.time}; }
+
+json::object health_json(const NodeHealth& health) {
+    json::array nodes;
+    for (const NodePresence& node : health.nodes) {
+        nodes.push_back({{"name", node.name},
+                         {"validator", node.validator},
+                         {"connected", node.connected},
+                         {"votes", node.votes},
+                         {"duplicated", node.duplicated}});
+    }
+    return {{"state", health.state},
+            {"reason", health.reason},
+            {"votes", health.votes},
+            {"wrong_vote_key", health.wrong_vote_key},
+            {"validators", health.validators},
+            {"connected", health.connected},
+            {"voting", health.voting},
+            {"needed", health.needed},
+            {"blocks_behind", std::to_string(health.blocks_behind)},
+            {"quiet_ms", std::to_string(health.quiet_ms)},
+            {"uptime_ms", std::to_string(health.uptime_ms)},
+            {"clock_ms", std::to_string(health.clock.value)},
+            {"nodes", std::move(nodes)}};
+}
 
 Result<Answer> show_status(const RouteContext& context) {
     const NodeStatus status = context.ledger.status();
@@ -44,6 +69,12 @@ Result<Answer> show_status(const RouteContext& context) {
     body["divergence"] = status.divergence;
     body["halted"] = status.halted;
     body["abstaining"] = status.abstaining;
+    body["health"] = health_json(context.ledger.health());
+    std::set<std::string> accused;
+    for (const EvidenceEntry& entry : context.ledger.evidence()) {
+        accused.insert(entry.validator);
+    }
+    body["evidence_against"] = json::array(accused.begin(), accused.end());
     const auto faults = storage_faults();
     body["storage_faults"] = json::object(faults.begin(), faults.end());
     const StateSnapshot state = context.ledger.state();
@@ -106,6 +137,31 @@ Answer show_health(const RouteContext& context) {
     return json_answer(stamp_of(status), std::move(body), status.alarm().empty() ? 200 : 503);
 }
 
+Answer show_readiness(const RouteContext& context) {
+    const NodeHealth health = context.ledger.health();
+    return json_answer(stamp_of(context.ledger.status()),
+                       {{"status", health.state}, {"reason", health.reason}},
+                       health.is_ready() ? 200 : 503);
+}
+
+Result<Answer> show_evidence(const RouteContext& context) {
+    json::array entries;
+    for (const EvidenceEntry& entry : context.ledger.evidence()) {
+        entries.push_back({{"validator", entry.validator},
+                           {"kind", entry.kind},
+                           {"epoch", std::to_string(entry.epoch.value)},
+                           {"view", std::to_string(entry.view.value)},
+                           {"count", std::to_string(entry.count)},
+                           {"first", to_hex(entry.first)},
+                           {"second", to_hex(entry.second)}});
+    }
+    json::object body;
+    body["evidence"] = std::move(entries);
+    Answer answer = json_answer(stamp_of(context.ledger.status()), std::move(body));
+    answer.work = static_cast<double>(answer.body.size()) / kReadBytesPerToken;
+    return answer;
+}
+
 Answer show_metrics(const RouteContext& context) {
     Answer answer;
     answer.content_type = "text/plain; version=0.0.4; charset=utf-8";
@@ -152,6 +208,11 @@ void add_node_routes(Router& router, const RouteContextPtr& context) {
                public_read(context, [context](const Call& call, const MaybeViewer&) {
                    return open_events(*context, call);
                }));
+    router.add("GET", "/v1/evidence", {},
+               public_read(context, [context](const Call&, const MaybeViewer&) {
+                   return show_evidence(*context);
+               }));
+    router.add("GET", "/readyz", {}, [context](const Call&) { return show_readiness(*context); });
     router.add("GET", "/healthz", {}, [context](const Call&) { return show_health(*context); });
     router.add("GET", "/metrics", {}, [context](const Call& call) {
         // A budget of its own, so that other reads from the scraper's address do not make it blind.

@@ -264,7 +264,8 @@ TEST_CASE("every refusal of a path is a problem with a status that the document 
             wrong[2].content_type = "application/json";
             wrong[2].body = R"({"sender":"X-A","sender":"X-B"})";
         }
-        const bool open = path == "/healthz" || path == "/metrics" || path == "/v1/events";
+        const bool open =
+            path == "/healthz" || path == "/readyz" || path == "/metrics" || path == "/v1/events";
         for (std::size_t i = 0; i < wrong.size(); ++i) {
             if ((i == 2 && key.starts_with("GET ") && asked.wrong.empty()) || (i == 1 && open)) {
                 continue;
