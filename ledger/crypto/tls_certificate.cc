@@ -1,5 +1,6 @@
 #include "ledger/crypto/tls_certificate.h"
 
+#include <arpa/inet.h>
 #include <openssl/err.h>
 #include <openssl/pem.h>
 #include <openssl/x509.h>
@@ -11,6 +12,7 @@
 
 #include "ledger/base/assert.h"
 #include "ledger/crypto/digest.h"
+#include "ledger/crypto/host_certificate.h"
 #include "ledger/crypto/private_pem.h"
 #include "ledger/crypto/random.h"
 
@@ -33,6 +35,19 @@ Status check_common_name(std::string_view common_name) {
         return fail(Code::kBadText, "a common name has 1 to 64 of a-z A-Z 0-9 - .");
     }
     return {};
+}
+
+// SECURITY: OpenSSL parses this text, so a host with any other character is left out.
+std::string alternative_names(std::string_view common_name, const std::string& host) {
+    std::string names = "DNS:" + std::string(common_name);
+    in6_addr address{};
+    if (inet_pton(AF_INET, host.c_str(), &address) == 1 ||
+        inet_pton(AF_INET6, host.c_str(), &address) == 1) {
+        names += ",IP:" + host;
+    } else if (!host.empty() && std::ranges::all_of(host, is_host_name_character)) {
+        names += ",DNS:" + host;
+    }
+    return names;
 }
 
 void set_serial(X509* certificate) {
@@ -78,6 +93,12 @@ Result<SpkiHash> pin_of(X509* certificate) {
 
 Result<Bytes> make_self_signed_certificate(const SigningKey& key, std::string_view common_name,
                                            std::int64_t not_before, std::int64_t not_after) {
+    return make_host_certificate(key, common_name, "", not_before, not_after);
+}
+
+Result<Bytes> make_host_certificate(const SigningKey& key, std::string_view common_name,
+                                    std::string_view host, std::int64_t not_before,
+                                    std::int64_t not_after) {
     SANQUAN_TRY(check_common_name(common_name));
     if (key.public_key().algorithm == KeyAlgorithm::kSm2) {
         return fail(Code::kKeyInvalid, "a TLS key is Ed25519 or ECDSA P-256");
@@ -99,7 +120,8 @@ Result<Bytes> make_self_signed_certificate(const SigningKey& key, std::string_vi
     add_extension(certificate.get(), NID_basic_constraints, "critical,CA:FALSE");
     add_extension(certificate.get(), NID_key_usage, "critical,digitalSignature");
     add_extension(certificate.get(), NID_ext_key_usage, "serverAuth,clientAuth");
-    add_extension(certificate.get(), NID_subject_alt_name, "DNS:" + std::string(common_name));
+    add_extension(certificate.get(), NID_subject_alt_name,
+                  alternative_names(common_name, std::string(host)));
     add_extension(certificate.get(), NID_subject_key_identifier, "hash");
     const EVP_MD* digest =
         key.public_key().algorithm == KeyAlgorithm::kEd25519 ? nullptr : EVP_sha256();

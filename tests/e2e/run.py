@@ -25,6 +25,7 @@ import disk_cases
 import epoch_cases
 import fault_cases
 import guarantee
+import health_cases
 import hostile_cases
 import http_cases
 import import_cases
@@ -45,7 +46,7 @@ from network import Failure
 
 CASES = [*process_cases.CASES, *refusal_cases.CASES, *fault_cases.CASES, *hostile_cases.CASES, *api_cases.CASES, *mirror_cases.CASES,
          *notation_cases.CASES, *journal_cases.CASES, *alert_cases.CASES, *report_cases.CASES, *desk_cases.CASES,
-         *import_cases.CASES, *catalogue_import_cases.CASES, *search_cases.CASES, *statement_cases.CASES, *console_cases.CASES,
+         *import_cases.CASES, *catalogue_import_cases.CASES, *search_cases.CASES, *statement_cases.CASES, *console_cases.CASES, *health_cases.CASES,
          *plan_cases.CASES,
          *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES, *query_cases.CASES, guarantee.guarantees,
          *backup_cases.CASES,

@@ -278,7 +278,7 @@ Result<NodeIdentity> create_node_keys(const fs::path& directory, const PlannedNo
         SANQUAN_TRY_ASSIGN(const auto vote_key, create_vote_key(folder, "vote"));
         identity.vote_key = to_wire(vote_key.public_key());
     }
-    SANQUAN_TRY_ASSIGN(const auto tls_key, create_tls_key(folder, "tls", node.name));
+    SANQUAN_TRY_ASSIGN(const auto tls_key, create_tls_key(folder, "tls", node.name, node.host));
     identity.tls_key = to_wire(tls_key.public_key());
     return identity;
 }

@@ -230,7 +230,7 @@ Status follow_plan(const NetworkPlan& plan, PartOptions& options) {
 }
 
 Result<fs::path> create_part(const PartOptions& options) {
-    SANQUAN_TRY_ASSIGN(const auto node, check_part(options));
+    SANQUAN_TRY_ASSIGN(auto node, check_part(options));
     const bool one_of_several =
         options.plan && runs_several_nodes(*options.plan, options.organisation);
     const std::string subject =
@@ -243,6 +243,7 @@ Result<fs::path> create_part(const PartOptions& options) {
     part.organisation = options.organisation;
     part.key = to_wire(key->public_key());
     if (node) {
+        node->host = options.host;
         SANQUAN_TRY_ASSIGN(part.node, create_node_keys(options.directory, *node));
         part.node->host = options.host;
         part.node->peer_port = options.peer_port;

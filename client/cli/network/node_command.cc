@@ -232,7 +232,9 @@ Status new_key(Context& context, const KeyFlags& flags) {
     }
     const std::string stem = free_stem(folder, flags.kind);
     const bool is_tls = flags.kind == "tls";
-    SANQUAN_TRY_ASSIGN(const auto key, is_tls ? create_tls_key(folder, stem, flags.node)
+    const auto own = std::ranges::find(profile->nodes, flags.node, &client::NodeAddress::name);
+    const std::string host = own == profile->nodes.end() ? "" : own->host;
+    SANQUAN_TRY_ASSIGN(const auto key, is_tls ? create_tls_key(folder, stem, flags.node, host)
                                               : create_vote_key(folder, stem));
     const auto registration =
         key_registration(profile->chain, profile->organisation_id(flags.sending.as), key);

@@ -2,8 +2,8 @@
 
 #include "client/cli/shell/write_file.h"
 #include "client/lib/transaction_builder.h"
+#include "ledger/crypto/host_certificate.h"
 #include "ledger/crypto/key_store.h"
-#include "ledger/crypto/tls_certificate.h"
 
 namespace sanquan::cli {
 namespace {
@@ -26,13 +26,13 @@ Result<SigningKey> create_vote_key(const std::filesystem::path& folder, const st
 }
 
 Result<SigningKey> create_tls_key(const std::filesystem::path& folder, const std::string& stem,
-                                  const std::string& node) {
+                                  const std::string& node, const std::string& host) {
     // P-256 rather than Ed25519: browsers that open the console know no other.
     SANQUAN_TRY_ASSIGN(auto key, create_key(folder, stem, KeyAlgorithm::kEcdsaP256));
     const auto now = static_cast<std::int64_t>(client::now_ms().value / 1'000);
     SANQUAN_TRY_ASSIGN(const Bytes certificate,
-                       make_self_signed_certificate(key, node, now - kCertificateBackdateSeconds,
-                                                    now + kCertificateSeconds));
+                       make_host_certificate(key, node, host, now - kCertificateBackdateSeconds,
+                                             now + kCertificateSeconds));
     SANQUAN_TRY(write_file(folder / (stem + ".crt"), certificate, /*owner_only=*/false));
     return key;
 }

@@ -25,6 +25,7 @@ namespace json = boost::json;
 
 json::object state_json(const NodeState& state, bool disagrees) {
     return {{"name", state.address.name},
+            {"address", client::host_port(state.address.host, state.address.port)},
             {"answers", state.answered},
             {"failure", state.failure},
             {"role", state.role},

@@ -192,6 +192,7 @@ class RunnerBench : public ExecutorBench {
         const std::lock_guard lock(mutex_);
         return !not_kept_.contains(digest);
     }
+    [[nodiscard]] auto evidence() const { return runner_->evidence().entries(); }
     [[nodiscard]] node::EffectsRunner::Snapshot snapshot() const { return runner_->snapshot(); }
 
   private:
@@ -244,9 +245,11 @@ TEST_CASE("a proposal far above the head counts as its view's", "[node][runner]"
     const auto first = bench.block_at(kFar);
     const auto second = bench.block_at(kFar.next());
     bench.propose(*first, proposal_of(first->header, first->digest));
-    CHECK(bench.snapshot().evidence == 0);
+    CHECK(bench.evidence().empty());
     bench.propose(*second, proposal_of(second->header, second->digest));
-    CHECK(bench.snapshot().evidence == 1);
+    REQUIRE(bench.evidence().size() == 1);
+    CHECK(bench.evidence().front().count == 1);
+    CHECK(bench.evidence().front().kind == "two_proposals");
 }
 
 TEST_CASE("nothing more is heard of who sends a proposal that its block contradicts",

@@ -1,0 +1,77 @@
+# docs/operating/incidents.md says what to do about each alert. Give each network a job of its own.
+groups:
+  - name: sanquan
+    rules:
+      - alert: SanquanNodeDown
+        expr: up{job="sanquan"} == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} does not answer"}
+      - alert: SanquanNoQuorum
+        expr: max by (job) (sanquan_quorum_margin) < 0
+        for: 30s
+        labels: {severity: critical}
+        annotations: {summary: "No monitored node sees a quorum"}
+      - alert: SanquanNoMargin
+        expr: max by (job) (sanquan_quorum_margin) == 0 and max by (job) (sanquan_validators - sanquan_validators_needed) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "One more failure stops the ledger"}
+      - alert: SanquanValidatorNotVoting
+        expr: min by (job, validator) (sanquan_validator_voting) == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.validator }} is not connected to every node, or does not vote"}
+      - alert: SanquanNotReady
+        expr: sanquan_ready == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} is stalled, behind or cut off"}
+      - alert: SanquanDiverged
+        expr: sanquan_diverged == 1
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} disagrees with a certified block"}
+      - alert: SanquanHalted
+        expr: sanquan_halted == 1
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} has proof that too many validators are faulty"}
+      - alert: SanquanEvidence
+        expr: sanquan_validator_evidence_total > 0
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.validator }} signed conflicting messages"}
+      - alert: SanquanKeyUsedTwice
+        expr: max by (job, peer) (sanquan_key_used_twice) == 1
+        labels: {severity: critical}
+        annotations: {summary: "Two processes may run with the key of {{ $labels.peer }}"}
+      - alert: SanquanInvariantBroken
+        expr: sanquan_invariant_alarms_total > 0
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} rolled back a breach of an invariant"}
+      - alert: SanquanStorageFault
+        expr: sanquan_storage_faults_total{store!~"index.*"} > 0 or increase(sanquan_storage_faults_total[1h]) > 0
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} met damage or a disk error in {{ $labels.store }}"}
+      - alert: SanquanDiskLow
+        expr: sanquan_disk_free_bytes < 8 * 2^30
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} has less than 8 GiB of disk left"}
+      - alert: SanquanDiskNearlyFull
+        expr: sanquan_disk_free_bytes < 2^30
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} has less than 1 GiB of disk left"}
+      - alert: SanquanCertificateEnds
+        expr: sanquan_certificate_end_seconds - time() < 30 * 86400
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The {{ $labels.port }} certificate of {{ $labels.instance }} has less than 30 days left"}
+      - alert: SanquanClocksDiffer
+        expr: max by (job) (sanquan_clock_skew_ms) > 250
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "Clocks differ, and sanquan doctor names the wrong one"}
+      - alert: SanquanSlowFinality
+        expr: histogram_quantile(0.99, rate(sanquan_submit_seconds_bucket[5m])) > 2.5
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "Clients of {{ $labels.instance }} wait over 2.5 s for finality"}

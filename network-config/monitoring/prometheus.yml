@@ -1,0 +1,14 @@
+# Scrapes the nodes in targets.json. docs/operating/monitor.md shows how to make that file and nodes.crt.
+global:
+  scrape_interval: 15s
+  evaluation_interval: 15s
+
+rule_files: [alerts.yml]
+
+scrape_configs:
+  - job_name: sanquan
+    scheme: https
+    tls_config:
+      ca_file: nodes.crt  # the nodes' own certificates, one after another
+    file_sd_configs:
+      - files: [targets.json]

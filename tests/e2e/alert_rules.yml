@@ -1,0 +1,167 @@
+# For `promtool test rules`: each alert is quiet for 20 healthy minutes, and fires after the fault begins.
+rule_files: [../../network-config/monitoring/alerts.yml]
+tests:
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="sanquan",instance="a"}', values: 1+0x20 0+0x20}
+    alert_rule_test:
+      - {alertname: SanquanNodeDown, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanNodeDown
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: sanquan, severity: critical, instance: a}
+            exp_annotations: {summary: "a does not answer"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_quorum_margin{job="sanquan",instance="a"}', values: 0+0x20 -1+0x20}
+    alert_rule_test:
+      - {alertname: SanquanNoQuorum, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanNoQuorum
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: sanquan, severity: critical}
+            exp_annotations: {summary: "No monitored node sees a quorum"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_quorum_margin{job="sanquan",instance="a"}', values: 1+0x20 0+0x20}
+      - {series: 'sanquan_validators{job="sanquan",instance="a"}', values: 4+0x20 4+0x20}
+      - {series: 'sanquan_validators_needed{job="sanquan",instance="a"}', values: 3+0x20 3+0x20}
+    alert_rule_test:
+      - {alertname: SanquanNoMargin, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanNoMargin
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: sanquan, severity: critical}
+            exp_annotations: {summary: "One more failure stops the ledger"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_validator_voting{job="sanquan",instance="a",validator="b"}', values: 1+0x20 0+0x20}
+    alert_rule_test:
+      - {alertname: SanquanValidatorNotVoting, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanValidatorNotVoting
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: sanquan, severity: warning, validator: b}
+            exp_annotations: {summary: "b is not connected to every node, or does not vote"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_ready{job="sanquan",instance="a"}', values: 1+0x20 0+0x20}
+    alert_rule_test:
+      - {alertname: SanquanNotReady, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanNotReady
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: sanquan, severity: critical, instance: a}
+            exp_annotations: {summary: "a is stalled, behind or cut off"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_diverged{job="sanquan",instance="a"}', values: 0+0x20 1+0x20}
+    alert_rule_test:
+      - {alertname: SanquanDiverged, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanDiverged
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: sanquan, severity: critical, instance: a}
+            exp_annotations: {summary: "a disagrees with a certified block"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_halted{job="sanquan",instance="a"}', values: 0+0x20 1+0x20}
+    alert_rule_test:
+      - {alertname: SanquanHalted, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanHalted
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: sanquan, severity: critical, instance: a}
+            exp_annotations: {summary: "a has proof that too many validators are faulty"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_validator_evidence_total{job="sanquan",instance="a",validator="b"}', values: 0+0x20 1+0x20}
+    alert_rule_test:
+      - {alertname: SanquanEvidence, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanEvidence
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: sanquan, severity: critical, instance: a, validator: b}
+            exp_annotations: {summary: "b signed conflicting messages"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_key_used_twice{job="sanquan",instance="a",peer="b"}', values: 0+0x20 1+0x20}
+    alert_rule_test:
+      - {alertname: SanquanKeyUsedTwice, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanKeyUsedTwice
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: sanquan, severity: critical, peer: b}
+            exp_annotations: {summary: "Two processes may run with the key of b"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_invariant_alarms_total{job="sanquan",instance="a"}', values: 0+0x20 1+0x20}
+    alert_rule_test:
+      - {alertname: SanquanInvariantBroken, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanInvariantBroken
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: sanquan, severity: critical, instance: a}
+            exp_annotations: {summary: "a rolled back a breach of an invariant"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_storage_faults_total{job="sanquan",instance="a",store="blocks"}', values: 0+0x20 1+0x20}
+    alert_rule_test:
+      - {alertname: SanquanStorageFault, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanStorageFault
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: sanquan, severity: critical, instance: a, store: blocks}
+            exp_annotations: {summary: "a met damage or a disk error in blocks"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_disk_free_bytes{job="sanquan",instance="a"}', values: 9000000000+0x20 8000000000+0x20}
+    alert_rule_test:
+      - {alertname: SanquanDiskLow, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanDiskLow
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: sanquan, severity: warning, instance: a}
+            exp_annotations: {summary: "a has less than 8 GiB of disk left"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_disk_free_bytes{job="sanquan",instance="a"}', values: 2000000000+0x20 1000000000+0x20}
+    alert_rule_test:
+      - {alertname: SanquanDiskNearlyFull, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanDiskNearlyFull
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: sanquan, severity: critical, instance: a}
+            exp_annotations: {summary: "a has less than 1 GiB of disk left"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_certificate_end_seconds{job="sanquan",instance="a",port="client"}', values: 2700000+0x20 2500000+0x20}
+    alert_rule_test:
+      - {alertname: SanquanCertificateEnds, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanCertificateEnds
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: sanquan, severity: warning, instance: a, port: client}
+            exp_annotations: {summary: "The client certificate of a has less than 30 days left"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_clock_skew_ms{job="sanquan",instance="a"}', values: 250+0x20 251+0x20}
+    alert_rule_test:
+      - {alertname: SanquanClocksDiffer, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanClocksDiffer
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: sanquan, severity: warning}
+            exp_annotations: {summary: "Clocks differ, and sanquan doctor names the wrong one"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_submit_seconds_bucket{job="sanquan",instance="a",le="2.5"}', values: 0+100x20 2100+50x20}
+      - {series: 'sanquan_submit_seconds_bucket{job="sanquan",instance="a",le="5"}', values: 0+100x20 2100+100x20}
+      - {series: 'sanquan_submit_seconds_bucket{job="sanquan",instance="a",le="+Inf"}', values: 0+100x20 2100+100x20}
+    alert_rule_test:
+      - {alertname: SanquanSlowFinality, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanSlowFinality
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: sanquan, severity: warning, instance: a}
+            exp_annotations: {summary: "Clients of a wait over 2.5 s for finality"}
