@@ -1,2 +1,4 @@
 add_subdirectory(lib)
-add_subdirectory(cli)
+if(SANQUAN_PROGRAMS)
+  add_subdirectory(cli)
+endif()

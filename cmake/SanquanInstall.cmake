@@ -27,6 +27,7 @@ sanquan_closure(SANQUAN_PACKAGE_TARGETS sanquan_client sanquan_proof sanquan_sta
 foreach(target ${SANQUAN_PACKAGE_TARGETS})
   string(REGEX REPLACE "^sanquan_" "" exported ${target})
   set_target_properties(${target} PROPERTIES EXPORT_NAME ${exported})
+  add_library(sanquan::${exported} ALIAS ${target}) # the same names under FetchContent
 endforeach()
 
 install(TARGETS ${SANQUAN_PACKAGE_TARGETS} EXPORT sanquan ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT library)
@@ -34,7 +35,7 @@ install(EXPORT sanquan NAMESPACE sanquan:: FILE sanquanTargets.cmake
         DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/sanquan COMPONENT library)
 configure_package_config_file(cmake/sanquanConfig.cmake.in ${PROJECT_BINARY_DIR}/sanquanConfig.cmake
                               INSTALL_DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/sanquan)
-write_basic_package_version_file(${PROJECT_BINARY_DIR}/sanquanConfigVersion.cmake COMPATIBILITY SameMinorVersion)
+write_basic_package_version_file(${PROJECT_BINARY_DIR}/sanquanConfigVersion.cmake COMPATIBILITY SameMajorVersion)
 install(FILES ${PROJECT_BINARY_DIR}/sanquanConfig.cmake ${PROJECT_BINARY_DIR}/sanquanConfigVersion.cmake
         DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/sanquan COMPONENT library)
 
@@ -46,8 +47,7 @@ endforeach()
 install(DIRECTORY ${PROJECT_BINARY_DIR}/generated/ledger/codec/ DESTINATION include/sanquan/ledger/codec
         COMPONENT library FILES_MATCHING PATTERN "*.pb.h")
 
-foreach(program sanquan sanquan-node)
-  if(TARGET ${program})
-    install(TARGETS ${program} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT programs)
-  endif()
-endforeach()
+if(SANQUAN_PROGRAMS)
+  install(TARGETS sanquan RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT programs)
+  install(TARGETS sanquan-node RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT node)
+endif()

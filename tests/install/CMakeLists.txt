@@ -4,3 +4,9 @@ add_test(NAME install_outside_project
                  -DGENERATOR=${CMAKE_GENERATOR} -DCOMPILER=${CMAKE_CXX_COMPILER}
                  -P ${CMAKE_CURRENT_SOURCE_DIR}/install_test.cmake)
 set_tests_properties(install_outside_project PROPERTIES LABELS e2e TIMEOUT 600)
+
+foreach(case unpacked fetched moved clean_root fetched_and_built reproduced)
+  add_test(NAME install_${case} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/packages_test.py ${PROJECT_BINARY_DIR} ${case})
+  set_tests_properties(install_${case} PROPERTIES LABELS e2e TIMEOUT 300 SKIP_RETURN_CODE 77)
+endforeach()
+set_tests_properties(install_clean_root install_fetched_and_built install_reproduced PROPERTIES LABELS long TIMEOUT 14400 RUN_SERIAL ON)
