@@ -1,9 +1,12 @@
 #include "node/base/log.h"
 
+#include <spdlog/pattern_formatter.h>
+#include <spdlog/sinks/dist_sink.h>
 #include <spdlog/sinks/rotating_file_sink.h>
 #include <spdlog/sinks/stdout_sinks.h>
 #include <spdlog/spdlog.h>
 
+#include <memory>
 #include <mutex>
 
 #include "node/base/log_limiter.h"
@@ -71,6 +74,17 @@ bool is_deceptive(std::string_view sequence) {
             (sequence[1] == '\x80' || sequence[1] == '\x81'));
 }
 
+// Other threads use the logger without a lock, so it is installed once and only its sink changes.
+spdlog::sinks::dist_sink_mt& log_outlet() {
+    static const auto kOutlet = [] {
+        auto outlet = std::make_shared<spdlog::sinks::dist_sink_mt>();
+        spdlog::set_default_logger(std::make_shared<spdlog::logger>("sanquan", outlet));
+        spdlog::flush_on(spdlog::level::info);
+        return outlet;
+    }();
+    return *kOutlet;
+}
+
 }  // namespace
 
 std::string escape_log_value(std::string_view value) {
@@ -104,13 +118,15 @@ std::string escape_log_value(std::string_view value) {
 
 Status start_log(std::string_view level, const std::filesystem::path& file) {
     try {
-        auto logger = file.empty() ? spdlog::stderr_logger_mt("sanquan")
-                                   : spdlog::rotating_logger_mt("sanquan", file.string(),
-                                                                kLogBytesMax, kOldLogs);
-        logger->set_pattern("%Y-%m-%dT%H:%M:%S.%eZ %l %v", spdlog::pattern_time_type::utc);
-        logger->set_level(spdlog::level::from_str(std::string(level)));
-        logger->flush_on(spdlog::level::info);
-        spdlog::set_default_logger(std::move(logger));
+        spdlog::sink_ptr sink = std::make_shared<spdlog::sinks::stderr_sink_mt>();
+        if (!file.empty()) {
+            sink = std::make_shared<spdlog::sinks::rotating_file_sink_mt>(file.string(),
+                                                                          kLogBytesMax, kOldLogs);
+        }
+        sink->set_formatter(std::make_unique<spdlog::pattern_formatter>(
+            "%Y-%m-%dT%H:%M:%S.%eZ %l %v", spdlog::pattern_time_type::utc));
+        log_outlet().set_sinks({sink});
+        spdlog::set_level(spdlog::level::from_str(std::string(level)));
     } catch (const spdlog::spdlog_ex& error) {
         return fail(Code::kIo, std::string("log: ") + error.what());
     }

@@ -13,6 +13,7 @@
 #include <optional>
 #include <string>
 #include <thread>
+#include <utility>
 
 #include "ledger/console/console_files.h"
 #include "ledger/crypto/key_store.h"
@@ -20,6 +21,8 @@
 #include "node/base/log.h"
 #include "node/base/log_limiter.h"
 #include "node/commands/command.h"
+#include "node/commands/live_config.h"
+#include "node/commands/service_manager.h"
 #include "node/gateway/gateway.h"
 #include "node/node.h"
 
@@ -45,6 +48,7 @@ Exit codes:
      (a node whose state diverges keeps running and reports it: `sanquan status`, /metrics, the log)
 
 Every key of node.toml: docs/operating/configuration.md. The log goes to standard error or to log.file.
+SIGHUP reopens the log, and reloads [log], [limits] and the certificates of [client].
 )";
 
 // What the stores (LevelDB keeps up to 1,000 tables open, three times), the logs and the validators' connections need.
@@ -103,7 +107,7 @@ Result<std::unique_ptr<Gateway>> start_gateway(const NodeConfig& config, std::si
 }
 
 // SIGTERM and SIGINT end the process: in order while a node runs, at once while one starts, which can be cut off anywhere as a
-// crash can. Everything else of the process runs with them blocked.
+// crash can. SIGHUP reloads the configuration once a node runs. Everything else of the process runs with them blocked.
 class SignalWatch {
   public:
     SignalWatch() {
@@ -121,10 +125,25 @@ class SignalWatch {
     SignalWatch(const SignalWatch&) = delete;
     SignalWatch& operator=(const SignalWatch&) = delete;
 
-    // The node that a signal stops from now on, or none.
-    void watch_over(Node* node) {
+    // Signals act on `node` and `config` until release().
+    void watch_over(Node& node, LiveConfig& config) {
         const std::lock_guard lock(mutex_);
-        node_ = node;
+        node_ = &node;
+        config_ = &config;
+        reloading_ = false;
+        reload_if_asked();
+    }
+
+    void release() {
+        const std::lock_guard lock(mutex_);
+        node_ = nullptr;
+        config_ = nullptr;
+    }
+
+    // Whether the node was stopped only to take new settings.
+    bool is_reloading() {
+        const std::lock_guard lock(mutex_);
+        return reloading_ && !stopping_;
     }
 
   private:
@@ -133,8 +152,19 @@ class SignalWatch {
         sigemptyset(&set);
         sigaddset(&set, SIGTERM);
         sigaddset(&set, SIGINT);
+        sigaddset(&set, SIGHUP);
         sigaddset(&set, SIGUSR1);  // the destructor's; from anybody else it means nothing
         return set;
+    }
+
+    // With mutex_ held.
+    void reload_if_asked() {
+        if (node_ != nullptr && !stopping_ && std::exchange(reload_asked_, false) &&
+            config_->reload()) {
+            notify_service_manager("RELOADING=1");
+            reloading_ = true;
+            node_->request_stop();
+        }
     }
 
     void run() {
@@ -144,8 +174,15 @@ class SignalWatch {
             if (signal == SIGUSR1) {
                 continue;
             }
-            log(LogLevel::kInfo, "signal", {{"number", std::uint64_t(signal)}});
             const std::lock_guard lock(mutex_);
+            if (signal == SIGHUP) {
+                reload_asked_ = true;
+                reload_if_asked();
+                continue;
+            }
+            log(LogLevel::kInfo, "signal", {{"number", std::uint64_t(signal)}});
+            notify_service_manager("STOPPING=1");
+            stopping_ = true;
             if (node_ == nullptr) {
                 log(LogLevel::kInfo, "node_stopped", {{"why", "it had not started yet"}});
                 ::_exit(kExitOk);
@@ -156,6 +193,10 @@ class SignalWatch {
 
     std::mutex mutex_;
     Node* node_ = nullptr;
+    LiveConfig* config_ = nullptr;
+    bool reload_asked_ = false;
+    bool reloading_ = false;
+    bool stopping_ = false;
     std::atomic<bool> over_ = false;
     std::thread thread_;
 };
@@ -191,8 +232,9 @@ Result<RunningNode> start_node(const NodeConfig& config, std::size_t connections
 }
 
 // Until a signal, a failure, or a snapshot that it is to be opened anew on.
-std::optional<Error> wait_for_end(SignalWatch& signals, RunningNode& running) {
-    signals.watch_over(running.node.get());
+std::optional<Error> wait_for_end(SignalWatch& signals, RunningNode& running, LiveConfig& config) {
+    notify_service_manager("READY=1");
+    signals.watch_over(*running.node, config);
     auto failure = running.node->wait();
     // ORDER: whoever waits hears of the stop while the gateway still passes it on; and the node, which holds replies of the
     // gateway's sessions, drops them while what they belong to still lives.
@@ -201,7 +243,7 @@ std::optional<Error> wait_for_end(SignalWatch& signals, RunningNode& running) {
         running.gateway->stop();
     }
     running.node->stop();
-    signals.watch_over(nullptr);
+    signals.release();
     running.gateway.reset();
     return failure;
 }
@@ -227,17 +269,18 @@ int run(const RunFlags& flags) {
         return refuse(status.error());
     }
     log_storage_faults();
-    const std::size_t connections = reserve_descriptors(config->limits);
+    LiveConfig live(flags.config, std::move(*config));
     bool must_reopen = false;
     do {
-        auto running = start_node(*config, connections, flags.key_is_new);
+        const std::size_t connections = reserve_descriptors(live.current().limits);
+        auto running = start_node(live.current(), connections, flags.key_is_new);
         if (!running) {
             return refuse(running.error());
         }
-        if (const auto failure = wait_for_end(signals, *running)) {
+        if (const auto failure = wait_for_end(signals, *running, live)) {
             return refuse(*failure, /*running=*/true);
         }
-        must_reopen = running->node->must_reopen();
+        must_reopen = running->node->must_reopen() || signals.is_reloading();
     } while (must_reopen);
     log(LogLevel::kInfo, "node_stopped");
     return kExitOk;

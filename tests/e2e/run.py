@@ -40,6 +40,7 @@ import query_cases
 import refusal_cases
 import report_cases
 import search_cases
+import service_cases
 import statement_cases
 import upgrade_cases
 from network import Failure
@@ -47,7 +48,7 @@ from network import Failure
 CASES = [*process_cases.CASES, *refusal_cases.CASES, *fault_cases.CASES, *hostile_cases.CASES, *api_cases.CASES, *mirror_cases.CASES,
          *notation_cases.CASES, *journal_cases.CASES, *alert_cases.CASES, *report_cases.CASES, *desk_cases.CASES,
          *import_cases.CASES, *catalogue_import_cases.CASES, *search_cases.CASES, *statement_cases.CASES, *console_cases.CASES, *health_cases.CASES,
-         *plan_cases.CASES,
+         *plan_cases.CASES, *service_cases.CASES,
          *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES, *query_cases.CASES, guarantee.guarantees,
          *backup_cases.CASES,
          *disk_cases.CASES, *clock_cases.CASES, *crash_cases.CASES, *http_cases.CASES, policy_walk.policy]
