@@ -1,6 +1,5 @@
 #include "ledger/crypto/tls_certificate.h"
 
-#include <arpa/inet.h>
 #include <openssl/err.h>
 #include <openssl/pem.h>
 #include <openssl/x509.h>
@@ -40,9 +39,9 @@ Status check_common_name(std::string_view common_name) {
 // SECURITY: OpenSSL parses this text, so a host with any other character is left out.
 std::string alternative_names(std::string_view common_name, const std::string& host) {
     std::string names = "DNS:" + std::string(common_name);
-    in6_addr address{};
-    if (inet_pton(AF_INET, host.c_str(), &address) == 1 ||
-        inet_pton(AF_INET6, host.c_str(), &address) == 1) {
+    const std::unique_ptr<ASN1_OCTET_STRING, OpensslDeleter<ASN1_OCTET_STRING_free>> address(
+        a2i_IPADDRESS(host.c_str()));
+    if (address && host.find_first_not_of("0123456789abcdefABCDEF.:") == std::string::npos) {
         names += ",IP:" + host;
     } else if (!host.empty() && std::ranges::all_of(host, is_host_name_character)) {
         names += ",DNS:" + host;

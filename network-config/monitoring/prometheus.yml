@@ -10,5 +10,7 @@ scrape_configs:
     scheme: https
     tls_config:
       ca_file: nodes.crt  # the nodes' own certificates, one after another
+      # A node whose certificate lacks its host needs a job of its own. There, set server_name to the node's name, and give
+      # the target the label job: sanquan.
     file_sd_configs:
       - files: [targets.json]
