@@ -44,11 +44,10 @@ def reloading(bin_dir):
             heard = tuple(manager.recv(100).decode() for _ in states)
             expect(f"the manager hears {states}: {heard}", heard == states)
 
-        node, audit = network.validators[0], network.audits[0]
+        node = network.validators[0]
         log = node.folder / "own.log"
         manager.bind(str(network.directory / "notify"))
         manager.settimeout(60)
-        audit.start()
         node.start(env={"NOTIFY_SOCKET": manager.getsockname()})
         hear("READY=1")
         expect("a ready node answers", node.status())
