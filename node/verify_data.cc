@@ -22,6 +22,7 @@
 #include "ledger/store/tombstone_store.h"
 #include "ledger/store/verify_data.h"
 #include "node/base/shadow_directory.h"
+#include "node/catchup/epoch_ends.h"
 #include "node/executor/epoch_plan.h"
 
 namespace sanquan::node {
@@ -90,6 +91,7 @@ class Checker {
           receipts_root_(merkle_root_of_leaves(genesis.chain.hash, {})) {}
 
     Status run(DataReport& report) {
+        SANQUAN_TRY(verify_kept_epoch_ends(genesis_, blocks_, *again_.head()));
         epochs_ = EpochPlan::read(genesis_.chain, *again_.head());
         const Height last = blocks_.height().value_or(Height{});
         for (Height height = std::max(Height{1}, blocks_.first_height().value_or(Height{}));

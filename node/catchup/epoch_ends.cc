@@ -71,4 +71,19 @@ Result<std::vector<std::pair<Bytes, Bytes>>> make_epoch_end_entries(ByteView tru
     return entries;
 }
 
+Status verify_kept_epoch_ends(const Genesis& genesis, const BlockStore& blocks,
+                              const ReadView& state) {
+    Epoch epoch{};
+    for (const Epoch latest = contracts::latest_epoch(state).validators.epoch; epoch < latest;
+         epoch = epoch.next()) {
+        SANQUAN_TRY_ASSIGN(const auto kept, blocks.extra(epoch_end_key(epoch.value)));
+        if (!kept) {
+            break;
+        }
+    }
+    SANQUAN_TRY_ASSIGN(const Bytes file, load_trust_file(genesis, blocks, state, epoch));
+    SANQUAN_TRY(verify_trust(genesis.chain.id, file));
+    return {};
+}
+
 }  // namespace sanquan::node

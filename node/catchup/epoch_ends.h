@@ -24,4 +24,8 @@ Result<Bytes> load_trust_file(const Genesis& genesis, const BlockStore& blocks,
 // The entries under which a block store keeps the ends of a verified trust file. kCertificateInvalid.
 Result<std::vector<std::pair<Bytes, Bytes>>> make_epoch_end_entries(ByteView trust_file);
 
+// Verifies the ends that came with a snapshot again, for verify-data; errors as verify_trust().
+Status verify_kept_epoch_ends(const Genesis& genesis, const BlockStore& blocks,
+                              const ReadView& state);
+
 }  // namespace sanquan::node

@@ -88,12 +88,12 @@ def begin_epoch(network, epoch):
         report_ready(network, node, node.name)
     decide(network, operate(network, "govern", "propose", "--reference", f"epoch-{epoch}", "--reason", "new keys", "--voting-ends", "+10m",
                             "--validators", *(node.name for node in network.validators), "--as", "leading-group-1"))
-    wait_for(f"epoch {epoch} begins", lambda: all(node.metric("sanquan_epoch") == epoch for node in network.nodes))
+    wait_for(f"epoch {epoch} begins", lambda: all(f"epoch_entered epoch={epoch} " in node.log() for node in network.nodes))
 
 
 def start_from_snapshot(network, node):
-    for store in ("state", "blocks"):
-        shutil.rmtree(node.data / store)
+    shutil.rmtree(node.data)
+    shell(network, blocks_of("recover.md", "A validator lost its disk")[0], node)
     node.append("[catch_up]\nsnapshot_blocks = 20\n")
     node.start()
     wait_for(f"{node.name} installs a snapshot", lambda: "snapshot_installed" in node.log())
@@ -129,8 +129,9 @@ def snapshot_after_epochs(bin_dir):
             network.start([rekeyed, third, fourth])
             network.submit(3, connections=1, node=third)
             start_from_snapshot(network, late)
-            answer = late.ask(f"/v1/blocks/{boundary}")
-            expect(f"it lacks the epochs' last blocks: {answer}", b"HISTORY_PRUNED" in answer[1])
+            done = network.cli("--node", late.name, "get", f"/v1/blocks/{boundary}", "--as", "regulator", check=False)
+            expect(f"it lacks the epochs' last blocks: {done}", "HISTORY_PRUNED" in done.stdout + done.stderr)
+            wait_for("it votes again", lambda: network.submit(1, node=late) and not late.status()["abstaining"])
             fourth.stop()
             expect_voucher(network, late)
             rekeyed.stop()
