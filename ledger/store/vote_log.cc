@@ -1,6 +1,7 @@
 #include "ledger/store/vote_log.h"
 
 #include <limits>
+#include <utility>
 
 #include "ledger/proof/big_endian.h"
 #include "ledger/state/record_format.h"
@@ -10,8 +11,9 @@ namespace sanquan {
 namespace {
 
 constexpr std::string_view kFile = "votes.log";
-constexpr std::string_view kVotesWitness = "SYNCED";  // it knows the log by its salt
-constexpr std::string_view kFirstBody = "SQVL\2";     // body of record 0: magic and version
+constexpr std::string_view kVotesWitness = "SYNCED";
+constexpr std::string_view kFirstBody = "SQVL\2";  // body of record 0: magic and version
+constexpr std::size_t kEmptyLogBytes = kRecordHeaderBytes + kFirstBody.size();
 // This node wrote the log, and cannot vote without it, so no size is refused.
 constexpr std::uint64_t kLogBytesMax = std::numeric_limits<std::uint64_t>::max();
 
@@ -19,15 +21,35 @@ std::string path_of(const std::string& directory, std::string_view name) {
     return directory + "/" + std::string(name);
 }
 
+// What a witness calls a log: its salt, with the checksum of record 1 mixed into the lower half. The salt alone would not
+// do, because 1e4ed69 keeps it when it prunes a log. `records` are those after record 0.
+std::uint64_t witness_number(RecordSalt salt, ByteView records) {
+    const auto header = parse_record_header(records, salt);
+    return header ? salt ^ header->body_checksum : salt;
+}
+
+bool lacks_confirmed(ByteView intact, RecordSalt salt, const ConfirmedLog& confirmed) {
+    const ByteView records = intact.substr(kEmptyLogBytes);
+    const bool is_same_log = records.empty() ? confirmed.number >> 32U == salt >> 32U
+                                             : confirmed.number == witness_number(salt, records);
+    return is_same_log && intact.size() < confirmed.bytes;
+}
+
 class WitnessedVotes final : public AppendFile {
   public:
-    WitnessedVotes(std::unique_ptr<AppendFile> file, const std::string& directory, ConfirmedLog log)
+    WitnessedVotes(std::unique_ptr<AppendFile> file, const std::string& directory, RecordSalt salt,
+                   ByteView content)
         : file_(std::move(file)),
-          witness_(path_of(directory, kVotesWitness), log.number),
-          bytes_(log.bytes) {
+          path_(path_of(directory, kVotesWitness)),
+          salt_(salt),
+          witness_(path_, witness_number(salt, content.substr(kEmptyLogBytes))),
+          bytes_(content.size()) {
         witness_.confirm(bytes_);
     }
     Status append(ByteView bytes) override {
+        if (bytes_ == kEmptyLogBytes) {
+            witness_ = SyncWitness(path_, witness_number(salt_, bytes));
+        }
         bytes_ += bytes.size();
         return file_->append(bytes);
     }
@@ -39,15 +61,17 @@ class WitnessedVotes final : public AppendFile {
 
   private:
     std::unique_ptr<AppendFile> file_;
+    std::string path_;  // of the witness
+    RecordSalt salt_;
     SyncWitness witness_;
     std::uint64_t bytes_;
 };
 
 Result<std::unique_ptr<AppendFile>> open_votes(Env& env, const std::string& directory,
-                                               ConfirmedLog log) {
+                                               RecordSalt salt, ByteView content) {
     SANQUAN_TRY_ASSIGN(auto file, env.open_append(path_of(directory, kFile)));
     if (&env == &posix_env()) {  // a witness is a real file, and only a real disk needs one
-        file = std::make_unique<WitnessedVotes>(std::move(file), directory, log);
+        file = std::make_unique<WitnessedVotes>(std::move(file), directory, salt, content);
     }
     return file;
 }
@@ -115,7 +139,7 @@ Result<VoteLog::Content> VoteLog::read(Env& env, const std::string& directory) {
         // missing.
         const bool ends = scanned.end == RecordEnd::kTorn || scanned.end == RecordEnd::kEnd;
         if (ends && content.records > 0) {
-            if (confirmed.number == content.salt && at < confirmed.bytes) {
+            if (lacks_confirmed(ByteView(*bytes).substr(0, at), content.salt, confirmed)) {
                 return lost_writes(path + " breaks off at offset " + std::to_string(at));
             }
             return content;
@@ -140,14 +164,14 @@ Result<std::unique_ptr<VoteLog>> VoteLog::open(Env& env, const std::string& dire
     // ORDER: what was read may stand in the page cache alone, and votes are sent again from it. Written anew, since after a
     // failed sync its pages count as clean and no other sync would write them.
     SANQUAN_TRY_ASSIGN(const Bytes bytes, read_whole_file(env, path, kLogBytesMax));
-    SANQUAN_TRY(write_file_atomically(env, directory, std::string(kFile),
-                                      ByteView(bytes).substr(0, content.intact_bytes)));
+    const ByteView intact = ByteView(bytes).substr(0, content.intact_bytes);
+    SANQUAN_TRY(write_file_atomically(env, directory, std::string(kFile), intact));
     std::unique_ptr<VoteLog> log(new VoteLog(env, directory));
     log->recovered_ = std::move(content.votes);
     log->sequence_ = content.records;
     log->salt_ = content.salt;
     log->size_bytes_ = content.intact_bytes;
-    SANQUAN_TRY_ASSIGN(log->file_, open_votes(env, directory, {log->salt_, log->size_bytes_}));
+    SANQUAN_TRY_ASSIGN(log->file_, open_votes(env, directory, log->salt_, intact));
     return log;
 }
 
@@ -198,8 +222,7 @@ Status VoteLog::rewrite(const std::vector<VoteRecord>& keep) {
         !status) {
         return broken(status.error());
     }
-    Result<std::unique_ptr<AppendFile>> file =
-        open_votes(env_, directory_, {salt_, content.size()});
+    Result<std::unique_ptr<AppendFile>> file = open_votes(env_, directory_, salt_, content);
     if (!file) {
         return broken(file.error());
     }

@@ -17,7 +17,7 @@
 
 namespace sanquan::tests {
 
-class VirtualDisk final : public Env {
+class VirtualDisk : public Env {
   public:
     enum class Loss : std::uint8_t {
         kNothing,    // all that was written is there (the process died, not the machine)

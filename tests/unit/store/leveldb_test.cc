@@ -9,6 +9,7 @@
 #include <fstream>
 #include <iterator>
 
+#include "ledger/state/record_format.h"
 #include "ledger/store/kv_store.h"
 #include "ledger/store/leveldb_tail.h"
 #include "ledger/store/storage_faults.h"
@@ -396,6 +397,31 @@ TEST_CASE("a vote log that lost confirmed votes is refused", "[store][witness]")
     REQUIRE(log->rewrite({}));  // shorter by right, even if the witness lags
     write(votes + "/SYNCED", witness);
     CHECK(VoteLog::read(posix_env(), votes).has_value());
+}
+
+TEST_CASE("a vote log that 1e4ed69 pruned has lost nothing", "[store][witness]") {
+    const Database folder;
+    const std::string votes = folder.file("votes");
+    const std::string path = votes + "/votes.log";
+    REQUIRE(VoteLog::create(posix_env(), votes));
+    const Bytes empty = read(path);
+    auto log = VoteLog::open(posix_env(), votes).value();
+    REQUIRE(log->append({{1, "a vote"}}));
+    REQUIRE(log->sync());
+    SECTION("a new log") {}
+    SECTION("a reopened log") { log = VoteLog::open(posix_env(), votes).value(); }
+    SECTION("a rewritten log") { REQUIRE(log->rewrite({{1, "a kept vote"}})); }
+    const Bytes shorter = read(path);
+    REQUIRE(log->append({{1, "another vote"}}));
+    REQUIRE(log->sync());
+    write(path, shorter);
+    CHECK_FALSE(VoteLog::read(posix_env(), votes).has_value());
+
+    // That release keeps the salt and leaves the witness alone.
+    Bytes kept = Bytes(kRecordHeaderBytes, '\0') + Bytes("\1\0\0\0\5floor", 10);
+    seal_record(kept, 1, parse_record_header(shorter).value().salt);
+    write(path, shorter.substr(0, empty.size()) + kept);
+    CHECK(VoteLog::open(posix_env(), votes).has_value());
 }
 
 TEST_CASE("a file that cannot be looked up is not absent", "[store]") {

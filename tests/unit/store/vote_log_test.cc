@@ -183,6 +183,20 @@ TEST_CASE("a torn vote that holds bytes like a record header is torn all the sam
     }
 }
 
+TEST_CASE("a vote log is not refused for its size", "[store][votes]") {
+    // It only claims the size, so that the test needs no such memory.
+    struct HugeFiles final : VirtualDisk {
+        Result<std::uint64_t> file_size(const std::string& path) override {
+            SANQUAN_TRY(VirtualDisk::file_size(path));
+            return std::uint64_t{5} << 30U;
+        }
+    };
+    HugeFiles disk;
+    REQUIRE(VoteLog::create(disk, "/node"));
+    REQUIRE(VoteLog::open(disk, "/node").value()->rewrite({vote(1)}));
+    CHECK(VoteLog::open(disk, "/node").value()->recovered() == std::vector{vote(1)});
+}
+
 TEST_CASE("logs do not share a salt", "[store][votes]") {
     VirtualDisk disk;
     REQUIRE(VoteLog::create(disk, "/one"));
