@@ -15,11 +15,7 @@ Result<PeerMessage> to_message(wire::SnapshotAnswer& in) {
         }
         return out;
     }
-    if (const int last = in.headers_size() - 1;
-        last >= 2 && in.headers(last - 1).empty() && !in.headers(last).empty()) {
-        out.trust = in.headers(last);
-        in.mutable_headers()->DeleteSubrange(last - 1, 2);
-    }
+    out.trust = in.trust();
     if (in.headers_size() > RangeMessage::kHeadersMax) {
         return fail(Code::kPeerProtocol, "more headers than one answer holds");
     }
@@ -65,10 +61,7 @@ void write_frame(const SnapshotMessage& message, wire::PeerFrame& frame) {
     for (const Bytes& header : message.headers) {
         out.add_headers(header);
     }
-    if (!message.trust.empty()) {
-        out.add_headers();
-        out.add_headers(message.trust);
-    }
+    out.set_trust(message.trust);
     out.set_seal(encode_certificate(*message.seal));
     out.set_entries(message.entries);
     out.set_floor(message.floor);

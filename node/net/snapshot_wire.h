@@ -1,6 +1,4 @@
 // How the frames that hand over a snapshot look on the wire; used by peer_message.cc alone.
-//
-// A trust file follows the headers of a SnapshotAnswer, after one empty entry. No header is empty.
 #pragma once
 
 #include "node/net/peer_message.h"
