@@ -4,11 +4,12 @@ import json
 import os
 import random
 import signal
+import socket
 import time
 
 from epoch_cases import operate, report_ready
 from history import History
-from network import LONG, Network, expect, wait_for
+from network import LONG, TLS, Network, expect, wait_for
 from power import Power
 from upgrade_cases import stop_and_verify, wait_until_connected
 
@@ -116,6 +117,14 @@ def power_cut(bin_dir):
         stop_and_verify(network.nodes)
 
 
+def times_out(node, seconds):
+    try:
+        with socket.create_connection(node.address("client"), timeout=seconds) as plain, TLS.wrap_socket(plain):
+            return False
+    except TimeoutError:
+        return True
+
+
 def common_pause(bin_dir):
     """All validators stand still for longer than a view's timeout, as when their host pauses: they do not blame the leader."""
     with Network(bin_dir) as network:
@@ -128,7 +137,7 @@ def common_pause(bin_dir):
                 before = nodes[0].log().count("view_failed")
                 for node in nodes:
                     node.process.send_signal(signal.SIGSTOP)
-                time.sleep(1.2)  # the fault itself
+                expect("a client gives up on the paused node", times_out(nodes[0], seconds=1.2))
                 for node in nodes:
                     node.process.send_signal(signal.SIGCONT)
                 history.wait_for_blocks(3)
