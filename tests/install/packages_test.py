@@ -134,7 +134,7 @@ def reproduced(_build, work):
     for checkout in (work / "one", work / "another/folder"):
         run("git", "clone", SOURCE, checkout)
         run("bash", "-ec", blocks("operating/install.md")[-1], cwd=checkout)
-        checksums.append(sorted(path.read_text() for path in checkout.glob("build/package/packages/*.sha256")))
+        checksums.append(sorted(path.read_text() for path in checkout.glob("build/package/packages/*.deb.sha256")))
     assert checksums[0] and checksums[0] == checksums[1], checksums
 
 
