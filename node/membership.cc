@@ -80,16 +80,21 @@ Result<Listing> find_listing(const ReadView& state, const std::string& name,
         return fail(Code::kNodeNotListed, name + " was removed: " + record->removal_reason());
     }
     const auto& keys = record->tls_keys();
-    if (std::find(keys.begin(), keys.end(), tls_key.view()) == keys.end()) {
+    // The state remembers every key that a node has had, so only one that it has never seen can be newer than it.
+    const auto is_new = [&](ByteView key) { return !state.get(sanquan::keys::node_key(key)); };
+    const bool new_tls_key = is_new(tls_key.view());
+    const bool new_vote_key =
+        vote_key != nullptr && record->has_vote_key() && is_new(vote_key->id().view());
+    if (!new_tls_key && std::find(keys.begin(), keys.end(), tls_key.view()) == keys.end()) {
         return fail(Code::kNodeNotListed, name + " is listed with TLS key " + to_hex(keys.at(0)) +
                                               ", keys.tls_key is " + tls_key.hex());
     }
-    if (vote_key != nullptr && !is_vote_key(state, name, *record, *vote_key)) {
+    if (vote_key != nullptr && !new_vote_key && !is_vote_key(state, name, *record, *vote_key)) {
         return fail(
             Code::kNodeNotListed,
             name + " is listed with another vote key than keys.vote_key, " + vote_key->id().hex());
     }
-    return Listing::kListed;
+    return new_tls_key || new_vote_key ? Listing::kUnknownKey : Listing::kListed;
 }
 
 }  // namespace sanquan::node

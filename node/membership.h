@@ -21,9 +21,10 @@ std::vector<PinnedPeer> peers_of(const ReadView& state, const NodeConfig& config
 enum class Listing : std::uint8_t {
     kListed,
     kUnknownName,  // admitted later than this state, or never
+    kUnknownKey,   // registered later than this state, or never
 };
 
-// How the state lists this node; kNodeNotListed when it lists the name with other keys, or as a removed node. `vote_key`:
+// How the state lists this node; kNodeNotListed for a removed node, a retired key or that of another node. `vote_key`:
 // validators'.
 Result<Listing> find_listing(const ReadView& state, const std::string& name,
                              const SpkiHash& tls_key, const PublicKey* vote_key);

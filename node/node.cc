@@ -160,9 +160,15 @@ Status Node::check_listing(bool key_is_new) const {
     if (!listing && !key_is_new) {
         return fail(
             listing.error().code,
-            listing.error().context +
-                "; if the ledger has learned of the new key since this node last ran: start "
-                "it once with --key-is-new");
+            listing.error().context + "; see `sanquan node list` and docs/operating/keys.md");
+    }
+    if (listing && *listing == Listing::kUnknownKey) {
+        log(LogLevel::kWarn, "node_key_not_listed_yet",
+            {{"name", config_.name},
+             {"height", executor_->head()->height()},
+             {"action",
+              "none if the key was registered after this height; otherwise correct [keys] in "
+              "node.toml"}});
     }
     if (!listing || *listing == Listing::kUnknownName) {
         log(LogLevel::kWarn, "node_not_listed",

@@ -169,6 +169,27 @@ class Section {
     }
 
   private:
+    // A key of the table that differs from `wanted` in at most two neighbouring letters.
+    [[nodiscard]] const toml::key* find_misspelling(std::string_view wanted) const {
+        if (table_ == nullptr) {
+            return nullptr;
+        }
+        for (const auto& [key, value] : *table_) {
+            const std::string_view typed = key.str();
+            const auto head = std::ranges::mismatch(typed, wanted).in1 - typed.begin();
+            const auto tail = std::mismatch(typed.rbegin(), typed.rend() - head, wanted.rbegin(),
+                                            wanted.rend() - head)
+                                  .first -
+                              typed.rbegin();
+            // [[peers]] is no misspelling of [peer].
+            if (!value.is_array_of_tables() &&
+                head + tail + 2 >= std::max(std::ssize(typed), std::ssize(wanted))) {
+                return &key;
+            }
+        }
+        return nullptr;
+    }
+
     template <typename Use>
     Status read(std::string_view key, bool required, const Use& use) {
         known_.emplace(key);
@@ -180,6 +201,10 @@ class Section {
             const auto line = table_ == nullptr ? 0 : table_->source().begin.line;
             const std::string full =
                 name_.empty() ? std::string(key) : name_ + "." + std::string(key);
+            if (const toml::key* typed = find_misspelling(key)) {
+                return at(typed->source().begin.line, "unknown key " + std::string(typed->str()) +
+                                                          "; did you mean " + full + "?");
+            }
             return at(line, full + " is missing; add it");
         }
         return {};

@@ -27,9 +27,19 @@ int exit_code_of(const Error& error, bool running) {
     return found != kCodes.end() ? found->second : is_storage ? kExitStorage : kExitConfig;
 }
 
+std::string_view file_advice(const Error& error) {
+    if (error.code == Code::kNotFound && error.context.ends_with(std::strerror(ENOENT))) {
+        return "A file or folder is missing. Check the path and that its disk is mounted; if "
+               "data was lost, see docs/operating/recover.md.";
+    }
+    if (error.code == Code::kCorrupt) {
+        return "Stored data is damaged. Keep the directory, and see docs/operating/recover.md.";
+    }
+    return info(error.code).english;
+}
+
 int refuse(const Error& error, bool running) {
-    std::cerr << "sanquan-node: " << to_string(error) << '\n'
-              << "  " << info(error.code).english << '\n';
+    std::cerr << "sanquan-node: " << to_string(error) << '\n' << "  " << file_advice(error) << '\n';
     return exit_code_of(error, running);
 }
 

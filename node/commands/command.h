@@ -49,4 +49,7 @@ int refuse(const Error& error, bool running = false);
 // The whole file, at most 4 MiB; kIo.
 Result<Bytes> read_text(const std::filesystem::path& path);
 
+// The sentence below a failure: that of its code, unless a node's files call for a better one.
+std::string_view file_advice(const Error& error);
+
 }  // namespace sanquan::node

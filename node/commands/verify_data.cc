@@ -40,7 +40,7 @@ std::string_view advice(const Error& error) {
     return error.code == Code::kInvariantBreach
                ? "The blocks are valid, but the resulting state breaks an invariant: a rule has a "
                  "bug. Keep the directory and report it."
-               : info(error.code).english;
+               : file_advice(error);
 }
 
 int refuse_data(const Error& error, bool json) {
