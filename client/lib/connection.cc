@@ -53,9 +53,10 @@ Result<SpkiHash> pin_of(X509* certificate) {
 Status check_pin(const NodeAddress& node, X509* certificate) {
     SANQUAN_TRY_ASSIGN(const auto pin, pin_of(certificate));
     if (pin.hex() != node.tls_pin) {
-        return fail(Code::kWrongServer, node.name + " at " + host_port(node.host, node.port) +
-                                            " presented the key " + pin.hex() + ", expected " +
-                                            node.tls_pin);
+        return fail(Code::kWrongServer,
+                    node.name + " at " + host_port(node.host, node.port) + " presented the key " +
+                        pin.hex() + ", expected " + node.tls_pin +
+                        "; if the node has a new key, run `sanquan network refresh`");
     }
     return {};
 }

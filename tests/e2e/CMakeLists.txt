@@ -3,7 +3,7 @@ foreach(case agree kill_loop restart_all late_audit quorum_lost abstaining idle 
              usage bad_config bad_keys bad_directory wrong_network torn_and_flipped altered_state queries console cover_sheet
              disk_full disk_faults read_only clock_skew clocks_corrected split_in_half split_off_one import_trades import_catalogue journal desk statement_views policy_guide guides reports mirror
              clocks_step_back slow_clock power_cut common_pause early_transaction http_standards second_address
-             plan_on_one_machine plan_on_several_machines reloading
+             plan_on_one_machine plan_on_several_machines member_keeps_its_key node_keys_rotate machine_lost reloading
              backup_restore snapshot_after_epochs all_validators_lost
              quorum_margin old_vote_key key_used_twice clock_majority monitoring
              hostile_peers hostile_clients api_contract printed_examples notation start_script four_organisations fifth_validator quick_start validators_change lost_logs init_asks_peers)

@@ -30,6 +30,7 @@ import hostile_cases
 import http_cases
 import import_cases
 import journal_cases
+import key_cases
 import notation_cases
 import mirror_cases
 import parts_cases
@@ -48,7 +49,7 @@ from network import Failure
 CASES = [*process_cases.CASES, *refusal_cases.CASES, *fault_cases.CASES, *hostile_cases.CASES, *api_cases.CASES, *mirror_cases.CASES,
          *notation_cases.CASES, *journal_cases.CASES, *alert_cases.CASES, *report_cases.CASES, *desk_cases.CASES,
          *import_cases.CASES, *catalogue_import_cases.CASES, *search_cases.CASES, *statement_cases.CASES, *console_cases.CASES, *health_cases.CASES,
-         *plan_cases.CASES, *service_cases.CASES,
+         *plan_cases.CASES, *key_cases.CASES, *service_cases.CASES,
          *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES, *query_cases.CASES, guarantee.guarantees,
          *backup_cases.CASES,
          *disk_cases.CASES, *clock_cases.CASES, *crash_cases.CASES, *http_cases.CASES, policy_walk.policy]

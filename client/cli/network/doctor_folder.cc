@@ -157,7 +157,19 @@ bool is_port_taken(const std::string& address) {
 }
 
 // A node of this machine that does not answer.
-void explain_silence(const fs::path& directory, const LocalNode& node, Findings& findings) {
+void explain_silence(const fs::path& directory, const LocalNode& node, const NodeState& state,
+                     Findings& findings) {
+    if (!node.client_pin.empty() &&
+        state.failure.find("presented the key " + node.client_pin) != std::string::npos) {
+        const std::string refresh = "sanquan network refresh --dir " + directory.string();
+        findings.push_back(
+            {true,
+             node.name,
+             {"is running with a TLS key that client.toml does not pin: " + node.client_pin,
+              "正在运行，但 client.toml 尚未记录其 TLS 密钥：" + node.client_pin},
+             {refresh, refresh}});
+        return;
+    }
     for (const auto& address : {node.peer_listen, node.client_listen}) {
         if (is_port_taken(address)) {
             findings.push_back(
@@ -170,6 +182,18 @@ void explain_silence(const fs::path& directory, const LocalNode& node, Findings&
                   "用 ss -ltnp 查看占用者；详见 node.log 末尾"}});
             return;
         }
+    }
+    if (std::error_code ignored; node.validator && !fs::exists(node.data_dir, ignored)) {
+        const std::string init = "sanquan-node init --after-loss --config " +
+                                 (directory / "nodes" / node.name / "node.toml").string();
+        findings.push_back(
+            {true,
+             node.name,
+             {"is not running, and its data directory " + node.data_dir.string() + " is missing",
+              "未运行，且数据目录 " + node.data_dir.string() + " 缺失"},
+             {"mount its disk or correct data_dir; if the data is lost: " + init,
+              "请挂载磁盘或更正 data_dir；若数据已丢失：" + init}});
+        return;
     }
     const std::string start =
         "sanquan network start --dir " + directory.string() + " --only " + node.name;
@@ -227,7 +251,7 @@ Findings check_folder(Context& context, const std::vector<NodeState>& states) {
             return one.address.name == node->name;
         });
         if (state != states.end() && !state->answered) {
-            explain_silence(directory, *node, findings);
+            explain_silence(directory, *node, *state, findings);
         }
     }
     return findings;

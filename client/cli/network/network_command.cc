@@ -7,6 +7,7 @@
 #include "client/cli/network/network_files.h"
 #include "client/cli/network/node_process.h"
 #include "client/cli/network/plan_command.h"
+#include "client/cli/network/refresh_command.h"
 #include "client/cli/queries/node_status.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/host_port.h"
@@ -154,6 +155,14 @@ Status start(Context& context, const fs::path& directory, std::chrono::seconds d
     std::string text;
     for (const auto& name : names) {
         text += name + context.say(" is running\n", " 正在运行\n");
+        const auto node = read_node_toml(directory / "nodes" / name / "node.toml");
+        const auto known = std::ranges::find(profile.nodes, name, &client::NodeAddress::name);
+        if (node && known != profile.nodes.end() && !known->tls_pin.empty() &&
+            !node->client_pin.empty() && known->tls_pin != node->client_pin) {
+            text += context.say("  client.toml pins another TLS key: ",
+                                "  client.toml 中的公钥指纹与其不符：") +
+                    ("sanquan network refresh --dir " + directory.string()) + '\n';
+        }
     }
     show(context, {{"running", json::array(names.begin(), names.end())}},
          text + context.say("Next: ", "下一步：") + "sanquan network status --dir " +
@@ -278,6 +287,7 @@ void add_network_commands(CLI::App& app, Context& context) {
                        "  sanquan network stop --dir net"));
     add_plan_command(*network, context);
     add_create(*network, context);
+    add_refresh_command(*network, context);
     add_network_part_commands(*network, context);
     const auto start_flags = std::make_shared<RunFlags>();
     auto* starter = add_runner(

@@ -85,7 +85,10 @@ Result<bool> is_in_genesis(const Genesis& genesis, const NodeIdentity& own) {
         return false;
     }
     if (listed->second != own.tls_pin().hex() || has_vote_key(genesis, own) != own.node.validator) {
-        return fail(Code::kGenesisInvalid, own.node.name + " has different keys in genesis");
+        return fail(Code::kGenesisInvalid,
+                    own.node.name +
+                        " has different keys in genesis. If the network runs and those keys are "
+                        "lost, remove this part file; see `sanquan node recover --help`");
     }
     return true;
 }
@@ -377,6 +380,23 @@ Result<std::vector<std::string>> missing_signatures(const fs::path& directory,
         missing.erase(*organisation);
     }
     return std::vector<std::string>(missing.begin(), missing.end());
+}
+
+Status write_node_configuration(const fs::path& directory, const fs::path& from,
+                                const NodeIdentity& node) {
+    SANQUAN_TRY_ASSIGN(const auto offered, client::load_profile(from));
+    SANQUAN_TRY_ASSIGN(const auto addresses, peer_addresses(from, offered));
+    JoinOptions options;
+    options.directory = directory;
+    return configure_node(options, node, addresses);
+}
+
+Status enter_in_profile(const fs::path& directory, const NodeIdentity& node) {
+    SANQUAN_TRY_ASSIGN(const Genesis genesis, load_genesis(directory));
+    SANQUAN_TRY_ASSIGN(auto profile, own_profile(directory, genesis, {}));
+    std::erase_if(profile.nodes, [&](const auto& known) { return known.name == node.node.name; });
+    profile.nodes.push_back(client_address(node));
+    return replace_file(directory / "client.toml", client::profile_toml(profile));
 }
 
 }  // namespace sanquan::cli

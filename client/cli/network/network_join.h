@@ -60,4 +60,11 @@ Result<Joined> join_network(const JoinOptions& options);
 Result<std::vector<std::string>> missing_signatures(const fs::path& directory,
                                                     const std::vector<fs::path>& files);
 
+// Writes node.toml of a node of `directory`, with the peers that the folder `from` names. kBadProfile, kIo.
+Status write_node_configuration(const fs::path& directory, const fs::path& from,
+                                const NodeIdentity& node);
+
+// Puts the node into client.toml of `directory`, in place of one of the same name. kBadProfile, kIo.
+Status enter_in_profile(const fs::path& directory, const NodeIdentity& node);
+
 }  // namespace sanquan::cli

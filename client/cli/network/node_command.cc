@@ -7,6 +7,7 @@
 
 #include "client/cli/network/node_keys.h"
 #include "client/cli/network/part_file.h"
+#include "client/cli/network/recover_command.h"
 #include "client/cli/operations/key_registration.h"
 #include "client/cli/operations/operation_examples.h"
 #include "client/cli/operations/operation_fields.h"
@@ -156,6 +157,7 @@ Status list(Context& context) {
         answer.push_back({{"name", node.name},
                           {"organisation", node.organisation},
                           {"address", node.address},
+                          {"tls_pins", json::array(node.tls_pins.begin(), node.tls_pins.end())},
                           {"ready_height", std::to_string(node.ready_height)},
                           {"removed", node.removed},
                           {"validator_now", node.validator_now},
@@ -227,8 +229,9 @@ Status new_key(Context& context, const KeyFlags& flags) {
     const fs::path folder = context.profile_dir / "nodes" / flags.node;
     std::error_code ignored;
     if (!is_node_name(flags.node) || !fs::exists(folder / "node.toml", ignored)) {
-        return fail(Code::kDirectoryMissing,
-                    "no " + (folder / "node.toml").string() + "; run this on the node's machine");
+        return fail(Code::kDirectoryMissing, "no " + (folder / "node.toml").string() +
+                                                 ". Run this on the node's machine, unless that is "
+                                                 "lost; see `sanquan node recover --help`");
     }
     const std::string stem = free_stem(folder, flags.kind);
     const bool is_tls = flags.kind == "tls";
@@ -254,8 +257,11 @@ Status new_key(Context& context, const KeyFlags& flags) {
         auto& addition = *operation.mutable_add_node_key();
         addition.set_node(flags.node);
         SANQUAN_TRY(from_json(registration, *addition.mutable_tls_key()));
-        next = context.say("then restart the node and revoke the old key: ",
-                           "然后重启节点，并吊销旧密钥：") +
+        next = context.say(
+                   "set the same under [client], restart the node, and have every member run "
+                   "`sanquan network refresh`\n  then revoke the old key: ",
+                   "[client] 作相同修改，重启节点，并请各成员执行 `sanquan network refresh`\n  "
+                   "然后吊销旧密钥：") +
                ("sanquan node revoke-key --name " + flags.node + " --tls-key OLD …");
     } else {
         auto& change = *operation.mutable_replace_vote_key();
@@ -372,6 +378,7 @@ void add_node_commands(CLI::App& app, Context& context) {
     add_admit(*group, context);
     add_validators(*group, context);
     add_new_key(*group, context);
+    add_recover_command(*group, context);
 }
 
 }  // namespace sanquan::cli

@@ -12,6 +12,7 @@
 #include <sstream>
 #include <thread>
 
+#include "client/cli/network/node_toml.h"
 #include "client/cli/queries/node_status.h"
 
 namespace sanquan::cli {
@@ -89,6 +90,16 @@ Result<pid_t> launch(const std::vector<std::string>& arguments, const fs::path& 
         return fail(Code::kIo, "cannot run " + arguments.front() + ": " + std::strerror(why));
     }
     return child;
+}
+
+// Whether the node is up with the certificate of its node.toml, which the profile does not pin yet.
+bool answers_with_new_key(const fs::path& directory, client::NodeAddress address) {
+    const auto node = read_node_toml(folder_of(directory, address.name) / "node.toml");
+    if (!node || node->client_pin.empty() || node->client_pin == address.tls_pin) {
+        return false;
+    }
+    address.tls_pin = node->client_pin;
+    return ask_nodes({address}, std::chrono::milliseconds(2'000)).front().answered;
 }
 
 bool has_ended(pid_t pid) {
@@ -187,7 +198,7 @@ Status wait_until_all_answer(const fs::path& directory, const client::Profile& p
         std::string silent;
         std::size_t answering = 0;
         for (const auto& state : ask_nodes(expected, std::chrono::milliseconds(2'000))) {
-            if (state.answered) {
+            if (state.answered || answers_with_new_key(directory, state.address)) {
                 ++answering;
                 continue;
             }

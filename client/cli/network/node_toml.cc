@@ -5,6 +5,7 @@
 #include "client/cli/shell/reader.h"
 #include "client/lib/toml_text.h"
 #include "ledger/codec/toml_parser.h"
+#include "ledger/crypto/tls_certificate.h"
 
 namespace sanquan::cli {
 namespace {
@@ -84,6 +85,10 @@ Result<LocalNode> read_node_toml(const fs::path& file) {
     }
     node.peer_listen = text_at(root, "peer.listen");
     node.client_listen = text_at(root, "client.listen");
+    if (const auto pem = read_whole_file(beside("client.tls_certificate"), kNodeTomlBytesMax)) {
+        const auto pin = spki_hash(*pem);
+        node.client_pin = pin ? pin->hex() : "";
+    }
     if (const toml::array* peers = root["peers"].as_array()) {
         for (const toml::node& entry : *peers) {
             if (const toml::table* peer = entry.as_table()) {

@@ -45,6 +45,7 @@ struct LocalNode {
     std::vector<std::filesystem::path> secrets;  // key files and passphrase
     std::string peer_listen;                     // HOST:PORT, as client_listen
     std::string client_listen;
+    std::string client_pin;  // of the certificate on its client port; empty if unreadable
     std::vector<NodePeer> peers;
 };
 

@@ -95,14 +95,14 @@ void add_key_commands(CLI::App& app, Context& context) {
         ->check(CLI::IsMember({"ed25519", "sm2", "ecdsa-p256"}));
     maker->footer(
         std::string(context.say(
-            "With --json, the output includes the \"registration\" for register_organisation and "
-            "add_key.\n"
+            "The output of --json holds no secret. Send it to whoever registers you (`sanquan org "
+            "register --key-file`).\n"
             "An additional key signs only after it is registered (`sanquan org add-key`) and until "
             "it is revoked.\n"
             "If an organisation has several key files, each command asks a node which are "
             "registered.\n"
             "If no node answers, all of them sign.\n",
-            "加 --json 时，结果含 register_organisation 与 add_key 所需的 registration。\n"
+            "--json 的输出不含秘密，可交给登记方（`sanquan org register --key-file`）。\n"
             "已有机构的新增密钥在账本登记（`sanquan org "
             "add-key`）之前不参与签名，吊销之后亦不再签名：\n"
             "有多个密钥文件时，各命令先向节点查询已登记的密钥；无节点应答时使用全部密钥文件。\n")) +

@@ -6,9 +6,11 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json/array.hpp>
+#include <iostream>
 
 #include "client/cli/operations/document_faults.h"
 #include "client/cli/operations/file_digest.h"
+#include "client/cli/operations/key_file.h"
 #include "client/cli/operations/key_registration.h"
 #include "client/cli/operations/mandate_prompt.h"
 #include "client/cli/operations/operation_examples.h"
@@ -16,6 +18,7 @@
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/queries/node_register.h"
 #include "client/cli/shell/command.h"
+#include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
 #include "ledger/codec/json_format.h"
 
@@ -29,15 +32,36 @@ struct Typed {
     TypedFields fields;
     SendOptions sending;
     std::string content_file;
+    std::vector<std::string> key_files;
     std::vector<std::string> salt;  // at most one; an empty text must not pass for none
 };
 
 // The registrations of every key that the ring holds for an organisation.
-RegistrationsOf registrations_in(const client::Profile& profile, client::KeyRing& ring) {
-    return [&profile, &ring](const std::string& organisation) -> Result<json::array> {
-        SANQUAN_TRY_ASSIGN(const auto keys, ring.keys_of(organisation));
+RegistrationsOf registrations_in(const Context& context, const client::Profile& profile,
+                                 client::KeyRing& ring) {
+    return [&context, &profile, &ring](const std::string& organisation) -> Result<json::array> {
+        const auto keys = ring.keys_of(organisation);
+        if (!keys && keys.error().code == Code::kNoSigningKey) {
+            return fail(Code::kNoSigningKey,
+                        "this folder has no key of " + organisation +
+                            ". The member runs `sanquan key new " + organisation +
+                            " --json > key.json` on its own machine, and you give --key-file "
+                            "key.json instead of --keys-of; see `sanquan org register --help`");
+        }
+        if (!keys) {
+            return tl::unexpected(keys.error());
+        }
+        if (std::error_code ignored;
+            !context.json && !std::filesystem::exists(ring.file_of(organisation, 1), ignored)) {
+            std::cerr << organisation
+                      << context.say(
+                             ": this key comes from your wallet, so you can sign in the member's "
+                             "name. If the member keeps its own key, use --key-file.\n",
+                             "：该密钥由本方钱包派生，本方可以其名义签名。成员自行保管密钥的，请使"
+                             "用 --key-file。\n");
+        }
         json::array list;
-        for (const auto* key : keys) {
+        for (const auto* key : *keys) {
             list.push_back(key_registration(profile.chain, organisation, *key));
         }
         return list;
@@ -68,8 +92,14 @@ Status run_operation(Context& context, Typed typed) {
     if (typed.fields.command->operation == "grant_mandate") {
         ask_mandate_limits(context, typed.fields);
     }
-    SANQUAN_TRY_ASSIGN(auto fields,
-                       build_fields(context, registrations_in(*profile, *keys), typed.fields));
+    SANQUAN_TRY_ASSIGN(
+        auto fields,
+        build_fields(context, registrations_in(context, *profile, *keys), typed.fields));
+    if (!typed.key_files.empty()) {
+        SANQUAN_TRY_ASSIGN(auto registrations, load_key_files(typed.key_files, profile->chain,
+                                                              member_text(fields, "id")));
+        fields["keys"] = std::move(registrations);
+    }
     wire::Operation operation;
     SANQUAN_TRY(
         from_json(json::object{{typed.fields.command->operation, std::move(fields)}}, operation));
@@ -105,6 +135,15 @@ void add_field(CLI::App* app, const Context& context, const std::shared_ptr<Type
     option->expected(1, is_list(field.kind) ? 1'000 : 1)
         ->allow_extra_args(false)  // else CLI11 takes "[text]" for a list and drops its brackets
         ->required(field.required && !is_observed(command, field));
+    if (field.kind == FieldKind::kKeys) {
+        app->add_option("--key-file", typed->key_files,
+                        context.say("Public keys of a member that keeps its own: its `sanquan key "
+                                    "show ID --json`; replaces --keys-of",
+                                    "成员自行保管密钥时的公钥文件，即其 `sanquan key show 编号 "
+                                    "--json` 的输出；代替 --keys-of"))
+            ->excludes(option)
+            ->each([option](const std::string& /*path*/) { option->required(false); });
+    }
     if (field.kind == FieldKind::kContent) {
         app->add_option("--file", typed->content_file,
                         context.say("The data itself; its SHA-256 replaces ",

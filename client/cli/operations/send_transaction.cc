@@ -1,6 +1,7 @@
 #include "client/cli/operations/send_transaction.h"
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <boost/json/array.hpp>
 
 #include "client/cli/operations/signing_terms.h"
@@ -9,6 +10,7 @@
 #include "client/cli/shell/signing_keys.h"
 #include "client/cli/shell/write_file.h"
 #include "client/lib/ledger_client.h"
+#include "ledger/model/transaction.h"
 
 namespace sanquan::cli {
 namespace {
@@ -19,6 +21,27 @@ std::string joined(const std::vector<std::string>& words) {
     std::string text;
     for (const auto& word : words) {
         text += (text.empty() ? "" : ", ") + word;
+    }
+    return text;
+}
+
+// Only for choosing what to print; empty if the bytes are not a transaction.
+wire::TransactionBody body_of(const client::SignedTransaction& transaction) {
+    wire::SignedTransaction envelope;
+    wire::TransactionBody body;
+    return envelope.ParseFromString(transaction.raw) && body.ParseFromString(envelope.body())
+               ? body
+               : wire::TransactionBody();
+}
+
+// The receipt of a revocation names only the key that remains.
+std::string revoked_keys_text(const Context& context, const wire::TransactionBody& body) {
+    std::string text;
+    for (const auto& operation : body.operations()) {
+        if (operation.has_revoke_node_key()) {
+            text += context.say("  revoked TLS key: ", "  已吊销的 TLS 密钥：") +
+                    to_hex(operation.revoke_node_key().tls_key()) + '\n';
+        }
     }
     return text;
 }
@@ -81,6 +104,16 @@ Result<client::SignedTransaction> sign_whole(Context& context,
     return std::move(partly.transaction);
 }
 
+std::string command_for_signed(const Context& context, const wire::TransactionBody& body,
+                               const std::string& file) {
+    if (std::any_of(body.operations().begin(), body.operations().end(),
+                    [](const auto& one) { return one.has_restart_ledger(); })) {
+        return context.say("  start every validator with: ", "  请这样启动每个验证节点：") +
+               ("sanquan-node --config FILE --restart-order " + file) + '\n';
+    }
+    return "  sanquan submit " + file + '\n';
+}
+
 Status write_for_signers(Context& context, const PartlySigned& partly,
                          const std::filesystem::path& file) {
     SANQUAN_TRY(replace_file(file, to_hex(partly.transaction.raw) + "\n"));
@@ -88,13 +121,13 @@ Status write_for_signers(Context& context, const PartlySigned& partly,
     for (const auto& organisation : partly.missing) {
         missing.push_back(json::string(organisation));
     }
-    const std::string next = partly.missing.empty()
-                                 ? "  sanquan submit " + file.string() + '\n'
-                                 : context.say("  still to sign: ", "  尚待签名：") +
-                                       joined(partly.missing) +
-                                       context.say("; on their machines:\n  sanquan cosign ",
-                                                   "；在其机器上执行：\n  sanquan cosign ") +
-                                       file.string() + " --as " + partly.missing.front() + '\n';
+    const std::string next =
+        partly.missing.empty()
+            ? command_for_signed(context, body_of(partly.transaction), file.string())
+            : context.say("  still to sign: ", "  尚待签名：") + joined(partly.missing) +
+                  context.say("; on their machines:\n  sanquan cosign ",
+                              "；在其机器上执行：\n  sanquan cosign ") +
+                  file.string() + " --as " + partly.missing.front() + '\n';
     show(context,
          {{"id", partly.transaction.id.hex()},
           {"file", file.string()},
@@ -108,7 +141,11 @@ Status send_transaction(Context& context, const client::SignedTransaction& trans
     SANQUAN_TRY_ASSIGN(const auto stage, client::parse_stage(wait));
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, ""));
     SANQUAN_TRY_ASSIGN(const auto answer, ledger.submit(transaction, stage, timeout));
-    show(context, answer.body, receipt_text(context, answer.body));
+    show(
+        context, answer.body,
+        receipt_text(context, answer.body) + (answer.stage != "admitted" && answer.accepted
+                                                  ? revoked_keys_text(context, body_of(transaction))
+                                                  : ""));
     if (answer.stage != "admitted" && !answer.accepted) {
         context.exit = ExitCode::kRefused;
     }
@@ -116,6 +153,11 @@ Status send_transaction(Context& context, const client::SignedTransaction& trans
 }
 
 Status send_operation(Context& context, wire::Operation operation, const SendOptions& options) {
+    return send_operations(context, {std::move(operation)}, options);
+}
+
+Status send_operations(Context& context, std::vector<wire::Operation> operations,
+                       const SendOptions& options) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     std::vector<std::string> signers = {profile->organisation_id(options.as)};
     for (const auto& organisation : options.also) {
@@ -128,7 +170,11 @@ Status send_operation(Context& context, wire::Operation operation, const SendOpt
     if (!options.out.empty()) {
         builder.valid_until({context.ledger_time().value + kCosignedValidityMs});
     }
-    builder.ledger_time(context.ledger_time()).add(std::move(operation));
+    builder.ledger_time(context.ledger_time());
+    builder.mode(operations.size() > 1 ? wire::ATOMIC : wire::INDEPENDENT);
+    for (auto& operation : operations) {
+        builder.add(std::move(operation));
+    }
     SANQUAN_TRY_ASSIGN(const auto built, builder.build());
     SigningTerms terms(context, built);
     SANQUAN_TRY_ASSIGN(const auto transaction, terms.name_sales());

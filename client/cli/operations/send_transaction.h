@@ -32,6 +32,13 @@ void add_send_flags(CLI::App* command, const Context& context, SendOptions& opti
 
 // As sign_whole and send_transaction, or writes the file that the options name.
 Status send_operation(Context& context, wire::Operation operation, const SendOptions& options);
+// Several operations that take effect together or not at all.
+Status send_operations(Context& context, std::vector<wire::Operation> operations,
+                       const SendOptions& options);
+
+// The indented command that puts a fully signed file into effect.
+std::string command_for_signed(const Context& context, const wire::TransactionBody& body,
+                               const std::string& file);
 
 // Sends, waits and shows what came of it; the exit code says whether it was accepted.
 Status send_transaction(Context& context, const client::SignedTransaction& transaction,

@@ -101,10 +101,9 @@ Status cosign(Context& context, const CosignFlags& flags) {
     const std::string missing = missing_signers(states);
     show(context, transaction_json(transaction, states),
          signatures_text(context, states) +
-             (missing.empty()
-                  ? context.say("Next:\n  sanquan submit ", "下一步：\n  sanquan submit ") +
-                        flags.file + '\n'
-                  : context.say("still to sign: ", "尚待签名：") + missing + '\n'));
+             (missing.empty() ? context.say("Next:\n", "下一步：\n") +
+                                    command_for_signed(context, transaction.body, flags.file)
+                              : context.say("still to sign: ", "尚待签名：") + missing + '\n'));
     return {};
 }
 

@@ -35,6 +35,14 @@ Result<ListedNode> read_entry(const json::value& value) {
     listed.removed = member_number(node, "removed_ms") != 0;
     listed.validator_now = flag_of(*entry, "validator_now");
     listed.validator_next = flag_of(*entry, "validator_next");
+    if (const auto* pins = node.if_contains("tls_keys"); pins != nullptr && pins->is_array()) {
+        for (const auto& pin : pins->get_array()) {
+            if (!pin.is_string()) {
+                return fail(Code::kBadAnswer, "a TLS key in /v1/nodes is not a string");
+            }
+            listed.tls_pins.emplace_back(pin.get_string());
+        }
+    }
     return listed;
 }
 

@@ -22,6 +22,7 @@ struct ListedNode {
     bool removed = false;
     bool validator_now = false;
     bool validator_next = false;
+    std::vector<std::string> tls_pins = {};  // oldest first
 };
 
 struct NodeRegister {

@@ -176,7 +176,13 @@ std::string fact_lines(const Context& context, const json::object& result, std::
         if (name == "command") {
             continue;  // refusal_advice shows it
         }
-        text.append(indent, ' ').append(fact_label(context, name)).append(" = ");
+        const bool remains = name == "tls_key" &&
+                             member_text(result, "rule") == "node.revoke_key" &&
+                             member_text(result, "code") == "OK";
+        text.append(indent, ' ')
+            .append(remains ? context.say("remaining TLS key", "仍有效的 TLS 密钥")
+                            : fact_label(context, name))
+            .append(" = ");
         text.append(fact_value(context, name, member_text(fact, "value"), currency)).append("\n");
     }
     return text;

@@ -1,0 +1,73 @@
+#include "client/cli/operations/key_file.h"
+
+#include <sstream>
+
+#include "client/cli/shell/reader.h"
+#include "client/cli/shell/record_json.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/codec/operations_party.pb.h"
+#include "ledger/codec/strict_json.h"
+#include "ledger/model/key_possession.h"
+#include "ledger/model/wire_keys.h"
+
+namespace sanquan::cli {
+namespace {
+
+constexpr std::size_t kPublicKeyFileBytesMax = 64U << 10U;
+
+Result<boost::json::object> parse_key_entry(const std::string& text, const Chain& chain,
+                                            const std::string& organisation) {
+    const auto value = parse_strict_json(text);
+    if (!value || !value->is_object() || !value->get_object().contains("registration")) {
+        return fail(Code::kBadRequest,
+                    text.find("PRIVATE KEY") == std::string::npos
+                        ? "this is not a public key file"
+                        : "this is a private key, which must stay with its owner");
+    }
+    const auto& entry = value->get_object();
+    if (const auto owner = member_text(entry, "organisation"); owner != organisation) {
+        return fail(Code::kBadRequest, "the key was made for '" + owner + "'");
+    }
+    wire::KeyRegistration registration;
+    SANQUAN_TRY(from_json(member_object(entry, "registration"), registration));
+    SANQUAN_TRY_ASSIGN(const auto key, from_wire(registration.key()));
+    // SECURITY: people compare key_id with the member, so it must be the id of the key that is registered.
+    if (member_text(entry, "key_id") != key.id().hex() ||
+        !verify(key, possession_message(chain, organisation, key), registration.possession())) {
+        return fail(Code::kPossessionInvalid, "the file was altered, or made for another ledger");
+    }
+    return member_object(entry, "registration");
+}
+
+// One document in any layout, or one a line.
+std::vector<std::string> key_entries_in(const std::string& text) {
+    std::vector<std::string> entries;
+    std::istringstream lines(parse_strict_json(text) ? std::string() : text);
+    for (std::string line; std::getline(lines >> std::ws, line);) {
+        entries.push_back(line);
+    }
+    return entries.empty() ? std::vector{text} : entries;
+}
+
+}  // namespace
+
+Result<boost::json::array> load_key_files(const std::vector<std::string>& files, const Chain& chain,
+                                          const std::string& organisation) {
+    const std::string remedy =
+        "; ask the member for the output of `sanquan key show " + organisation + " --json`";
+    boost::json::array registrations;
+    for (const std::string& file : files) {
+        SANQUAN_TRY_ASSIGN(const Bytes text, read_whole_file(file, kPublicKeyFileBytesMax));
+        for (const std::string& entry : key_entries_in(text)) {
+            auto registration = parse_key_entry(entry, chain, organisation);
+            if (!registration) {
+                return fail(registration.error().code,
+                            (file + ": ").append(registration.error().context).append(remedy));
+            }
+            registrations.push_back(std::move(*registration));
+        }
+    }
+    return registrations;
+}
+
+}  // namespace sanquan::cli
