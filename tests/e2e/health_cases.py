@@ -21,7 +21,7 @@ MONITORING = SOURCE / "network-config/monitoring"
 
 def hurry(network):
     for node in network.nodes:
-        node.append("[consensus]\nheartbeat_ms = 300\nview_timeout_ms = 500\n")
+        node.append("[consensus]\nheartbeat_ms = 500\nview_timeout_ms = 500\n")
 
 
 def says(network, command, text, code=1):
