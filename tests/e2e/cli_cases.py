@@ -343,8 +343,9 @@ def printed_examples(bin_dir):
             commands |= {(group, line.split()[0]) for line in listed if line.startswith("  ") and line[2] != " "}
         reading(cli, {(group, name) for group, name in commands if name in ("show", "list", "balance", "history",
                                                                             "provenance", "revisions", "sale", "search")}, settlement)
-        # An order is cancelled when a deadline passed; parts_cases.py brings a node; upgrade_cases.py upgrades.
-        left = {("trade", "cancel"), ("node", "admit"), ("node", "validators"), ("govern", "upgrade")}
+        # An order is cancelled when a deadline passed; parts_cases.py brings a node; upgrade_cases.py upgrades;
+        # key_cases.py recovers a node.
+        left = {("trade", "cancel"), ("node", "admit"), ("node", "validators"), ("node", "recover"), ("govern", "upgrade")}
         expect(f"all are run but {left}: {commands - cli.done}", commands - cli.done == left)
         network.agreed()
         for node in network.nodes:
