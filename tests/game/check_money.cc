@@ -96,7 +96,8 @@ class Shares {
                 Claim& claim = claims.of_owners[owner.organisation()];
                 const std::uint64_t owned = owner.basis_points();
                 claim.granted_points += terms.owners_basis_points() * owned / kBasisPointsWhole;
-                const std::uint64_t by_default = kLeastShare * owned / kBasisPointsWhole;
+                const std::uint64_t by_default =
+                    terms.owners_basis_points() > 0 ? 0 : kLeastShare * owned / kBasisPointsWhole;
                 const bool is_replaced =
                     id != payment.asset && share_of(product, {owner.organisation()}) >= by_default;
                 claim.default_points = std::max(claim.default_points, is_replaced ? 0 : by_default);
