@@ -150,7 +150,10 @@ TEST_CASE("A holder's pages have each grant once, however many its record can li
     const std::string asset = certified_asset(world, "d1");
     const std::string operation = grant(world, asset, "PC");
     const std::string gift = grant(world, asset, "US", operation);
-    store(world.state(), keys::order("O-1"), wire::OrderRecord());
+    wire::OrderRecord order;
+    order.set_listing("L-1");
+    store(world.state(), keys::order("O-1"), order);
+    store(world.state(), keys::listing("L-1"), wire::ListingRecord());
     wire::GrantRight licence;
     licence.set_asset(asset);
     licence.set_holder("US");
