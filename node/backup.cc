@@ -62,7 +62,14 @@ Result<Height> fill_and_install(const fs::path& target, const FillDirectory& fil
     SANQUAN_TRY_ASSIGN(const Height height, fill(copy));
     if (options.verify) {
         options.on_step("verifying the copy up to block " + std::to_string(height.value));
-        SANQUAN_TRY(verify_data(copy, target / kUnfinishedFolder / "check"));
+        SANQUAN_TRY_ASSIGN(const DataReport report,
+                           verify_data(copy, target / kUnfinishedFolder / "check"));
+        if (report.began_at != Height{}) {
+            options.on_step(
+                "warning: this copy begins with a snapshot, so it lacks the history up to block " +
+                std::to_string(report.began_at.value) +
+                "; an archive needs a copy of a node that has executed every block");
+        }
     }
     // ORDER: the identity comes last, because nothing takes a folder without one for a data directory or a backup.
     for (const char* part : {"votes", "state", "blocks", "identity"}) {
