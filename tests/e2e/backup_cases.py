@@ -138,7 +138,8 @@ def snapshot_after_epochs(bin_dir):
             third.stop()
             start_from_snapshot(network, fourth)
             network.agreed(network.height())
-        shell(network, blocks_of("back-up.md", "Back up a node")[0], late)
+        said = shell(network, blocks_of("back-up.md", "Back up a node")[0], late)
+        expect(f"its backup does not pass for an archive: {said}", "lacks the history" in said)
 
 
 def all_validators_lost(bin_dir):
@@ -155,6 +156,8 @@ def all_validators_lost(bin_dir):
         shell(network, blocks_of("back-up.md", "Restore a node")[0], audit)
         for node in network.validators:
             shell(network, new_key, node)
+        for store in ("state", "blocks"):  # one that did not get the backup fetches the ledger
+            shutil.rmtree(first.data / store)
         flag = "--vote-key NAME=NAME.json"
         shell(network, order.replace(flag, " ".join(flag.replace("NAME", node.name) for node in network.validators)), audit)
         *_, option, file = start.split()

@@ -133,7 +133,8 @@ def machine_lost(bin_dir):
         run("sanquan node new-key --name data-exchange --as data-exchange")
         run(recover, refused="exists")
         run("sanquan network stop --dir mine --only data-exchange; rm -r mine/nodes/data-exchange\n"
-            "mkdir -p other/safe/keys; cp -a mine/keys/{passphrase,X-DATA-EXCHANGE.pem} other/safe/keys")
+            "mkdir -p other/safe/keys; cp -a mine/keys/{passphrase,X-DATA-EXCHANGE.pem} other/safe/keys\n"
+            "cp mine/client.toml other/safe")
         run(restore, "other")
         run("sanquan node new-key --name data-exchange --as data-exchange", "other", refused="node recover")
         run(recover.replace("--name data-exchange", "--name platform-company"), "other", refused="NOT_NODE_OWNER")
