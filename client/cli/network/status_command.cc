@@ -100,9 +100,13 @@ std::string status_table(const Context& context, const std::vector<NodeState>& s
         {context.say("node", "节点"), context.say("role", "角色"), context.say("state", "状态"),
          context.say("height", "高度"), context.say("peers", "已连节点"),
          context.say("pool", "待处理"), context.say("state root", "状态根")}};
+    // An audit node sees no votes, so it is the last to notice that the ledger stands.
+    const std::string at_best = survey.quorum && survey.quorum->margin() < 0
+                                    ? paint(context, 'r', context.say("no quorum", "不足法定数"))
+                                    : context.say("well", "正常");
     for (const NodeState& state : states) {
         const std::string& name = state.address.name;
-        std::string word = state_word(context, state, context.say("well", "正常"));
+        std::string word = state_word(context, state, at_best);
         if (state.is_well() && dissenters.contains(name)) {
             word = paint(context, 'r', context.say("disagrees", "不一致"));
         } else if (state.is_well() && state.abstaining.empty()) {

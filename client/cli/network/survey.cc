@@ -90,15 +90,16 @@ void add_progress(const NodeState& state, const NodeState& newest, Symptoms& sym
 void add_own_report(const NodeState& state, Symptoms& symptoms) {
     const std::string& name = state.address.name;
     if (state.wrong_vote_key && state.readiness != "catching_up") {
-        symptoms.push_back({{"does not vote", "未投票"},
-                            {true,
-                             name,
-                             {"does not vote: vote_key is not the one that the ledger lists",
-                              "未投票：vote_key 与账本登记的不一致"},
-                             {"set keys.vote_key in its node.toml to this epoch's key, and restart "
-                              "it (docs/operating/keys.md)",
-                              "请将其 node.toml 的 keys.vote_key 设为本纪元的密钥并重启（见 "
-                              "docs/operating/keys.md）"}}});
+        symptoms.push_back(
+            {{"does not vote", "未投票"},
+             {true,
+              name,
+              {"does not vote: vote_key is not the one that the ledger lists",
+               "未投票：vote_key 与账本登记的不一致"},
+              {"set keys.vote_key in its node.toml to this epoch's key, and restart "
+               "it (docs/operating/keys.md); after node recover, wait for the next epoch instead",
+               "请将其 node.toml 的 keys.vote_key 设为本纪元的密钥并重启（见 "
+               "docs/operating/keys.md）；若刚执行过 node recover，等待下一纪元即可"}}});
     }
     for (const std::string& store : state.damaged_stores) {
         const bool mends_itself = store.starts_with("index");
