@@ -145,7 +145,8 @@ void refresh_node(const Context& context, const ListedNode& node, const GivenAdd
     }
     const auto states = ask_nodes(candidates_of(node, known, given), kRefreshTimeout);
     const auto found = std::ranges::find_if(states, &NodeState::answered);
-    if (found == states.end()) {
+    const bool is_silent = found == states.end();
+    if (is_silent) {
         result.warnings.push_back(
             node.name +
             context.say(" does not answer; refresh again once it runs, or add --address ",
@@ -155,7 +156,7 @@ void refresh_node(const Context& context, const ListedNode& node, const GivenAdd
             return;
         }
     }
-    client::NodeAddress next = found == states.end() ? *known : found->address;
+    client::NodeAddress next = is_silent ? *known : found->address;
     next.audit = !node.validator_now;
     if (!next.tls_pin.empty() && std::ranges::count(node.tls_pins, next.tls_pin) == 0) {
         result.warnings.push_back(

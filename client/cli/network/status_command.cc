@@ -106,7 +106,7 @@ std::string status_table(const Context& context, const std::vector<NodeState>& s
                                     : context.say("well", "正常");
     for (const NodeState& state : states) {
         const std::string& name = state.address.name;
-        std::string word = state_word(context, state, at_best);
+        std::string word = state_word(context, state, at_best.c_str());
         if (state.is_well() && dissenters.contains(name)) {
             word = paint(context, 'r', context.say("disagrees", "不一致"));
         } else if (state.is_well() && state.abstaining.empty()) {
