@@ -82,8 +82,12 @@ class DatabaseEnv final : public leveldb::EnvWrapper {
     leveldb::Status NewRandomAccessFile(const std::string& path,
                                         leveldb::RandomAccessFile** file) override {
         auto opened = posix_env().open_random(path);
-        *file = opened ? std::make_unique<TableFile>(path, *std::move(opened)).release() : nullptr;
-        return *file != nullptr ? leveldb::Status() : failed_read(opened.error());
+        *file = nullptr;
+        if (!opened) {
+            return failed_read(opened.error());
+        }
+        *file = std::make_unique<TableFile>(path, *std::move(opened)).release();
+        return {};
     }
 
     // LevelDB may reuse the number of a file that a crash left behind, and truncates that file. In a shadow directory

@@ -37,7 +37,7 @@ set_target_properties(skewed_clock PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_R
 
 # Preloaded by the case disk_faults.
 add_library(faulty_disk MODULE faulty_disk.cc)
-target_compile_options(faulty_disk PRIVATE ${SANQUAN_WARNINGS})
+target_compile_options(faulty_disk PRIVATE ${SANQUAN_WARNINGS} -U_FORTIFY_SOURCE) # it would define pread inline
 set_target_properties(faulty_disk PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 
 # Preloaded by the case power_cut.

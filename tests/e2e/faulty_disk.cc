@@ -2,7 +2,6 @@
 //
 // UNREADABLE_LINK and UNWRITABLE_LINK each name a symbolic link. While it exists, calls fail for every file whose path
 // begins with the link's target.
-#undef _FORTIFY_SOURCE  // it would define pread inline
 #include <sys/syscall.h>
 #include <unistd.h>
 

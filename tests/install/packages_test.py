@@ -114,6 +114,7 @@ def fetched_and_built(build, work):
 
 def moved(_build, work):
     """The real ./demo, in a checkout whose programs are empty files."""
+    os.environ.pop("SANQUAN_BUILD_DIR", None)  # ./check sets it, and the demo would build nothing
     first = work / "first"
     (first / "scripts/demo").mkdir(parents=True)
     for name in ("demo", "CMakePresets.json", "scripts/forget_moved_build.sh", "scripts/elapsed.sh"):

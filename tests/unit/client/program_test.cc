@@ -394,7 +394,7 @@ TEST_CASE("bash completes values where a value stands", "[cli]") {
     CHECK(completed("sanquan asset grade --lang") == "en zh\n");
     CHECK(completed("sanquan network create --dir") == "\n");  // the shell offers files
     CHECK(completed("sanquan --profile network").find("asset ") != std::string::npos);
-    CHECK(completed("sanquan network").find("create ") == 0);
+    CHECK(completed("sanquan network").find("plan create ") == 0);
 }
 
 TEST_CASE("help and the words of completion cover every group of commands", "[cli]") {

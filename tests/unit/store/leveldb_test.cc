@@ -318,7 +318,8 @@ TEST_CASE("a witness that a power cut left behind refuses nothing", "[store][lev
     fill(database, {9'000});
     const Bytes stale = read(database.file("SYNCED"));
     fill(database, {100});
-    write(database.file("SYNCED"), GENERATE_COPY(stale, Bytes(), Bytes(stale.size(), '\0')));
+    const std::vector<Bytes> leftovers{stale, Bytes(), Bytes(stale.size(), '\0')};
+    write(database.file("SYNCED"), leftovers[GENERATE(0U, 1U, 2U)]);
     CHECK(database.open().has_value());
 }
 
