@@ -163,6 +163,10 @@ class LedgerService {
         return fail(Code::kHistoryPruned, "this node keeps no history");
     }
     [[nodiscard]] virtual Result<StoredBlock> block(Height height) const = 0;
+    // Also finds a block that came with a snapshot, which has no receipts and may have no certificate.
+    [[nodiscard]] virtual Result<StoredBlock> bare_block(Height height) const {
+        return block(height);
+    }
 
     // A self-contained voucher file (ledger/proof/voucher.h) for: a transaction's receipt; a state key now; a state
     // key at an earlier height. kNotFound, kNotSealed.

@@ -261,6 +261,17 @@ Result<StoredBlock> LedgerServiceImpl::block(Height height) const {
     return stored;
 }
 
+Result<StoredBlock> LedgerServiceImpl::bare_block(Height height) const {
+    StoredBlock stored;
+    stored.height = height;
+    SANQUAN_TRY_ASSIGN(stored.block, parts_.blocks.block(height));
+    const auto certificate = parts_.blocks.certificate(height);
+    if (certificate || certificate.error().code != Code::kHistoryPruned) {
+        SANQUAN_TRY_ASSIGN(stored.certificate, certificate);
+    }
+    return stored;
+}
+
 Result<Bytes> LedgerServiceImpl::prove_receipt(const TransactionId& id) const {
     return Prover(parts_.genesis, parts_.blocks, parts_.state).receipt(id);
 }

@@ -65,6 +65,7 @@ class LedgerServiceImpl final : public LedgerService {
     [[nodiscard]] StateReplay replay() const override;
     [[nodiscard]] Status walk_changes(Height from, const ChangesVisitor& visit) const override;
     [[nodiscard]] Result<StoredBlock> block(Height height) const override;
+    [[nodiscard]] Result<StoredBlock> bare_block(Height height) const override;
     [[nodiscard]] Result<Bytes> prove_receipt(const TransactionId& id) const override;
     [[nodiscard]] Result<Bytes> prove_state(ByteView key, std::optional<Height> at) const override;
     [[nodiscard]] Result<Bytes> trust_file() const override;

@@ -128,7 +128,9 @@ def snapshot_after_epochs(bin_dir):
         with mock.patch.dict(os.environ, skewed(network, 7200)):
             network.start([rekeyed, third, fourth])
             network.submit(3, connections=1, node=third)
+            recent = int(third.status()["height"]) - 5
             start_from_snapshot(network, late)
+            wait_for("it serves the headers that came with the snapshot", lambda: late.get(f"/v1/headers/{recent}"))
             done = network.cli("--node", late.name, "get", f"/v1/blocks/{boundary}", "--as", "regulator", check=False)
             expect(f"it lacks the epochs' last blocks: {done}", "HISTORY_PRUNED" in done.stdout + done.stderr)
             wait_for("it votes again", lambda: network.submit(1, node=late) and not late.status()["abstaining"])

@@ -26,16 +26,17 @@ Result<json::object> header_json(const Block& block) {
     return object;
 }
 
-Result<StoredBlock> load_block(const LedgerService& ledger, const std::string& height_text) {
+Result<Height> parse_block_height(const std::string& height_text) {
     SANQUAN_TRY_ASSIGN(const Height height, parse_height(height_text));
     if (height.value == 0) {
         return fail(Code::kNotFound, "block 0 is the genesis file: /v1/genesis");
     }
-    return ledger.block(height);
+    return height;
 }
 
 Result<Answer> show_header(const RouteContext& context, const Call& call) {
-    SANQUAN_TRY_ASSIGN(auto stored, load_block(context.ledger, call.value("height")));
+    SANQUAN_TRY_ASSIGN(const Height height, parse_block_height(call.value("height")));
+    SANQUAN_TRY_ASSIGN(auto stored, context.ledger.bare_block(height));
     SANQUAN_TRY_ASSIGN(const auto block,
                        decode_block(std::move(stored.block), context.ledger.chain()));
     SANQUAN_TRY_ASSIGN(auto header, header_json(block));
@@ -65,7 +66,8 @@ Result<json::object> transaction_json(const StateSnapshot& state, const Bytes& r
 }
 
 Result<Answer> show_block(const RouteContext& context, const Call& call, const Viewer& viewer) {
-    SANQUAN_TRY_ASSIGN(auto stored, load_block(context.ledger, call.value("height")));
+    SANQUAN_TRY_ASSIGN(const Height height, parse_block_height(call.value("height")));
+    SANQUAN_TRY_ASSIGN(auto stored, context.ledger.block(height));
     SANQUAN_TRY_ASSIGN(const auto block,
                        decode_block(std::move(stored.block), context.ledger.chain()));
     if (block.transactions.size() != stored.receipts.size()) {
