@@ -196,9 +196,10 @@ Status status(Context& context, bool audit_only) {
                                 {"zh", finding.what.chinese}});
         }
     }
-    const bool well = !states.empty() && disagreements.empty() && problems.empty() &&
-                      std::ranges::all_of(states, &NodeState::is_well) &&
-                      (!survey.quorum || survey.quorum->margin() >= 0);
+    // Scripts read a failure of `audit status` as a finding of the audit, which a missing quorum is not.
+    const bool goes_on = problems.empty() && (!survey.quorum || survey.quorum->margin() >= 0);
+    const bool well = !states.empty() && disagreements.empty() &&
+                      std::ranges::all_of(states, &NodeState::is_well) && (audit_only || goes_on);
     show(context,
          {{"nodes", std::move(list)},
           {"all_well", well},
@@ -210,7 +211,9 @@ Status status(Context& context, bool audit_only) {
                            "配置中没有审计节点：未作任何检查")
              : status_table(context, states, survey, dissenters) + rules_text(context, states) +
                    survey_text(context, survey) + reasons(context, states) + comparison +
-                   (well ? "" : context.say("next: sanquan doctor\n", "下一步：sanquan doctor\n")));
+                   (well && goes_on
+                        ? ""
+                        : context.say("next: sanquan doctor\n", "下一步：sanquan doctor\n")));
     if (!well) {
         context.exit = ExitCode::kFailed;
     }
