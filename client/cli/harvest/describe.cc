@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <ranges>
+#include <set>
 #include <utility>
 
 #include "client/cli/harvest/canonical_json.h"
@@ -44,6 +45,7 @@ class Describer {
         write_list("theme", *details_.mutable_themes(), kDetailsListMax, kLineBytesMax);
         record_.subjects.assign(details_.themes().begin(), details_.themes().end());
         fit_details();
+        note_other_fields();
         if (dataset_.identifier().empty()) {
             record_.left_out = term(terms_, {"identifier"}).is_null()
                                    ? say_("no identifier", "缺少标识符")
@@ -55,6 +57,26 @@ class Describer {
     void note(const char* field, const std::string& from, const std::string& to,
               const char* english, const char* chinese) {
         add_note(record_, {field, from, to, say_(english, chinese)});
+    }
+
+    void note_other_fields() {
+        static const std::set<std::string_view> kWritten{
+            "accessLevel", "accessRights", "accessURL",   "accrualPeriodicity",
+            "description", "distribution", "downloadURL", "format",
+            "identifier",  "issued",       "keyword",     "landingPage",
+            "language",    "license",      "mediaType",   "modified",
+            "page",        "publisher",    "spatial",     "temporal",
+            "theme",       "title"};
+        std::string names;
+        for (const auto& field : terms_.as_object()) {
+            const std::string_view name = field.key();
+            if (!name.starts_with('@') && !kWritten.contains(name) && !field.value().is_null()) {
+                names.append(names.empty() ? "" : ", ").append(name);
+            }
+        }
+        if (!names.empty()) {
+            note("(other fields)", names, "", "covered only by the digest", "仅计入摘要");
+        }
     }
 
     // Notes a value that is stated, but in a shape that yields no text.
@@ -327,6 +349,7 @@ class Describer {
         }
         if (dataset_.media_type().empty()) {
             dataset_.set_media_type("application/octet-stream");
+            note("distribution.mediaType", "", dataset_.media_type(), "missing", "缺失");
         }
     }
 
@@ -345,6 +368,8 @@ class Describer {
             note(field, text, "", "not a date", "不是有效日期");
         } else if (!text.starts_with(usual)) {
             note(field, text, usual, "respelled", "已改为标准写法");
+        } else if (text != usual) {
+            note(field, text, usual, "time of day left out", "已略去时刻");
         }
         return usual;
     }

@@ -80,6 +80,13 @@ const SpellingRows kTidesInEveryForm = {
      "清单\n序号;编号;资源名称（必填）;提供单位;许可;下载地址;格式\n1;7;Tides;Port;cc-by-4.0;https:"
      "//port.example/t.csv;CSV\n"}};
 
+TEST_CASE("what the ledger does not keep is noted", "[harvest]") {
+    const auto record = harvested_with(
+        R"("title":"Tides","contactPoint":"desk","modified":"2024-01-31T10:00:00Z")");
+    CHECK(is_noted(record, "covered only by the digest"));
+    CHECK(is_noted(record, "time of day left out"));
+}
+
 TEST_CASE("every form yields the same dataset", "[harvest]") {
     for (const auto& [form, text] : kTidesInEveryForm) {
         const auto read = harvested(text);
