@@ -16,6 +16,7 @@
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
+#include "client/lib/host_port.h"
 #include "client/lib/ledger_client.h"
 
 namespace sanquan::cli {
