@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/policy/requirement_check.h"
 #include "contracts/policy/rule_book.h"

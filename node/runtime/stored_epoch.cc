@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "node/catchup/checked_range.h"
 #include "node/catchup/epoch_ends.h"
 #include "node/net/peer_message.h"
 
