@@ -202,12 +202,13 @@ class SignalWatch {
 };
 
 // Logs at most one line per store and second, since any client can repeat a read that fails.
-void log_storage_faults() {
+void log_storage_faults(const std::string& name) {
     listen_for_storage_faults(
-        [limiter = LogLimiter()](const std::string& store, const Error& error) mutable {
+        [name, limiter = LogLimiter()](const std::string& store, const Error& error) mutable {
             if (const auto left_out = limiter.admit(store, LogLimiter::Clock::now())) {
                 log(LogLevel::kError, "storage_fault",
-                    {{"store", store},
+                    {{"node", name},
+                     {"store", store},
                      {"error", to_string(error)},
                      {"left_out", *left_out},
                      {"action", "check the disk; see docs/operating/recover.md"}});
@@ -268,7 +269,7 @@ int run(const RunFlags& flags) {
     if (const Status status = start_log(config->log.level, config->log.file); !status) {
         return refuse(status.error());
     }
-    log_storage_faults();
+    log_storage_faults(config->name);
     LiveConfig live(flags.config, std::move(*config));
     bool must_reopen = false;
     do {

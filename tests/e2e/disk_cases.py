@@ -64,7 +64,7 @@ class Victim:
     def reports(self, store):
         wait_for(f"the status shows {store}", lambda: store in self.node.status()["storage_faults"])
         expect(f"{store} is counted", self.node.metric(f'sanquan_storage_faults_total{{store="{store}"}}') > 0)
-        expect(f"{store} is logged", f"storage_fault store={store} " in self.node.log())
+        wait_for(f"{store} is logged", lambda: f"storage_fault node={self.node.name} store={store} " in self.node.log())
 
 
 def check_index_writes(victim, play):
@@ -98,7 +98,9 @@ def check_index_writes(victim, play):
 def check_ledger_writes(victim):
     for prefix in ("blocks/", "state/state-", "votes/"):
         with victim.failing("UNWRITABLE", prefix):
-            victim.network.submit(1, node=victim.network.validators[1])
+            # The others may finish a block before the victim votes on it.
+            wait_for(f"the node writes to {prefix}",
+                     lambda: victim.network.submit(1, node=victim.network.validators[1]) and not victim.node.running())
             victim.ends(STORAGE_FAILED, "No space left")
         victim.start()
         victim.network.agreed()
