@@ -92,6 +92,7 @@ def begin_epoch(network, epoch):
 
 
 def start_from_snapshot(network, node):
+    network.agreed(network.height())
     shutil.rmtree(node.data)
     shell(network, blocks_of("recover.md", "A validator lost its disk")[0], node)
     node.append("[catch_up]\nsnapshot_blocks = 20\n")
@@ -122,6 +123,7 @@ def snapshot_after_epochs(bin_dir):
         network.start([rekeyed])
         while network.height() < boundary + 70:  # more than one answer about the past holds
             network.submit(10, connections=1)
+        network.agreed(boundary + 70)
         for node in network.nodes:
             node.stop()
         # A snapshot comes with the blocks of one hour, so two hours later it lacks those that ended the epochs.

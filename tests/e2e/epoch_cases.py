@@ -3,10 +3,10 @@
 import json
 import pathlib
 import shutil
-import socket
 import subprocess
 
 from network import Node, Network, expect, heights_of, on_ledger, wait_for
+from ports import free_ports
 
 NAME, OWNER = "bank-node", "X-SETTLEMENT-BANK"
 
@@ -25,21 +25,13 @@ def decide(network, proposal):
         operate(network, "govern", "vote", "--proposal", proposal["subject"], "--approve", "--as", member)
 
 
-def free_ports(count):
-    sockets = [socket.create_server(("127.0.0.1", 0)) for _ in range(count)]
-    ports = [str(one.getsockname()[1]) for one in sockets]
-    for one in sockets:
-        one.close()
-    return ports
-
-
 def new_node(network):
     """A node that genesis does not list: its keys, its admission, its configuration."""
     folder = network.directory / "new"
     (folder / "keys").mkdir(parents=True)
     for held in (f"{OWNER}.pem", "passphrase"):
         shutil.copy2(network.root / "keys" / held, folder / "keys" / held)
-    peer_port, client_port = free_ports(2)
+    peer_port, client_port = map(str, free_ports(2))
     network.cli("network", "keys", "--dir", str(folder), "--organisation", OWNER, "--node", NAME, "--from", str(network.root),
                 "--host", "127.0.0.1", "--peer-port", peer_port, "--client-port", client_port)
     [part] = folder.glob("*.part.json")

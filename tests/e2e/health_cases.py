@@ -11,9 +11,10 @@ import urllib.parse
 import urllib.request
 
 from clock_cases import skewed
-from epoch_cases import decide, free_ports, operate, report_ready
+from epoch_cases import decide, operate, report_ready
 from network import Network, Node, expect, wait_for
 from plan_cases import blocks
+from ports import free_ports
 
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
 MONITORING = SOURCE / "network-config/monitoring"
@@ -24,14 +25,14 @@ def hurry(network):
         node.append("[consensus]\nheartbeat_ms = 500\nview_timeout_ms = 500\n")
 
 
-def says(network, command, text, code=1):
-    """Waits until the command prints `text` and exits with `code`; returns its output."""
+def says(network, command, *texts, code=1):
+    """Waits until the command prints all `texts` at once and exits with `code`; returns its output."""
     last = [None]
 
     def said():
         last[0] = network.cli(*command.split(), check=False)
-        return text in last[0].stdout and last[0].returncode == code
-    wait_for(lambda: f"{command} says '{text}': {last[0]}", said)
+        return all(text in last[0].stdout for text in texts) and last[0].returncode == code
+    wait_for(lambda: f"{command} says {texts}: {last[0]}", said)
     return last[0].stdout
 
 
@@ -66,15 +67,15 @@ def quorum_margin(bin_dir):
 
         first.stop()
         for command in ("status", "doctor"):
-            text = says(network, command, f"{first.name}: is listed on the ledger, but is not connected")
-            expect(text, "4 of 5 connected, 4 needed: one more failure stops the ledger" in text)
+            says(network, command, f"{first.name}: is listed on the ledger, but is not connected",
+                 "4 of 5 connected, 4 needed: one more failure stops the ledger")
         becomes(node, "ready")
 
         second.process.send_signal(signal.SIGSTOP)
         becomes(node, "stalled")
         says(network, "status", f"{node.name}: stalled: no block for")
         second.kill()
-        for one in (node, *network.audits):
+        for one in filter(Node.running, network.nodes):
             becomes(one, "no_quorum")
             logs(one, "error not_ready .*no quorum: 3 of 5 connected, 4 needed")
         text = says(network, "status", "no quorum: 3 of 5 connected, 4 needed")
@@ -95,13 +96,14 @@ def old_vote_key(bin_dir):
         network.start()
         node, other, *_ = network.validators
         network.cli("node", "new-key", "--kind", "vote", "--name", node.name, "--as", node.name)
+        network.agreed(1)
         for one in network.validators:
             report_ready(network, one, one.name)
         decide(network, operate(network, "govern", "propose", "--reference", "epoch-1", "--reason", "a new key", "--voting-ends", "+10m",
                                 "--validators", *(one.name for one in network.validators), "--as", "leading-group-1"))
         for command in ("status", "doctor"):
-            text = says(network, command, f"{node.name}: does not vote: vote_key is not the one that the ledger lists")
-            expect(text, "3 voting, 3 needed: one more failure stops the ledger" in text)
+            says(network, command, f"{node.name}: does not vote: vote_key is not the one that the ledger lists",
+                 "3 voting, 3 needed: one more failure stops the ledger")
         logs(node, f"error not_voting node={node.name}")
         expect("the metric tells", (node.metric("sanquan_votes"), other.metric("sanquan_votes")) == (0, 1))
         forget(network, node)
@@ -115,7 +117,8 @@ def old_vote_key(bin_dir):
 def key_used_twice(bin_dir):
     """A copy of a validator's folder is named when it signs again, and when it runs beside the original."""
     with Network(bin_dir) as network:
-        hurry(network)
+        for node in network.nodes:  # a leader that times out first would never propose
+            node.append("[consensus]\nheartbeat_ms = 500\nview_timeout_ms = 10000\n")
         nodes = {node.name: node for node in network.nodes}
         leader, witness = nodes["platform-company"], nodes["sector-authority"]
         folder = shutil.copytree(leader.folder, network.root / "copies" / leader.name)
@@ -124,11 +127,17 @@ def key_used_twice(bin_dir):
         twin = Node(leader.program, folder)
         network.nodes.append(twin)
         # Without a quorum the first view lasts, so both copies of its leader propose in it.
-        network.start([witness, leader, twin])
-        logs(witness, f"error evidence .*validator={leader.name} what=two_")
+        # Their clocks differ, because two empty blocks of the same millisecond are one block.
+        # They take turns, because a displaced connection may lose a proposal.
+        network.start([witness])
+        network.start([twin], env=skewed(network, 600))
+        logs(witness, "proposal_(doubted|refused)")
+        twin.kill()
+        network.start([leader])
+        logs(witness, f"error evidence .*validator={leader.name} what=two_proposals")
+        network.start([twin])
         logs(witness, f"error key_used_twice names={leader.name}")
-        text = says(network, "doctor", f"{leader.name}: two processes may run with this key")
-        expect(text, f"{leader.name}: signed conflicting messages" in text)
+        says(network, "doctor", f"{leader.name}: two processes may run with this key", f"{leader.name}: signed conflicting messages")
         found = json.loads(says(network, "--json audit evidence", "two_proposals"))["evidence"]
         expect(f"both halves are there: {found}", all(one["validator"] == leader.name and one["first"] != one["second"] for one in found))
         expect("a metric counts it", witness.metric("sanquan_validator_evidence_total") >= 1)
@@ -165,7 +174,7 @@ def check_scrape(network, port):
     named = set(re.findall(r"sanquan_\w+", (MONITORING / "alerts.yml").read_text())) - {"sanquan_validator_evidence_total"}
     for expression in (*named, "sum(sanquan_submit_seconds_count) >= 4", 'sanquan_refusals_total{stage="rule"} == 1',
                        "sanquan_certificate_end_seconds - time() > 9 * 365 * 86400"):
-        expect(f"{expression} has data", query(expression))
+        wait_for(f"{expression} has data", lambda expression=expression: query(expression))
 
 
 def monitoring(bin_dir):

@@ -7,8 +7,8 @@ import shutil
 import tomllib
 
 from network import expect, wait_for
-from parts_cases import free_ports
 from plan_cases import blocks, terminal
+from ports import free_ports
 
 VALIDATORS = ["sector-authority", "platform-company", "data-exchange", "informatisation-authority"]
 
@@ -41,12 +41,14 @@ def exchange_status(run):
     return json.loads(run("sanquan --json --node data-exchange status || true"))["nodes"][0]
 
 
-def start_epoch(run):
+def start_epoch(root, run):
     ready, propose = blocks("keys.md")[6:8]
     for name in VALIDATORS:
         run(ready.replace("NODE", name).replace("ORGANISATION", name))
     approve(run, propose)
-    wait_for("the next epoch", lambda: "epoch_entered epoch=1" in run("cat mine/nodes/sector-authority/node.log"))
+    for name in VALIDATORS:
+        [log] = root.glob(f"**/mine/nodes/{name}/node.log")
+        wait_for(f"{name} enters the next epoch", lambda log=log: "epoch_entered epoch=1" in log.read_text())
 
 
 def expect_exchange_votes(run):
@@ -101,7 +103,7 @@ def node_keys_rotate(bin_dir):
         expect("the revoked key is named", f"revoked TLS key: {old}" in run(revoke.replace("OLD", old)))
         expect("one pin is new", [name for name, pin in pins(root / "mine").items() if pin != before[name]] == ["data-exchange"])
         run(new_vote_key)
-        start_epoch(run)
+        start_epoch(root, run)
         run(switch)
         profile = root / "other/shared/client.toml"
         stale = profile.read_text()
@@ -145,7 +147,7 @@ def machine_lost(bin_dir):
         keys = next(node["tls_pins"] for node in listed["nodes"] if node["name"] == "data-exchange")
         expect("only the new key is listed", keys == [pins(root / "other/mine")["data-exchange"]])
         wait_for("it catches up", lambda: int(exchange_status(run)["height"]) >= int(listed["height"]))
-        start_epoch(run)
+        start_epoch(root, run)
         expect_exchange_votes(run)
 
 

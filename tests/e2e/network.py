@@ -16,6 +16,8 @@ import tempfile
 import time
 import tomllib
 
+from ports import free_ports
+
 POLL_SECONDS = 0.02
 LONG = bool(os.environ.get("SANQUAN_LONG"))
 
@@ -204,8 +206,9 @@ class Network:
         self.bin_dir = pathlib.Path(bin_dir)
         self.directory = pathlib.Path(tempfile.mkdtemp(prefix="sanquan-e2e-"))
         self.root = self.directory / "net"
+        ports = free_ports(2 * (validators + 1))  # with the audit node
         self.cli("network", "create", "--dir", str(self.root), "--validators", str(validators), "--kind", kind,
-                 "--hash", hashes, *flags, profile=False)
+                 "--hash", hashes, "--base-port", str(ports[0]), *flags, profile=False)
         folders = sorted(path for path in (self.root / "nodes").iterdir() if path.is_dir())
         nodes = [Node(self.bin_dir / "sanquan-node", folder) for folder in folders]
         self.validators = [node for node in nodes if node.config["role"] == "validator"]

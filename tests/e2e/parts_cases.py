@@ -3,36 +3,17 @@
 import json
 import pathlib
 import shutil
-import socket
 import subprocess
 import tempfile
 
 from network import Failure, expect, wait_for
+from ports import free_ports
 
 NODES = {"X-SECTOR-AUTHORITY": "sector-authority", "X-PLATFORM-COMPANY": "platform-company",
          "X-DATA-EXCHANGE": "data-exchange", "X-INFORMATISATION-AUTHORITY": "informatisation-authority",
          "X-REGULATOR": "regulator-audit"}
 SIGNERS = ("X-SETTLEMENT-BANK", "X-SECRECY-AUTHORITY", "X-CYBER-SECURITY-AUTHORITY", "X-LEADING-GROUP-1",
            "X-LEADING-GROUP-2", "X-LEADING-GROUP-3")
-
-
-def free_ports(count):
-    """Different ports below those of outgoing connections; all are held until the last is known."""
-    held = []
-    for port in range(20_000, 32_000):
-        taken = socket.socket()
-        try:
-            taken.bind(("0.0.0.0", port))
-        except OSError:
-            taken.close()
-            continue
-        held.append(taken)
-        if len(held) == count:
-            break
-    ports = [one.getsockname()[1] for one in held]
-    for one in held:
-        one.close()
-    return ports
 
 
 class Machines:

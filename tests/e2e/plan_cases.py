@@ -13,7 +13,7 @@ import tempfile
 import tomllib
 
 from network import expect
-from parts_cases import free_ports
+from ports import free_ports
 
 GUIDES = pathlib.Path(__file__).resolve().parents[2] / "docs" / "operating"
 CHINA = datetime.timezone(datetime.timedelta(hours=8))

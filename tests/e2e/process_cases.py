@@ -5,6 +5,7 @@ import shutil
 import subprocess
 import time
 
+from health_cases import hurry, says
 from network import LONG, Network, expect, heights_of, on_ledger, wait_for
 
 # kill -9 until a node is to answer again; generous, since other tests may share the machine.
@@ -78,6 +79,7 @@ def quorum_lost(bin_dir):
 def abstaining(bin_dir):
     """A validator that lost its log is shown with the reason in /v1/status and both status commands until it votes."""
     with Network(bin_dir) as network:
+        hurry(network)  # it waits for views to pass, which takes an idle ledger one heartbeat each
         lost, others = network.validators[0], network.validators[1:]
         shutil.rmtree(lost.data)
         done = subprocess.run([str(lost.program), "init", "--config", str(lost.config_file), "--after-loss"],
@@ -91,7 +93,12 @@ def abstaining(bin_dir):
             expect(f"sanquan {' '.join(command)}: {text}", "abstaining" in text and f"{lost.name} abstains: {reason}" in text)
             told = json.loads(network.cli("--json", *command, check=False).stdout)["nodes"]
             expect(f"in JSON: {told}", {node["name"]: node["abstaining"] for node in told if node["answers"]} == {lost.name: reason})
-        network.start(others)
+        network.start(others[:2])  # too few to end its wait
+        margin = "no quorum: 3 of 4 connected, 2 voting, 3 needed"
+        text = says(network, "status", margin, f"{lost.name} abstains")
+        expect(f"nobody is called well: {text}", "well" not in text)
+        says(network, "doctor", margin, f"{lost.name}: is temporarily not voting")
+        network.start(others[2:])
         wait_for("it votes again", lambda: lost.status()["abstaining"] == "")
         network.submit(3)
         text = network.cli("status", check=False).stdout

@@ -141,6 +141,7 @@ def queries(bin_dir):
         provenance(market)
         states(market)
         events_ahead(network)
+        network.agreed()
         auditing(network, first_root)
 
 
