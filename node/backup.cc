@@ -64,6 +64,9 @@ Result<Height> fill_and_install(const fs::path& target, const FillDirectory& fil
         options.on_step("verifying the copy up to block " + std::to_string(height.value));
         SANQUAN_TRY_ASSIGN(const DataReport report,
                            verify_data(copy, target / kUnfinishedFolder / "check"));
+        for (const std::string& part : unproven_parts(report)) {
+            options.on_step("warning: " + part);
+        }
         if (report.began_at != Height{}) {
             options.on_step(
                 "warning: this copy begins with a snapshot, so it lacks the history up to block " +

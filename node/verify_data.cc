@@ -9,12 +9,9 @@
 #include "contracts/governance/restart.h"
 #include "contracts/invariants/whole_state.h"
 #include "ledger/base/limits.h"
-#include "ledger/codec/block.pb.h"
-#include "ledger/codec/canonical.h"
 #include "ledger/model/genesis.h"
 #include "ledger/model/header_rules.h"
 #include "ledger/proof/merkle.h"
-#include "ledger/proof/trust.h"
 #include "ledger/store/block_store.h"
 #include "ledger/store/data_directory.h"
 #include "ledger/store/state_import.h"
@@ -24,6 +21,7 @@
 #include "node/base/shadow_directory.h"
 #include "node/catchup/epoch_ends.h"
 #include "node/executor/epoch_plan.h"
+#include "node/finality_check.h"
 
 namespace sanquan::node {
 namespace {
@@ -88,18 +86,30 @@ class Checker {
           has_parent_(blocks.first_height() <= Height{1}),
           parent_(genesis_header(genesis)),
           parent_digest_(genesis_block_digest(genesis.chain)),
-          receipts_root_(merkle_root_of_leaves(genesis.chain.hash, {})) {}
+          receipts_root_(merkle_root_of_leaves(genesis.chain.hash, {})),
+          finality_(genesis.chain, blocks, began_at_, [this](Epoch epoch) {
+              return load_trust_file(genesis_, blocks_, *again_.head(), epoch);
+          }) {}
 
     Status run(DataReport& report) {
         SANQUAN_TRY(verify_kept_epoch_ends(genesis_, blocks_, *again_.head()));
         epochs_ = EpochPlan::read(genesis_.chain, *again_.head());
         const Height last = blocks_.height().value_or(Height{});
+        if (blocks_.first_height() > began_at_ || last < began_at_) {
+            return fail(Code::kCorrupt, "the state begins at block " +
+                                            std::to_string(began_at_.value) +
+                                            ", which is not among the blocks");
+        }
         for (Height height = std::max(Height{1}, blocks_.first_height().value_or(Height{}));
              height <= last; height = height.next()) {
             if (const Status status = check_block(height, report); !status) {
                 return tl::unexpected(at_block(height, status.error()));
             }
         }
+        SANQUAN_TRY_ASSIGN(const Finality finality, finality_.finish());
+        report.proven_height = finality.proven;
+        report.is_start_proven = finality.is_start_proven;
+        report.signatures += finality.signatures;
         report.began_at = began_at_;
         report.height = last;
         report.state_root = again_.root();
@@ -111,6 +121,10 @@ class Checker {
         SANQUAN_TRY_ASSIGN(Bytes raw, blocks_.block(height));
         SANQUAN_TRY_ASSIGN(const Block block, decode_block(std::move(raw), genesis_.chain));
         const BlockHeader& header = block.header;
+        SANQUAN_TRY_ASSIGN(const BlockDigest digest, blocks_.digest(height));
+        if (header.height != height || digest != block.digest) {
+            return fail(Code::kCorrupt, "it is stored under another block's height or digest");
+        }
         if (has_parent_) {
             SANQUAN_TRY(check_header(header, parent_, parent_digest_));
         }
@@ -130,10 +144,11 @@ class Checker {
             merkle_root_of_leaves(genesis_.chain.hash, block.transactions)) {
             return fail(Code::kCorrupt, "transactions_root is not that of the transactions");
         }
-        SANQUAN_TRY(check_certificate(height, report));
+        SANQUAN_TRY(check_certificate(block));
+        bool is_restart = false;
         if (height > began_at_) {
             const auto said = epochs_;
-            SANQUAN_TRY_ASSIGN(const bool is_restart, execute(block, report));
+            SANQUAN_TRY_ASSIGN(is_restart, execute(block, report));
             // A restart names the validators that it brings in; other blocks those that stood there before.
             if (header.next_validators != (is_restart ? epochs_ : said)->at(height.next()).digest) {
                 return fail(Code::kBlockInvalid, "next_validator_set is not what the state says");
@@ -142,42 +157,25 @@ class Checker {
             SANQUAN_TRY(check_ids(block));
             SANQUAN_TRY_ASSIGN(receipts_root_, blocks_.receipts_root(height));
         }
+        SANQUAN_TRY(finality_.add_block(block, is_restart));
         has_parent_ = true;
         parent_ = header;
         parent_digest_ = block.digest;
         return {};
     }
 
-    Status check_certificate(Height height, DataReport& report) {
+    Status check_certificate(const Block& block) {
+        const Height height = block.header.height;
         const Result<Bytes> stored = blocks_.certificate(height);
         if (!stored && stored.error().code == Code::kHistoryPruned && height < began_at_) {
             return {};  // it is proven by the blocks above it
         }
         SANQUAN_TRY_ASSIGN(const Bytes bytes, stored);
-        if (bytes == last_certificate_) {
-            return {};
-        }
-        SANQUAN_TRY_ASSIGN(const auto certificate,
-                           decode<wire::Certificate>(bytes, limits::kCertificateBytesMax));
-        SANQUAN_TRY_ASSIGN(const auto vote, decode<wire::Vote>(certificate.vote(), 256));
-        SANQUAN_TRY_ASSIGN(const auto digest, BlockDigest::from_bytes(vote.digest()));
-        const auto certified = blocks_.find_block(digest);
-        if (certified && *certified < height) {
-            return fail(Code::kCertificateInvalid, "it finalizes an earlier block");
-        }
-        if (certificate.signatures_size() == 0) {
-            SANQUAN_TRY_ASSIGN(restart_due_, certified);
-            last_certificate_ = bytes;
-            return {};
-        }
         // Of a block below the snapshot the state may remember more epochs than the plan.
         const ValidatorSet validators =
             height > began_at_ ? epochs_->at(height).validators
                                : contracts::epoch_at(*again_.head(), height).validators;
-        SANQUAN_TRY(check_finalization(genesis_.chain, validators, certificate, digest));
-        report.signatures += static_cast<std::uint64_t>(certificate.signatures_size());
-        last_certificate_ = bytes;
-        return {};
+        return finality_.add_certificate(block, bytes, validators);
     }
 
     // A node refuses to include a transaction twice by this index alone.
@@ -232,10 +230,13 @@ class Checker {
         if (result.receipts != stored) {
             return fail(Code::kStateMismatch, "the stored receipts are not what execution gives");
         }
-        if (restart_due_ == block.header.height) {
-            restart_due_.reset();
-            if (!context.is_restart) {
-                return fail(Code::kCertificateInvalid, "nobody signed it, and it is no restart's");
+        if (const auto* order = contracts::restart_order(pointers)) {
+            // SECURITY: execution does not see the parent, and the order vouches for no other one.
+            if (order->parent() != block.header.parent.view()) {
+                return fail(Code::kCertificateInvalid, "its restart order names another parent");
+            }
+            if (block.header.time.value != parent_.time.value + 1) {
+                return fail(Code::kBlockInvalid, "a restart must be dated 1 ms after its parent");
             }
             SANQUAN_TRY(contracts::check_accepted(result.receipts.front()));
         }
@@ -259,8 +260,7 @@ class Checker {
     BlockHeader parent_;
     BlockDigest parent_digest_;
     MerkleRoot receipts_root_;
-    Bytes last_certificate_;
-    std::optional<Height> restart_due_;  // makes the blocks up to it final, unless it is none
+    FinalityCheck finality_;
 };
 
 Status compare_states(const StateStore& stored, const StateStore& again, DataReport& report) {
@@ -399,6 +399,22 @@ Error named_as(const std::filesystem::path& directory, const std::string& shadow
 }
 
 }  // namespace
+
+std::vector<std::string> unproven_parts(const DataReport& report) {
+    std::vector<std::string> parts;
+    if (!report.is_start_proven) {
+        parts.push_back(
+            "the state is NOT PROVEN: no certified block follows the snapshot at block " +
+            std::to_string(report.began_at.value) +
+            "; unless the copy is your own, take a later one");
+    }
+    if (report.proven_height < report.height) {
+        parts.push_back("the blocks above " + std::to_string(report.proven_height.value) +
+                        " are NOT PROVEN final: the node stopped while it was catching up, or they "
+                        "are forged; unless the copy is your own, take a later one");
+    }
+    return parts;
+}
 
 Result<DataReport> verify_data(const std::filesystem::path& directory,
                                const std::filesystem::path& scratch_path) {

@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <string>
+#include <vector>
 
 #include "ledger/base/ids.h"
 #include "ledger/base/result.h"
@@ -22,12 +23,17 @@ struct DataReport {
     Height
         began_at;  // executed again from here on: genesis, or the snapshot that the node began with
     Height height;
+    Height proven_height;          // certificates prove the blocks up to here final
+    bool is_start_proven = false;  // false until a certified block follows the snapshot
     StateRoot state_root;
     std::uint64_t state_ahead = 0;  // blocks that a crash left in the state log alone
     std::uint64_t transactions = 0;
     std::uint64_t keys = 0;
     std::uint64_t signatures = 0;
 };
+
+// One sentence for each thing that the directory cannot prove, although an honest node may have left it so.
+std::vector<std::string> unproven_parts(const DataReport& report);
 
 // kDirectoryMissing, kDirectoryLocked (the node runs), kCorrupt, kStateMismatch, kCertificateInvalid, kBlockInvalid: the
 // context names the block and what differs. kInvariantBreach: the data is what the chain's rules give, but the rules

@@ -40,6 +40,10 @@ Result<SetChange> load_epoch_end(const Chain& chain, const BlockStore& blocks,
         // The order ends the epoch itself, or stands on the block that does.
         const bool is_restart = certificate.subject.digest == block.digest;
         SANQUAN_TRY_ASSIGN(const Block restart, load_block(is_restart ? boundary : first));
+        if (restart.transactions.empty()) {
+            return fail(Code::kCorrupt,
+                        "an epoch ends with neither signatures nor a restart order");
+        }
         end.restart = restart.transactions.front();
     }
     return end;

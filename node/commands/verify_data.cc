@@ -26,6 +26,9 @@ sign. It only reads the directory. Its working files, as large as the state, go 
 The exit code is 0 if all is well, 4 if the directory is missing or in use, and 5 if it is damaged or breaks an invariant
 (INVARIANT_BREACH, a bug in this release's rules). The message names the file, the block, or the invariant and the key.
 
+A node that stopped while it was catching up may be unable to prove its last blocks or its snapshot. The exit code is then 0,
+with a warning ("proven": false in JSON). Do not accept such a copy from somebody else.
+
 The folder index is derived from the blocks and checked last. If only that folder is damaged, the message says so and you may
 remove it. The folder join holds a snapshot that the node is still fetching; it is skipped until a start has installed it.
 )";
@@ -69,6 +72,8 @@ void print(const DataReport& report, bool json) {
                                              {"keys", report.keys},
                                              {"signatures", report.signatures},
                                              {"state_ahead", report.state_ahead},
+                                             {"proven_height", report.proven_height.value},
+                                             {"proven", unproven_parts(report).empty()},
                                              {"ok", true}})
                   << '\n';
         return;
@@ -81,6 +86,9 @@ void print(const DataReport& report, bool json) {
         std::cout << "state_ahead " << report.state_ahead
                   << " (blocks that only the state log holds, as after a crash; the next start "
                      "drops them)\n";
+    }
+    for (const std::string& part : unproven_parts(report)) {
+        std::cout << "warning: " << part << '\n';
     }
     std::cout << "ok\n";
 }

@@ -215,3 +215,27 @@ TEST_CASE("verify-data notices an index that would let a transaction in twice", 
     CHECK(report.error().code == Code::kCorrupt);
     CHECK(report.error().context.find("index of transactions") != std::string::npos);
 }
+
+TEST_CASE("verify-data refuses a last block that repeats its parent's certificate",
+          "[node][network]") {
+    TestNetwork network;
+    network.start_validators();
+    REQUIRE(network.submit(1, network.issue("X-EX", 5, "a")));
+    REQUIRE(network.submit(1, network.issue("X-EX", 5, "b"), node::WaitFor::kSealed));
+    network.stop(1);
+    const fs::path data = network.config(1).data_dir;
+    {
+        const auto kv = open_leveldb((data / "blocks").string()).value();
+        const auto certificates = kv->scan({"c", {}, 1'000, false}).value();
+        REQUIRE(certificates.size() > 2);
+        KvBatch repeated;
+        for (std::size_t i = 2; i < certificates.size(); ++i) {
+            repeated.put(certificates[i].first, certificates[1].second);
+        }
+        REQUIRE(kv->write(repeated, /*sync=*/true));
+    }
+    const TemporaryDirectory scratch;
+    const auto report = node::verify_data(data, scratch.path() / "work");
+    REQUIRE_FALSE(report);
+    CHECK(report.error().code == Code::kCertificateInvalid);
+}
