@@ -1,5 +1,6 @@
 #include "node/node.h"
 
+#include <algorithm>
 #include <chrono>
 #include <cstdlib>
 #include <fstream>
@@ -7,6 +8,7 @@
 
 #include "contracts/genesis_state.h"
 #include "ledger/base/limits.h"
+#include "ledger/base/quorum.h"
 #include "ledger/crypto/key_store.h"
 #include "node/base/log.h"
 #include "node/base/wall_clock.h"
@@ -364,6 +366,10 @@ Status Node::make_snapshot_join(const NodeConfig& config) {
     if (blocks_->height()->value > 0 && !has_snapshot(env, directory)) {
         return {};
     }
+    const std::vector<Validator> founders = genesis_validators(genesis_).validators;
+    const bool is_founder =
+        std::any_of(founders.begin(), founders.end(),
+                    [&](const Validator& one) { return one.name == config.name; });
     snapshot_join_ = std::make_unique<SnapshotJoin>(SnapshotJoinParts{
         {env, directory, genesis_.chain, genesis_.bytes, *verifier_, limits::kValidityWindowMsMax},
         config.catch_up.snapshot_blocks,
@@ -377,7 +383,8 @@ Status Node::make_snapshot_join(const NodeConfig& config) {
             const std::lock_guard lock(mutex_);
             must_reopen_ = true;
             ended_.notify_all();
-        }});
+        },
+        quorum_of(founders.size()) - (is_founder ? 1U : 0U)});
     return {};
 }
 
@@ -495,6 +502,9 @@ void Node::fail_for_good(const Error& error) {
 }
 
 void Node::on_connected(const PeerInfo& peer) {
+    if (snapshot_join_ != nullptr) {
+        snapshot_join_->on_connected(peer);
+    }
     runner_->input().on_connected(peer);
     service_->on_connected(peer);
     if (peer.validator) {
@@ -505,9 +515,6 @@ void Node::on_connected(const PeerInfo& peer) {
                                encode_peer_message(TransactionsMessage{std::move(transactions)}));
             }
         });
-    }
-    if (snapshot_join_ != nullptr) {
-        snapshot_join_->on_connected();
     }
 }
 

@@ -1,6 +1,7 @@
 #include "node/catchup/snapshot_join.h"
 
 #include <algorithm>
+#include <string>
 
 #include "node/base/log.h"
 #include "node/catchup/snapshot_server.h"
@@ -16,6 +17,9 @@ constexpr auto kTick = std::chrono::seconds(1);
 constexpr auto kLogEvery = std::chrono::seconds(10);
 // For a listed peer, while only others are connected: a node whose key was replaced since may answer first.
 constexpr auto kListedLimit = std::chrono::seconds(5);
+// For the next validator, while no quorum is connected. It is longer than the pause between two dials.
+constexpr auto kQuorumLimit = std::chrono::seconds(5);
+constexpr auto kSearchEvery = std::chrono::seconds(2);
 
 // Whether it is this node's disk that failed, and no peer's answer.
 bool is_own_failure(const Error& error) {
@@ -30,14 +34,26 @@ SnapshotJoin::SnapshotJoin(SnapshotJoinParts parts)
 SnapshotJoin::~SnapshotJoin() { stop(); }
 
 void SnapshotJoin::start() {
+    hold(true);  // until it is known whether there is a snapshot
     strand_.post([this] { resume(); });
     strand_.start([this] { return after_batch(); });
 }
 
 void SnapshotJoin::stop() { strand_.stop(); }
 
-void SnapshotJoin::on_connected() {
-    strand_.post([] {});  // after_batch() asks
+void SnapshotJoin::on_connected(const PeerInfo& peer) {
+    // BOUND: each validator renews the wait once.
+    if (!lacks_quorum_ || !peer.validator || !met_.insert(peer.key).second) {
+        strand_.post([] {});  // after_batch() asks
+        return;
+    }
+    // ORDER: catch-up is held before it can ask this peer, because one executed block rules out a snapshot.
+    parts_.hold_catch_up(true);
+    strand_.post([this] {
+        met_at_.reset();
+        is_held_ = is_held_ || !is_over_;
+        parts_.hold_catch_up(is_held_);
+    });
 }
 
 void SnapshotJoin::on_answer(const PeerInfo& peer, PeerMessage message, std::size_t bytes) {
@@ -60,7 +76,6 @@ void SnapshotJoin::on_answer(const PeerInfo& peer, PeerMessage message, std::siz
 }
 
 void SnapshotJoin::resume() {
-    hold(true);  // until it is known whether there is a snapshot
     auto stage = SnapshotStage::resume(parts_.stage);
     if (stage) {
         stage_ = std::move(*stage);
@@ -73,6 +88,7 @@ void SnapshotJoin::resume() {
 SnapshotJoin::Clock::time_point SnapshotJoin::after_batch() {
     const auto now = Clock::now();
     if (is_over_) {
+        lacks_quorum_ = false;
         return Clock::time_point::max();
     }
     if (parts_.head() > (stage_ == nullptr ? Height{} : stage_->height())) {
@@ -83,11 +99,7 @@ SnapshotJoin::Clock::time_point SnapshotJoin::after_batch() {
     }
     const std::vector<PeerInfo> peers = parts_.connected();
     questions_.drop_late(peers, now);
-    const bool is_listed_missing =
-        !peers.empty() &&
-        std::none_of(peers.begin(), peers.end(), [](const PeerInfo& peer) { return peer.pinned; });
-    missing_since_ = is_listed_missing ? std::optional(missing_since_.value_or(now)) : std::nullopt;
-    if (is_listed_missing && now < *missing_since_ + kListedLimit) {
+    if (awaits_peers(peers, now)) {
         return now + kTick;
     }
     if (stage_ == nullptr && choice_ && choice_->is_final) {
@@ -100,8 +112,25 @@ SnapshotJoin::Clock::time_point SnapshotJoin::after_batch() {
         log_progress(now);
         ask(peers, now);
     }
-    const bool is_idle = stage_ == nullptr && !choice_ && !questions_.is_open(search_);
-    return is_over_ || is_idle ? Clock::time_point::max() : now + kTick;
+    return now + kTick;
+}
+
+bool SnapshotJoin::awaits_peers(const std::vector<PeerInfo>& peers, Clock::time_point now) {
+    const bool is_listed_missing =
+        !peers.empty() &&
+        std::none_of(peers.begin(), peers.end(), [](const PeerInfo& peer) { return peer.pinned; });
+    missing_since_ = is_listed_missing ? std::optional(missing_since_.value_or(now)) : std::nullopt;
+    std::set<std::string> validators;  // a node may connect with two keys
+    for (const PeerInfo& peer : peers) {
+        if (peer.validator) {
+            validators.insert(peer.name);
+        }
+    }
+    // Any quorum includes an honest signer of the newest block, and a new ledger needs one to start anyway.
+    lacks_quorum_ = validators.size() < parts_.validators_min;
+    met_at_ = peers.empty() ? std::nullopt : std::optional(met_at_.value_or(now));
+    return (missing_since_ && now < *missing_since_ + kListedLimit) ||
+           (lacks_quorum_ && met_at_ && now < *met_at_ + kQuorumLimit);
 }
 
 bool SnapshotJoin::send(const PeerInfo& peer, const SnapshotQuestion& question,
@@ -123,12 +152,16 @@ void SnapshotJoin::hold(bool is_held) {
 }
 
 void SnapshotJoin::search(const std::vector<PeerInfo>& peers, Clock::time_point now) {
+    if (!is_held_ && !choice_ && now >= searched_at_ + kSearchEvery) {
+        searched_.clear();  // catch-up has brought no block, and a peer may have a snapshot by now
+    }
     for (const PeerInfo& peer : peers) {
         // BOUND: once a connection, and not for ever, since until all have answered this node does nothing else.
         auto& connections = searched_[peer.key];
         if (questions_.is_free(peer) && connections.size() < kSearchesMax &&
             !connections.contains(peer.number) && send(peer, search_, now)) {
             connections.insert(peer.number);
+            searched_at_ = now;
         }
     }
     if (questions_.is_open(search_)) {
@@ -141,7 +174,6 @@ void SnapshotJoin::search(const std::vector<PeerInfo>& peers, Clock::time_point 
     log(LogLevel::kInfo, "snapshot_chosen",
         {{"height", choice_->front.height}, {"peer", choice_->from.name}});
     choice_->is_final = true;
-    hold(true);
     add_page(choice_->front);
     strand_.post([] {});  // after_batch() goes on
 }
@@ -215,6 +247,7 @@ void SnapshotJoin::compare(const PeerInfo& peer, SnapshotMessage message) {
     if (const auto anchor = check_anchor(parts_.stage.chain, parts_.stage.verifier, message)) {
         StateOutline outline = outline_of(message);
         choice_ = Choice{peer, std::move(message), std::move(outline)};
+        hold(true);
     } else {
         refuse(peer.key, anchor.error());
     }

@@ -7,6 +7,7 @@
 // or has nothing is asked no more. When nobody is left the node goes on as it would without. On a strand of its own.
 #pragma once
 
+#include <atomic>
 #include <functional>
 #include <map>
 #include <memory>
@@ -27,6 +28,7 @@ struct SnapshotJoinParts {
     std::function<bool(PeerNumber, const SharedFrame&)> send;
     std::function<void(bool)> hold_catch_up;
     std::function<void()> on_complete;  // the node is to be opened anew
+    std::size_t validators_min = 0;     // that make a quorum together with this node
 };
 
 class SnapshotJoin {
@@ -40,8 +42,8 @@ class SnapshotJoin {
     void start();
     void stop();
 
-    // From the network thread.
-    void on_connected();
+    // From the network thread, before catch-up learns of the peer.
+    void on_connected(const PeerInfo& peer);
     // An answer to a question of ours; others are dropped. `bytes` is the frame's size.
     void on_answer(const PeerInfo& peer, PeerMessage message, std::size_t bytes);
 
@@ -62,6 +64,8 @@ class SnapshotJoin {
 
     Clock::time_point after_batch();
     void resume();
+    // Whether too few peers are connected to speak for the ledger, and more may still come.
+    bool awaits_peers(const std::vector<PeerInfo>& peers, Clock::time_point now);
     void ask(const std::vector<PeerInfo>& peers, Clock::time_point now);
     // Asks every peer for a snapshot; when all have answered goes on with the newest, if it is worth while.
     void search(const std::vector<PeerInfo>& peers, Clock::time_point now);
@@ -95,6 +99,10 @@ class SnapshotJoin {
     int forgotten_ = 0;                        // snapshots that nobody could complete
     Clock::time_point logged_;
     std::optional<Clock::time_point> missing_since_;  // a listed peer, while others are connected
+    std::optional<Clock::time_point> met_at_;         // the first peer, or the latest new validator
+    Clock::time_point searched_at_;
+    std::set<SpkiHash> met_;  // validators; only the network thread uses it
+    std::atomic<bool> lacks_quorum_{true};
     bool is_held_ = false;
     bool is_over_ = false;
 };

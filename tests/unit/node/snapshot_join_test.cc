@@ -102,17 +102,19 @@ class Joiner {
                 const std::lock_guard lock(mutex_);
                 is_held_ = held;
                 was_held_ = was_held_ || held;
+                was_released_ = was_released_ || !held;
                 changed_.notify_all();
             },
             [this] {
                 const std::lock_guard lock(mutex_);
                 complete_ = true;
                 changed_.notify_all();
-            }});
+            },
+            validators_min_});
         join_->start();
         std::unique_lock lock(mutex_);
         REQUIRE(changed_.wait_for(lock, kPatience, [this] {
-            return complete_ || left_ == 0 || (was_held_ && !is_held_);
+            return complete_ || left_ == 0 || (was_held_ && !is_held_ && !outlasts_release_);
         }));
         lock.unlock();
         join_->stop();
@@ -122,12 +124,25 @@ class Joiner {
     [[nodiscard]] std::size_t questions(std::size_t peer) const { return questions_[peer]; }
     [[nodiscard]] const std::string& directory() const { return directory_; }
     [[nodiscard]] node::Verifier& verifier() { return verifier_; }
+    [[nodiscard]] bool was_released() const { return was_released_; }
     void set_head(Height head) { head_ = head; }
     // When the next run begins, only a node is connected whose key is not known here.
     void meet_stranger_first() { has_stranger_ = true; }
+    // The first peer stays alone long enough to be asked and to answer. A quorum takes two peers.
+    void meet_one_first() {
+        looks_alone_ = 4;
+        validators_min_ = 2;
+    }
+    // The run goes on after catch-up is released, as when no peer has the first block.
+    void outlast_release() { outlasts_release_ = true; }
 
   private:
     [[nodiscard]] std::vector<PeerInfo> connected() {
+        if (looks_alone_ > 0) {
+            --looks_alone_;
+            join_->on_connected(peers().front());  // causes the next look
+            return {peers().front()};
+        }
         if (!has_stranger_.exchange(false)) {
             return peers();
         }
@@ -144,6 +159,7 @@ class Joiner {
             info.name = "peer " + std::to_string(i);
             info.key.octets[0] = static_cast<std::uint8_t>(i + 1);
             info.pinned = true;
+            info.validator = true;
         }
         return found;
     }
@@ -188,12 +204,16 @@ class Joiner {
     std::unique_ptr<SnapshotJoin> join_;
     std::atomic<Height> head_{Height{}};
     std::atomic<bool> has_stranger_{false};
+    int looks_alone_ = 0;
+    std::size_t validators_min_ = 0;
+    bool outlasts_release_ = false;
     std::mutex mutex_;  // guards what follows
     std::condition_variable changed_;
     std::size_t left_ = 0;
     bool complete_ = false;
     bool is_held_ = false;
     bool was_held_ = false;
+    bool was_released_ = false;
 };
 
 // Opens what the joiner has as its node does, and compares it with the source, before and after one more block.
@@ -312,6 +332,34 @@ TEST_CASE("a node that a stranger answers first still takes the snapshot of the 
     joiner.meet_stranger_first();
     REQUIRE(joiner.run());
     check_joined(source, joiner);
+}
+
+TEST_CASE("a peer without a snapshot does not decide for the others", "[node][snapshot]") {
+    Source source;
+    const Habit empty = [](PeerMessage answer) -> std::optional<PeerMessage> {
+        if (auto* chunk = std::get_if<node::ChunkMessage>(&answer)) {
+            chunk->chunk.leaves.clear();
+        } else if (std::holds_alternative<node::SnapshotMessage>(answer)) {
+            answer = node::SnapshotMessage{};
+        }
+        return answer;
+    };
+    Joiner late(source, {empty, honest});
+    late.meet_one_first();
+    CHECK(late.run());
+    CHECK_FALSE(late.was_released());
+
+    Joiner founder(source, {empty, empty});
+    founder.meet_one_first();
+    CHECK_FALSE(founder.run());
+    CHECK(founder.questions(1) > 0);
+
+    int answers = 0;
+    Joiner patient(source, {[&](PeerMessage answer) {
+                       return ++answers == 1 ? empty(std::move(answer)) : honest(std::move(answer));
+                   }});
+    patient.outlast_release();
+    CHECK(patient.run());
 }
 
 TEST_CASE("a node whose peers cannot complete a snapshot executes the blocks", "[node][snapshot]") {
