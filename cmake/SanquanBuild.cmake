@@ -27,6 +27,9 @@ endif()
 
 add_compile_definitions(_GLIBCXX_ASSERTIONS)
 
+# In position-independent code gcc otherwise inlines no function that has a public name.
+set(SANQUAN_INLINING -fno-semantic-interposition -fno-plt)
+
 option(SANQUAN_UNITY "Compile the files of a folder together" OFF)
 
 # Nine tenths of the compile time of these folders go into reading the same headers and templates again, file by file.

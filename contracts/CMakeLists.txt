@@ -1,3 +1,5 @@
+add_compile_options(${SANQUAN_INLINING})
+
 sanquan_library(
   contracts
   FOLDERS . core odrl parties money tenders rights policy governance assets market agreements invariants quotas journal reports alerts

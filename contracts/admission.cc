@@ -24,7 +24,7 @@ Result<SignatureCounts> signatures_needed(const std::set<std::string>& signers,
                                           const ReadView& view) {
     SignatureCounts needed;
     for (const auto& id : signers) {
-        const auto record = load<wire::OrganisationRecord>(view, keys::organisation(id));
+        const auto record = peek<wire::OrganisationRecord>(view, keys::organisation(id));
         if (!record) {
             return fail(Code::kUnknownOrganisation, id);
         }
@@ -36,7 +36,7 @@ Result<SignatureCounts> signatures_needed(const std::set<std::string>& signers,
 // Finds the key of one signature and counts it for its organisation.
 Result<PublicKey> count_signature(const wire::Signature& signature, TimeMs time,
                                   const ReadView& view, SignatureCounts& counts) {
-    const auto record = load<wire::KeyRecord>(view, keys::key(signature.key_id()));
+    const auto record = peek<wire::KeyRecord>(view, keys::key(signature.key_id()));
     if (!record) {
         return fail(Code::kUnknownKey, "key " + to_hex(signature.key_id()));
     }

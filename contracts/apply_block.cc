@@ -42,7 +42,7 @@ void set_facts(google::protobuf::RepeatedPtrField<wire::Fact>& to, const std::ve
 }
 
 void set_rule(wire::OperationResult& result, const Rule& rule) {
-    result.set_rule(std::string(rule.name));
+    result.mutable_rule()->assign(rule.name);
     result.set_rule_version(rule.version);
 }
 
@@ -53,13 +53,6 @@ void set_refusal(wire::OperationResult& result, const Rule& rule, const Refusal&
     std::size_t room = kFactsBytesMax;
     set_facts(*result.mutable_facts(), refusal.facts, room);
     set_facts(*result.mutable_would_pass(), refusal.would_pass, room);
-}
-
-// Adds what was touched since the innermost savepoint, keeping the oldest value of each key.
-void add_changes(const Overlay& overlay, Changes& changes) {
-    for (const Bytes& key : overlay.touched()) {
-        changes.try_emplace(key, overlay.before(key));
-    }
 }
 
 class TransactionRun {
@@ -80,8 +73,9 @@ class TransactionRun {
         context_.rule_book = &rule_book;
     }
 
-    wire::Receipt run(std::uint32_t index) {
-        wire::Receipt receipt;
+    // Returns the encoded receipt. A block uses one `receipt` throughout, which saves allocating its results again.
+    Bytes run(std::uint32_t index, wire::Receipt& receipt) {
+        receipt.Clear();
         receipt.set_transaction_id(context_.transaction.bytes());
         receipt.set_height(context_.height.value);
         receipt.set_index(index);
@@ -91,18 +85,16 @@ class TransactionRun {
             run_independent(receipt);
         }
         quota_.save();
-        return receipt;
+        return encode(receipt);
     }
 
   private:
     void run_independent(wire::Receipt& receipt) {
         for (int i = 0; i < body_.operations_size(); ++i) {
-            Changes changes;
             overlay_.begin();
             wire::OperationResult& result = *receipt.add_results();
-            const bool accepted = run_operation(i, changes, result);
-            if (accepted && holds(changes, result) &&
-                (is_free_of_quota(body_.operations(i)) || spend_quota(changes, result))) {
+            if (run_operation(i, result) &&
+                may_stay(is_free_of_quota(body_.operations(i)), result)) {
                 overlay_.commit();
             } else {
                 overlay_.rollback();
@@ -111,19 +103,15 @@ class TransactionRun {
     }
 
     void run_atomic(wire::Receipt& receipt) {
-        Changes changes;
         overlay_.begin();
         bool accepted = true;
         for (int i = 0; accepted && i < body_.operations_size(); ++i) {
-            // A savepoint per operation keeps the look-up of what it changed short.
-            overlay_.begin();
-            accepted = run_operation(i, changes, *receipt.add_results());
-            overlay_.commit();
+            accepted = run_operation(i, *receipt.add_results());
         }
         wire::OperationResult& last = *receipt.mutable_results(receipt.results_size() - 1);
         const bool is_free =
             std::all_of(body_.operations().begin(), body_.operations().end(), is_free_of_quota);
-        if (accepted && holds(changes, last) && (is_free || spend_quota(changes, last))) {
+        if (accepted && may_stay(is_free, last)) {
             overlay_.commit();
         } else {
             receipt.set_code(last.code());
@@ -131,7 +119,7 @@ class TransactionRun {
         }
     }
 
-    bool run_operation(int index, Changes& changes, wire::OperationResult& result) {
+    bool run_operation(int index, wire::OperationResult& result) {
         if (unsigned_now_.refused()) {
             set_refusal(result, kSignersRule, unsigned_now_.refusal());
             return false;
@@ -147,8 +135,13 @@ class TransactionRun {
         result.set_subject(outcome.subject);
         std::size_t room = kFactsBytesMax;
         set_facts(*result.mutable_facts(), outcome.facts, room);
-        add_changes(overlay_, changes);
         return true;
+    }
+
+    // Judges what was written since the innermost savepoint.
+    bool may_stay(bool is_free, wire::OperationResult& result) {
+        const Changes changes = overlay_.changes();
+        return holds(changes, result) && (is_free || spend_quota(changes, result));
     }
 
     // Whether the invariants hold after `changes`; else `result` becomes the breach and an alarm is
@@ -200,9 +193,7 @@ Verdict check_still_signed(const Transaction& transaction, TimeMs time, const Ov
 // The sum of what single transactions may do must be what the block may do; a difference is
 // nobody's fault but ours.
 bool block_holds(const Overlay& overlay, RulesVersion rules, std::vector<std::string>& alarms) {
-    Changes changes;
-    add_changes(overlay, changes);
-    const auto breach = find_breach(changes, overlay, rules);
+    const auto breach = find_breach(overlay.changes(), overlay, rules);
     if (breach) {
         alarms.push_back("block: " + *breach);
     }
@@ -218,17 +209,18 @@ BlockResult apply_block(const BlockContext& context,
     const ReadCache before(parent);
     Overlay overlay(before);
     RuleBook rule_book;
+    wire::Receipt receipt;
     std::uint32_t index = 0;
     for (const Transaction* transaction : transactions) {
         TransactionRun run(context, transaction->id, transaction->body,
                            signers_of(transaction->body),
                            check_still_signed(*transaction, context.time, overlay), overlay,
                            rule_book, block.alarms);
-        block.receipts.push_back(encode(run.run(index)));
+        block.receipts.push_back(run.run(index, receipt));
         ++index;
     }
     block.valid = block_holds(overlay, context.rules, block.alarms);
-    block.writes = overlay.writes();
+    block.writes = std::move(overlay).take_writes();
     return block;
 }
 
@@ -239,8 +231,9 @@ Bytes dry_run(const BlockContext& context, const TransactionId& id,
     Overlay overlay(before);
     RuleBook rule_book;
     std::vector<std::string> alarms;
-    return encode(
-        TransactionRun(context, id, body, signers, kPass, overlay, rule_book, alarms).run(0));
+    wire::Receipt receipt;
+    return TransactionRun(context, id, body, signers, kPass, overlay, rule_book, alarms)
+        .run(0, receipt);
 }
 
 }  // namespace sanquan::contracts

@@ -1,3 +1,5 @@
+add_compile_options(${SANQUAN_INLINING})
+
 add_subdirectory(base)
 add_subdirectory(crypto)
 add_subdirectory(codec)

@@ -103,7 +103,7 @@ Verdict check_registration(const wire::RegisterAsset& operation, const Context& 
                       {fact("sector", "a capital letter and two digits")});
     }
     const auto sender = find_organisation(view, context.sender);
-    SANQUAN_ASSERT(sender.has_value());  // the registry has asked
+    SANQUAN_ASSERT(sender != nullptr);  // the registry has asked
     if (operation.region() != sender->region() || !is_region_shape(operation.region())) {
         return refuse(Code::kRegionMismatch, {fact("region", operation.region())},
                       {fact("region", sender->region())});

@@ -31,11 +31,11 @@ bool is_currency_code(ByteView code) {
 
 }  // namespace
 
-std::optional<wire::OrganisationRecord> find_organisation(const ReadView& view, ByteView id) {
+Shared<wire::OrganisationRecord> find_organisation(const ReadView& view, ByteView id) {
     if (id.empty() || id.size() > limits::kIdentifierBytesMax) {
-        return std::nullopt;
+        return nullptr;
     }
-    return load<wire::OrganisationRecord>(view, keys::organisation(id));
+    return peek<wire::OrganisationRecord>(view, keys::organisation(id));
 }
 
 Verdict require_registered(const ReadView& view, ByteView id) {
@@ -73,7 +73,7 @@ bool holds_role(const ReadView& view, const Context& context, ByteView organisat
     if (organisation.empty()) {
         return false;
     }
-    const auto record = load<wire::RoleRecord>(view, keys::role(organisation, role, scope));
+    const auto record = peek<wire::RoleRecord>(view, keys::role(organisation, role, scope));
     return record &&
            (record->valid_until_ms() == 0 || context.time.value < record->valid_until_ms());
 }
@@ -193,7 +193,7 @@ Verdict require_unused_reference(const ReadView& view, const Context& context, B
                                  ByteView reference) {
     SANQUAN_TRY_PASS(check_reference(reference));
     const auto used =
-        load<wire::ReferenceRecord>(view, keys::reference(context.sender, kind, reference));
+        peek<wire::ReferenceRecord>(view, keys::reference(context.sender, kind, reference));
     if (!used) {
         return kPass;
     }

@@ -14,7 +14,7 @@
 
 namespace sanquan::contracts {
 
-std::optional<wire::OrganisationRecord> find_organisation(const ReadView& view, ByteView id);
+Shared<wire::OrganisationRecord> find_organisation(const ReadView& view, ByteView id);
 
 // `id` is registered, claimed or not: kPartyUnknown.
 Verdict require_registered(const ReadView& view, ByteView id);

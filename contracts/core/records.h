@@ -4,7 +4,9 @@
 // load() treats bytes that do not parse as a broken replica, not as input.
 #pragma once
 
+#include <memory>
 #include <optional>
+#include <utility>
 
 #include "ledger/base/assert.h"
 #include "ledger/base/limits.h"
@@ -36,13 +38,34 @@ Record load_existing(const ReadView& view, ByteView key) {
     return std::move(*record);
 }
 
+// As load(), for a caller that only reads: a block parses the record once, however often it is asked for.
+template <typename Record>
+Shared<Record> peek(const ReadView& view, ByteView key) {
+    const SharedValue value = key.size() > limits::kStateKeyBytesMax ? nullptr : view.share(key);
+    return value ? value->as<Record>() : nullptr;
+}
+
+template <typename Record>
+Shared<Record> peek_existing(const ReadView& view, ByteView key) {
+    Shared<Record> record = peek<Record>(view, key);
+    SANQUAN_ASSERT(record != nullptr);
+    return record;
+}
+
 inline bool exists(const ReadView& view, ByteView key) {
-    return key.size() <= limits::kStateKeyBytesMax && view.get(key).has_value();
+    return key.size() <= limits::kStateKeyBytesMax && view.share(key) != nullptr;
 }
 
 template <typename Record>
 void store(Overlay& overlay, ByteView key, const Record& record) {
     overlay.put(key, encode(record));
+}
+
+// As store(), and the invariants and later readers share `record` instead of parsing it.
+template <typename Record>
+void store_shared(Overlay& overlay, ByteView key, Record record) {
+    const auto shared = std::make_shared<const Record>(std::move(record));
+    overlay.write(key, std::make_shared<const StateValue>(encode(*shared), shared));
 }
 
 }  // namespace sanquan::contracts

@@ -34,7 +34,7 @@ wire::RuleIndexRecord load_rule_index(const ReadView& view, std::string_view nam
 
 std::optional<wire::RuleRowVersion> find_row_version(const ReadView& view, Height height,
                                                      std::string_view table, std::string_view key) {
-    if (const auto record = load<wire::RuleRowRecord>(view, keys::rule_row(table, key))) {
+    if (const auto record = peek<wire::RuleRowRecord>(view, keys::rule_row(table, key))) {
         for (int i = record->versions_size() - 1; i >= 0; --i) {
             if (record->versions(i).activation_height() <= height.value) {
                 return record->versions(i);

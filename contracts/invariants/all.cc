@@ -28,9 +28,8 @@ std::optional<std::string> find_breach(const Changes& changes, const ReadView& v
         invariants[i] = kMakers[i]();
         invariants[i]->set_rules(rules);
     }
-    for (const auto& [key, before] : changes) {
-        const std::optional<Bytes> after = view.get(key);
-        if (after == before) {
+    for (const auto& [key, before, after] : changes) {
+        if (before && after ? before->bytes() == after->bytes() : before == after) {
             continue;
         }
         for (const auto& invariant : invariants) {

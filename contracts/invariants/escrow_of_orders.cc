@@ -23,7 +23,7 @@ bool same_money(const wire::Money& a, const wire::Money& b) {
 }
 
 std::optional<std::string> flaw_of(const ReadView& view, const std::string& id) {
-    const auto order = load<wire::OrderRecord>(view, keys::order(id));
+    const auto order = peek<wire::OrderRecord>(view, keys::order(id));
     const auto escrow = load<wire::EscrowRecord>(view, keys::escrow(id));
     const bool is_held = order && is_open(*order) && order->has_price();
     if (is_held != escrow.has_value() ||
@@ -37,8 +37,7 @@ class EscrowOfOrders final : public Invariant {
   public:
     [[nodiscard]] std::string_view name() const override { return "escrow_of_orders"; }
 
-    void visit(ByteView key, const std::optional<Bytes>& /*before*/,
-               const std::optional<Bytes>& /*after*/) override {
+    void visit(ByteView key, const SharedValue& /*before*/, const SharedValue& /*after*/) override {
         if (is_record(key, "order") || is_record(key, "escrow")) {
             touched_.emplace(key.substr(key.find('/') + 1));
         }

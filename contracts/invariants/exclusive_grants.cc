@@ -28,8 +28,7 @@ class ExclusiveGrants final : public Invariant {
   public:
     [[nodiscard]] std::string_view name() const override { return "exclusive_grants"; }
 
-    void visit(ByteView key, const std::optional<Bytes>& before,
-               const std::optional<Bytes>& after) override {
+    void visit(ByteView key, const SharedValue& before, const SharedValue& after) override {
         if (is_record(key, "grant") && after && !before) {
             made_.emplace(key.substr(key.find('/') + 1));
         }
@@ -76,7 +75,7 @@ MaybeFlaw read_list(const WholeState& state, const Bytes& key, const Bytes& asse
                     const wire::GrantIndexRecord& index, std::vector<Bytes>& ids) {
     ids.assign(index.grants().begin(), index.grants().end());
     for (std::uint32_t number = 1; number <= index.full_pages(); ++number) {
-        const auto page = load<wire::GrantIndexRecord>(state.view, keys::grants(asset, number));
+        const auto page = peek<wire::GrantIndexRecord>(state.view, keys::grants(asset, number));
         if (!page) {
             return Flaw{key, "its page " + std::to_string(number) + " is missing"};
         }
@@ -154,7 +153,7 @@ class AssetGrants {
 MaybeFlaw check_listed(const WholeState& state, const Bytes& key, const Bytes& asset,
                        const std::vector<Bytes>& ids, bool& any_exclusive) {
     for (const Bytes& id : ids) {
-        const auto grant = load<wire::GrantRecord>(state.view, keys::grant(id));
+        const auto grant = peek<wire::GrantRecord>(state.view, keys::grant(id));
         if (!grant || grant->asset() != asset) {
             return Flaw{key, "lists " + id + ", which is no grant of the asset"};
         }

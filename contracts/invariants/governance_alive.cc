@@ -17,7 +17,7 @@ std::size_t count_own_keys(const ReadView& view, const Bytes& id,
                            const wire::OrganisationRecord& organisation) {
     std::set<Bytes> own;
     for (const Bytes& key_id : organisation.keys()) {
-        const auto key = load<wire::KeyRecord>(view, keys::key(key_id));
+        const auto key = peek<wire::KeyRecord>(view, keys::key(key_id));
         if (!key || (key->organisation() == id && key->revoked_ms() == 0)) {
             own.insert(key_id);
         }
@@ -29,17 +29,16 @@ class GovernanceAlive final : public Invariant {
   public:
     [[nodiscard]] std::string_view name() const override { return "governance_alive"; }
 
-    void visit(ByteView key, const std::optional<Bytes>& /*before*/,
-               const std::optional<Bytes>& after) override {
+    void visit(ByteView key, const SharedValue& /*before*/, const SharedValue& after) override {
         if (key == "governance") {
             wire::GovernanceRecord record;
-            SANQUAN_ASSERT(!after || record.ParseFromString(*after));
+            SANQUAN_ASSERT(!after || record.ParseFromString(after->bytes()));
             if (record.members_size() == 0) {
                 breach_ = "the leading group has no member";
             }
         } else if (is_record(key, "organisation")) {
             wire::OrganisationRecord record;
-            SANQUAN_ASSERT(!after || record.ParseFromString(*after));
+            SANQUAN_ASSERT(!after || record.ParseFromString(after->bytes()));
             if (!after) {
                 breach_ = std::string(key) + " was deleted";
             } else if (static_cast<std::uint32_t>(record.keys_size()) < record.threshold()) {
@@ -61,7 +60,7 @@ class GovernanceAlive final : public Invariant {
 std::unique_ptr<Invariant> make_governance_alive() { return std::make_unique<GovernanceAlive>(); }
 
 MaybeFlaw whole_governance_alive(const WholeState& state) {
-    const auto governance = load<wire::GovernanceRecord>(state.view, keys::governance());
+    const auto governance = peek<wire::GovernanceRecord>(state.view, keys::governance());
     if (!governance || governance->members().empty()) {
         return Flaw{keys::governance(), "the leading group has no member"};
     }

@@ -45,7 +45,7 @@ std::optional<std::string> flaw_of(const ReadView& view, const std::string& id,
     if (grant.parent().empty()) {
         return std::nullopt;
     }
-    const auto parent = load<wire::GrantRecord>(view, keys::grant(grant.parent()));
+    const auto parent = peek<wire::GrantRecord>(view, keys::grant(grant.parent()));
     if (!parent || !is_within(grant, *parent)) {
         return "grant " + id + " is wider than its parent " + grant.parent();
     }
@@ -56,8 +56,7 @@ class GrantWithinParent final : public Invariant {
   public:
     [[nodiscard]] std::string_view name() const override { return "grant_within_parent"; }
 
-    void visit(ByteView key, const std::optional<Bytes>& /*before*/,
-               const std::optional<Bytes>& after) override {
+    void visit(ByteView key, const SharedValue& /*before*/, const SharedValue& after) override {
         if (is_record(key, "grant") && after) {
             changed_.emplace(key.substr(key.find('/') + 1));
         }

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "contracts/core/versions.h"
-#include "ledger/state/read_view.h"
+#include "ledger/state/overlay.h"
 
 namespace sanquan::contracts {
 
@@ -25,9 +25,8 @@ class Invariant {
 
     // As in docs and alarms: "money_conserved".
     [[nodiscard]] virtual std::string_view name() const = 0;
-    // `before` and `after` differ; nothing stands for an absent record.
-    virtual void visit(ByteView key, const std::optional<Bytes>& before,
-                       const std::optional<Bytes>& after) = 0;
+    // `before` and `after` differ; null stands for an absent record.
+    virtual void visit(ByteView key, const SharedValue& before, const SharedValue& after) = 0;
     // What is broken, or nothing. `view` is the state with the changes.
     [[nodiscard]] virtual std::optional<std::string> finalize(const ReadView& view) = 0;
 
@@ -39,12 +38,15 @@ class Invariant {
     RulesVersion rules_ = kFirstRules;
 };
 
-// What stood at each changed key before the work.
-using Changes = std::map<Bytes, std::optional<Bytes>, std::less<>>;
-
 // Runs every invariant over `changes`; the first breach as "name: what", or nothing.
 std::optional<std::string> find_breach(const Changes& changes, const ReadView& view,
                                        RulesVersion rules);
+
+// An absent record reads as an empty one.
+template <typename Record>
+Shared<Record> record_in(const SharedValue& value) {
+    return value ? value->as<Record>() : std::make_shared<const Record>();
+}
 
 // True when `key` is of that record type: begins with `type` and a slash.
 inline bool is_record(ByteView key, ByteView type) {

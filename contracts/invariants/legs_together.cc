@@ -13,14 +13,14 @@ namespace sanquan::contracts {
 namespace {
 
 bool is_leg_settled(const ReadView& view, const wire::AgreedLicence& licence) {
-    const auto order = load<wire::OrderRecord>(view, keys::order(licence.order()));
+    const auto order = peek<wire::OrderRecord>(view, keys::order(licence.order()));
     return order && order->status() == wire::SETTLED && order->listing() == licence.listing() &&
            order->buyer() == licence.holder() && order->usage_grant() == licence.grant() &&
            order->price().amount() == licence.price().amount();
 }
 
 std::optional<std::string> flaw_of_agreement(const ReadView& view, const std::string& id) {
-    const auto agreement = load<wire::AgreementRecord>(view, keys::agreement(id));
+    const auto agreement = peek<wire::AgreementRecord>(view, keys::agreement(id));
     if (!agreement) {
         return "agreement " + id + " was deleted";
     }
@@ -43,8 +43,7 @@ class LegsTogether final : public Invariant {
   public:
     [[nodiscard]] std::string_view name() const override { return "legs_together"; }
 
-    void visit(ByteView key, const std::optional<Bytes>& /*before*/,
-               const std::optional<Bytes>& /*after*/) override {
+    void visit(ByteView key, const SharedValue& /*before*/, const SharedValue& /*after*/) override {
         if (is_record(key, "agreement")) {
             touched_.emplace(key.substr(key.find('/') + 1));
         }

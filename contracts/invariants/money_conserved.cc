@@ -23,15 +23,6 @@ Amount::Raw raw(ByteView bytes) {
     return value;
 }
 
-template <typename Record>
-Record parsed(const std::optional<Bytes>& bytes) {
-    Record record;
-    if (bytes) {
-        SANQUAN_ASSERT(record.ParseFromArray(bytes->data(), static_cast<int>(bytes->size())));
-    }
-    return record;
-}
-
 ByteView currency_of(ByteView key) { return key.substr(key.rfind('/') + 1); }
 
 // Adds up what is held of each currency.
@@ -85,22 +76,21 @@ class MoneyConserved final : public Invariant {
   public:
     [[nodiscard]] std::string_view name() const override { return "money_conserved"; }
 
-    void visit(ByteView key, const std::optional<Bytes>& before,
-               const std::optional<Bytes>& after) override {
-        const ByteView last = currency_of(key);
+    void visit(ByteView key, const SharedValue& before, const SharedValue& after) override {
         if (is_record(key, "balance")) {
-            drift_[Bytes(last)] += raw(parsed<wire::BalanceRecord>(after).amount()) -
-                                   raw(parsed<wire::BalanceRecord>(before).amount());
+            drift_[Bytes(currency_of(key))] +=
+                raw(record_in<wire::BalanceRecord>(after)->amount()) -
+                raw(record_in<wire::BalanceRecord>(before)->amount());
         } else if (is_record(key, "escrow")) {
-            const auto was = parsed<wire::EscrowRecord>(before);
-            const auto is = parsed<wire::EscrowRecord>(after);
-            drift_[was.money().currency()] -= raw(was.money().amount());
-            drift_[is.money().currency()] += raw(is.money().amount());
+            const auto was = record_in<wire::EscrowRecord>(before);
+            const auto is = record_in<wire::EscrowRecord>(after);
+            drift_[was->money().currency()] -= raw(was->money().amount());
+            drift_[is->money().currency()] += raw(is->money().amount());
         } else if (is_record(key, "supply")) {
-            const auto was = parsed<wire::SupplyRecord>(before);
-            const auto is = parsed<wire::SupplyRecord>(after);
-            drift_[Bytes(last)] -=
-                (raw(is.issued()) - raw(is.redeemed())) - (raw(was.issued()) - raw(was.redeemed()));
+            const auto was = record_in<wire::SupplyRecord>(before);
+            const auto is = record_in<wire::SupplyRecord>(after);
+            drift_[Bytes(currency_of(key))] -= (raw(is->issued()) - raw(is->redeemed())) -
+                                               (raw(was->issued()) - raw(was->redeemed()));
         }
     }
 

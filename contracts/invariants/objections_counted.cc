@@ -12,20 +12,13 @@
 namespace sanquan::contracts {
 namespace {
 
-template <typename Record>
-Record parse(const std::optional<Bytes>& bytes) {
-    Record record;
-    SANQUAN_ASSERT(!bytes || record.ParseFromString(*bytes));
-    return record;
-}
-
 bool is_undecided(const wire::ObjectionRecord& objection) {
     return objection.state() == wire::OBJECTION_OPEN ||
            objection.state() == wire::OBJECTION_APPEALED;
 }
 
-std::int64_t undecided(const std::optional<Bytes>& bytes) {
-    return is_undecided(parse<wire::ObjectionRecord>(bytes)) ? 1 : 0;
+std::int64_t undecided(const SharedValue& value) {
+    return is_undecided(*record_in<wire::ObjectionRecord>(value)) ? 1 : 0;
 }
 
 // Whether an asset with so many undecided objections may not have its status.
@@ -42,25 +35,24 @@ class ObjectionsCounted final : public Invariant {
   public:
     [[nodiscard]] std::string_view name() const override { return "objections_counted"; }
 
-    void visit(ByteView key, const std::optional<Bytes>& before,
-               const std::optional<Bytes>& after) override {
+    void visit(ByteView key, const SharedValue& before, const SharedValue& after) override {
         const bool is_asset = is_record(key, "asset");
         if (!is_asset && !is_record(key, "objection")) {
             return;
         }
         key.remove_prefix(key.find('/') + 1);
-        const std::string code(key.substr(0, key.find('/')));
+        const ByteView code = key.substr(0, key.find('/'));
         if (!is_asset) {
-            missing_[code] += undecided(after) - undecided(before);
+            missing_[Bytes(code)] += undecided(after) - undecided(before);
             return;
         }
-        const std::int64_t counted_before = read_asset(before).open_objections();
-        const wire::AssetRecord& asset = read_asset(after);
-        if (asset.open_objections() != counted_before) {
-            missing_[code] -= asset.open_objections() - counted_before;
+        const std::int64_t counted_before = record_in<wire::AssetRecord>(before)->open_objections();
+        const auto asset = record_in<wire::AssetRecord>(after);
+        if (asset->open_objections() != counted_before) {
+            missing_[Bytes(code)] -= asset->open_objections() - counted_before;
         }
-        if (contradicts(asset)) {
-            breach_ = "asset " + code + " " + kStatusFlaw;
+        if (contradicts(*asset)) {
+            breach_ = "asset " + Bytes(code) + " " + kStatusFlaw;
         }
     }
 
@@ -74,14 +66,6 @@ class ObjectionsCounted final : public Invariant {
     }
 
   private:
-    // Parsing into the same record again allocates nothing.
-    const wire::AssetRecord& read_asset(const std::optional<Bytes>& bytes) {
-        asset_.Clear();
-        SANQUAN_ASSERT(!bytes || asset_.MergeFromString(*bytes));
-        return asset_;
-    }
-
-    wire::AssetRecord asset_;
     std::map<std::string, std::int64_t> missing_;  // by asset: in the objections, not in the count
     std::optional<std::string> breach_;
 };

@@ -13,12 +13,6 @@
 namespace sanquan::contracts {
 namespace {
 
-wire::OrderRecord parsed(const Bytes& bytes) {
-    wire::OrderRecord order;
-    SANQUAN_ASSERT(order.ParseFromString(bytes));
-    return order;
-}
-
 // What may still change once an order is closed: its voucher and the count of applications.
 Bytes closed_part(wire::OrderRecord order) {
     order.clear_voucher();
@@ -45,7 +39,7 @@ bool was_paid_out(const wire::OrderRecord& order) {
 
 std::optional<std::string> flaw_of_settled(const ReadView& view, const std::string& id,
                                            const wire::OrderRecord& order) {
-    const auto grant = load<wire::GrantRecord>(view, keys::grant(order.usage_grant()));
+    const auto grant = peek<wire::GrantRecord>(view, keys::grant(order.usage_grant()));
     if (!grant || grant->order() != id) {
         return "order " + id + " was settled without a grant of its own";
     }
@@ -60,7 +54,7 @@ std::optional<std::string> flaw_of_grant(const ReadView& view, const std::string
     if (grant.order().empty()) {
         return std::nullopt;
     }
-    const auto order = load<wire::OrderRecord>(view, keys::order(grant.order()));
+    const auto order = peek<wire::OrderRecord>(view, keys::order(grant.order()));
     if (!order || order->usage_grant() != id) {
         return "grant " + id + " is a second one of order " + grant.order();
     }
@@ -71,8 +65,7 @@ class OneSettlement final : public Invariant {
   public:
     [[nodiscard]] std::string_view name() const override { return "one_settlement"; }
 
-    void visit(ByteView key, const std::optional<Bytes>& before,
-               const std::optional<Bytes>& after) override {
+    void visit(ByteView key, const SharedValue& before, const SharedValue& after) override {
         if (is_record(key, "order")) {
             visit_order(key, before, after);
         } else if (is_record(key, "grant") && after && !before) {
@@ -103,21 +96,20 @@ class OneSettlement final : public Invariant {
     }
 
   private:
-    void visit_order(ByteView key, const std::optional<Bytes>& before,
-                     const std::optional<Bytes>& after) {
+    void visit_order(ByteView key, const SharedValue& before, const SharedValue& after) {
         const std::string id(key.substr(key.find('/') + 1));
         if (!after) {
             breach_ = "order " + id + " was deleted";
             return;
         }
-        const wire::OrderRecord is = parsed(*after);
-        const wire::OrderRecord was = before ? parsed(*before) : wire::OrderRecord();
-        const bool was_closed = was.status() == wire::SETTLED || was.status() == wire::REFUNDED;
-        if (was_closed && closed_part(was) != closed_part(is)) {
+        const auto is = record_in<wire::OrderRecord>(after);
+        const auto was = record_in<wire::OrderRecord>(before);
+        const bool was_closed = was->status() == wire::SETTLED || was->status() == wire::REFUNDED;
+        if (was_closed && closed_part(*was) != closed_part(*is)) {
             breach_ = "order " + id + " changed after it was closed";
-        } else if (is.status() == wire::SETTLED && !was_closed) {
+        } else if (is->status() == wire::SETTLED && !was_closed) {
             settled_.insert(id);
-        } else if (is.status() != wire::SETTLED && was_paid_out(is)) {
+        } else if (is->status() != wire::SETTLED && was_paid_out(*is)) {
             breach_ = "order " + id + " was paid out without being settled";
         }
     }

@@ -30,8 +30,7 @@ class SharesSum final : public Invariant {
   public:
     [[nodiscard]] std::string_view name() const override { return "shares_sum"; }
 
-    void visit(ByteView key, const std::optional<Bytes>& /*before*/,
-               const std::optional<Bytes>& after) override {
+    void visit(ByteView key, const SharedValue& /*before*/, const SharedValue& after) override {
         if (is_record(key, "asset")) {
             judge<wire::AssetRecord>(key, after);
         } else if (is_record(key, "stakes")) {
@@ -45,10 +44,8 @@ class SharesSum final : public Invariant {
 
   private:
     template <typename Record>
-    void judge(ByteView key, const std::optional<Bytes>& after) {
-        Record record;
-        SANQUAN_ASSERT(!after || record.ParseFromString(*after));
-        if (const auto flaw = flaw_of_shares(record)) {
+    void judge(ByteView key, const SharedValue& after) {
+        if (const auto flaw = flaw_of_shares(*record_in<Record>(after))) {
             breach_ = std::string(key) + " " + *flaw;
         }
     }

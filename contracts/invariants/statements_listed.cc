@@ -17,7 +17,7 @@ bool is_closed_statement(const wire::StatementRecord& statement) {
 }
 
 bool is_listed_in(const ReadView& view, const StatementQuery& list, const std::string& id) {
-    const auto index = load<wire::StatementIndexRecord>(view, statement_index_key(list));
+    const auto index = peek<wire::StatementIndexRecord>(view, statement_index_key(list));
     return index && std::any_of(index->marks().begin(), index->marks().end(),
                                 [&](const auto& mark) { return mark.id() == id; });
 }
@@ -26,15 +26,12 @@ class StatementsListed final : public Invariant {
   public:
     [[nodiscard]] std::string_view name() const override { return "statements_listed"; }
 
-    void visit(ByteView key, const std::optional<Bytes>& before,
-               const std::optional<Bytes>& after) override {
+    void visit(ByteView key, const SharedValue& before, const SharedValue& after) override {
         if (!is_record(key, "statement")) {
             return;
         }
-        wire::StatementRecord was;
-        wire::StatementRecord is;
-        SANQUAN_ASSERT(was.ParseFromString(before.value_or("")) &&
-                       is.ParseFromString(after.value_or("")));
+        const wire::StatementRecord was = *record_in<wire::StatementRecord>(before);
+        wire::StatementRecord is = *record_in<wire::StatementRecord>(after);
         if (before && (was.signer() != is.signer() || encode(was.terms()) != encode(is.terms()) ||
                        (is_closed_statement(was) && !is_closed_statement(is)))) {
             breach_ = std::string(key) + " was rewritten";

@@ -39,24 +39,22 @@ bool needs_replay(const wire::Operation& operation, const ReadView& parent,
     return !asset || asset->derived() || asset->owners_size() > 1;
 }
 
-Amount balance_in(const std::optional<Bytes>& value) {
-    wire::BalanceRecord record;
-    SANQUAN_ASSERT(!value || record.ParseFromString(*value));
-    return *Amount::decode(record.amount());
+Amount balance_in(const SharedValue& value) {
+    return value ? *Amount::decode(value->as<wire::BalanceRecord>()->amount()) : Amount();
 }
 
 // The balances that changed since the innermost savepoint.
 std::vector<Movement> movements_in(const Overlay& overlay) {
     constexpr ByteView kPrefix = "balance/";
     std::vector<Movement> movements;
-    for (const Bytes& key : overlay.touched()) {
+    for (const auto& [key, was, is] : overlay.changes()) {
         if (!key.starts_with(kPrefix)) {
             continue;
         }
-        const Amount before = balance_in(overlay.before(key));
-        const Amount after = balance_in(overlay.get(key));
+        const Amount before = balance_in(was);
+        const Amount after = balance_in(is);
         if (before != after) {
-            movements.push_back({key.substr(kPrefix.size(), key.rfind('/') - kPrefix.size()),
+            movements.push_back({Bytes(key.substr(kPrefix.size(), key.rfind('/') - kPrefix.size())),
                                  *std::max(before, after).minus(std::min(before, after)),
                                  after < before});
         }

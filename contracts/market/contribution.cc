@@ -73,7 +73,7 @@ bool has_interest(const wire::TransferShares& transfer, const std::string& appra
     if (!transfer.asset().empty()) {
         return share_of(load_asset(view, transfer.asset()), appraiser) > 0;
     }
-    const auto stakes = load<wire::StakesRecord>(view, keys::stakes(transfer.company()));
+    const auto stakes = peek<wire::StakesRecord>(view, keys::stakes(transfer.company()));
     return stakes && std::any_of(stakes->owners().begin(), stakes->owners().end(),
                                  [&](const auto& one) { return one.organisation() == appraiser; });
 }

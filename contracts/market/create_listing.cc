@@ -67,7 +67,7 @@ bool payee_fits(const ReadView& view, const wire::SplitShare& share, const Conte
     const auto& payee = share.organisation();
     switch (share.part()) {
         case wire::TAX: {
-            const auto record = load<wire::OrganisationRecord>(view, keys::organisation(payee));
+            const auto record = peek<wire::OrganisationRecord>(view, keys::organisation(payee));
             return record && record->kind() == wire::GOVERNMENT_BODY;
         }
         case wire::EXCHANGE_FEE:
@@ -187,7 +187,7 @@ Verdict CreateListingContract::check(const Preflighted<Operation>& stage, const 
     const auto& context = stage.context;
     SANQUAN_TRY_PASS(require_unused_reference(view, context, "listing", operation.reference()));
     SANQUAN_TRY_PASS(tradable(view, context, operation.asset(), purposes_of(operation)));
-    const auto asset = load<wire::AssetRecord>(view, keys::asset(operation.asset()));
+    const auto asset = peek<wire::AssetRecord>(view, keys::asset(operation.asset()));
     SANQUAN_TRY_PASS(
         require_franchise(view, context, sector_of(operation.asset()), context.sender));
     SANQUAN_TRY_PASS(require_selling_right(view, context, operation, context.sender));

@@ -207,7 +207,7 @@ void reach_stage(Overlay& overlay, const std::string& asset, wire::Stage stage) 
 
 Amount release_escrow(Overlay& overlay, const wire::OrderRecord& order) {
     const auto key = keys::escrow(order.id());
-    const auto escrow = load<wire::EscrowRecord>(overlay, key);
+    const auto escrow = peek<wire::EscrowRecord>(overlay, key);
     if (!escrow) {
         return Amount();
     }

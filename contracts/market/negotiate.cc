@@ -97,7 +97,7 @@ Verdict NegotiateContract::check(const Preflighted<Operation>& stage, const Read
         return check_opening(stage, view);
     }
     const auto negotiation =
-        load<wire::NegotiationRecord>(view, keys::negotiation(operation.negotiation()));
+        peek<wire::NegotiationRecord>(view, keys::negotiation(operation.negotiation()));
     if (!negotiation || negotiation->listing() != operation.listing()) {
         return refuse(Code::kNegotiationUnknown, {{"negotiation", operation.negotiation()}});
     }

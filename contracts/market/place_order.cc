@@ -43,7 +43,7 @@ Verdict check_agreed_price(const wire::PlaceOrder& operation, const wire::Listin
     wire::Money agreed = listing.terms().price();
     if (!operation.negotiation().empty()) {
         const auto negotiation =
-            load<wire::NegotiationRecord>(view, keys::negotiation(operation.negotiation()));
+            peek<wire::NegotiationRecord>(view, keys::negotiation(operation.negotiation()));
         if (!negotiation || negotiation->state() != wire::FINALIZED || negotiation->used() ||
             negotiation->consumer() != context.sender ||
             negotiation->listing() != operation.listing()) {

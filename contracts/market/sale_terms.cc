@@ -38,7 +38,7 @@ std::vector<std::string> grants_of_sellers(const ReadView& view, const wire::Tra
             continue;
         }
         if (const auto held =
-                load<wire::HolderRecord>(view, keys::right(sale.asset(), owner.organisation()))) {
+                peek<wire::HolderRecord>(view, keys::right(sale.asset(), owner.organisation()))) {
             ids.insert(ids.end(), held->grants().begin(), held->grants().end());
         }
     }
@@ -65,7 +65,7 @@ std::uint64_t end_unordered(Overlay& overlay, const Context& context,
 }  // namespace
 
 SaleTerms sale_terms(const ReadView& view, const std::string& code) {
-    const auto revision = load<wire::RevisionRecord>(view, keys::revision(code));
+    const auto revision = peek<wire::RevisionRecord>(view, keys::revision(code));
     const Bytes content = load_asset(view, code).content();
     const Bytes state = keys::join({"sale", code, to_hex(content),
                                     std::to_string(revision ? revision->number() : 0),
@@ -113,7 +113,7 @@ std::uint64_t end_sellers_grants(Overlay& overlay, const Context& context,
 
 void end_own_grants(Overlay& overlay, const Context& context, const std::string& code,
                     const std::string& seller) {
-    if (const auto held = load<wire::HolderRecord>(overlay, keys::right(code, seller))) {
+    if (const auto held = peek<wire::HolderRecord>(overlay, keys::right(code, seller))) {
         end_unordered(overlay, context, {held->grants().begin(), held->grants().end()});
     }
 }

@@ -165,7 +165,7 @@ Verdict TradeOwnershipContract::check(const Preflighted<Operation>& preflighted,
     const auto& [operation, context] = preflighted;
     SANQUAN_TRY_PASS(
         require_unused_reference(view, context, kTradeReference, operation.client_reference()));
-    const auto asset = load<wire::AssetRecord>(view, keys::asset(operation.asset()));
+    const auto asset = peek<wire::AssetRecord>(view, keys::asset(operation.asset()));
     if (!asset) {
         return refuse(Code::kNoSuchAsset, {fact("asset", operation.asset())});
     }
@@ -214,7 +214,8 @@ Verdict TradeOwnershipContract::check(const Preflighted<Operation>& preflighted,
 
 Outcome TradeOwnershipContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
-    auto asset = load_existing<wire::AssetRecord>(overlay, keys::asset(operation.asset()));
+    wire::AssetRecord asset =
+        *peek_existing<wire::AssetRecord>(overlay, keys::asset(operation.asset()));
     if (buys_against_total(overlay, context, operation.buyer())) {
         spend_mandate(overlay, context, operation.buyer(),
                       deal_of(operation, asset, context, overlay));

@@ -31,7 +31,7 @@ Shareholders shareholders_before(const wire::TransferShares& transfer, const Rea
     if (!transfer.asset().empty()) {
         return load_asset(view, transfer.asset()).owners();
     }
-    if (const auto stakes = load<wire::StakesRecord>(view, keys::stakes(transfer.company()))) {
+    if (const auto stakes = peek<wire::StakesRecord>(view, keys::stakes(transfer.company()))) {
         return stakes->owners();
     }
     Shareholders holders;

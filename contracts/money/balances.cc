@@ -16,13 +16,13 @@ void set_balance(Overlay& overlay, ByteView organisation, ByteView currency, Amo
     }
     wire::BalanceRecord record;
     record.set_amount(amount.encode());
-    store(overlay, key, record);
+    store_shared(overlay, key, std::move(record));
 }
 
 }  // namespace
 
 Amount balance_of(const ReadView& view, ByteView organisation, ByteView currency) {
-    const auto record = load<wire::BalanceRecord>(view, keys::balance(organisation, currency));
+    const auto record = peek<wire::BalanceRecord>(view, keys::balance(organisation, currency));
     if (!record) {
         return Amount();
     }
@@ -57,6 +57,10 @@ void debit(Overlay& overlay, ByteView organisation, const wire::Money& price) {
 void credit_owners(Overlay& overlay,
                    const google::protobuf::RepeatedPtrField<wire::OwnershipShare>& owners,
                    const wire::Money& money) {
+    if (owners.size() == 1) {
+        credit(overlay, owners[0].organisation(), money.currency(), amount_of(money));
+        return;
+    }
     std::vector<std::uint32_t> shares;
     for (const wire::OwnershipShare& owner : owners) {
         shares.push_back(owner.basis_points());

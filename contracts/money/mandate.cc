@@ -52,7 +52,7 @@ Fit fit_of(const wire::GrantMandate& terms, bool has_ended, const Context& conte
 struct Nearest {
     Fit fit = Fit::kMissing;
     std::string id;
-    wire::MandateRecord mandate;
+    Shared<wire::MandateRecord> mandate;
     std::uint64_t ended_ms = 0;
 };
 
@@ -77,27 +77,29 @@ Fit fit_of_limits(const wire::MandateRecord& mandate, Side side, const Deal& dea
 Nearest nearest_mandate(const ReadView& view, const Context& context, ByteView party, Side side,
                         const Deal& deal) {
     Nearest nearest;
-    const auto index = load<wire::MandateIndexRecord>(view, keys::mandates(party, context.sender));
+    const auto index = peek<wire::MandateIndexRecord>(view, keys::mandates(party, context.sender));
     if (!index) {
         return nearest;
     }
-    const auto grantor = load_existing<wire::OrganisationRecord>(view, keys::organisation(party));
+    const auto grantor = peek_existing<wire::OrganisationRecord>(view, keys::organisation(party));
     const bool has_limits =
         context.has(Change::kMandateLimits) && (side == Side::kBuy || deal.limits_required);
-    const auto totals = has_limits ? load<wire::MandateTotalsRecord>(
+    const auto totals = has_limits ? peek<wire::MandateTotalsRecord>(
                                          view, keys::mandate_totals(party, context.sender))
-                                   : std::nullopt;
+                                   : nullptr;
     for (const auto& id : index->mandates()) {
-        auto mandate = load_existing<wire::MandateRecord>(view, keys::mandate(id));
+        auto mandate = peek_existing<wire::MandateRecord>(view, keys::mandate(id));
         for (int i = 0; totals && i < totals->totals_size(); ++i) {
             if (totals->totals(i).mandate() == id) {
-                *mandate.mutable_terms()->mutable_total() = totals->totals(i).left();
+                auto with_rest = std::make_shared<wire::MandateRecord>(*mandate);
+                *with_rest->mutable_terms()->mutable_total() = totals->totals(i).left();
+                mandate = std::move(with_rest);
             }
         }
-        const std::uint64_t ended = ended_ms(mandate, grantor);
-        Fit fit = fit_of(mandate.terms(), ended != 0, context, side, deal.asset, deal.price);
+        const std::uint64_t ended = ended_ms(*mandate, *grantor);
+        Fit fit = fit_of(mandate->terms(), ended != 0, context, side, deal.asset, deal.price);
         if (fit == Fit::kCovers && has_limits) {
-            fit = fit_of_limits(mandate, side, deal);
+            fit = fit_of_limits(*mandate, side, deal);
         }
         if (fit > nearest.fit) {
             nearest = {fit, id, std::move(mandate), ended};
@@ -136,25 +138,25 @@ Verdict explain(const Nearest& nearest, const Context& context, ByteView party, 
             facts.push_back(fact("revoked", TimeMs{nearest.ended_ms}));
             return refuse(Code::kMandateRevoked, std::move(facts), {fact("signature_of", party)});
         case Fit::kExpired:
-            facts.push_back(fact("expired", TimeMs{nearest.mandate.terms().valid_until_ms()}));
+            facts.push_back(fact("expired", TimeMs{nearest.mandate->terms().valid_until_ms()}));
             return refuse(Code::kMandateExpired, std::move(facts), {fact("signature_of", party)});
         case Fit::kAsset:
             return refuse(Code::kMandateAsset, std::move(facts));
         case Fit::kUnlimited:
-            facts.push_back(fact("missing_limits", missing_limits(nearest.mandate.terms())));
+            facts.push_back(fact("missing_limits", missing_limits(nearest.mandate->terms())));
             return refuse(Code::kMandateUnlimited, std::move(facts), {fact("signature_of", party)});
         case Fit::kTotal:
             facts.push_back(fact("price", amount_of(price)));
             return refuse(Code::kMandateTotal, std::move(facts),
-                          {fact("price_at_most", amount_of(nearest.mandate.terms().total()))});
+                          {fact("price_at_most", amount_of(nearest.mandate->terms().total()))});
         case Fit::kChanged:
-            facts.push_back(fact("granted", TimeMs{nearest.mandate.granted_ms()}));
+            facts.push_back(fact("granted", TimeMs{nearest.mandate->granted_ms()}));
             facts.push_back(fact("changed", deal.changed));
             return refuse(Code::kSaleChanged, std::move(facts), {fact("signature_of", party)});
         case Fit::kPrice:
             facts.push_back(fact("price", amount_of(price)));
             return refuse(Code::kMandatePrice, std::move(facts),
-                          price_limits(nearest.mandate.terms(), side));
+                          price_limits(nearest.mandate->terms(), side));
     }
     SANQUAN_ASSERT(false);
     return kPass;

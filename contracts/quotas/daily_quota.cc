@@ -29,9 +29,9 @@ constexpr auto kFreeOfQuota = std::to_array<wire::Operation::KindCase>(
 std::string sector_worked_in(const Changes& changes) {
     for (const Bytes& prefix :
          {keys::asset(""), keys::grants(""), keys::statement_of("asset", "")}) {
-        const auto found = changes.lower_bound(prefix);
-        if (found != changes.end() && found->first.starts_with(prefix)) {
-            const ByteView rest = ByteView(found->first).substr(prefix.size());
+        const auto found = std::ranges::lower_bound(changes, ByteView(prefix), {}, &KeyChange::key);
+        if (found != changes.end() && found->key.starts_with(prefix)) {
+            const ByteView rest = found->key.substr(prefix.size());
             return std::string{sector_of(rest.substr(0, rest.find('/')))};
         }
     }
@@ -79,10 +79,8 @@ Verdict DailyQuota::spend(const Changes& changes) {
     if (!context_.has(Change::kDailyQuota)) {
         return kPass;
     }
-    const auto added =
-        static_cast<std::uint64_t>(std::ranges::count_if(changes, [&](const auto& change) {
-            return !change.second && overlay_.writes().find(change.first)->second.has_value();
-        }));
+    const auto added = static_cast<std::uint64_t>(std::ranges::count_if(
+        changes, [](const KeyChange& change) { return !change.before && change.after; }));
     if (added == 0) {
         return kPass;
     }

@@ -68,7 +68,7 @@ Verdict require_owner_signatures(const ReadView& view, const Context& context,
 }
 
 wire::Level highest_input_level(const ReadView& view, std::string_view code) {
-    const auto derivation = load<wire::DerivationRecord>(view, keys::derivation(code));
+    const auto derivation = peek<wire::DerivationRecord>(view, keys::derivation(code));
     return derivation ? highest_level(view, derivation->inputs()) : wire::GENERAL;
 }
 

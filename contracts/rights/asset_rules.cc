@@ -55,20 +55,22 @@ Verdict certified_record(const ReadView& view, const Context& context, std::stri
         has_lapsed(view, context.time, code, asset)
             ? status_at(load_asset_now(view, context, code), context.time)
             : status_at(asset, context.time);
-    const std::vector<Fact> facts = {fact("asset", code), fact("status", name_of(status))};
+    const auto facts = [&] {
+        return std::vector{fact("asset", code), fact("status", name_of(status))};
+    };
     if (status == wire::ASSET_SUSPENDED) {
-        return refuse(Code::kAssetSuspended, facts);
+        return refuse(Code::kAssetSuspended, facts());
     }
     if (status == wire::ASSET_OBJECTED) {
-        return refuse(Code::kAssetObjected, facts);
+        return refuse(Code::kAssetObjected, facts());
     }
     if (status == wire::ASSET_EXPIRED) {
-        return refuse(Code::kAssetCertificateExpired, facts,
+        return refuse(Code::kAssetCertificateExpired, facts(),
                       {fact("before", TimeMs{asset.certificate_until_ms()}),
                        fact("certificate", "renewed by the sector's authority")});
     }
     if (has_ended(status)) {
-        return refuse(Code::kAssetEnded, facts);
+        return refuse(Code::kAssetEnded, facts());
     }
     if (!is_certified(status)) {
         return not_certified(code, asset);
@@ -164,7 +166,7 @@ Verdict no_negative_review(std::string_view code, const wire::AssetRecord& asset
 }
 
 Verdict certified(const ReadView& view, const Context& context, std::string_view code) {
-    const auto asset = load<wire::AssetRecord>(view, keys::asset(code));
+    const auto asset = peek<wire::AssetRecord>(view, keys::asset(code));
     return asset ? certified_record(view, context, code, *asset) : require_asset(view, code);
 }
 
@@ -223,7 +225,7 @@ Verdict authority_of_sector(const ReadView& view, const Context& context,
     if (holds_role(view, context, organisation, wire::SECTOR_AUTHORITY, sector)) {
         return kPass;
     }
-    const auto record = load<wire::SectorRecord>(view, keys::sector(sector));
+    const auto record = peek<wire::SectorRecord>(view, keys::sector(sector));
     const std::string lead = record ? record->lead() : std::string();
     return refuse(Code::kNotAssetAuthority,
                   {fact("organisation", organisation), fact("sector", sector)},
@@ -231,7 +233,7 @@ Verdict authority_of_sector(const ReadView& view, const Context& context,
 }
 
 bool is_sold(const ReadView& view, const Context& context, std::string_view code) {
-    const auto grants = load<wire::GrantIndexRecord>(view, keys::grants(code));
+    const auto grants = peek<wire::GrantIndexRecord>(view, keys::grants(code));
     return grants &&
            (grants->open_deliveries() > 0 || context.time.value < sold_until(view, code, *grants));
 }
@@ -294,17 +296,17 @@ void transfer_ownership(Overlay& overlay, std::string_view code, wire::AssetReco
     owner.set_organisation(buyer);
     owner.set_basis_points(kBasisPointsWhole);
     asset.set_status(wire::ASSET_TRANSFERRED);
-    store(overlay, keys::asset(code), asset);
+    store_shared(overlay, keys::asset(code), std::move(asset));
 }
 
 Verdict require_franchise(const ReadView& view, const Context& context, std::string_view sector,
                           const std::string& seller) {
-    const auto record = load<wire::SectorRecord>(view, keys::sector(sector));
+    const auto record = peek<wire::SectorRecord>(view, keys::sector(sector));
     if (!record) {
         return kPass;
     }
     for (const auto& id : record->franchises()) {
-        const auto franchise = load<wire::FranchiseRecord>(view, keys::franchise(id));
+        const auto franchise = peek<wire::FranchiseRecord>(view, keys::franchise(id));
         if (franchise && franchise->exclusive() && franchise->platform() != seller &&
             context.time.value >= franchise->valid_from_ms() &&
             context.time.value < franchise->valid_until_ms()) {

@@ -79,8 +79,8 @@ void inherit_from_sources(const ReadView& view, const Context& context, std::str
                 continue;
             }
             const std::string_view kind = name_of(mark.kind());
-            const auto own = load<wire::ReviewRecord>(view, keys::review(code, kind));
-            const auto refusal = load<wire::ReviewRecord>(view, keys::review(input.asset(), kind));
+            const auto own = peek<wire::ReviewRecord>(view, keys::review(code, kind));
+            const auto refusal = peek<wire::ReviewRecord>(view, keys::review(input.asset(), kind));
             if (!own || (refusal && own->time_ms() <= refusal->time_ms())) {
                 mark_negative(product, mark.kind());
             }
@@ -89,7 +89,7 @@ void inherit_from_sources(const ReadView& view, const Context& context, std::str
     if (highest <= product.level()) {
         return;
     }
-    const auto downgrade = load<wire::DowngradeRecord>(view, keys::downgrade(code));
+    const auto downgrade = peek<wire::DowngradeRecord>(view, keys::downgrade(code));
     if (highest == wire::CORE || !downgrade || downgrade->sources_level() < highest) {
         product.set_level(highest);
     }
@@ -109,10 +109,10 @@ Verdict not_banned(std::string_view code, const wire::AssetRecord& asset) {
 std::uint64_t content_since(const ReadView& view, std::string_view code,
                             const wire::AssetRecord& asset) {
     if (const auto last =
-            load<wire::ProcessingRecord>(view, keys::processing(code, asset.processings()))) {
+            peek<wire::ProcessingRecord>(view, keys::processing(code, asset.processings()))) {
         return last->time_ms();
     }
-    const auto dataset = load<wire::DatasetRecord>(view, keys::dataset(code));
+    const auto dataset = peek<wire::DatasetRecord>(view, keys::dataset(code));
     return dataset ? dataset->registered_ms() : std::numeric_limits<std::uint64_t>::max();
 }
 

@@ -75,7 +75,7 @@ class Scan {
 
 Verdict check_exclusive_clash(const wire::GrantRight& terms, TimeMs begins, const Context& context,
                               const ReadView& view) {
-    const auto index = load<wire::GrantIndexRecord>(view, keys::grants(terms.asset()));
+    const auto index = peek<wire::GrantIndexRecord>(view, keys::grants(terms.asset()));
     if (!index) {
         return kPass;
     }

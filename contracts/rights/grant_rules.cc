@@ -149,7 +149,7 @@ std::vector<GrantLink> term_chain(const ReadView& view, std::string_view grant) 
 }
 
 std::optional<GrantLink> derivation_limit(const ReadView& view, const std::string& asset) {
-    const auto derivation = load<wire::DerivationRecord>(view, keys::derivation(asset));
+    const auto derivation = peek<wire::DerivationRecord>(view, keys::derivation(asset));
     if (!derivation || !has_operand(derivation->constraints(), "count")) {
         return std::nullopt;
     }
@@ -299,7 +299,7 @@ Verdict owner_may(const ReadView& view, const Context& context, std::string_view
 Code decide_by_grants(const ReadView& view, const Context& context, std::string_view organisation,
                       std::string_view asset, wire::Action action, Exclusivity exclusivity) {
     Code nearest = Code::kNoSuchGrant;
-    const auto held = load<wire::HolderRecord>(view, keys::right(asset, organisation));
+    const auto held = peek<wire::HolderRecord>(view, keys::right(asset, organisation));
     for (int i = held ? held->grants_size() - 1 : -1; i >= 0; --i) {
         Verdict verdict =
             may_act_under(view, context, held->grants(i), organisation, asset, action, exclusivity);

@@ -179,7 +179,7 @@ Verdict check_source_terms(const wire::GrantRight& terms, const Inputs& inputs,
 
 // The licence of a derived asset binds its owner too: it lies within that of every source.
 Verdict check_sources(const wire::GrantRight& terms, const Context& context, const ReadView& view) {
-    const auto derivation = load<wire::DerivationRecord>(view, keys::derivation(terms.asset()));
+    const auto derivation = peek<wire::DerivationRecord>(view, keys::derivation(terms.asset()));
     if (!derivation) {
         return kPass;
     }
@@ -247,7 +247,7 @@ Verdict check_paid_usage(const GrantRequest& request, const Context& context,
 // What was delivered is as good as granted: a licence. A buyer could else keep a delivery from being settled, by a right
 // that it gives to a friend or buys beside it.
 Verdict check_deliveries(const wire::GrantRight& terms, const ReadView& view) {
-    const auto index = load<wire::GrantIndexRecord>(view, keys::grants(terms.asset()));
+    const auto index = peek<wire::GrantIndexRecord>(view, keys::grants(terms.asset()));
     if (terms.right() != wire::USAGE || !index) {
         return kPass;
     }
@@ -278,7 +278,7 @@ Verdict check_holder_room(const GrantRequest& request, const Context& context,
     }
     const int quarters = !request.order.empty() ? 4 : terms.parent().empty() ? 3 : 2;
     const int most = static_cast<int>(limits::kHolderGrantsMax) * quarters / 4;
-    const auto held = load<wire::HolderRecord>(view, keys::right(terms.asset(), terms.holder()));
+    const auto held = peek<wire::HolderRecord>(view, keys::right(terms.asset(), terms.holder()));
     if (!held || held->grants_size() < most) {
         return kPass;
     }

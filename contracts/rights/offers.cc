@@ -30,7 +30,7 @@ void note_offer(Overlay& overlay, const Context& context, const std::string& ass
 
 Verdict require_no_other_offer(const ReadView& view, const Context& context,
                                const std::string& asset) {
-    const auto offers = load<wire::OffersRecord>(view, keys::offers(asset));
+    const auto offers = peek<wire::OffersRecord>(view, keys::offers(asset));
     if (!offers) {
         return kPass;
     }

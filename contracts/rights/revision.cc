@@ -19,7 +19,7 @@ std::uint64_t last_unrecorded_change_ms(const ReadView& view, const Context& con
     if (index.open_deliveries() > 0) {
         return context.time.value;  // a delivery has no time on record
     }
-    const auto processing = load<wire::ProcessingRecord>(
+    const auto processing = peek<wire::ProcessingRecord>(
         view, keys::processing(code, load_asset(view, code).processings()));
     return std::max<std::uint64_t>(
         processing ? processing->time_ms() : 0,

@@ -67,7 +67,7 @@ std::optional<AssetRights> rights_on_asset(const ReadView& view, const BlockCont
     AssetRights rights;
     rights.asset = load_asset(view, asset);
     rights.state = code_of(certified(view, context, asset));
-    const auto head = load<wire::GrantIndexRecord>(view, keys::grants(asset));
+    const auto head = peek<wire::GrantIndexRecord>(view, keys::grants(asset));
     if (!page) {
         for (const auto& owner : rights.asset.owners()) {
             rights.owners.push_back({owner.organisation(), owner.basis_points(),
@@ -80,7 +80,7 @@ std::optional<AssetRights> rights_on_asset(const ReadView& view, const BlockCont
         }
         return rights;
     }
-    const auto full = load<wire::GrantIndexRecord>(view, keys::grants(asset, *page));
+    const auto full = peek<wire::GrantIndexRecord>(view, keys::grants(asset, *page));
     if (!full) {
         return std::nullopt;
     }
@@ -96,7 +96,7 @@ HeldGrant describe_grant(const ReadView& view, const BlockContext& block, const 
 std::optional<HolderPage> grants_of_holder(const ReadView& view, std::string_view asset,
                                            std::string_view holder,
                                            std::optional<std::uint32_t> page) {
-    const auto held = load<wire::HolderRecord>(view, holder_proof_key(asset, holder));
+    const auto held = peek<wire::HolderRecord>(view, holder_proof_key(asset, holder));
     auto index =
         load<wire::GrantIndexRecord>(view, page ? keys::grants(asset, *page) : keys::grants(asset));
     if (!held || !index) {

@@ -22,7 +22,7 @@ std::optional<std::vector<wire::AggregationInput>> sources_of(const ReadView& vi
         if (!visited.insert(asset).second) {
             continue;
         }
-        if (const auto derivation = load<wire::DerivationRecord>(view, keys::derivation(asset))) {
+        if (const auto derivation = peek<wire::DerivationRecord>(view, keys::derivation(asset))) {
             sources.insert(sources.end(), derivation->inputs().begin(), derivation->inputs().end());
         }
     }
@@ -32,7 +32,7 @@ std::optional<std::vector<wire::AggregationInput>> sources_of(const ReadView& vi
 std::map<std::string, std::uint64_t> owners_with_sources(const ReadView& view,
                                                          std::string_view code) {
     std::set<std::string> assets{std::string(code)};
-    if (const auto derivation = load<wire::DerivationRecord>(view, keys::derivation(code))) {
+    if (const auto derivation = peek<wire::DerivationRecord>(view, keys::derivation(code))) {
         const auto sources = sources_of(view, derivation->inputs());
         SANQUAN_ASSERT(sources.has_value());  // the derivation was refused otherwise
         for (const wire::AggregationInput& source : *sources) {
@@ -58,7 +58,7 @@ Verdict sources_granted(const ReadView& view, const Context& context, const Inpu
 }
 
 Verdict sources_granted(const ReadView& view, const Context& context, std::string_view code) {
-    const auto derivation = load<wire::DerivationRecord>(view, keys::derivation(code));
+    const auto derivation = peek<wire::DerivationRecord>(view, keys::derivation(code));
     return derivation ? sources_granted(view, context, derivation->inputs()) : kPass;
 }
 

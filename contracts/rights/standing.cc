@@ -11,7 +11,7 @@
 namespace sanquan::contracts {
 
 TimeMs suspension_end(const ReadView& view, std::string_view code) {
-    const auto term = load<wire::FreezeRecord>(view, keys::suspension(code));
+    const auto term = peek<wire::FreezeRecord>(view, keys::suspension(code));
     return term ? freeze_end(*term) : TimeMs{std::numeric_limits<std::uint64_t>::max()};
 }
 
@@ -42,7 +42,7 @@ bool use_goes_on(const ReadView& view, std::string_view code, const wire::AssetR
     if (asset.status() != wire::ASSET_OBJECTED || !is_certified(asset.status_before())) {
         return false;
     }
-    const auto dismissals = load<wire::DismissalsRecord>(view, keys::dismissals(code));
+    const auto dismissals = peek<wire::DismissalsRecord>(view, keys::dismissals(code));
     return dismissals && dismissals->open_appeals() == asset.open_objections();
 }
 
@@ -51,7 +51,7 @@ Verdict require_no_appeal_possible(const ReadView& view, const Context& context,
     if (!context.has(Change::kDismissedObjectorsStopNoUse)) {
         return kPass;
     }
-    const auto dismissals = load<wire::DismissalsRecord>(view, keys::dismissals(code));
+    const auto dismissals = peek<wire::DismissalsRecord>(view, keys::dismissals(code));
     if (!dismissals || dismissals->not_appealed() == 0 ||
         context.time.value >= dismissals->appeal_ends_ms()) {
         return kPass;

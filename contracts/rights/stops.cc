@@ -75,7 +75,7 @@ void note_stop(Overlay& overlay, ByteView subject, TimeMs now, std::uint64_t unt
 }
 
 void note_asset_stop(Overlay& overlay, const Context& context, std::string_view code) {
-    const auto index = load<wire::GrantIndexRecord>(overlay, keys::grants(code));
+    const auto index = peek<wire::GrantIndexRecord>(overlay, keys::grants(code));
     if (index) {
         note_stop(overlay, keys::asset(code), context.time, use_resumes(overlay, context, code),
                   index->sold_until_ms());

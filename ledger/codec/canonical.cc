@@ -1,7 +1,5 @@
 #include "ledger/codec/canonical.h"
 
-#include <google/protobuf/io/coded_stream.h>
-#include <google/protobuf/io/zero_copy_stream_impl_lite.h>
 #include <google/protobuf/message.h>
 
 #include "ledger/base/assert.h"
@@ -15,14 +13,9 @@ constexpr int kNestingMax = 16;
 }  // namespace
 
 Bytes encode(const google::protobuf::MessageLite& message) {
+    // Protobuf's deterministic mode only sorts maps, and check_nondet.py bans those.
     Bytes bytes;
-    bytes.reserve(message.ByteSizeLong());
-    {
-        google::protobuf::io::StringOutputStream stream(&bytes);
-        google::protobuf::io::CodedOutputStream coded(&stream);
-        coded.SetSerializationDeterministic(true);
-        SANQUAN_ASSERT(message.SerializeToCodedStream(&coded));
-    }
+    SANQUAN_ASSERT(message.AppendPartialToString(&bytes));
     return bytes;
 }
 

@@ -1,40 +1,56 @@
 #include "ledger/state/overlay.h"
 
+#include <algorithm>
+
 #include "ledger/base/assert.h"
 #include "ledger/base/limits.h"
-#include "ledger/state/spread.h"
 
 namespace sanquan {
 
+const Overlay::Slot* Overlay::find_written(ByteView key) const {
+    const std::uint32_t number = keys_.find(key);
+    return number != KeyNumbers::kAbsent && slots_[number].is_written ? &slots_[number] : nullptr;
+}
+
+const SharedValue& Overlay::in_parent(const Slot& slot) const {
+    if (!slot.in_parent) {
+        slot.in_parent = parent_.share(slot.entry->first);
+    }
+    return *slot.in_parent;
+}
+
 std::optional<Bytes> Overlay::get(ByteView key) const {
-    if (!maybe_written_[spread(key) % maybe_written_.size()]) {
-        return parent_.get(key);
-    }
-    const auto found = writes_.find(key);
-    return found == writes_.end() ? parent_.get(key) : found->second;
+    const Slot* slot = find_written(key);
+    return slot == nullptr ? parent_.get(key) : bytes_in(slot->value);
 }
 
-void Overlay::put(ByteView key, Bytes value) {
-    SANQUAN_ASSERT(value.size() <= limits::kStateValueBytesMax);
-    write(key, std::move(value));
+SharedValue Overlay::share(ByteView key) const {
+    const Slot* slot = find_written(key);
+    return slot == nullptr ? parent_.share(key) : slot->value;
 }
 
-void Overlay::erase(ByteView key) { write(key, std::nullopt); }
+void Overlay::put(ByteView key, Bytes value) { write(key, value_from(std::move(value))); }
 
-void Overlay::write(ByteView key, std::optional<Bytes> value) {
+void Overlay::erase(ByteView key) { write(key, nullptr); }
+
+void Overlay::write(ByteView key, SharedValue value) {
     SANQUAN_ASSERT(!key.empty() && key.size() <= limits::kStateKeyBytesMax);
-    const auto found = writes_.lower_bound(key);
-    const bool written = found != writes_.end() && found->first == key;
+    SANQUAN_ASSERT(!value || value->bytes().size() <= limits::kStateValueBytesMax);
+    const std::uint32_t number = keys_.add(key);
+    Slot& slot = number < slots_.size() ? slots_[number] : slots_.emplace_back();
     if (!savepoints_.empty()) {
-        journal_.push_back(
-            {Bytes(key), written, written ? std::move(found->second) : std::nullopt});
+        journal_.push_back({number, slot.is_written, std::move(slot.value)});
     }
-    if (written) {
-        found->second = std::move(value);
-    } else {
-        maybe_written_[spread(key) % maybe_written_.size()] = true;
-        writes_.emplace_hint(found, Bytes(key), std::move(value));
+    if (!slot.is_written) {
+        slot.entry = writes_.emplace(key, std::nullopt).first;
+        slot.is_written = true;
     }
+    set(slot, std::move(value));
+}
+
+void Overlay::set(Slot& slot, SharedValue value) {
+    slot.entry->second = bytes_in(value);
+    slot.value = std::move(value);
 }
 
 void Overlay::begin() { savepoints_.push_back(journal_.size()); }
@@ -51,27 +67,49 @@ void Overlay::rollback() {
     SANQUAN_ASSERT(!savepoints_.empty());
     for (; journal_.size() > savepoints_.back(); journal_.pop_back()) {
         Undo& undo = journal_.back();
-        const auto found = writes_.find(undo.key);
-        SANQUAN_ASSERT(found != writes_.end());
+        Slot& slot = slots_[undo.slot];
         if (undo.was_written) {
-            found->second = std::move(undo.value);
+            set(slot, std::move(undo.value));
         } else {
-            writes_.erase(found);
+            writes_.erase(slot.entry);
+            slot = {};
         }
     }
     savepoints_.pop_back();
 }
 
+Changes Overlay::changes() const {
+    Changes changes;
+    if (savepoints_.empty()) {
+        changes.reserve(writes_.size());
+        for (const auto& [key, value] : writes_) {
+            const Slot& slot = slots_[keys_.find(key)];
+            changes.push_back({key, in_parent(slot), slot.value});
+        }
+        return changes;
+    }
+    // A key's first entry in the journal holds the value that it had at begin().
+    std::vector<std::pair<ByteView, std::size_t>> sorted;
+    sorted.reserve(journal_.size() - savepoints_.back());
+    for (std::size_t i = savepoints_.back(); i < journal_.size(); ++i) {
+        sorted.emplace_back(slots_[journal_[i].slot].entry->first, i);
+    }
+    std::sort(sorted.begin(), sorted.end());
+    changes.reserve(sorted.size());
+    for (const auto& [key, index] : sorted) {
+        if (changes.empty() || changes.back().key != key) {
+            const Undo& undo = journal_[index];
+            const Slot& slot = slots_[undo.slot];
+            changes.push_back({key, undo.was_written ? undo.value : in_parent(slot), slot.value});
+        }
+    }
+    return changes;
+}
+
 std::set<Bytes> Overlay::touched() const {
     std::set<Bytes> keys;
-    if (savepoints_.empty()) {
-        for (const auto& [key, value] : writes_) {
-            keys.insert(keys.end(), key);
-        }
-        return keys;
-    }
-    for (std::size_t i = savepoints_.back(); i < journal_.size(); ++i) {
-        keys.insert(journal_[i].key);
+    for (const KeyChange& change : changes()) {
+        keys.emplace(change.key);
     }
     return keys;
 }
@@ -80,9 +118,10 @@ std::optional<Bytes> Overlay::before(ByteView key) const {
     if (savepoints_.empty()) {
         return parent_.get(key);
     }
+    const std::uint32_t number = keys_.find(key);
     for (std::size_t i = savepoints_.back(); i < journal_.size(); ++i) {
-        if (journal_[i].key == key) {
-            return journal_[i].was_written ? journal_[i].value : parent_.get(key);
+        if (journal_[i].slot == number) {
+            return journal_[i].was_written ? bytes_in(journal_[i].value) : parent_.get(key);
         }
     }
     return get(key);

@@ -5,14 +5,24 @@
 // single-threaded; the parent must outlive it.
 #pragma once
 
-#include <bitset>
+#include <cstdint>
 #include <optional>
 #include <set>
+#include <utility>
 #include <vector>
 
+#include "ledger/state/key_numbers.h"
 #include "ledger/state/read_view.h"
 
 namespace sanquan {
+
+// A written key. The two values may be equal. `key` is valid until the write is rolled back.
+struct KeyChange {
+    ByteView key;
+    SharedValue before;
+    SharedValue after;
+};
+using Changes = std::vector<KeyChange>;  // by key
 
 class Overlay final : public ReadView {
   public:
@@ -22,11 +32,14 @@ class Overlay final : public ReadView {
     ~Overlay() override = default;
 
     [[nodiscard]] std::optional<Bytes> get(ByteView key) const override;
+    [[nodiscard]] SharedValue share(ByteView key) const override;
     // Sets `key`; key and value must keep the limits of read_view.h (asserted: contracts check
     // input before).
     void put(ByteView key, Bytes value);
     // Deletes `key`; deleting an absent key is allowed.
     void erase(ByteView key);
+    // Either of the two: a null value deletes.
+    void write(ByteView key, SharedValue value);
 
     // Opens a savepoint inside the innermost open one.
     void begin();
@@ -38,23 +51,35 @@ class Overlay final : public ReadView {
 
     // Everything written and not rolled back, with its present value.
     [[nodiscard]] const StateWrites& writes() const { return writes_; }
-    // The keys written since the innermost begin() (all keys when none is open), sorted.
+    [[nodiscard]] StateWrites take_writes() && { return std::move(writes_); }
+    // What was written since the innermost begin() (everything when none is open).
+    [[nodiscard]] Changes changes() const;
+    // The keys of changes().
     [[nodiscard]] std::set<Bytes> touched() const;
     // The value that `key` had at the innermost begin() (in the parent when none is open).
     [[nodiscard]] std::optional<Bytes> before(ByteView key) const;
 
   private:
-    struct Undo {
-        Bytes key;
-        bool was_written = false;  // false: the key was not in writes_
-        std::optional<Bytes> value;
+    // A key that was ever written.
+    struct Slot {
+        bool is_written = false;  // false after a rollback
+        StateWrites::iterator entry;
+        SharedValue value;
+        mutable std::optional<SharedValue> in_parent;  // read on first use
     };
-    void write(ByteView key, std::optional<Bytes> value);
+    struct Undo {
+        std::uint32_t slot = 0;
+        bool was_written = false;  // false: the key was not in writes_
+        SharedValue value;
+    };
+    [[nodiscard]] const Slot* find_written(ByteView key) const;
+    [[nodiscard]] const SharedValue& in_parent(const Slot& slot) const;
+    static void set(Slot& slot, SharedValue value);
 
     const ReadView& parent_;
-    StateWrites writes_;
-    // By hash, the keys that were ever written. Most reads are of other keys and skip the search in writes_.
-    std::bitset<std::size_t{1} << 16U> maybe_written_;
+    StateWrites writes_;  // keeps the order; only a key's first write searches it
+    KeyNumbers keys_;
+    std::vector<Slot> slots_;              // by the key's number
     std::vector<Undo> journal_;            // only while a savepoint is open
     std::vector<std::size_t> savepoints_;  // journal lengths
 };

@@ -8,31 +8,29 @@
 #include <optional>
 #include <vector>
 
+#include "ledger/state/key_numbers.h"
 #include "ledger/state/read_view.h"
 
 namespace sanquan {
 
 class ReadCache final : public ReadView {
   public:
-    explicit ReadCache(const ReadView& parent);
+    explicit ReadCache(const ReadView& parent) : parent_(parent) {}
 
-    [[nodiscard]] std::optional<Bytes> get(ByteView key) const override;
+    [[nodiscard]] std::optional<Bytes> get(ByteView key) const override {
+        return bytes_in(share(key));
+    }
+    [[nodiscard]] SharedValue share(ByteView key) const override;
 
   private:
-    // BOUND: answers kept; then it begins anew. Half of the places at most are taken, so that one is found soon.
+    // BOUND: answers kept, and their bytes; then it begins anew.
     static constexpr std::size_t kAnswersMax = 16'384;
-    static constexpr std::size_t kPlaces = 2 * kAnswersMax;
-
-    struct Answer {
-        std::uint64_t hash = 0;
-        Bytes key;
-        std::optional<Bytes> value;
-    };
+    static constexpr std::size_t kBytesMax = std::size_t{16} << 20U;
 
     const ReadView& parent_;
-    // Looked up by key alone, never gone through in an order that the hash decides.
-    mutable std::vector<Answer> answers_;
-    mutable std::vector<std::uint16_t> places_;  // by hash: 1 + index into answers_; 0: free
+    mutable KeyNumbers keys_;
+    mutable std::vector<SharedValue> answers_;  // by the key's number
+    mutable std::size_t bytes_ = 0;
 };
 
 }  // namespace sanquan

@@ -10,6 +10,7 @@
 #include <optional>
 
 #include "ledger/base/bytes.h"
+#include "ledger/state/state_value.h"
 
 namespace sanquan {
 
@@ -25,6 +26,8 @@ class ReadView {
 
     // The value of `key`, or nothing when the key is absent.
     [[nodiscard]] virtual std::optional<Bytes> get(ByteView key) const = 0;
+    // The same without a copy, in views that keep their values.
+    [[nodiscard]] virtual SharedValue share(ByteView key) const { return value_from(get(key)); }
 };
 
 }  // namespace sanquan

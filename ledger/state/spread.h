@@ -10,15 +10,21 @@ namespace sanquan {
 
 inline std::uint64_t spread(ByteView key) {
     std::uint64_t hash = key.size();
-    for (; key.size() >= 8; key.remove_prefix(8)) {
+    const auto mix = [&](std::size_t from, std::size_t size) {
         std::uint64_t word = 0;
-        std::memcpy(&word, key.data(), sizeof word);
+        std::memcpy(&word, key.data() + from, size);
         hash = (hash ^ word) * 0x9E37'79B9'7F4A'7C15U;
         hash ^= hash >> 29U;
+    };
+    for (std::size_t from = 0; from + 8 < key.size(); from += 8) {
+        mix(from, 8);
     }
-    for (const char octet : key) {
-        hash = (hash ^ static_cast<unsigned char>(octet)) * 0x9E37'79B9'7F4A'7C15U;
+    if (key.size() >= 8) {
+        mix(key.size() - 8, 8);  // overlapping the word before is cheaper than a loop over bytes
+    } else if (!key.empty()) {
+        mix(0, key.size());
     }
+    hash *= 0x9E37'79B9'7F4A'7C15U;
     return hash ^ (hash >> 32U);
 }
 

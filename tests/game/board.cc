@@ -111,14 +111,14 @@ Code Board::run(Move& move, bool is_trial) {
 
 Code Board::check_invariants() {
     const Overlay& state = world_.state();
-    contracts::Changes changes;
-    for (const Bytes& key : state.touched()) {
-        changes.emplace(key, state.before(key));
-    }
+    const Changes changes = state.changes();
     if (contracts::find_breach(changes, state, setup_.rules)) {
         return Code::kInvariantBreach;
     }
-    before_ = {changes.begin(), changes.end()};
+    before_.clear();
+    for (const KeyChange& change : changes) {
+        before_.emplace(change.key, bytes_in(change.before));
+    }
     return Code::kOk;
 }
 

@@ -84,7 +84,7 @@ std::string agreement_damage(const World& world, const AgreementArguments& argum
     Overlay scratch(state);
     store(scratch, key, agreement);
     const std::string breach =
-        find_breach({{key, state.get(key)}}, scratch, kNewestRules).value_or("none");
+        find_breach(scratch.changes(), scratch, kNewestRules).value_or("none");
     return breach.substr(0, breach.find(':'));
 }
 

@@ -237,11 +237,7 @@ TEST_CASE("money that appears from nowhere is a breach", "[contracts][invariants
     const BlockFixture fixture;
     Overlay overlay(fixture.state);
     credit(overlay, "X-OW", "CNY", Amount(5));
-    Changes changes;
-    for (const Bytes& key : overlay.touched()) {
-        changes.emplace(key, overlay.before(key));
-    }
-    const auto breach = find_breach(changes, overlay, kNewestRules);
+    const auto breach = find_breach(overlay.changes(), overlay, kNewestRules);
     REQUIRE(breach.has_value());
     CHECK(breach->starts_with("money_conserved"));
 }
@@ -261,12 +257,12 @@ TEST_CASE("overlapping exclusive franchises and an empty leading group are breac
         sector.add_franchises(id);
     }
     overlay.put(keys::sector("S01"), encode(sector));
-    const Changes franchises{{keys::franchise("F-2"), std::nullopt}};
-    CHECK(find_breach(franchises, overlay, kNewestRules)->starts_with("exclusive_franchises"));
+    CHECK(
+        find_breach(overlay.changes(), overlay, kNewestRules)->starts_with("exclusive_franchises"));
 
-    const Changes governance{{keys::governance(), overlay.get(keys::governance())}};
+    overlay.begin();
     overlay.put(keys::governance(), Bytes());
-    CHECK(find_breach(governance, overlay, kNewestRules)->starts_with("governance_alive"));
+    CHECK(find_breach(overlay.changes(), overlay, kNewestRules)->starts_with("governance_alive"));
 }
 
 TEST_CASE("an organisation loses no key that it needs", "[contracts][invariants]") {
@@ -278,9 +274,10 @@ TEST_CASE("an organisation loses no key that it needs", "[contracts][invariants]
     wire::OrganisationRecord after = before;
     after.clear_keys();
     const Bytes name = keys::organisation("X-ONE");
+    overlay.put(name, encode(before));
+    overlay.begin();
     overlay.put(name, encode(after));
-    CHECK(find_breach({{name, encode(before)}}, overlay, kNewestRules)
-              ->starts_with("governance_alive"));
+    CHECK(find_breach(overlay.changes(), overlay, kNewestRules)->starts_with("governance_alive"));
 }
 
 }  // namespace sanquan::contracts

@@ -192,11 +192,7 @@ Context World::context() const {
 std::string breach_of(World& world, const std::function<void(Overlay&)>& write) {
     world.state().begin();
     write(world.state());
-    Changes changes;
-    for (const Bytes& key : world.state().touched()) {
-        changes.emplace(key, world.state().before(key));
-    }
-    const auto breach = find_breach(changes, world.state(), world.rules());
+    const auto breach = find_breach(world.state().changes(), world.state(), world.rules());
     world.state().rollback();
     return breach.value_or("");
 }

@@ -60,10 +60,9 @@ Ran World::run(const std::string& sender, const std::set<std::string>& signers,
         check_names(refusal->would_pass);
         return {refusal->code, {}, refusal->facts, refusal->would_pass};
     }
-    Changes changes;
-    for (const Bytes& key : overlay_.touched()) {
-        changes.emplace(key, overlay_.before(key));
-        check_written(context.rules, key, overlay_);
+    const Changes changes = overlay_.changes();
+    for (const KeyChange& change : changes) {
+        check_written(context.rules, Bytes(change.key), overlay_);
     }
     if (const auto breach = find_breach(changes, overlay_, context.rules)) {
         overlay_.rollback();

@@ -4,6 +4,8 @@
 
 #include <random>
 
+#include "ledger/state/read_cache.h"
+#include "ledger/state/spread.h"
 #include "tests/support/catch.h"
 
 namespace sanquan {
@@ -102,6 +104,44 @@ TEST_CASE("random operations agree with copies of maps", "[state][overlay]") {
         }
         REQUIRE(overlay.writes() == model.back());
         REQUIRE(overlay.depth() + 1 == model.size());
+        const auto in = [&](const StateWrites& writes, ByteView name) {
+            const auto found = writes.find(name);
+            return found == writes.end() ? parent.get(name) : found->second;
+        };
+        const StateWrites at_begin = model.size() > 1 ? model[model.size() - 2] : StateWrites();
+        for (const KeyChange& change : overlay.changes()) {
+            REQUIRE(bytes_in(change.before) == in(at_begin, change.key));
+            REQUIRE(bytes_in(change.after) == in(model.back(), change.key));
+        }
+        REQUIRE(bytes_in(overlay.share(key)) == in(model.back(), key));
+        REQUIRE((overlay.touched().contains(key) || overlay.get(key) == in(at_begin, key)));
+    }
+}
+
+TEST_CASE("keys keep their numbers when their hashes collide", "[state][overlay]") {
+    KeyNumbers numbers;
+    std::vector<Bytes> keys;
+    for (int i = 0; keys.size() < 600; ++i) {
+        if (const Bytes key = "reference/" + std::to_string(i); spread(key) % 1'024 == 0) {
+            REQUIRE(numbers.find(key) == KeyNumbers::kAbsent);
+            REQUIRE(numbers.add(key) == keys.size());
+            keys.push_back(key);
+            REQUIRE(numbers.add(keys[keys.size() / 2]) == keys.size() / 2);
+        }
+    }
+    for (std::size_t i = 0; i < keys.size(); ++i) {
+        REQUIRE(numbers.find(keys[i]) == i);
+    }
+}
+
+TEST_CASE("a cache answers rightly beyond its bound", "[state][overlay]") {
+    const MapView parent(std::map<Bytes, Bytes>{{"a", "A"}});
+    const ReadCache cache(parent);
+    const SharedValue first = cache.share("a");
+    CHECK(cache.share("a") == first);
+    for (int i = 0; i < 40'000; ++i) {
+        REQUIRE(!cache.get(std::to_string(i)));
+        REQUIRE(cache.get("a") == first->bytes());
     }
 }
 
