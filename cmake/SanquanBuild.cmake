@@ -33,24 +33,28 @@ set(SANQUAN_INLINING -fno-semantic-interposition -fno-plt)
 option(SANQUAN_UNITY "Compile the files of a folder together" OFF)
 
 # Nine tenths of the compile time of these folders go into reading the same headers and templates again, file by file.
-# Off in the presets dev, clang and tsan: there each file must include what it uses. Names in anonymous namespaces must
+# Off in the presets dev and clang: there each file must include what it uses. Names in anonymous namespaces must
 # differ within a folder.
 function(sanquan_unite target)
   file(RELATIVE_PATH folder ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR})
-  if(NOT SANQUAN_UNITY
-     OR NOT folder MATCHES "^(ledger/state|consensus|contracts|node|client|tests/game|tests/unit/(contracts|node|gateway|client))")
+  if(NOT SANQUAN_UNITY OR NOT folder MATCHES "^(ledger/state|consensus|contracts|node|client|tests)")
     return()
   endif()
   set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 20)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU") # it takes the included files for headers
     target_compile_options(${target} PRIVATE -Wno-subobject-linkage)
   endif()
-  if(folder MATCHES "^tests/unit/(node|gateway|client)") # they wait for sockets and disks, so optimising them gains nothing
-    target_compile_options(${target} PRIVATE -O0 -U_FORTIFY_SOURCE)
+  # Under sanitizers JSON, TOML, HTTP and command lines take three times as long to optimise.
+  if(CMAKE_BUILD_TYPE STREQUAL "Debug"
+     AND (folder MATCHES "gateway|client" OR target MATCHES "^sanquan(-node|_node_config|_node_net|_vectors)$"))
+    sanquan_unoptimised(${target})
   endif()
-  if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND folder MATCHES "(gateway|client)")
-    target_compile_options(${target} PRIVATE -O0) # under sanitizers JSON and HTTP take three times as long to optimise
-  endif()
+endfunction()
+
+# For code that takes longer to optimise than to run. Keep it out of what is measured: the linker takes the first copy
+# of an inline function that it meets, and that may be the slow one.
+function(sanquan_unoptimised target)
+  target_compile_options(${target} PRIVATE -O0 -U_FORTIFY_SOURCE)
 endfunction()
 
 # sanquan_library(NAME [SOURCES files...] [FOLDERS folders... [EXCEPT files...]] [DEPENDS targets...] [PURE]): a static

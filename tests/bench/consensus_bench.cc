@@ -2,7 +2,6 @@
 //
 // The ceiling of both together is what the signatures of one block cost the same core: of a view's messages each
 // validator checks one proposal, and a quorum of notarize and of finalize votes.
-#include <CLI/CLI.hpp>
 #include <ctime>
 #include <deque>
 
@@ -11,6 +10,7 @@
 #include "ledger/crypto/signature.h"
 #include "ledger/crypto/signing_key.h"
 #include "tests/bench/bench_report.h"
+#include "tests/bench/options.h"
 #include "tests/sim/sim_node.h"
 #include "tests/sim/world.h"
 
@@ -114,10 +114,9 @@ void measure(std::uint16_t nodes, std::uint32_t transactions, bool json) {
 int main(int argc, char** argv) {
     bool json = false;
     std::uint32_t transactions = 500;
-    CLI::App app{"Measures the consensus replicas alone."};
-    app.add_flag("--json", json, "one JSON object per line");
-    app.add_option("--transactions", transactions, "sent one after the other");
-    CLI11_PARSE(app, argc, argv);
+    sanquan::bench::parse_options(argc, argv, "Measures the consensus replicas alone.",
+                                  {{"--json", &json, "one JSON object per line"},
+                                   {"--transactions", &transactions, "sent one after the other"}});
     for (const std::uint16_t nodes : {std::uint16_t{4}, std::uint16_t{7}}) {
         sanquan::bench::measure(nodes, transactions, json);
     }

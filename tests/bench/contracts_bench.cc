@@ -8,7 +8,6 @@
 //   policy   the same trades with and without the default requirements; the goal is 0.95
 // Figures are per second of processor time. The ceiling is what the reads and writes of those trades cost alone: the same keys got and put,
 // nothing decided.
-#include <CLI/CLI.hpp>
 #include <ctime>
 #include <random>
 
@@ -23,6 +22,7 @@
 #include "ledger/model/state_keys.h"
 #include "ledger/state/overlay.h"
 #include "tests/bench/bench_report.h"
+#include "tests/bench/options.h"
 #include "tests/support/sample_genesis.h"
 
 namespace sanquan::bench {
@@ -229,10 +229,9 @@ class TradeBench {
 int main(int argc, char** argv) {
     bool json = false;
     std::size_t blocks = 50;
-    CLI::App app("Executes blocks of ownership trades.");
-    app.add_flag("--json", json, "One JSON object per line");
-    app.add_option("--blocks", blocks, "Blocks of 1,000 trades");
-    CLI11_PARSE(app, argc, argv);
+    sanquan::bench::parse_options(argc, argv, "Executes blocks of ownership trades.",
+                                  {{"--json", &json, "One JSON object per line"},
+                                   {"--blocks", &blocks, "Blocks of 1,000 trades"}});
     sanquan::bench::TradeBench bench(sanquan::kNewestRules);
     sanquan::bench::TradeBench first(sanquan::kFirstRules);
     sanquan::bench::TradeBench policy(sanquan::kNewestRules, true);

@@ -3,7 +3,6 @@
 //   assets    20,000 assets with an exclusive operation right and 24 usage rights under it: about a million keys
 //   one       one asset with a million usage rights, each after the other, every tenth exclusive
 // The ceiling is reading the same records once, in key order.
-#include <CLI/CLI.hpp>
 #include <chrono>
 #include <filesystem>
 
@@ -17,6 +16,7 @@
 #include "ledger/model/state_keys.h"
 #include "ledger/store/state_store.h"
 #include "tests/bench/bench_report.h"
+#include "tests/bench/options.h"
 
 namespace sanquan::bench {
 namespace {
@@ -193,13 +193,13 @@ int run(const std::string& directory, const std::string& only, bool json) {
 }  // namespace sanquan::bench
 
 int main(int argc, char** argv) {
-    CLI::App app{"Measures the check of every invariant over a whole state."};
     bool json = false;
     std::string only;
     std::string directory = "/var/tmp/sanquan_bench_invariants";
-    app.add_flag("--json", json, "one JSON object per line");
-    app.add_option("--only", only, "assets or one");
-    app.add_option("--dir", directory, "where to write (removed afterwards)");
-    CLI11_PARSE(app, argc, argv);
+    sanquan::bench::parse_options(argc, argv,
+                                  "Measures the check of every invariant over a whole state.",
+                                  {{"--json", &json, "one JSON object per line"},
+                                   {"--only", &only, "assets or one"},
+                                   {"--dir", &directory, "where to write (removed afterwards)"}});
     return sanquan::bench::run(directory, only, json);
 }

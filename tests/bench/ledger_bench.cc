@@ -4,7 +4,6 @@
 //            parsing of the same bytes and one hash over them
 //   commit   state log and block store for blocks of 100 and 1,000 sales of 7 records each; ceiling: the same
 //            bytes written to two files, each synced
-#include <CLI/CLI.hpp>
 #include <chrono>
 #include <ctime>
 #include <filesystem>
@@ -20,6 +19,7 @@
 #include "ledger/store/env.h"
 #include "ledger/store/state_store.h"
 #include "tests/bench/bench_report.h"
+#include "tests/bench/options.h"
 
 namespace sanquan::bench {
 namespace {
@@ -162,10 +162,10 @@ void bench_commit(const std::string& directory, int sales, bool json) {
 int main(int argc, char** argv) {
     bool json = false;
     std::string directory = "/var/tmp/sanquan_bench_ledger";
-    CLI::App app{"Measures decoding of transactions and making blocks durable."};
-    app.add_flag("--json", json, "one JSON object per line");
-    app.add_option("--dir", directory, "where to write (removed afterwards)");
-    CLI11_PARSE(app, argc, argv);
+    sanquan::bench::parse_options(argc, argv,
+                                  "Measures decoding of transactions and making blocks durable.",
+                                  {{"--json", &json, "one JSON object per line"},
+                                   {"--dir", &directory, "where to write (removed afterwards)"}});
     sanquan::bench::bench_decode(1, json);
     sanquan::bench::bench_decode(100, json);
     sanquan::bench::bench_commit(directory, 100, json);

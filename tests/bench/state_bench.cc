@@ -8,7 +8,6 @@
 // as the tree must.
 #include <sys/resource.h>
 
-#include <CLI/CLI.hpp>
 #include <chrono>
 #include <filesystem>
 #include <fstream>
@@ -19,6 +18,7 @@
 #include "ledger/store/memory_kv_store.h"
 #include "ledger/store/state_store.h"
 #include "tests/bench/bench_report.h"
+#include "tests/bench/options.h"
 
 namespace sanquan::bench {
 namespace {
@@ -302,14 +302,13 @@ int run(const Settings& settings) {
 
 int main(int argc, char** argv) {
     sanquan::bench::Settings settings;
-    CLI::App app{"Measures the authenticated state: updates, restart, proofs, growth."};
-    app.add_flag("--json", settings.json, "one JSON object per line");
-    app.add_flag("--quick", settings.quick,
-                 "100,000 keys and 1 M updates of growth: under a minute");
-    app.add_flag("--large", settings.large, "also 10 M keys");
-    app.add_option("--dir", settings.directory, "where to write (removed afterwards)");
-    app.add_option("--only", settings.only, "updates or growth");
-    app.add_option("--past", settings.past_updates, "updates made before the measured restart");
-    CLI11_PARSE(app, argc, argv);
+    sanquan::bench::parse_options(
+        argc, argv, "Measures the authenticated state: updates, restart, proofs, growth.",
+        {{"--json", &settings.json, "one JSON object per line"},
+         {"--quick", &settings.quick, "100,000 keys and 1 M updates of growth: under a minute"},
+         {"--large", &settings.large, "also 10 M keys"},
+         {"--dir", &settings.directory, "where to write (removed afterwards)"},
+         {"--only", &settings.only, "updates or growth"},
+         {"--past", &settings.past_updates, "updates made before the measured restart"}});
     return sanquan::bench::run(settings);
 }

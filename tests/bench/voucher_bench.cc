@@ -1,7 +1,6 @@
 // bench_voucher --genesis DIGEST FILE...: size and check of vouchers that `sanquan prove` wrote, each beside what its
 // certificate's signature checks alone take in the same run. The size counts without the trust file, which a reader of many
 // vouchers needs once.
-#include <CLI/CLI.hpp>
 #include <ctime>
 #include <fstream>
 #include <iterator>
@@ -13,6 +12,7 @@
 #include "ledger/crypto/signing_key.h"
 #include "ledger/proof/voucher.h"
 #include "tests/bench/bench_report.h"
+#include "tests/bench/options.h"
 
 namespace sanquan::bench {
 namespace {
@@ -63,14 +63,14 @@ void bench_file(const ChainId& genesis, const std::string& file, bool json) {
 }  // namespace sanquan::bench
 
 int main(int argc, char** argv) {
-    CLI::App app("Size and check of vouchers");
     std::string genesis;
     std::vector<std::string> files;
     bool json = false;
-    app.add_option("--genesis", genesis, "digest of the chain, 64 hexadecimal digits")->required();
-    app.add_option("files", files, "vouchers")->required()->check(CLI::ExistingFile);
-    app.add_flag("--json", json, "one JSON object per line");
-    CLI11_PARSE(app, argc, argv);
+    sanquan::bench::parse_options(
+        argc, argv, "Size and check of vouchers",
+        {{"--genesis", &genesis, "digest of the chain, 64 hexadecimal digits", true},
+         {"files", &files, "vouchers", true},
+         {"--json", &json, "one JSON object per line"}});
     const auto octets = sanquan::from_hex(genesis);
     const auto chain = octets ? sanquan::ChainId::from_bytes(*octets)
                               : sanquan::fail(sanquan::Code::kBadHex, "--genesis");

@@ -44,3 +44,5 @@ set_target_properties(faulty_disk PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RU
 add_library(power_supply MODULE power_supply.cc)
 target_compile_options(power_supply PRIVATE ${SANQUAN_WARNINGS})
 set_target_properties(power_supply PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+
+sanquan_allow_for_sanitizers()

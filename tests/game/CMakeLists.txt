@@ -13,3 +13,5 @@ set_tests_properties(game_upgrade game_known_harms game_no_harm PROPERTIES TIMEO
 
 add_test(NAME game_twenty_minutes COMMAND sanquan_game --seeds 1000 --seconds 1200)
 set_tests_properties(game_twenty_minutes PROPERTIES TIMEOUT 1800 LABELS "game;long")
+
+sanquan_allow_for_sanitizers()

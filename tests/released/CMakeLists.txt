@@ -8,3 +8,5 @@ target_sources(released_stories_test PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/stories
 add_test(NAME released_ledgers COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/ledgers_test.py
                                        ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 set_tests_properties(released_ledgers PROPERTIES LABELS released TIMEOUT 120)
+
+sanquan_allow_for_sanitizers()

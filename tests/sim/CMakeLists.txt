@@ -4,6 +4,7 @@ sanquan_library(simulation SOURCES ${SANQUAN_SIM_SOURCES} DEPENDS sanquan_consen
 sanquan_library(simulation_mutable SOURCES ${SANQUAN_SIM_SOURCES} DEPENDS sanquan_consensus_mutable)
 sanquan_program(sanquan_sim SOURCES drills.cc faults.cc main.cc simulator.cc villains.cc witness.cc
                 DEPENDS sanquan_simulation_mutable)
+sanquan_unite(sanquan_sim)
 
 add_test(NAME sim_seeds COMMAND sanquan_sim --seeds 1..60 --ticks 1500)
 add_test(NAME sim_deterministic COMMAND sanquan_sim --seeds 1..6 --ticks 500 --twice)
@@ -44,3 +45,5 @@ foreach(nodes 4 7)
   add_test(NAME sim_hour_n${nodes} COMMAND sanquan_sim --seeds 100000..100000 --nodes ${nodes} --minutes 30)
   set_tests_properties(sim_hour_n${nodes} PROPERTIES TIMEOUT 3600 LABELS "sim;long")
 endforeach()
+
+sanquan_allow_for_sanitizers()

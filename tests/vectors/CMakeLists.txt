@@ -10,3 +10,5 @@ foreach(subject ecdsa ed25519 http json merkle text x509)
   set_tests_properties(vectors_${subject} PROPERTIES LABELS vectors TIMEOUT 120
                        ENVIRONMENT SANQUAN_BIN_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 endforeach()
+
+sanquan_allow_for_sanitizers()

@@ -7,6 +7,8 @@ add_library(sanquan_contract_world STATIC world.cc)
 target_link_libraries(sanquan_contract_world PUBLIC sanquan_contracts sanquan_sample_genesis)
 add_library(sanquan_contract_script STATIC asset_words.cc market_words.cc node_words.cc party_words.cc script.cc world_run.cc)
 target_link_libraries(sanquan_contract_script PUBLIC sanquan_contract_world sanquan_test_main)
+sanquan_unite(sanquan_contract_script)
+sanquan_unoptimised(sanquan_contract_script)
 sanquan_test(unit_asset_contracts SOURCES asset_invariants_test.cc asset_table_test.cc reads_test.cc
                      rights_in_contracts_test.cc rights_query_test.cc sources_test.cc
              DEPENDS sanquan_contract_script LABELS unit)
