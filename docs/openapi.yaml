@@ -89,6 +89,36 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
         "503": {$ref: "#/components/responses/Problem"}
         "504": {$ref: "#/components/responses/Problem"}
+  /v1/transactions:bundle:
+    post:
+      operationId: submitBundle
+      tags: [transactions]
+      summary: Submit up to 64 signed transactions in one request
+      description: |
+        Each transaction is admitted or refused on its own, and the ledger may execute them in any order. The response
+        comes when all have reached `wait`, been refused or timed out.
+
+        Each transaction borrows one token from the address's budget until the response, and gets RATE_LIMITED if none is
+        left. A duplicate or an inadmissible transaction uses its token up, as it does alone. Once the response exceeds
+        8 MiB, further outcomes read TIMEOUT: look them up by id. Older nodes answer 404; use /v1/transactions there.
+      security: [{}]
+      parameters:
+        - {name: wait, in: query, schema: {type: string, enum: [admitted, final, sealed], default: admitted}}
+        - {name: timeout_ms, in: query, schema: {type: integer, minimum: 0, maximum: 60000, default: 10000}}
+      requestBody:
+        required: true
+        description: Each canonical sanquan.wire.SignedTransaction follows its length in four bytes, big-endian. At most 256 KiB in all
+        content:
+          application/vnd.sanquan.bundle: {schema: {type: string, format: binary}}
+      responses:
+        "200":
+          description: One line per transaction, in the order sent, with the Outcome or Problem that /v1/transactions would give
+          content:
+            application/x-ndjson: {schema: {type: string}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "413": {$ref: "#/components/responses/Problem"}
+        "415": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
   /v1/transactions:prepare:
     post:
       operationId: prepareTransaction

@@ -32,6 +32,7 @@ using asio::awaitable;
 using asio::ip::tcp;
 
 constexpr std::uint32_t kHeaderBytesMax = 64U << 10U;
+constexpr std::size_t kTlsRecordBytes = 16U << 10U;
 constexpr std::size_t kCaFileBytesMax = 4U << 20U;
 
 struct CertificateFree {
@@ -271,6 +272,7 @@ awaitable<Result<HttpResponse>> Connection::exchange(Request request, Deadline d
         close();
         co_return tl::unexpected(network_error(node_, write_error, "sending"));
     }
+    buffer_.reserve(kTlsRecordBytes);  // Beast would otherwise read 512 bytes at a time
     http::response_parser<http::string_body> parser;
     parser.body_limit(kAnswerBytesMax);
     parser.header_limit(kHeaderBytesMax);

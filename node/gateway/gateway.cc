@@ -1,5 +1,7 @@
 #include "node/gateway/gateway.h"
 
+#include <pthread.h>
+
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -174,8 +176,10 @@ Result<std::unique_ptr<Gateway>> Gateway::start(GatewayConfig config, LedgerServ
                       std::make_shared<EventTexts>(&block_event)});
     asio::co_spawn(parts->context, parts->accept_clients(), rethrow);
     for (unsigned i = 0; i < std::max(parts->config.threads, 1U); ++i) {
-        parts->threads.emplace_back(
-            [context = &parts->context] { run_handlers(*context, "client_handler_failed"); });
+        parts->threads.emplace_back([context = &parts->context] {
+            pthread_setname_np(pthread_self(), "gateway");
+            run_handlers(*context, "client_handler_failed");
+        });
     }
     return std::unique_ptr<Gateway>(new Gateway(std::move(parts)));
 }

@@ -81,6 +81,22 @@ class Faults(unittest.TestCase):
             error = error_of(self.client([first, expired]).submit, SIGNED)
             self.assertEqual(pickle.loads(pickle.dumps(error)).transaction, SIGNED)
 
+    def test_a_bundle_retries_only_what_is_open(self):
+        lines = [FINAL[1], *(problem(status, code)[1] | {"status": status} for status, code in ((403, "SIG_INVALID"), (504, "TIMEOUT")))]
+        client = self.client([(200, "".join(json.dumps(line) + "\n" for line in lines).encode()), problem(400, "EXPIRED")])
+        self.assertEqual(list(map(type, client.submit_all([SIGNED] * 3))), [sanquan.Outcome, sanquan.SanquanError, sanquan.OutcomeUnknown])
+        self.assertEqual(len(self.seen), 2)
+
+    def test_a_lost_bundle_leaves_every_outcome_unknown(self):
+        for first in (HANG_UP, (200, b"<html>"), (200, b"{}\n{}\n")):
+            errors = self.client([first, problem(400, "EXPIRED")]).submit_all([SIGNED] * 2)
+            self.assertEqual(list(map(type, errors)), [sanquan.OutcomeUnknown] * 2)
+
+    def test_an_older_node_is_offered_one_bundle(self):
+        outcomes = self.client([problem(404, "NO_SUCH_RESOURCE"), FINAL]).submit_all([SIGNED] * 4, connections=2)
+        self.assertEqual([one.height for one in outcomes], [7] * 4)
+        self.assertEqual([":bundle" in path for path, _ in self.seen], [True] + [False] * 4)
+
     def test_a_lagging_node_does_not_hide_a_transaction(self):
         self.assertTrue(self.client([problem(404, "NOT_FOUND")], [FINAL]).outcome(SIGNED.id).accepted)
 

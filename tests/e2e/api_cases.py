@@ -20,6 +20,7 @@ from demo import network as story_network  # noqa: E402
 from demo.waiting import wait_for_block_time  # noqa: E402
 
 PROTOBUF, JSON = "application/x-protobuf", "application/json"
+BUNDLE = "application/vnd.sanquan.bundle"
 SELLER = cast.OTHER_BUYER
 NOBODY = "0" * 64
 
@@ -283,6 +284,39 @@ def submissions(api, market):
     expect(f"{refusal} is on the ledger and not accepted", not refusal["accepted"] and int(refusal["height"]) > 0)
 
 
+def bundle_of(*transactions):
+    return b"".join(len(raw).to_bytes(4, "big") + raw for raw in transactions)
+
+
+def bundles(api, market):
+    """Each transaction of a bundle gets the answer that it would get alone."""
+    target = "/v1/transactions:bundle"
+
+    def send(query, *transactions):
+        answer = api.good("POST", target + query, bundle_of(*transactions), content_type=BUNDLE)
+        lines = [json.loads(line) for line in answer.body.splitlines()]
+        for line in lines:
+            api.document.judge({"$ref": "#/components/schemas/" + ("Outcome" if "id" in line else "Problem")}, line, "$", api.problems)
+        return lines
+
+    good, forged, later, poor = (bytes.fromhex(market.cli.sign(who, [issue(f"bundled-{number}")]))
+                                 for number, who in enumerate([cast.BANK] * 3 + [cast.BUYER]))
+    mixed = [good, forged[:-8] + bytes(8), poor, b"junk", b"", good]
+    lines = send("?wait=sealed&timeout_ms=20000", *mixed)
+    expect(f"each has its own outcome: {lines}", [line.get("accepted") for line in lines] == [True, None, False, None, None, True])
+    moving = {"stamp": None, "duplicate": None}
+    for raw, line in zip(mixed, lines):
+        alone = api.ask("POST", "/v1/transactions?wait=sealed", raw, content_type=PROTOBUF).json()
+        expect(f"{line} equals {alone}", line | moving == alone | moving)
+    expect("the default is admission", send("", later)[0]["stage"] == "admitted")
+    expect("64 fit", [line["duplicate"] for line in send("", *[good] * 64)] == [True] * 64)
+    for body in (b"", b"\xff" * 4, bundle_of(good)[:-1], bundle_of(good) + b"\0"):
+        api.refused(400, "BAD_LENGTH", "POST", target, body, content_type=BUNDLE)
+    for body in (bundle_of(*[good] * 65), bundle_of(bytes(256 << 10))):
+        api.refused(413, "TOO_LONG", "POST", target, body, content_type=BUNDLE)
+    api.refused(415, "UNSUPPORTED_MEDIA_TYPE", "POST", target, good, content_type=PROTOBUF)
+
+
 def challenge(api):
     """A request signed as the document's security scheme says, by openssl."""
     chain = api.good("GET", "/v1/status").json()["chain_id"]
@@ -420,6 +454,7 @@ def api_contract(bin_dir):
         pages(api)
         external_signer(api)
         submissions(api, market)
+        bundles(api, market)
         challenge(api)
         bad_requests(api, market)
         bad_submissions(api, market)

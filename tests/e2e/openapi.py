@@ -158,7 +158,7 @@ class Document:
             return [] if not body else [f"status {status} is to have no body: {body[:100]}"]
         if media not in content:
             return [f"content type {content_type} is not among {sorted(content)}"]
-        if not media.endswith("json"):
+        if not media.endswith(("/json", "+json")):
             return [] if body else ["the body is empty"]
         found = []
         self.judge(content[media]["schema"], json.loads(body), "$", found)

@@ -17,6 +17,7 @@
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/receipt_text.h"
 #include "client/cli/shell/signing_keys.h"
+#include "client/lib/bundles.h"
 #include "client/lib/ledger_client.h"
 #include "ledger/codec/json_format.h"
 
@@ -115,7 +116,9 @@ Status submit_lines(Context& context, const SubmitFlags& flags, std::istream& in
         const bool stops = flags.stop_on_refusal && totals.refused + totals.failed > 0;
         return stops ? std::nullopt : feed.next(done);
     };
-    SANQUAN_TRY(client::submit_all(nodes, options, next, done));
+    // A pipe may pause at any line, and the lines before it must not wait for a bundle to fill.
+    const auto send = input.tellg() < 0 ? client::submit_all : client::submit_bundled;
+    SANQUAN_TRY(send(nodes, options, next, done));
     std::cout.flush();
     SANQUAN_TRY(feed.failure());
     if (!context.json) {

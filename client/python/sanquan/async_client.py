@@ -3,6 +3,7 @@
 import asyncio
 import copy
 import json
+import math
 import time
 from collections.abc import AsyncGenerator, Iterable, Mapping, Sequence
 from pathlib import Path
@@ -10,12 +11,13 @@ from typing import Literal, Self
 
 from . import wire
 from .codec import Json
-from .errors import OutcomeUnknown, Refused, SanquanError, require
+from .errors import Refused, SanquanError, require
 from .events import Event, read_events
 from .keys import Signer
 from .profile import Profile
 from .proof.voucher import verify
 from .signing import KeyRing, LedgerClock
+from .submitter import BUNDLE_SIZE, Submitter
 from .tables import Report, Table
 from .transaction import VALIDITY_MS, Outcome, Stage, Transaction
 from .transport import CONNECTIONS_MAX, Request, Transport, is_node_specific, is_transient, parse_json, target_of
@@ -106,37 +108,28 @@ class AsyncClient:
         A rule's refusal is returned with `accepted` false. `OutcomeUnknown` means that it may still take effect.
         Any other error means that no node admitted it during this call.
         """
-        request = Request(f"/v1/transactions?wait={wait}", bytes(transaction), "application/x-protobuf")
-        try:
-            answer = await self._transport.request(request)
-            request.in_doubt = True
-            outcome = Outcome.from_json(transaction.id, parse_json(answer))
-            require(wait == "admitted" or outcome.stage != "admitted", "TIMEOUT", "the transaction is not final yet")
-        except SanquanError as error:
-            if request.in_doubt:
-                raise OutcomeUnknown(transaction, error) from error
-            raise
-        return outcome
+        return await Submitter(self._transport, wait).alone(transaction)
 
     async def submit_all(self, transactions: Iterable[Transaction], *, wait: Stage = "final",
                          connections: int = 64) -> list[Outcome | SanquanError]:
         """Submits many signed transactions at once, and returns the outcome or error of each in the given order.
 
-        The ledger may execute them in any order, so none should depend on another.
+        The ledger may execute them in any order, so none should depend on another. At most `connections`
+        transactions are under way, and up to 32 share a request.
         """
         require(1 <= connections <= CONNECTIONS_MAX, "BAD_REQUEST", f"connections must be 1 to {CONNECTIONS_MAX}")
-        pending = enumerate(list(transactions))
+        ready, submitter = list(transactions), Submitter(self._transport, wait)
+        workers = math.ceil(connections / BUNDLE_SIZE)
+        size = connections // workers
+        starts = iter(range(0, len(ready), size))
         results: dict[int, Outcome | SanquanError] = {}
 
         async def work() -> None:
-            for index, transaction in pending:
-                try:
-                    results[index] = await self.submit(transaction, wait=wait)
-                except SanquanError as error:
-                    results[index] = error
+            for start in starts:
+                results.update(enumerate(await submitter.together(ready[start:start + size]), start))
 
         async with asyncio.TaskGroup() as group:
-            for _ in range(connections):
+            for _ in range(workers):
                 group.create_task(work())
         return [results[index] for index in range(len(results))]
 

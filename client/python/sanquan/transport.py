@@ -63,6 +63,11 @@ def is_node_specific(error: SanquanError) -> bool:
     return is_transient(error) or error.status == 404 or error.code in ("WRONG_SERVER", "HISTORY_PRUNED", "BAD_ANSWER")
 
 
+def leaves_doubt(error: SanquanError) -> bool:
+    """Whether the node may have acted on the request despite this answer."""
+    return error.code in ("BAD_ANSWER", "DUPLICATE") or (error.status or 0) >= 500
+
+
 @dataclass
 class Request:
     target: str
@@ -90,12 +95,12 @@ async def _read(response: aiohttp.ClientResponse) -> bytes:
     return bytes(body)
 
 
-async def _problem(response: aiohttp.ClientResponse) -> SanquanError:
+def problem_of(body: bytes, status: int | None = None) -> SanquanError:
     try:
-        problem = parse_json(await _read(response))
-        return SanquanError(str(problem["code"]), f"{problem['title']} {problem['detail']}".strip(), response.status)
-    except (SanquanError, KeyError):
-        return SanquanError("BAD_ANSWER", f"HTTP {response.status}", response.status)
+        problem = parse_json(body)
+        return SanquanError(str(problem["code"]), f"{problem['title']} {problem['detail']}".strip(), status or int(problem["status"]))
+    except (SanquanError, KeyError, TypeError, ValueError, OverflowError):
+        return SanquanError("BAD_ANSWER", f"HTTP {status}", status)
 
 
 class Transport:
@@ -159,10 +164,10 @@ class Transport:
                                              data=request.body or None, headers=self._headers(method, request),
                                              ssl=self._tls[node], timeout=timeout, allow_redirects=False) as response:
                 if response.status not in (200, 202):
-                    raise await _problem(response)
+                    raise problem_of(await _read(response), response.status)
                 yield response
         except SanquanError as error:
-            request.in_doubt |= error.code in ("BAD_ANSWER", "DUPLICATE") or (error.status or 0) >= 500
+            request.in_doubt |= leaves_doubt(error)
             raise
         except (aiohttp.ServerFingerprintMismatch, aiohttp.ClientConnectorCertificateError) as error:
             raise SanquanError("WRONG_SERVER", f"{node.address} does not match the profile's tls_pin or ca_file") from error

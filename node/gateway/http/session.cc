@@ -3,6 +3,7 @@
 #include <openssl/ssl.h>
 
 #include <algorithm>
+#include <array>
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/write.hpp>
@@ -11,7 +12,6 @@
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/read.hpp>
 #include <boost/beast/http/string_body.hpp>
-#include <boost/beast/http/write.hpp>
 #include <functional>
 #include <utility>
 
@@ -109,6 +109,17 @@ class BodyShare {
     const std::string& remote_;
     std::size_t bytes_ = 0;
 };
+
+// Beast's serialiser would hand TLS a buffer for each field, through several layers of iterators.
+std::string head_text(const http::response_header<>& head) {
+    std::string out = "HTTP/1.1 " + std::to_string(head.result_int()) + " ";
+    out.append(head.reason()).append("\r\n");
+    for (const auto& field : head) {
+        out.append(field.name_string()).append(": ").append(field.value()).append("\r\n");
+    }
+    out += "\r\n";
+    return out;
+}
 
 class Session {
   public:
@@ -247,6 +258,10 @@ class Session {
         parser.header_limit(static_cast<std::uint32_t>(limits::kHttpHeaderBytesMax));
         socket().expires_after(shared_->limits.body);
         boost::system::error_code error;
+        // A small request has usually arrived whole, and then needs no further turn of the event loop.
+        if (announced <= kSmallBodyBytes && buffer_.size() >= head_bytes_ + announced) {
+            buffer_.consume(parser.put(buffer_.data(), error));
+        }
         while (!error && !parser.is_done()) {
             auto [failure, size] = co_await http::async_read_some(stream_, buffer_, parser, kWait);
             error = failure;
@@ -398,12 +413,11 @@ class Session {
             message.prepare_payload();
         }
         socket().expires_after(shared_->limits.answer);
-        if (head_only_) {
-            http::response_serializer<http::string_body> head(message);
-            auto [error, size] = co_await http::async_write_header(stream_, head, kWait);
-            co_return !error && keep_alive;
-        }
-        auto [error, size] = co_await http::async_write(stream_, message, kWait);
+        const std::string head = head_text(message);
+        const std::array<asio::const_buffer, 2> pieces = {
+            asio::buffer(head),
+            asio::buffer(message.body(), head_only_ ? 0 : message.body().size())};
+        auto [error, size] = co_await asio::async_write(stream_, pieces, kWait);
         co_return !error && keep_alive;
     }
 

@@ -10,7 +10,9 @@
 #include "ledger/model/transaction.h"
 #include "node/base/log.h"
 #include "node/gateway/http/problem.h"
+#include "node/gateway/routes/bundle.h"
 #include "node/gateway/routes/routes.h"
+#include "node/gateway/routes/submit_answers.h"
 #include "node/gateway/views/history_entry.h"
 #include "node/gateway/views/receipt_json.h"
 #include "node/gateway/views/transaction_view.h"
@@ -74,31 +76,6 @@ std::optional<TransactionId> readable_id(const Bytes& raw, const Chain& chain) {
     return transaction_id(chain, envelope.body());
 }
 
-Answer outcome_answer(Language language, const LedgerService& ledger,
-                      const TransactionOutcome& outcome) {
-    auto body = outcome_json(outcome, /*in_full=*/true);
-    if (!body) {
-        return problem(body.error(), language);
-    }
-    Answer answer = json_answer(stamp_of(ledger.state()), std::move(*body),
-                                outcome.receipt == nullptr ? 202 : 200);
-    answer.charge = outcome.duplicate;
-    return answer;
-}
-
-// What did not enter the pool costs a token, but for a pool that is full, which is not the sender's doing.
-Answer refusal_answer(Language language, const Error& error,
-                      const std::optional<TransactionId>& id) {
-    json::object more;
-    if (id) {
-        more["transaction_id"] = id->hex();
-    }
-    Answer answer = problem(error, language, std::move(more));
-    answer.charge = error.code != Code::kPoolFull && error.code != Code::kTimeout &&
-                    error.code != Code::kStopping;
-    return answer;
-}
-
 void submit(const RouteContextPtr& context, Call call, const Reply& reply) {
     auto raw = read_signed_transaction(call);
     const auto id = raw ? readable_id(*raw, context->ledger.chain()) : std::nullopt;
@@ -119,12 +96,27 @@ void submit(const RouteContextPtr& context, Call call, const Reply& reply) {
                     id](Result<TransactionOutcome> outcome) {
         Answer answer;
         answer.later = [context, language, id, outcome = std::move(outcome)] {
-            return outcome ? outcome_answer(language, context->ledger, *outcome)
-                           : refusal_answer(language, outcome.error(), id);
+            return submit_answer(language, json_answer(stamp_of(context->ledger.state()), {}),
+                                 outcome, id);
         };
         reply(std::move(answer));
     };
     context->ledger.submit(std::move(*raw), *wait, *timeout, std::move(on_done));
+}
+
+Status submit_bundle(const RouteContextPtr& context, const Call& call, const Reply& reply) {
+    SANQUAN_TRY_ASSIGN(auto transactions, read_bundle(call));
+    SANQUAN_TRY_ASSIGN(const auto wait, read_wait(call));
+    SANQUAN_TRY_ASSIGN(const auto timeout, read_timeout(call, context->limits.wait_max));
+    for (auto& one : transactions) {
+        one.id = readable_id(one.raw, context->ledger.chain());
+        if (one.id) {
+            log_step(1, *one.id, Height{}, View{});
+            log_step(2, *one.id, Height{}, View{});
+        }
+    }
+    submit_each(context, call, std::move(transactions), wait, timeout, reply);
+    return {};
 }
 
 // What the ledger said of the transaction in `state`, which may be older than what is known by now.
@@ -175,6 +167,14 @@ void add_transaction_routes(Router& router, const RouteContextPtr& context) {
          "/v1/transactions",
          {"wait", "timeout_ms"},
          [context](Call call, const Reply& reply) { submit(context, std::move(call), reply); }});
+    router.add({"POST",
+                "/v1/transactions:bundle",
+                {"wait", "timeout_ms"},
+                [context](const Call& call, const Reply& reply) {
+                    if (const Status begun = submit_bundle(context, call, reply); !begun) {
+                        reply(refusal_answer(call.language, begun.error(), std::nullopt));
+                    }
+                }});
     router.add("GET", "/v1/transactions/{id}", {"proof"},
                public_read(context, [context](const Call& call, const MaybeViewer& viewer) {
                    return look_up(*context, call, viewer);
