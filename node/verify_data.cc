@@ -9,6 +9,7 @@
 #include "contracts/governance/restart.h"
 #include "contracts/invariants/whole_state.h"
 #include "ledger/base/limits.h"
+#include "ledger/crypto/frequent_signers.h"
 #include "ledger/model/genesis.h"
 #include "ledger/model/header_rules.h"
 #include "ledger/proof/merkle.h"
@@ -217,8 +218,8 @@ class Checker {
             report.signatures += transaction.signatures.size();
             const auto admitted = contracts::check_admission(
                 transaction, context, *state,
-                [](const PublicKey& key, ByteView message, ByteView signature) {
-                    return verify(key, message, signature).has_value();
+                [this](const PublicKey& key, ByteView message, ByteView signature) {
+                    return signers_.verify(key, message, signature).has_value();
                 });
             if (!admitted) {
                 return tl::unexpected(admitted.error());
@@ -261,6 +262,7 @@ class Checker {
     BlockDigest parent_digest_;
     MerkleRoot receipts_root_;
     FinalityCheck finality_;
+    FrequentSigners signers_;
 };
 
 Status compare_states(const StateStore& stored, const StateStore& again, DataReport& report) {

@@ -19,11 +19,6 @@ namespace {
 
 using Octets32 = std::array<std::uint8_t, 32>;
 
-// L = 2^252 + 27742317777372353535851937790883648493, little-endian.
-constexpr Octets32 kOrder = {0xed, 0xd3, 0xf5, 0x5c, 0x1a, 0x63, 0x12, 0x58, 0xd6, 0x9c, 0xf7,
-                             0xa2, 0xde, 0xf9, 0xde, 0x14, 0,    0,    0,    0,    0,    0,
-                             0,    0,    0,    0,    0,    0,    0,    0,    0,    0x10};
-
 // 5L - 1: a multiple of 8 with bit 254 set, that is a scalar which X25519's clamping leaves as it
 // is.
 constexpr Octets32 kFiveOrdersLessOne = {
@@ -79,8 +74,8 @@ bool is_canonical(const Octets32& y) {
 bool is_below_order(ByteView s) {
     const auto* octets = as_octets(s);
     return std::lexicographical_compare(std::reverse_iterator(octets + s.size()),
-                                        std::reverse_iterator(octets), kOrder.rbegin(),
-                                        kOrder.rend());
+                                        std::reverse_iterator(octets), kEd25519Order.rbegin(),
+                                        kEd25519Order.rend());
 }
 
 Status check_key(ByteView key) {
@@ -143,7 +138,7 @@ std::optional<Octets32> montgomery_u(const Octets32& y_octets) {
 
 }  // namespace
 
-Status ed25519_verify(ByteView key, ByteView message, ByteView signature) {
+Status ed25519_check_form(ByteView key, ByteView signature) {
     SANQUAN_TRY(check_key(key));
     if (signature.size() != kEd25519SignatureBytes) {
         return fail(Code::kSigInvalid, "an Ed25519 signature has 64 bytes");
@@ -154,6 +149,11 @@ Status ed25519_verify(ByteView key, ByteView message, ByteView signature) {
     if (has_small_order(without_sign(signature))) {
         return fail(Code::kSigInvalid, "R has small order");
     }
+    return {};
+}
+
+Status ed25519_verify(ByteView key, ByteView message, ByteView signature) {
+    SANQUAN_TRY(ed25519_check_form(key, signature));
     // Compares R with the canonical encoding of S*B - h*A, which also refuses a non-canonical R.
     if (CryptoPP::Donna::ed25519_sign_open(as_octets(message), message.size(), as_octets(key),
                                            as_octets(signature)) != 0) {

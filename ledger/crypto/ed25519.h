@@ -7,10 +7,21 @@
 // signature.
 #pragma once
 
+#include <array>
+#include <cstdint>
+
 #include "ledger/base/bytes.h"
 #include "ledger/base/result.h"
 
 namespace sanquan {
+
+// L = 2^252 + 27742317777372353535851937790883648493, little-endian.
+constexpr std::array<std::uint8_t, 32> kEd25519Order = {
+    0xed, 0xd3, 0xf5, 0x5c, 0x1a, 0x63, 0x12, 0x58, 0xd6, 0x9c, 0xf7, 0xa2, 0xde, 0xf9, 0xde, 0x14,
+    0,    0,    0,    0,    0,    0,    0,    0,    0,    0,    0,    0,    0,    0,    0,    0x10};
+
+// The part of the rule that needs no curve arithmetic; the codes are those of ed25519_verify.
+Status ed25519_check_form(ByteView key, ByteView signature);
 
 // kKeyInvalid for a key of wrong length, non-canonical or of small order; kSigInvalid for
 // everything else (also for a key off the curve, which only the curve arithmetic finds).

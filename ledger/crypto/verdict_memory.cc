@@ -1,10 +1,14 @@
 #include "ledger/crypto/verdict_memory.h"
 
+#include <algorithm>
+#include <bit>
 #include <cstring>
 #include <mutex>
-#include <unordered_map>
+#include <utility>
+#include <vector>
 
 #include "ledger/crypto/digest.h"
+#include "ledger/crypto/frequent_signers.h"
 #include "ledger/crypto/random.h"
 
 namespace sanquan {
@@ -18,18 +22,54 @@ std::array<char, 8> length_octets(std::size_t length) {
     return octets;
 }
 
-// SECURITY: salted, because senders choose the digests and could grind many into one bucket.
-struct SaltedHash {
-    std::uint64_t salt;
-    std::size_t operator()(const VerdictKey& key) const {
+// A hash table in two flat arrays, so that neither adding a verdict nor dropping all of them calls
+// the allocator while other threads wait.
+class Generation {
+  public:
+    explicit Generation(std::size_t verdicts_max) : slots_(std::bit_ceil(2 * verdicts_max)) {
+        verdicts_.reserve(verdicts_max);
+    }
+
+    [[nodiscard]] std::optional<Code> find(const VerdictKey& key) const {
+        const std::uint32_t number = slots_[slot_of(key)];
+        return number == 0 ? std::nullopt : std::optional(verdicts_[number - 1].second);
+    }
+
+    void put(const VerdictKey& key, Code verdict) {
+        std::uint32_t& number = slots_[slot_of(key)];
+        if (number == 0) {
+            verdicts_.emplace_back(key, verdict);
+            number = static_cast<std::uint32_t>(verdicts_.size());
+        } else {
+            verdicts_[number - 1].second = verdict;
+        }
+    }
+
+    void clear() {
+        verdicts_.clear();
+        std::fill(slots_.begin(), slots_.end(), 0U);
+    }
+
+    [[nodiscard]] std::size_t size() const { return verdicts_.size(); }
+
+  private:
+    // The slot that holds `key`, or the free one that would.
+    [[nodiscard]] std::size_t slot_of(const VerdictKey& key) const {
         std::uint64_t word = 0;
         std::memcpy(&word, key.octets.data(), sizeof(word));
-        word = (word ^ salt) * 0x9e3779b97f4a7c15U;
-        return word ^ (word >> 32U);
+        const std::size_t mask = slots_.size() - 1;
+        std::size_t slot = ((word * salt_) >> 32U) & mask;
+        while (slots_[slot] != 0 && verdicts_[slots_[slot] - 1].first != key) {
+            slot = (slot + 1) & mask;
+        }
+        return slot;
     }
-};
 
-using Generation = std::unordered_map<VerdictKey, Code, SaltedHash>;
+    // SECURITY: salted, because senders choose the digests and could grind many into one slot.
+    std::uint64_t salt_ = random_number() | 1U;
+    std::vector<std::uint32_t> slots_;  // positions in verdicts_, from 1; at least half are 0
+    std::vector<std::pair<VerdictKey, Code>> verdicts_;
+};
 
 }  // namespace
 
@@ -46,10 +86,11 @@ VerdictKey verdict_key(const PublicKey& key, ByteView message, ByteView signatur
 struct VerdictMemory::State {
     explicit State(std::size_t verdicts_max)
         : generation_max(verdicts_max < 2 ? 1 : verdicts_max / 2),
-          young(0, SaltedHash{random_number()}),
-          old(0, young.hash_function()) {}
+          young(generation_max),
+          old(generation_max) {}
 
     const std::size_t generation_max;
+    FrequentSigners signers;
     mutable std::mutex mutex;
     Generation young;  // protected by mutex, as all below
     Generation old;
@@ -57,8 +98,8 @@ struct VerdictMemory::State {
 
     std::optional<Code> find(const VerdictKey& key) {
         for (const Generation* generation : {&young, &old}) {
-            if (const auto found = generation->find(key); found != generation->end()) {
-                return found->second;
+            if (const auto found = generation->find(key)) {
+                return found;
             }
         }
         return std::nullopt;
@@ -79,10 +120,10 @@ std::optional<Code> VerdictMemory::find(const VerdictKey& key) {
 void VerdictMemory::remember(const VerdictKey& key, Code verdict) {
     const std::lock_guard lock(state_->mutex);
     if (state_->young.size() >= state_->generation_max) {
-        state_->old.swap(state_->young);
+        std::swap(state_->old, state_->young);
         state_->young.clear();
     }
-    state_->young.insert_or_assign(key, verdict);
+    state_->young.put(key, verdict);
 }
 
 Status VerdictMemory::verify(const PublicKey& key, ByteView message, ByteView signature) {
@@ -90,7 +131,7 @@ Status VerdictMemory::verify(const PublicKey& key, ByteView message, ByteView si
     if (const auto known = find(digest)) {
         return *known == Code::kOk ? Status() : Status(fail(*known));
     }
-    Status verdict = sanquan::verify(key, message, signature);
+    Status verdict = state_->signers.verify(key, message, signature);
     remember(digest, verdict ? Code::kOk : verdict.error().code);
     return verdict;
 }

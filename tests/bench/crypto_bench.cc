@@ -12,6 +12,7 @@
 
 #include "ledger/base/assert.h"
 #include "ledger/crypto/digest.h"
+#include "ledger/crypto/frequent_signers.h"
 #include "ledger/crypto/signature.h"
 #include "ledger/crypto/signing_key.h"
 #include "ledger/crypto/verdict_memory.h"
@@ -125,6 +126,29 @@ void bench_signatures(const Settings& settings) {
     }
 }
 
+// The signatures differ, because a single one would keep its few table entries in the cache.
+void bench_frequent_signer(const Settings& settings) {
+    const SigningKey key = SigningKey::generate();
+    FrequentSigners signers;
+    std::vector<Bytes> messages;
+    std::vector<Bytes> signatures;
+    for (int i = 0; i < 1'000; ++i) {
+        messages.push_back(Bytes(297, 'm') + std::to_string(i));
+        signatures.push_back(key.sign(messages.back()));
+    }
+    std::size_t next = 0;
+    const auto check = [&] {
+        next = (next + 1) % messages.size();
+        SANQUAN_ASSERT(
+            signers.verify(key.public_key(), messages[next], signatures[next]).has_value());
+    };
+    while (!signers.table_of(key.public_key().bytes)) {
+        check();
+    }
+    print_figure({"ed25519 verify, frequent signer", rate(settings.seconds, check), "1/s", 0, ""},
+                 settings.json);
+}
+
 void bench_memory(const Settings& settings) {
     const Bytes message(300, 'm');
     const SigningKey key = SigningKey::generate();
@@ -205,6 +229,7 @@ int run(int argc, char** argv) {
         }
     }
     bench_signatures(settings);
+    bench_frequent_signer(settings);
     bench_memory(settings);
     bench_hashes(settings);
     bench_proofs(settings);

@@ -1,0 +1,27 @@
+// Ed25519Table: the precomputed multiples of one public key, which speed up its checks (D15).
+//
+// FrequentSigners decides which keys get one. A table never changes, so threads may share it.
+#pragma once
+
+#include <optional>
+
+#include "ledger/base/bytes.h"
+#include "ledger/base/result.h"
+#include "ledger/crypto/ed25519_point.h"
+
+namespace sanquan {
+
+class Ed25519Table {
+  public:
+    // Takes 172 KiB, and as long as about ten checks without a table. `key` may be any bytes.
+    explicit Ed25519Table(ByteView key);
+
+    // Answers exactly as ed25519_verify does for this key, with the same code and text.
+    [[nodiscard]] Status verify(ByteView message, ByteView signature) const;
+
+  private:
+    Bytes key_;
+    std::optional<ed25519::Multiples> negated_;  // of -A; absent when the key is not a point
+};
+
+}  // namespace sanquan

@@ -1,0 +1,83 @@
+// Goal: only keys that keep signing hold a table, and threads may share them. Method: count valid
+// and invalid signatures across short periods, and watch which keys have tables.
+#include "ledger/crypto/frequent_signers.h"
+
+#include <algorithm>
+#include <future>
+#include <vector>
+
+#include "ledger/crypto/signing_key.h"
+#include "tests/support/catch.h"
+
+namespace sanquan {
+namespace {
+
+constexpr std::size_t kEnough = FrequentSigners::kSignaturesPerTable;
+
+// Presents a signature of "signed" as one of `message`, and returns how often it passed.
+std::size_t present(FrequentSigners& signers, const SigningKey& key, std::size_t times,
+                    ByteView message = "signed") {
+    const Bytes signature = key.sign("signed");
+    std::size_t passed = 0;
+    for (std::size_t i = 0; i < times; ++i) {
+        passed += signers.verify(key.public_key(), message, signature) ? 1U : 0U;
+    }
+    return passed;
+}
+
+TEST_CASE("only valid Ed25519 signatures earn a table", "[crypto][frequent_signers]") {
+    FrequentSigners signers;
+    const SigningKey key = SigningKey::generate();
+    CHECK(present(signers, key, kEnough, "forged") == 0);
+    CHECK(present(signers, key, kEnough - 1) == kEnough - 1);
+    CHECK_FALSE(signers.table_of(key.public_key().bytes));
+    CHECK(present(signers, key, 1) == 1);
+    CHECK(signers.table_of(key.public_key().bytes));
+    CHECK(present(signers, key, 1) == 1);
+    CHECK(present(signers, key, 1, "forged") == 0);
+    CHECK_FALSE(
+        signers.verify({KeyAlgorithm::kSm2, key.public_key().bytes}, "signed", key.sign("signed")));
+
+    const SigningKey other = SigningKey::generate(KeyAlgorithm::kEcdsaP256);
+    CHECK(present(signers, other, kEnough + 1) == kEnough + 1);
+    CHECK_FALSE(signers.table_of(other.public_key().bytes));
+}
+
+TEST_CASE("passing signers neither pile up nor displace a steady one",
+          "[crypto][frequent_signers]") {
+    FrequentSigners signers(2 * kEnough);
+    const SigningKey steady = SigningKey::generate();
+    present(signers, steady, kEnough);
+    const auto table = signers.table_of(steady.public_key().bytes);
+    REQUIRE(table);
+    std::vector<Bytes> passing;
+    for (int period = 0; period < 6; ++period) {
+        const SigningKey key = SigningKey::generate();
+        passing.push_back(key.public_key().bytes);
+        present(signers, key, kEnough);
+        present(signers, steady, kEnough);
+        CHECK(signers.table_of(steady.public_key().bytes) == table);
+        CHECK(std::ranges::count_if(passing, [&](const Bytes& one) {
+                  return signers.table_of(one) != nullptr;
+              }) == 1);
+    }
+}
+
+TEST_CASE("threads share tables while they come and go", "[crypto][frequent_signers]") {
+    FrequentSigners signers(4 * kEnough);
+    const SigningKey shared = SigningKey::generate();
+    std::vector<std::future<std::size_t>> workers(4);
+    for (auto& worker : workers) {
+        worker = std::async(std::launch::async, [&] {
+            std::size_t passed = present(signers, shared, 2 * kEnough);
+            passed += present(signers, SigningKey::generate(), 2 * kEnough);
+            return passed + present(signers, shared, kEnough, "forged");
+        });
+    }
+    for (auto& worker : workers) {
+        CHECK(worker.get() == 4 * kEnough);
+    }
+}
+
+}  // namespace
+}  // namespace sanquan
