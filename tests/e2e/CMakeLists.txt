@@ -5,7 +5,7 @@ foreach(case agree kill_loop restart_all late_audit quorum_lost abstaining idle 
              clocks_step_back slow_clock power_cut common_pause early_transaction http_standards second_address
              plan_on_one_machine plan_on_several_machines member_keeps_its_key node_keys_rotate machine_lost reloading
              backup_restore snapshot_after_epochs all_validators_lost
-             quorum_margin old_vote_key key_used_twice clock_majority monitoring
+             quorum_margin old_vote_key key_used_twice clock_majority monitoring bench
              hostile_peers hostile_clients api_contract printed_examples notation start_script four_organisations fifth_validator quick_start validators_change lost_logs init_asks_peers)
   add_test(NAME e2e_${case}
            COMMAND ${CMAKE_COMMAND} -E env PYTHONDONTWRITEBYTECODE=1 python3
@@ -19,7 +19,7 @@ endforeach()
 # These mostly wait for one command after another, so two can run side by side.
 foreach(case guarantees alerts queries import_trades import_catalogue journal desk statement_views policy_guide guides reports mirror notation console cover_sheet
              usage bad_config bad_keys bad_directory printed_examples quick_start catalogue_search
-             quorum_margin old_vote_key key_used_twice clock_majority monitoring
+             quorum_margin old_vote_key key_used_twice clock_majority monitoring bench
              slow_clock early_transaction http_standards second_address)
   set_tests_properties(e2e_${case} PROPERTIES PROCESSORS 1)
 endforeach()

@@ -15,6 +15,7 @@ import time
 import alert_cases
 import api_cases
 import backup_cases
+import bench_cases
 import catalogue_import_cases
 import cli_cases
 import clock_cases
@@ -51,7 +52,7 @@ CASES = [*process_cases.CASES, *refusal_cases.CASES, *fault_cases.CASES, *hostil
          *import_cases.CASES, *catalogue_import_cases.CASES, *search_cases.CASES, *statement_cases.CASES, *console_cases.CASES, *health_cases.CASES,
          *plan_cases.CASES, *key_cases.CASES, *service_cases.CASES,
          *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES, *query_cases.CASES, guarantee.guarantees,
-         *backup_cases.CASES,
+         *backup_cases.CASES, *bench_cases.CASES,
          *disk_cases.CASES, *clock_cases.CASES, *crash_cases.CASES, *http_cases.CASES, policy_walk.policy]
 MOUNTING = (*fault_cases.MOUNTING, *http_cases.MOUNTING)
 

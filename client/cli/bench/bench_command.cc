@@ -19,6 +19,8 @@ namespace {
 
 namespace json = boost::json;
 
+constexpr std::size_t kLicenceSteps = 4;  // order, deliver, accept, settle
+
 struct BenchFlags {
     BenchSizes sizes;
     std::size_t transactions = 10'000;
@@ -29,6 +31,11 @@ struct BenchFlags {
     std::size_t batch_connections = 24;
     std::size_t rate = 0;  // 0: as many as the network takes
     unsigned cores = 2;
+    std::vector<std::string> phases = {"latency", "singles", "batches", "both-signed"};
+
+    [[nodiscard]] bool has(std::string_view phase) const {
+        return std::find(phases.begin(), phases.end(), phase) != phases.end();
+    }
 };
 
 std::string rounded(double value, int digits = 0) {
@@ -80,6 +87,8 @@ class Report {
             load.processor_seconds * 1e6 /
             static_cast<double>(std::max<std::uint64_t>(load.accepted, 1) * operations);
         body_[std::string(name) + "_processor_us"] = processor;
+        body_[std::string(name) + "_began_ms"] = load.began.value;
+        body_[std::string(name) + "_seconds"] = load.seconds;
         rows_.push_back({english, chinese, value, ceiling, processor});
         failed_ += load.failed;
         count_trades((load.accepted + load.failed) * operations, load.accepted * operations);
@@ -167,19 +176,34 @@ Status measure_load(Context& context, const BenchFlags& flags, BenchWorld& world
     SANQUAN_TRY_ASSIGN(const auto nodes, context.nodes());
     SANQUAN_TRY_ASSIGN(const auto all_nodes, context.all_nodes());
     const std::size_t batch = flags.sizes.batch;
-    progress.update(context.say("single sales under mandates", "委托单笔"));
-    SANQUAN_TRY_ASSIGN(const auto single,
-                       run_load(nodes, all_nodes, [&] { return world.under_mandates(1); },
-                                {flags.transactions, flags.connections, world.single_period(1)}));
-    report.add("transactions_per_second", "single-operation transactions per second",
-               "每秒单操作提交数", single, 1, 1);
-    progress.update(context.say("batches under mandates", "委托批量"));
-    SANQUAN_TRY_ASSIGN(
-        const auto batches,
-        run_batches(context, [&] { return world.under_mandates(batch); },
-                    {flags.batches, flags.batch_connections, world.single_period(batch)}));
-    report.add("operations_per_second", "operations per second in batches, under mandates",
-               "每秒批量操作（委托）", batches.load, batch, 1, batches.execution);
+    if (flags.has("singles")) {
+        progress.update(context.say("single sales under mandates", "委托单笔"));
+        SANQUAN_TRY_ASSIGN(
+            const auto single,
+            run_load(nodes, all_nodes, [&] { return world.under_mandates(1); },
+                     {flags.transactions, flags.connections, world.single_period(1)}));
+        report.add("transactions_per_second", "single-operation transactions per second",
+                   "每秒单操作提交数", single, 1, 1);
+    }
+    if (flags.has("batches")) {
+        progress.update(context.say("batches under mandates", "委托批量"));
+        SANQUAN_TRY_ASSIGN(
+            const auto batches,
+            run_batches(context, [&] { return world.under_mandates(batch); },
+                        {flags.batches, flags.batch_connections, world.single_period(batch)}));
+        report.add("operations_per_second", "operations per second in batches, under mandates",
+                   "每秒批量操作（委托）", batches.load, batch, 1, batches.execution);
+    }
+    if (flags.has("licences")) {
+        progress.update(context.say("licence trades", "许可交易"));
+        SANQUAN_TRY_ASSIGN(const auto trades, world.trade_licences(all_nodes, flags.connections));
+        report.add("licence_trades_per_second",
+                   "licence trades per second, from order to settlement",
+                   "每秒许可交易数（下单至结算）", trades, 1, kLicenceSteps);
+    }
+    if (!flags.has("both-signed")) {
+        return {};
+    }
     progress.update(context.say("sales signed by both", "双方签名单笔"));
     SANQUAN_TRY_ASSIGN(
         const auto both,
@@ -196,6 +220,25 @@ Status measure_load(Context& context, const BenchFlags& flags, BenchWorld& world
     report.add("both_signed_operations_per_second",
                "operations per second in batches, signed by both parties",
                "每秒批量操作（双方签名）", both_batches.load, batch, 2, both_batches.execution);
+    return {};
+}
+
+Status measure_latency(Context& context, const BenchFlags& flags, BenchWorld& world,
+                       Report& report) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(auto nodes, context.nodes());
+    client::LedgerClient ledger(profile->chain, nodes);
+    const auto one = [&] { return world.under_mandates(1); };
+    // A vote to notarize and one to finalize are synced one after the other.
+    const double floor_ms = 2 * sync_milliseconds(context.profile_dir);
+    SANQUAN_TRY_ASSIGN(const auto final_ms, run_light(ledger, one, client::Stage::kFinal,
+                                                      flags.light, flags.light_per_second));
+    SANQUAN_TRY_ASSIGN(const auto sealed_ms, run_light(ledger, one, client::Stage::kSealed,
+                                                       flags.light, flags.light_per_second));
+    report.add_latency("finality_ms", "final at light load, p50 / p99, ms",
+                       "轻载确定 p50 / p99 毫秒", final_ms, floor_ms);
+    report.add_latency("sealed_ms", "sealed at light load, p50 / p99, ms",
+                       "轻载最终确认 p50 / p99 毫秒", sealed_ms, floor_ms);
     return {};
 }
 
@@ -220,8 +263,6 @@ Status hold_rate(Context& context, const BenchFlags& flags, BenchWorld& world) {
 }
 
 Status bench(Context& context, const BenchFlags& flags) {
-    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
-    SANQUAN_TRY_ASSIGN(auto nodes, context.nodes());
     SANQUAN_TRY_ASSIGN(const auto all_nodes, context.all_nodes());
     std::size_t verifying = 0;
     for (const auto& state : ask_nodes(all_nodes, std::chrono::milliseconds(3'000))) {
@@ -237,22 +278,29 @@ Status bench(Context& context, const BenchFlags& flags) {
         return hold_rate(context, flags, *world);
     }
     Report report(context, flags, verifying, signature_ceiling(flags.cores), signature_ceiling(1));
-    client::LedgerClient ledger(profile->chain, nodes);
-    const auto one = [&] { return world->under_mandates(1); };
-    progress.update(context.say("latency", "时延"));
-    // A vote to notarize and one to finalize are synced one after the other.
-    const double floor_ms = 2 * sync_milliseconds(context.profile_dir);
-    SANQUAN_TRY_ASSIGN(const auto final_ms, run_light(ledger, one, client::Stage::kFinal,
-                                                      flags.light, flags.light_per_second));
-    SANQUAN_TRY_ASSIGN(const auto sealed_ms, run_light(ledger, one, client::Stage::kSealed,
-                                                       flags.light, flags.light_per_second));
+    if (flags.has("latency")) {
+        progress.update(context.say("latency", "时延"));
+        SANQUAN_TRY(measure_latency(context, flags, *world, report));
+    }
     SANQUAN_TRY(measure_load(context, flags, *world, progress, report));
-    report.add_latency("finality_ms", "final at light load, p50 / p99, ms",
-                       "轻载确定 p50 / p99 毫秒", final_ms, floor_ms);
-    report.add_latency("sealed_ms", "sealed at light load, p50 / p99, ms",
-                       "轻载最终确认 p50 / p99 毫秒", sealed_ms, floor_ms);
     report.show();
     return {};
+}
+
+void add_workload_options(CLI::App& command, Context& context, BenchFlags& flags) {
+    command
+        .add_option("--phases", flags.phases,
+                    context.say("What to measure, separated by commas (default: all but licences). "
+                                "A licence trade takes four of --transactions",
+                                "测量项目，以逗号分隔（默认：除 licences "
+                                "外的全部）。每笔许可交易占 --transactions 中的四次提交"))
+        ->delimiter(',')
+        ->default_str("")
+        ->check(CLI::IsMember({"latency", "singles", "batches", "both-signed", "licences"}));
+    command.add_flag(
+        "--scatter", flags.sizes.scattered,
+        context.say("Sell the assets in random order, instead of the order of registration",
+                    "按随机顺序而非登记顺序买卖资产"));
 }
 
 }  // namespace
@@ -265,7 +313,9 @@ void add_bench_command(CLI::App& app, Context& context) {
                              "经公开接口测量网络：先登记资产，再买卖其所有权（须为 demo 类网络）"));
     command->footer(example_footer(context,
                                    "sanquan bench\n"
-                                   "  sanquan bench --transactions 2000 --batches 50 --json"));
+                                   "  sanquan bench --transactions 2000 --batches 50 --json\n"
+                                   "  sanquan bench --phases licences"));
+    add_workload_options(*command, context, *flags);
     command
         ->add_option("--transactions", flags->transactions,
                      context.say("Single-operation transactions", "单操作提交数"))
@@ -310,7 +360,10 @@ void add_bench_command(CLI::App& app, Context& context) {
                      context.say("Cores that all nodes share", "全部节点共用的核数"))
         ->check(CLI::Range(1, 1'024));
     on_call(command, context, [&context, flags] {
-        flags->sizes.signed_groups = std::min<std::size_t>(flags->batches / 2 + 1, 128);
+        flags->sizes.signed_groups =
+            flags->has("both-signed") ? std::min<std::size_t>(flags->batches / 2 + 1, 128) : 0;
+        flags->sizes.licences =
+            flags->has("licences") ? (flags->transactions + kLicenceSteps - 1) / kLicenceSteps : 0;
         return bench(context, *flags);
     });
 }

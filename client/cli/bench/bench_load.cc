@@ -27,12 +27,6 @@ double seconds_since(Clock::time_point start) {
     return std::chrono::duration<double>(Clock::now() - start).count();
 }
 
-// The load shares the machine with the nodes: a whole answer is parsed only when it may be a refusal.
-bool is_accepted(const client::SubmitResult& sent) {
-    return sent.response && sent.response->status == 200 &&
-           sent.response->body.find(R"("accepted":true)") != std::string::npos;
-}
-
 void count(const Result<client::SubmitAnswer>& answer, LoadResult& result) {
     if (answer && answer->accepted) {
         ++result.accepted;
@@ -79,6 +73,11 @@ double processor_seconds(const std::vector<client::NodeAddress>& nodes) {
 
 }  // namespace
 
+bool is_accepted(const client::SubmitResult& sent) {
+    return sent.response && sent.response->status == 200 &&
+           sent.response->body.find(R"("accepted":true)") != std::string::npos;
+}
+
 Rotation::Rotation(std::size_t transactions, std::size_t period)
     : transactions_(transactions), period_(std::max<std::size_t>(period, 1)) {
     for (std::size_t number = 0; number < std::min(transactions_, period_); ++number) {
@@ -104,6 +103,7 @@ Result<LoadResult> run_load(const std::vector<client::NodeAddress>& nodes,
                             const MakeTransaction& make, const LoadShape& shape) {
     SANQUAN_TRY_ASSIGN(auto ready, sign_all(make, shape.transactions));
     LoadResult result;
+    result.answers.resize(shape.keeps_answers ? ready.size() : 0);
     Rotation rotation(ready.size(), shape.period);
     client::BulkOptions options;
     options.wait = client::Stage::kFinal;
@@ -112,6 +112,7 @@ Result<LoadResult> run_load(const std::vector<client::NodeAddress>& nodes,
     Clock::time_point start;
     options.connected = [&] {
         spent_before = processor_seconds(all_nodes);
+        result.began = client::now_ms();
         start = Clock::now();
     };
     SANQUAN_TRY(client::submit_all(
@@ -125,6 +126,9 @@ Result<LoadResult> run_load(const std::vector<client::NodeAddress>& nodes,
             rotation.answered(sent.number);
             if (is_accepted(sent)) {
                 ++result.accepted;
+                if (shape.keeps_answers) {
+                    result.answers[sent.number] = *sent.response;
+                }
                 return;
             }
             count(sent.response ? client::parse_submit_answer(*sent.response)

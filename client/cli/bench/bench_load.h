@@ -20,9 +20,11 @@ using MakeTransaction = std::function<Result<client::SignedTransaction>()>;
 struct LoadResult {
     std::uint64_t accepted = 0;
     std::uint64_t failed = 0;
+    TimeMs began;
     double seconds = 0;
-    double processor_seconds = 0;  // of all nodes and this program, meanwhile
-    std::string failure;           // the last one
+    double processor_seconds = 0;               // of all nodes and this program, meanwhile
+    std::string failure;                        // the last one
+    std::vector<client::HttpResponse> answers;  // in the order of making, if the shape keeps them
 };
 
 // Which transaction may be sent next when number k and number k + `period` trade the same assets:
@@ -45,7 +47,11 @@ struct LoadShape {
     std::size_t transactions = 1;
     std::size_t connections = 1;
     std::size_t period = 1;  // of Rotation; no more than so many are under way at once
+    bool keeps_answers = false;
 };
+
+// Whether the ledger accepted every operation. It does not parse the answer, since the load shares its cores with the nodes.
+bool is_accepted(const client::SubmitResult& sent);
 
 // Signs everything and connects first, then sends to `nodes` with many under way at once; the clock runs from the
 // first byte sent to the last answer "final". What is spent is asked of `all_nodes`.

@@ -1,8 +1,11 @@
 #include "client/cli/bench/bench_world.h"
 
+#include <algorithm>
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>
 #include <chrono>
+#include <iterator>
+#include <random>
 #include <thread>
 
 #include "client/cli/shell/signing_keys.h"
@@ -25,25 +28,28 @@ constexpr const char* kSectorCode = "S08";
 constexpr std::size_t kChunk = 200;         // operations of one transaction of the preparation
 constexpr std::size_t kGradingChunk = 100;  // gradings and certificates of one; gradings weigh more
 constexpr std::size_t kPartyChunk = 50;
+constexpr std::size_t kChunksInFlight = 16;
 constexpr std::chrono::seconds kNoticeDeadline{30};
 constexpr std::chrono::milliseconds kNoticePoll{250};
 constexpr std::uint64_t kMandateTermMs = 30ULL * 24 * 3'600 * 1'000;
 
 Digest evidence(const std::string& text) { return hash(HashAlgorithm::kSha256, {text}); }
 
-wire::Operation with_money(const std::string& to, std::uint64_t amount, const std::string& why) {
+wire::Operation with_money(const std::string& to, const std::string& currency) {
     wire::Operation operation;
     auto& issue = *operation.mutable_issue_money();
     issue.set_to(to);
-    issue.mutable_money()->set_currency("XTS");
-    issue.mutable_money()->set_amount(Amount(amount).encode());
-    issue.set_reference(why);
+    issue.mutable_money()->set_currency(currency);
+    issue.mutable_money()->set_amount(Amount(1'000'000'000).encode());
+    issue.set_reference("bench-" + currency + "-" + to);
     return operation;
 }
 
-// The results of all operations of a receipt; the first refusal is an error.
-Status collect_subjects(const json::object& body, std::vector<std::string>& subjects) {
-    const auto* receipt = body.if_contains("receipt");
+}  // namespace
+
+Status collect_subjects(const client::HttpResponse& response, std::vector<std::string>& subjects) {
+    SANQUAN_TRY_ASSIGN(const auto answer, client::parse_submit_answer(response));
+    const auto* receipt = answer.body.if_contains("receipt");
     const auto* results = receipt != nullptr && receipt->is_object()
                               ? receipt->get_object().if_contains("results")
                               : nullptr;
@@ -60,10 +66,8 @@ Status collect_subjects(const json::object& body, std::vector<std::string>& subj
     return {};
 }
 
-}  // namespace
-
-BenchWorld::BenchWorld(const client::Profile& profile, const BenchSizes& sizes)
-    : profile_(profile), sizes_(sizes), run_(to_hex(random_bytes(5))) {
+BenchWorld::BenchWorld(const client::Profile& profile, const BenchSizes& sizes, Progress& progress)
+    : profile_(profile), sizes_(sizes), progress_(progress), run_(to_hex(random_bytes(5))) {
     for (char& letter : run_) {
         letter = letter >= 'a' ? static_cast<char>(letter - 'a' + 'A') : letter;
     }
@@ -72,8 +76,8 @@ BenchWorld::BenchWorld(const client::Profile& profile, const BenchSizes& sizes)
 Result<std::unique_ptr<BenchWorld>> BenchWorld::make(Context& context, const BenchSizes& sizes,
                                                      Progress& progress) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
-    std::unique_ptr<BenchWorld> world(new BenchWorld(*profile, sizes));
-    SANQUAN_TRY(world->prepare(context, progress));
+    std::unique_ptr<BenchWorld> world(new BenchWorld(*profile, sizes, progress));
+    SANQUAN_TRY(world->prepare(context));
     return world;
 }
 
@@ -82,7 +86,24 @@ std::string BenchWorld::party(std::size_t index) const {
     return "X-P" + run_ + std::to_string(1'000'000'000 + index);
 }
 
-Status BenchWorld::prepare(Context& context, Progress& progress) {
+BenchWorld::Sender BenchWorld::as_party(std::size_t index) const {
+    return {party(index), {&parties_[index]}};
+}
+
+BenchWorld::Sender BenchWorld::as_exchange() const {
+    return {profile_.organisation_id(kExchangeAlias), exchange_keys_};
+}
+
+Bytes BenchWorld::content_of(const std::string& prefix, std::size_t index) const {
+    return Bytes(evidence(run_ + prefix + std::to_string(index)).view());
+}
+
+void BenchWorld::announce(std::string stage) {
+    stage_ = std::move(stage);
+    progress_.update(stage_);
+}
+
+Status BenchWorld::prepare(Context& context) {
     SANQUAN_TRY_ASSIGN(nodes_, context.nodes());
     ledger_time_ = context.ledger_time();
     const auto keys_of = signing_keys(context);
@@ -90,7 +111,7 @@ Status BenchWorld::prepare(Context& context, Progress& progress) {
     SANQUAN_TRY_ASSIGN(region_, region_of(context, profile_.organisation_id(kExchangeAlias)));
     SANQUAN_TRY_ASSIGN(bank_keys_, keys_of(profile_.organisation_id(kBankAlias)));
     SANQUAN_TRY_ASSIGN(authority_keys_, keys_of(profile_.organisation_id(kAuthorityAlias)));
-    progress.update(context.say("parties and mandates", "主体与委托"));
+    announce(context.say("parties and mandates", "主体与委托"));
     SANQUAN_TRY(register_parties());
     SANQUAN_TRY(grant_mandates());
     singles_.resize(sizes_.assets);
@@ -101,12 +122,22 @@ Status BenchWorld::prepare(Context& context, Progress& progress) {
     for (std::size_t i = 0; i < grouped_.size(); ++i) {
         grouped_[i].owner = i / sizes_.batch % sizes_.pairs * 2;
     }
-    progress.update(context.say("assets", "资产"));
+    listed_.resize((sizes_.licences + kLicencesPerListing - 1) / kLicencesPerListing);
+    for (std::size_t i = 0; i < listed_.size(); ++i) {
+        listed_[i].owner = i % parties_.size();
+    }
+    announce(context.say("assets", "资产"));
     SANQUAN_TRY(register_assets(singles_, "single-"));
     SANQUAN_TRY(register_assets(grouped_, "group-"));
-    progress.update(context.say("notice period", "公示期"));
+    SANQUAN_TRY(register_assets(listed_, kListedPrefix));
+    announce(context.say("notice period and certificates", "公示与发证"));
     SANQUAN_TRY(certify(singles_));
-    return certify(grouped_);
+    SANQUAN_TRY(certify(grouped_));
+    SANQUAN_TRY(certify(listed_));
+    if (sizes_.scattered) {
+        std::shuffle(singles_.begin(), singles_.end(), std::mt19937_64(ledger_time_.value));
+    }
+    return listed_.empty() ? Status() : create_listings(context);
 }
 
 Result<client::SignedTransaction> BenchWorld::sign(
@@ -115,42 +146,44 @@ Result<client::SignedTransaction> BenchWorld::sign(
     return client::sign_transaction(unsigned_one, keys);
 }
 
-Result<std::vector<std::string>> BenchWorld::accepted(std::vector<client::SignedTransaction> all) {
-    std::vector<std::vector<std::string>> subjects(all.size());
-    Status failure;
+Status BenchWorld::send_all(std::size_t count, std::size_t connections, const MakeNumbered& make,
+                            std::vector<std::string>* subjects) {
+    std::vector<std::vector<std::string>> parts(count);
+    Status status;
     std::size_t next = 0;
     client::BulkOptions options;
-    options.connections = 8;
+    options.connections = std::min(count, connections);
     SANQUAN_TRY(client::submit_all(
         nodes_, options,
         [&]() -> std::optional<client::SubmitTask> {
-            if (next == all.size() || !failure) {
+            if (next == count || !status) {
                 return std::nullopt;
             }
-            const std::size_t at = next++;
-            return client::SubmitTask{at, std::move(all[at])};
+            progress_.update(stage_ + " " + std::to_string(100 * next / count) + " %");
+            auto made = make(next);
+            if (!made) {
+                status = tl::unexpected(made.error());
+                return std::nullopt;
+            }
+            return client::SubmitTask{next++, std::move(*made)};
         },
         [&](const client::SubmitResult& sent) {
-            const auto note = [&](Status status) {
-                if (failure && !status) {
-                    failure = std::move(status);
-                }
-            };
-            if (!sent.response) {
-                return note(tl::unexpected(sent.response.error()));
+            if (status && (subjects != nullptr || !is_accepted(sent))) {
+                status = sent.response ? collect_subjects(*sent.response, parts[sent.number])
+                                       : tl::unexpected(sent.response.error());
             }
-            const auto answer = client::parse_submit_answer(*sent.response);
-            if (!answer) {
-                return note(tl::unexpected(answer.error()));
-            }
-            note(collect_subjects(answer->body, subjects[sent.number]));
         }));
-    SANQUAN_TRY(failure);
-    std::vector<std::string> flat;
-    for (auto& part : subjects) {
-        flat.insert(flat.end(), part.begin(), part.end());
+    if (subjects != nullptr) {
+        for (auto& part : parts) {
+            std::move(part.begin(), part.end(), std::back_inserter(*subjects));
+        }
     }
-    return flat;
+    return status;
+}
+
+Status BenchWorld::accepted(std::vector<client::SignedTransaction> all) {
+    return send_all(
+        all.size(), kChunksInFlight, [&](std::size_t at) { return std::move(all[at]); }, nullptr);
 }
 
 Status BenchWorld::register_parties() {
@@ -174,7 +207,10 @@ Status BenchWorld::register_parties() {
             registration.set_possession(
                 key.sign(possession_message(profile_.chain, party(i), key.public_key())));
             registrations.add(std::move(operation));
-            issues.add(with_money(party(i), 1'000'000'000, "bench-" + party(i)));
+            issues.add(with_money(party(i), "XTS"));
+            if (sizes_.licences > 0) {
+                issues.add(with_money(party(i), "CNY"));
+            }
         }
         SANQUAN_TRY_ASSIGN(auto registered, sign(registrations, exchange_keys_));
         all.push_back(std::move(registered));
@@ -208,8 +244,11 @@ Status BenchWorld::grant_mandates() {
 }
 
 Status BenchWorld::register_assets(std::vector<Asset>& assets, const std::string& prefix) {
-    std::vector<client::SignedTransaction> all;
-    for (std::size_t first = 0; first < assets.size(); first += kChunk) {
+    if (assets.empty()) {
+        return {};
+    }
+    const auto chunk = [&](std::size_t number) {
+        const std::size_t first = number * kChunk;
         client::TransactionBuilder builder(profile_.chain,
                                            profile_.organisation_id(kExchangeAlias));
         for (std::size_t i = first; i < std::min(first + kChunk, assets.size()); ++i) {
@@ -225,25 +264,34 @@ Status BenchWorld::register_assets(std::vector<Asset>& assets, const std::string
             auto& owner = *asset.add_owners();
             owner.set_organisation(party(assets[i].owner));
             owner.set_basis_points(10'000);
+            if (prefix == kListedPrefix) {
+                asset.set_responsible_officer(owner.organisation());
+            }
             asset.set_sector(kSectorCode);
             asset.set_region(region_);
             asset.set_level(wire::GENERAL);
             asset.set_source_class(wire::ENTERPRISE_DATA);
-            asset.set_content(Bytes(evidence(run_ + prefix + std::to_string(i)).view()));
+            asset.set_content(content_of(prefix, i));
             builder.add(std::move(operation));
         }
-        SANQUAN_TRY_ASSIGN(auto one, sign(builder, exchange_keys_));
-        all.push_back(std::move(one));
-    }
-    SANQUAN_TRY_ASSIGN(const auto codes, accepted(std::move(all)));
+        return sign(builder, exchange_keys_);
+    };
+    std::vector<std::string> codes;
+    // Chunks in flight overtake one another, and certify() needs the last asset's notice to end last.
+    const std::size_t last = (assets.size() - 1) / kChunk;
+    SANQUAN_TRY(send_all(last, kChunksInFlight, chunk, &codes));
+    SANQUAN_TRY(send_all(1, 1, [&](std::size_t) { return chunk(last); }, &codes));
     SANQUAN_ASSERT(codes.size() == assets.size());
     for (std::size_t i = 0; i < codes.size(); ++i) {
-        assets[i].code = codes[i];
+        assets[i].code = std::move(codes[i]);
     }
     return {};
 }
 
 Status BenchWorld::certify(const std::vector<Asset>& assets) {
+    if (assets.empty()) {
+        return {};
+    }
     const auto batch = [&](std::size_t first, std::size_t last) {
         client::TransactionBuilder builder(profile_.chain,
                                            profile_.organisation_id(kAuthorityAlias));
@@ -278,14 +326,11 @@ Status BenchWorld::certify(const std::vector<Asset>& assets) {
         }
         std::this_thread::sleep_for(kNoticePoll);
     }
-    std::vector<client::SignedTransaction> all;
-    for (std::size_t first = 0; first + 1 < assets.size(); first += kGradingChunk) {
-        SANQUAN_TRY_ASSIGN(auto one,
-                           batch(first, std::min(first + kGradingChunk, assets.size() - 1)));
-        all.push_back(std::move(one));
-    }
-    SANQUAN_TRY(accepted(std::move(all)));
-    return {};
+    const std::size_t rest = assets.size() - 1;
+    const auto chunk = [&](std::size_t number) {
+        return batch(number * kGradingChunk, std::min((number + 1) * kGradingChunk, rest));
+    };
+    return send_all((rest + kGradingChunk - 1) / kGradingChunk, kChunksInFlight, chunk, nullptr);
 }
 
 wire::Operation BenchWorld::sale(Asset& asset) {

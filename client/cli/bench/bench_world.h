@@ -5,10 +5,12 @@
 // accept, for as long as the run lasts.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
 
+#include "client/cli/bench/bench_load.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/ledger_client.h"
 #include "client/lib/profile.h"
@@ -22,7 +24,12 @@ struct BenchSizes {
     std::size_t assets = 10'000;      // traded singly and in batches under mandates
     std::size_t batch = 100;          // operations of one batch
     std::size_t signed_groups = 128;  // groups of `batch` assets, traded in batches that both sign
+    std::size_t licences = 0;         // licence trades, for which further assets are listed
+    bool scattered = false;           // sales take the assets in random order
 };
+
+// Appends the subjects of a receipt's operations; the first refusal is an error.
+Status collect_subjects(const client::HttpResponse& response, std::vector<std::string>& subjects);
 
 class BenchWorld {
   public:
@@ -36,6 +43,10 @@ class BenchWorld {
     // One sale, or one batch of sales between the same two, with both parties' own signatures.
     Result<client::SignedTransaction> signed_by_both(std::size_t operations);
 
+    // Orders, delivers, accepts and settles every licence, in four waves of single transactions. `accepted` counts whole trades.
+    Result<LoadResult> trade_licences(const std::vector<client::NodeAddress>& all_nodes,
+                                      std::size_t connections);
+
     // After so many transactions of `operations` singly traded assets the same assets come again.
     [[nodiscard]] std::size_t single_period(std::size_t operations) const {
         return singles_.size() / operations;
@@ -46,15 +57,37 @@ class BenchWorld {
         std::string code;
         std::size_t owner = 0;  // index into parties_
     };
-    BenchWorld(const client::Profile& profile, const BenchSizes& sizes);
+    struct Sender {
+        std::string id;
+        std::vector<const SigningKey*> keys;
+    };
+    using MakeNumbered = std::function<Result<client::SignedTransaction>(std::size_t)>;
+    // Fills in the operation of that number and says who sends it.
+    using Step = std::function<Sender(std::size_t, wire::Operation&)>;
+    static constexpr std::size_t kLicencesPerListing = 8;
+    static constexpr const char* kListedPrefix = "listed-";
 
-    Status prepare(Context& context, Progress& progress);
+    BenchWorld(const client::Profile& profile, const BenchSizes& sizes, Progress& progress);
+
+    Status prepare(Context& context);
+    void announce(std::string stage);
     Status register_parties();
     Status grant_mandates();
     Status register_assets(std::vector<Asset>& assets, const std::string& prefix);
     Status certify(const std::vector<Asset>& assets);
-    // Subjects of all operations in order; the first refusal as an error.
-    Result<std::vector<std::string>> accepted(std::vector<client::SignedTransaction> all);
+    Result<std::vector<std::string>> appoint_operators(const Sender& secrecy_authority);
+    Status create_listings(Context& context);
+    // Signs each transaction when its turn comes, so that none expires. The first refusal is an error. `subjects` may be null.
+    Status send_all(std::size_t count, std::size_t connections, const MakeNumbered& make,
+                    std::vector<std::string>* subjects);
+    // Sends `count` single operations and returns their subjects.
+    Result<std::vector<std::string>> repeat(std::size_t count, const Step& step);
+    [[nodiscard]] Result<client::SignedTransaction> sign_step(const Step& step,
+                                                              std::size_t number) const;
+    [[nodiscard]] Sender as_party(std::size_t index) const;
+    [[nodiscard]] Sender as_exchange() const;
+    [[nodiscard]] Bytes content_of(const std::string& prefix, std::size_t index) const;
+    Status accepted(std::vector<client::SignedTransaction> all);
     Result<client::SignedTransaction> sign(client::TransactionBuilder& builder,
                                            const std::vector<const SigningKey*>& keys) const;
     wire::Operation sale(Asset& asset);
@@ -64,6 +97,8 @@ class BenchWorld {
 
     const client::Profile& profile_;
     BenchSizes sizes_;
+    Progress& progress_;
+    std::string stage_;
     TimeMs ledger_time_;
     std::string run_;
     std::string region_;  // of the exchange, which registers
@@ -74,6 +109,8 @@ class BenchWorld {
     std::vector<const SigningKey*> authority_keys_;
     std::vector<Asset> singles_;
     std::vector<Asset> grouped_;  // sizes_.batch neighbours belong to one pair
+    std::vector<Asset> listed_;
+    std::vector<std::string> listings_;  // one for each of listed_
     std::size_t next_single_ = 0;
     std::size_t next_group_ = 0;
     std::uint64_t next_reference_ = 0;
