@@ -51,7 +51,7 @@ class Link:
 class Mesh:
     """Links between all nodes of a network, entered into their configurations before they start."""
 
-    def __init__(self, nodes):
+    def __init__(self, nodes, make_link=Link):
         self._loop = asyncio.new_event_loop()
         self._thread = threading.Thread(target=self._loop.run_forever, daemon=True)
         self._thread.start()
@@ -60,7 +60,7 @@ class Mesh:
         for node in nodes:
             for peer in node.config.get("peers", ()):
                 target = listens[peer["address"]]
-                link = Link(target.address("peer"))
+                link = make_link(target.address("peer"))
                 self._run(self._listen(link))
                 self._links[node.name, target.name] = link
                 node.edit(f'address = "{peer["address"]}"', f'address = "127.0.0.1:{link.port}"')

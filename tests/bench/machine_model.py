@@ -1,0 +1,56 @@
+"""Samples a validator's threads, and derives the limits of a network in which each validator has a machine of its own."""
+
+import bisect
+import contextlib
+import pathlib
+import time
+
+CORES = 16
+POOL = "worker"  # These threads grow in number with the cores. Every other thread counts as serial.
+
+
+class Sampler:
+    """The processor seconds of each thread of one node, and the node's height, over time."""
+
+    def __init__(self, node):
+        self._node = node
+        self._times = []
+        self._samples = []
+
+    def __call__(self):
+        if not (status := self._node.status()):
+            return
+        counters = {"height": int(status["height"])}
+        for task in pathlib.Path(f"/proc/{self._node.process.pid}/task").iterdir():
+            with contextlib.suppress(FileNotFoundError, ProcessLookupError):  # the thread has just ended
+                counters[(task / "comm").read_text().strip(), task.name] = int((task / "schedstat").read_text().split()[0]) / 1e9
+        self._times.append(time.time())
+        self._samples.append(counters)
+
+    def _at(self, moment):
+        at = bisect.bisect(self._times, moment, 1, len(self._times) - 1)
+        share = (moment - self._times[at - 1]) / (self._times[at] - self._times[at - 1])
+        return {key: share * value + (1 - share) * self._samples[at - 1].get(key, 0) for key, value in self._samples[at].items()}
+
+    def _per_second(self, found, phase):
+        began, seconds = found[phase + "_began_ms"] / 1000, found[phase + "_seconds"]
+        before = self._at(began)
+        return {key: (value - before.get(key, 0)) / seconds for key, value in self._at(began + seconds).items()}
+
+    def blocks_per_second(self, found, phase):
+        """During one phase of the `sanquan bench` that answered `found`."""
+        return self._per_second(found, phase)["height"]
+
+    def costs(self, found, phase):
+        """(processor seconds per sale, name) of each thread, the busiest first."""
+        return sorted(((busy / found[phase], key[0]) for key, busy in self._per_second(found, phase).items()
+                       if key != "height" and busy > 0), reverse=True)
+
+
+def limits(costs, blocks_per_second, sales_per_block):
+    """(sales per second, limit, its basis), the lowest first."""
+    total = sum(seconds for seconds, _ in costs)
+    serial = [(seconds, name) for seconds, name in costs if name != POOL][:3]
+    return sorted([(CORES / total, f"all {CORES} cores", f"{total * 1e6:.1f} µs per sale"),
+                   (blocks_per_second * sales_per_block, "full blocks", f"{blocks_per_second:.1f} blocks/s × {sales_per_block:,}"),
+                   *((1 / seconds, f"thread `{name}`", f"{seconds * 1e6:.1f} µs per sale") for seconds, name in serial)])
