@@ -20,7 +20,7 @@ class Sampler:
     def __call__(self):
         if not (status := self._node.status()):
             return
-        counters = {"height": int(status["height"])}
+        counters = {"height": int(status["height"]), "process": self._node.cpu_seconds()}
         for task in pathlib.Path(f"/proc/{self._node.process.pid}/task").iterdir():
             with contextlib.suppress(FileNotFoundError, ProcessLookupError):  # the thread has just ended
                 counters[(task / "comm").read_text().strip(), task.name] = int((task / "schedstat").read_text().split()[0]) / 1e9
@@ -42,15 +42,17 @@ class Sampler:
         return self._per_second(found, phase)["height"]
 
     def costs(self, found, phase):
-        """(processor seconds per sale, name) of each thread, the busiest first."""
-        return sorted(((busy / found[phase], key[0]) for key, busy in self._per_second(found, phase).items()
-                       if key != "height" and busy > 0), reverse=True)
+        """Processor seconds per sale: the total, ended threads included, and (seconds, name) of each thread, the busiest first."""
+        busy = self._per_second(found, phase)
+        threads = sorted(((share / found[phase], key[0]) for key, share in busy.items() if isinstance(key, tuple) and share > 0),
+                         reverse=True)
+        return max(busy["process"] / found[phase], sum(seconds for seconds, _ in threads)), threads
 
 
 def limits(costs, blocks_per_second, sales_per_block):
     """(sales per second, limit, its basis), the lowest first."""
-    total = sum(seconds for seconds, _ in costs)
-    serial = [(seconds, name) for seconds, name in costs if name != POOL][:3]
+    total, threads = costs
+    serial = [(seconds, name) for seconds, name in threads if name != POOL][:3]
     return sorted([(CORES / total, f"all {CORES} cores", f"{total * 1e6:.1f} µs per sale"),
                    (blocks_per_second * sales_per_block, "full blocks", f"{blocks_per_second:.1f} blocks/s × {sales_per_block:,}"),
                    *((1 / seconds, f"thread `{name}`", f"{seconds * 1e6:.1f} µs per sale") for seconds, name in serial)])

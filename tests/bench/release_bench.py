@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Compares a build with release 1e4ed69 in alternating pairs of runs, and prints medians, ranges and goals.
 
-Each run has a new network and uses its own version's client, with the same options. A pair takes about a minute.
+Each run has a new network and uses its own version's client, with the same sizes. A pair takes about a minute.
 The release is built from git history into build/released, unless SANQUAN_RELEASED_BIN names a folder with its programs.
 """
 
@@ -16,6 +16,7 @@ from released_cases import RELEASE, released_programs
 
 WORKLOAD = "--transactions 10000 --batches 400 --assets 10000 --light 300 --light-rate 60"
 TRIAL = "--transactions 20 --batches 2 --assets 256 --light 3"
+ALSO_UNBUNDLED = " --phases latency,singles,batches,both-signed,unbundled"  # The release never bundles.
 
 
 @dataclasses.dataclass
@@ -41,10 +42,9 @@ def figures_of(pairs):
         figure("single sales/s", SINGLES, 1.6),
         figure("final at light load, p50, ms", "finality_ms_p50", 0.8),
         figure("final at light load, p99, ms", "finality_ms_p99", 0.8),
-        # Faster signature checks raise a version's own L, so the release's L is the fixed yardstick.
-        Figure("single sales/s ÷ L of the release", [old[SINGLES + "_ratio"] for old, _ in pairs],
-               [new[SINGLES] / old[SINGLES + "_ceiling"] for old, new in pairs]),
-        figure("single sales/s ÷ own L", SINGLES + "_ratio"),
+        figure("single sales/s ÷ L", SINGLES + "_ratio"),
+        Figure("single sales/s, one HTTP request each", [old[SINGLES] for old, _ in pairs],
+               [new["unbundled_" + SINGLES] for _, new in pairs]),
         figure("V, signature checks/s per core", "signature_verifications_per_second_per_core"),
         figure("sales/s in batches, signed by both parties", "both_signed_" + BATCHES),
         figure("single sales/s, signed by both parties", "both_signed_" + SINGLES),
@@ -76,11 +76,11 @@ def main():
     options = parser.parse_args()
     if not (options.programs / "sanquan-node").exists():
         parser.error(f"{options.programs} has no sanquan-node; run `cmake --build --preset ci` and pass build/ci/bin")
-    sides = [(RELEASE, released_programs(), ()), ("this build", options.programs, ALL_RULES)]
+    workload = TRIAL if options.trial else WORKLOAD
+    sides = [(RELEASE, released_programs(), (), workload), ("this build", options.programs, ALL_RULES, workload + ALSO_UNBUNDLED)]
     pairs = []
     for count in range(1, options.pairs + 1):
-        found = {name: measure(f"Pair {count} of {options.pairs}: {name}", programs, flags, TRIAL if options.trial else WORKLOAD)
-                 for name, programs, flags in sides}
+        found = {name: measure(f"Pair {count} of {options.pairs}: {name}", *side) for name, *side in sides}
         pairs.append((found[RELEASE], found["this build"]))
         sides.reverse()  # so that a drifting machine favours neither
     figures = figures_of(pairs)

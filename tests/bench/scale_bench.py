@@ -16,7 +16,7 @@ from machine_model import Sampler, limits
 from proxy import CHUNK, Link, Mesh
 
 DELAY_MS = 30  # in each direction
-SALES_PER_BLOCK = {BATCHES: 6_000, SINGLES: 5_000}  # kWeightPerBlockMax and kTransactionsPerBlockMax in ledger/base/limits.h
+SALES_PER_BLOCK = {BATCHES: 6_000, SINGLES: 2_000}  # kWeightPerBlockMax, and the default of limits.block_transactions
 
 
 class DelayedLink(Link):

@@ -201,9 +201,27 @@ Status measure_load(Context& context, const BenchFlags& flags, BenchWorld& world
                    "licence trades per second, from order to settlement",
                    "每秒许可交易数（下单至结算）", trades, 1, kLicenceSteps);
     }
-    if (!flags.has("both-signed")) {
-        return {};
+    if (flags.has("unbundled")) {
+        progress.update(context.say("one request for each sale", "每笔单独请求"));
+        const LoadShape shape{.transactions = flags.transactions,
+                              .connections = flags.connections,
+                              .period = world.single_period(1),
+                              .bundled = false};
+        SANQUAN_TRY_ASSIGN(
+            const auto apart,
+            run_load(nodes, all_nodes, [&] { return world.under_mandates(1); }, shape));
+        report.add("unbundled_transactions_per_second",
+                   "single sales per second, one HTTP request each",
+                   "每秒单笔交易数（每笔单独请求）", apart, 1, 1);
     }
+    return {};
+}
+
+Status measure_both_signed(Context& context, const BenchFlags& flags, BenchWorld& world,
+                           Progress& progress, Report& report) {
+    SANQUAN_TRY_ASSIGN(const auto nodes, context.nodes());
+    SANQUAN_TRY_ASSIGN(const auto all_nodes, context.all_nodes());
+    const std::size_t batch = flags.sizes.batch;
     progress.update(context.say("sales signed by both", "双方签名单笔"));
     SANQUAN_TRY_ASSIGN(
         const auto both,
@@ -283,20 +301,26 @@ Status bench(Context& context, const BenchFlags& flags) {
         SANQUAN_TRY(measure_latency(context, flags, *world, report));
     }
     SANQUAN_TRY(measure_load(context, flags, *world, progress, report));
+    if (flags.has("both-signed")) {
+        SANQUAN_TRY(measure_both_signed(context, flags, *world, progress, report));
+    }
     report.show();
     return {};
 }
 
 void add_workload_options(CLI::App& command, Context& context, BenchFlags& flags) {
     command
-        .add_option("--phases", flags.phases,
-                    context.say("What to measure, separated by commas (default: all but licences). "
-                                "A licence trade takes four of --transactions",
-                                "测量项目，以逗号分隔（默认：除 licences "
-                                "外的全部）。每笔许可交易占 --transactions 中的四次提交"))
+        .add_option(
+            "--phases", flags.phases,
+            context.say(
+                "What to measure, separated by commas (default: the first four). licences: whole "
+                "trades of four transactions each; unbundled: singles with one HTTP request each",
+                "测量项目，以逗号分隔（默认为前四项）。licences：完整的许可交易，每笔四次提交；unbu"
+                "ndled：每笔交易单独发送请求"))
         ->delimiter(',')
         ->default_str("")
-        ->check(CLI::IsMember({"latency", "singles", "batches", "both-signed", "licences"}));
+        ->check(CLI::IsMember(
+            {"latency", "singles", "batches", "both-signed", "licences", "unbundled"}));
     command.add_flag(
         "--scatter", flags.sizes.scattered,
         context.say("Sell the assets in random order, instead of the order of registration",

@@ -99,12 +99,6 @@ Status BenchWorld::create_listings(Context& context) {
     announce(context.say("listings", "挂牌"));
     const std::string secrecy_authority = profile_.organisation_id("secrecy-authority");
     SANQUAN_TRY_ASSIGN(const auto secrecy_keys, signing_keys(context)(secrecy_authority));
-    const Step admit = [&](std::size_t i, wire::Operation& operation) {
-        operation.mutable_grant_role()->set_organisation(party(i));
-        operation.mutable_grant_role()->set_role(wire::EXCHANGE_MEMBER);
-        return as_exchange();
-    };
-    SANQUAN_TRY(repeat(parties_.size(), admit));
     SANQUAN_TRY_ASSIGN(const auto grants, appoint_operators({secrecy_authority, secrecy_keys}));
     const Step list = [&](std::size_t i, wire::Operation& operation) {
         const std::size_t owner = listed_[i].owner;

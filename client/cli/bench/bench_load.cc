@@ -14,6 +14,7 @@
 #include <optional>
 #include <thread>
 
+#include "client/lib/bundles.h"
 #include "ledger/crypto/random.h"
 #include "ledger/crypto/signature.h"
 #include "ledger/crypto/signing_key.h"
@@ -115,7 +116,8 @@ Result<LoadResult> run_load(const std::vector<client::NodeAddress>& nodes,
         result.began = client::now_ms();
         start = Clock::now();
     };
-    SANQUAN_TRY(client::submit_all(
+    const auto submit = shape.bundled ? client::submit_bundled : client::submit_all;
+    SANQUAN_TRY(submit(
         nodes, options,
         [&]() -> std::optional<client::SubmitTask> {
             const auto at = rotation.next();

@@ -48,6 +48,7 @@ struct LoadShape {
     std::size_t connections = 1;
     std::size_t period = 1;  // of Rotation; no more than so many are under way at once
     bool keeps_answers = false;
+    bool bundled = true;  // small transactions share HTTP requests
 };
 
 // Whether the ledger accepted every operation. It does not parse the answer, since the load shares its cores with the nodes.
