@@ -3,82 +3,52 @@
 #include <algorithm>
 
 #include "ledger/base/assert.h"
+#include "ledger/state/chain_cursor.h"
+#include "ledger/state/spread.h"
 
 namespace sanquan {
-namespace {
 
-constexpr std::size_t kUsualEntryBytes = 512;  // one read fetches most entries whole
-
-}  // namespace
-
-ChainView::ChainView(const StateVersion& version) : base_(*version.delta().base) {
-    for (const StateVersion* at = &version; at != nullptr; at = at->delta().parent.get()) {
+ChainView::ChainView(const StateVersion& version) : newest_(version.delta()), base_(*newest_.base) {
+    for (const StateDelta* delta = &newest_; delta != nullptr; delta = delta->older()) {
         // A version that was folded into the base has no state of its own any more; it may only be
         // the base itself.
-        SANQUAN_ASSERT(!at->delta().folded);
-        deltas_.push_back(&at->delta());
+        SANQUAN_ASSERT(!delta->folded);
     }
 }
 
-const KeyChange* ChainView::change_of(ByteView key) const {
-    for (const StateDelta* delta : deltas_) {
-        if (const KeyChange* change = delta->find(key)) {
-            return change;
-        }
+std::size_t ChainView::depth() const {
+    std::size_t count = 0;
+    for (const StateDelta* delta = &newest_; delta != nullptr; delta = delta->older()) {
+        ++count;
     }
-    return nullptr;
+    return count;
 }
 
 std::optional<StatePlaceInLog> ChainView::find(ByteView key) const {
-    if (const KeyChange* change = change_of(key)) {
-        return change->alive ? std::optional(change->place) : std::nullopt;
+    const std::uint64_t hash = spread(key);
+    for (const StateDelta* delta = &newest_; delta != nullptr; delta = delta->older()) {
+        if (const IndexChange* change = delta->filter.may_hold(hash) ? delta->find(key) : nullptr) {
+            return change->alive ? std::optional(change->place) : std::nullopt;
+        }
     }
     return base_.index().find(key);
 }
 
 Bytes ChainView::before(ByteView key) const {
-    SANQUAN_ASSERT(!key.empty());
-    Bytes bound(key);
-    for (;;) {
-        std::optional<Bytes> candidate = base_.index().before(bound);
-        for (const StateDelta* delta : deltas_) {
-            const KeyChange* change = delta->before(bound);
-            if (change != nullptr && (!candidate || change->key > *candidate)) {
-                candidate = Bytes(change->key);
-            }
-        }
-        SANQUAN_ASSERT(candidate.has_value());  // the sentinel is always there
-        const KeyChange* change = change_of(*candidate);
-        if (change == nullptr || change->alive) {
-            return *std::move(candidate);
-        }
-        bound = *std::move(candidate);
-    }
+    ChainCursor cursor(*this);
+    cursor.seek(key);
+    return Bytes(cursor.before().key);
 }
 
 std::optional<Bytes> ChainView::after(ByteView key) const {
-    Bytes bound(key);
-    for (;;) {
-        std::optional<Bytes> candidate = base_.index().after(bound);
-        for (const StateDelta* delta : deltas_) {
-            const KeyChange* change = delta->after(bound);
-            if (change != nullptr && (!candidate || change->key < *candidate)) {
-                candidate = Bytes(change->key);
-            }
-        }
-        if (!candidate) {
-            return std::nullopt;
-        }
-        const KeyChange* change = change_of(*candidate);
-        if (change == nullptr || change->alive) {
-            return candidate;
-        }
-        bound = *std::move(candidate);
-    }
+    ChainCursor cursor(*this);
+    cursor.seek(key);
+    const ByteView next = cursor.after();
+    return next.empty() ? std::nullopt : std::optional(Bytes(next));
 }
 
 TwigState ChainView::twig(std::uint64_t number) const {
-    for (const StateDelta* delta : deltas_) {
+    for (const StateDelta* delta = &newest_; delta != nullptr; delta = delta->older()) {
         const auto found = delta->twigs.find(number);
         if (found != delta->twigs.end()) {
             return found->second;
@@ -88,7 +58,7 @@ TwigState ChainView::twig(std::uint64_t number) const {
 }
 
 bool ChainView::is_current(std::uint64_t position) const {
-    for (const StateDelta* delta : deltas_) {
+    for (const StateDelta* delta = &newest_; delta != nullptr; delta = delta->older()) {
         const auto found = delta->twigs.find(twig_of(position));
         if (found != delta->twigs.end()) {
             return bit(found->second.bitmap, slot_of(position));
@@ -98,7 +68,7 @@ bool ChainView::is_current(std::uint64_t position) const {
 }
 
 Digest ChainView::upper(std::uint32_t level, std::uint64_t index) const {
-    for (const StateDelta* delta : deltas_) {
+    for (const StateDelta* delta = &newest_; delta != nullptr; delta = delta->older()) {
         if (level >= delta->upper.size()) {
             continue;
         }
@@ -114,7 +84,7 @@ Digest ChainView::upper(std::uint32_t level, std::uint64_t index) const {
 }
 
 ByteView ChainView::in_memory(std::uint64_t offset) const {
-    for (const StateDelta* delta : deltas_) {
+    for (const StateDelta* delta = &newest_; delta != nullptr; delta = delta->older()) {
         if (const ByteView bytes = delta->bytes_at(offset); !bytes.empty()) {
             return bytes;
         }

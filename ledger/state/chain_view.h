@@ -4,7 +4,6 @@
 #pragma once
 
 #include <optional>
-#include <vector>
 
 #include "ledger/state/log_walk.h"
 #include "ledger/state/state_base.h"
@@ -16,10 +15,11 @@ class ChainView {
   public:
     explicit ChainView(const StateVersion& version);
 
-    [[nodiscard]] const StateTip& tip() const { return deltas_.front()->tip; }
+    [[nodiscard]] const StateTip& tip() const { return newest_.tip; }
+    [[nodiscard]] const StateDelta& newest() const { return newest_; }
     [[nodiscard]] const StateBase& base() const { return base_; }
     // How many versions stand above the base.
-    [[nodiscard]] std::size_t depth() const { return deltas_.size(); }
+    [[nodiscard]] std::size_t depth() const;
 
     // The place of the key's current entry.
     [[nodiscard]] std::optional<StatePlaceInLog> find(ByteView key) const;
@@ -39,11 +39,11 @@ class ChainView {
     [[nodiscard]] ByteView in_memory(std::uint64_t offset) const;
 
   private:
-    [[nodiscard]] const KeyChange* change_of(ByteView key) const;
-
-    std::vector<const StateDelta*> deltas_;  // newest first
+    const StateDelta& newest_;
     const StateBase& base_;
 };
+
+constexpr std::size_t kUsualEntryBytes = 512;  // one read fetches most entries whole
 
 // Reads the entry at `offset` from the log; the bytes are kept beside the views. kCorrupt, kIo,
 // kNotFound.

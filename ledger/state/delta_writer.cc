@@ -4,6 +4,7 @@
 
 #include "ledger/base/assert.h"
 #include "ledger/state/record_format.h"
+#include "ledger/state/spread.h"
 
 namespace sanquan {
 
@@ -14,6 +15,12 @@ DeltaWriter::DeltaWriter(const ChainView& parent, Height height)
     delta_->tip.height = height;
     delta_->record_offset = parent.tip().end_offset;
     delta_->record.assign(kRecordHeaderBytes + kStateBodyHeadBytes, '\0');
+}
+
+void DeltaWriter::reserve(std::size_t count, std::size_t bytes) {
+    constexpr std::size_t kFixedBytes = kLogEntryFixedBytes + 1 + 8 + 8 + 8 + 1 + 1;
+    keys_.reserve(count);
+    delta_->record.reserve(delta_->record.size() + count * kFixedBytes + bytes);
 }
 
 TwigState& DeltaWriter::twig(std::uint64_t number) {
@@ -84,12 +91,23 @@ std::unique_ptr<StateDelta> DeltaWriter::finish() {
     tip.end_offset = delta_->record_offset + record.size();
 
     delta_->keys.reserve(keys_.size());
+    delta_->filter = KeyFilter(keys_.size());
     for (const PendingKey& pending : keys_) {
-        delta_->keys.push_back({ByteView(record).substr(pending.key_at, pending.key_bytes),
-                                pending.place, pending.alive});
+        const ByteView key = ByteView(record).substr(pending.key_at, pending.key_bytes);
+        delta_->keys.push_back({key, pending.place, pending.alive});
+        delta_->filter.add(spread(key));
     }
-    std::sort(delta_->keys.begin(), delta_->keys.end(),
-              [](const KeyChange& left, const KeyChange& right) { return left.key < right.key; });
+    // Only the entries that moved from the floor, which come last, are out of order.
+    const auto by_key = [](const IndexChange& left, const IndexChange& right) {
+        return left.key < right.key;
+    };
+    const auto moved = std::is_sorted_until(delta_->keys.begin(), delta_->keys.end(), by_key);
+    if (moved != delta_->keys.end()) {
+        std::sort(moved, delta_->keys.end(), by_key);
+        std::vector<IndexChange> merged(keys_.size());
+        std::merge(delta_->keys.begin(), moved, moved, delta_->keys.end(), merged.begin(), by_key);
+        delta_->keys = std::move(merged);
+    }
     return std::move(delta_);
 }
 

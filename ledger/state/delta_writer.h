@@ -12,6 +12,8 @@ class DeltaWriter {
   public:
     DeltaWriter(const ChainView& parent, Height height);
 
+    // Makes room for `count` entries whose keys and values take `bytes` in all.
+    void reserve(std::size_t count, std::size_t bytes);
     // Appends an entry; `old` is the current entry of the same key that it replaces. Sets
     // head.previous itself.
     void append(EntryHead head, ByteView value, const std::optional<StatePlaceInLog>& old);

@@ -1,29 +1,59 @@
 #include "ledger/state/entry_cache.h"
 
+#include <utility>
+
+#include "ledger/state/chain_view.h"
+#include "ledger/state/read_meter.h"
+
 namespace sanquan {
+namespace {
 
-EntryCache::EntryCache() : slots_(kSlots) {}
+constexpr std::size_t kPageBytes = 4'096;
+// A page overlaps the next, so that it usually holds its last entry whole.
+constexpr std::size_t kPageOverlapBytes = 1'000;
 
-std::size_t EntryCache::slot_of(std::uint64_t offset) {
-    // Fibonacci hashing: neighbouring offsets land far apart.
-    return static_cast<std::size_t>((offset * 0x9E3779B97F4A7C15ULL) >> 50U);
-}
-
-std::optional<Bytes> EntryCache::find(std::uint64_t offset) const {
-    const std::size_t at = slot_of(offset);
-    const std::lock_guard lock(locks_[at % kLocks]);
-    const Slot& slot = slots_[at];
-    return slot.offset == offset ? std::optional(slot.value) : std::nullopt;
-}
-
-void EntryCache::put(std::uint64_t offset, ByteView value) {
-    if (value.size() > kValueBytesMax) {
-        return;
+// The reader pays for one entry, because the rest of the page serves everybody.
+Result<Bytes> load_page(const LogBytes& log, std::uint64_t start) {
+    count_read(kUsualEntryBytes);
+    const UncountedReads uncounted;
+    Result<Bytes> bytes = log.read(start, kPageBytes + kPageOverlapBytes);
+    if (!bytes && bytes.error().code == Code::kNotFound) {
+        return Bytes();  // the log begins inside the page
     }
-    const std::size_t at = slot_of(offset);
-    const std::lock_guard lock(locks_[at % kLocks]);
-    slots_[at].offset = offset;
-    slots_[at].value.assign(value);
+    return bytes;
+}
+
+}  // namespace
+
+Result<StoredValue> parse_stored_value(ByteView bytes, ByteView key) {
+    SANQUAN_TRY_ASSIGN(const LogEntry entry, parse_log_entry(bytes));
+    if (entry.head.key != key || entry.head.kind != EntryKind::kValue) {
+        return fail(Code::kCorrupt, "the key index and the state log disagree");
+    }
+    return StoredValue{Bytes(entry.value), entry.head.since};
+}
+
+Result<StoredValue> EntryCache::load(const LogBytes& log, ByteView key, std::uint64_t offset) {
+    const std::size_t within = offset % kPageBytes;
+    const std::uint64_t start = offset - within;
+    Page& page = pages_[offset / kPageBytes % kPages];
+    {
+        const std::lock_guard lock(page.mutex);
+        const auto is_held = [&] { return page.start == start && within < page.bytes.size(); };
+        // Only a second miss loads a page. Otherwise scattered reads would copy pages that nobody needs.
+        if (!is_held() && std::exchange(page.missed, start) == start) {
+            SANQUAN_TRY_ASSIGN(page.bytes, load_page(log, start));
+            page.start = start;
+        }
+        if (is_held()) {
+            if (auto stored = parse_stored_value(ByteView(page.bytes).substr(within), key)) {
+                return stored;
+            }
+        }
+    }
+    // This also serves an entry that is long or damaged, or whose segment begins inside the page.
+    SANQUAN_TRY_ASSIGN(const auto owned, load_entry(log, offset));
+    return parse_stored_value(owned->bytes, key);
 }
 
 }  // namespace sanquan

@@ -1,42 +1,43 @@
-// EntryCache: values of state entries that were read lately, by their place in the log. Thread-safe.
+// EntryCache: pages of the state log that were read lately. Thread-safe.
 //
-// Most reads ask for the same few records (roles, parameters, balances of busy parties); each would
-// cost a system call. An entry never changes where it stands, so nothing here can grow stale.
+// Records that were written together tend to be read together, so one system call serves several reads.
+// An entry never changes where it stands, so nothing here can grow stale.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <mutex>
-#include <optional>
 #include <vector>
 
-#include "ledger/base/bytes.h"
+#include "ledger/state/log_entry.h"
 
 namespace sanquan {
 
+class LogBytes;
+
+struct StoredValue {
+    Bytes value;
+    Height since;
+};
+
+// Checks that the entry at the front of `bytes` is intact and holds a value of `key`; kBadEncoding, kCorrupt.
+Result<StoredValue> parse_stored_value(ByteView bytes, ByteView key);
+
 class EntryCache {
   public:
-    EntryCache();
-
-    [[nodiscard]] std::optional<Bytes> find(std::uint64_t offset) const;
-    // Takes the place of what was kept in the same slot; long values are not kept.
-    void put(std::uint64_t offset, ByteView value);
+    // The value of `key` from its entry at `offset`, checked. It fails like load_entry().
+    Result<StoredValue> load(const LogBytes& log, ByteView key, std::uint64_t offset);
 
   private:
-    static constexpr std::size_t kSlots = 1U << 14U;
-    static constexpr std::size_t kLocks = 64;
-    static constexpr std::size_t kValueBytesMax = 1'024;  // with kSlots: 16 MiB in all
-    static constexpr std::uint64_t kEmpty = ~std::uint64_t{0};
+    static constexpr std::size_t kPages = 3'072;  // BOUND: 15 MiB in all
 
-    struct Slot {
-        std::uint64_t offset = kEmpty;
-        Bytes value;
+    struct Page {
+        std::mutex mutex;
+        std::uint64_t start = 0;
+        Bytes bytes;
+        std::uint64_t missed = kNoOffset;  // start of the page that was last asked for here in vain
     };
 
-    [[nodiscard]] static std::size_t slot_of(std::uint64_t offset);
-
-    std::vector<Slot> slots_;
-    mutable std::array<std::mutex, kLocks> locks_;
+    std::vector<Page> pages_ = std::vector<Page>(kPages);
 };
 
 }  // namespace sanquan

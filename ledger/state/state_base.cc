@@ -201,7 +201,7 @@ Status StateBase::find_floor(std::uint64_t position) {
 }
 
 void StateBase::fold(const StateDelta& delta) {
-    for (const KeyChange& change : delta.keys) {
+    for (const IndexChange& change : delta.keys) {
         if (change.alive) {
             index_.set(change.key, change.place);
         } else {

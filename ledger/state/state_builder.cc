@@ -11,6 +11,11 @@ namespace sanquan {
 namespace {
 
 void append_touched(const std::vector<Touch>& touches, DeltaWriter& writer) {
+    std::size_t bytes = 0;
+    for (const Touch& touch : touches) {
+        bytes += touch.key.size() + touch.next_key.size() + touch.value.size();
+    }
+    writer.reserve(touches.size(), bytes);
     for (const Touch& touch : touches) {
         EntryHead head;
         head.kind = touch.act == TouchAct::kDelete ? EntryKind::kTombstone : EntryKind::kValue;

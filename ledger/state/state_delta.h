@@ -8,14 +8,15 @@
 #include <utility>
 #include <vector>
 
+#include "ledger/state/key_filter.h"
 #include "ledger/state/log_entry.h"
 #include "ledger/state/state_index.h"
+#include "ledger/state/state_version.h"
 #include "ledger/state/twig_frontier.h"
 
 namespace sanquan {
 
 class StateBase;
-class StateVersion;
 
 // The entry at `position` begins at `offset`, or, when `left_in_record` is 0, the log record that
 // leads to it, or comes after it, does.
@@ -43,7 +44,7 @@ struct TwigState {
     std::uint64_t start = 0;  // offset of the log record that holds its first entry
 };
 
-struct KeyChange {
+struct IndexChange {
     ByteView key;  // into the record
     StatePlaceInLog place;
     bool alive = false;  // false: deleted, `place` is the tombstone's
@@ -62,16 +63,15 @@ struct StateDelta {
 
     StateTip tip;
     std::uint64_t record_offset = 0;
-    Bytes record;                 // sealed, as it goes to the log
-    std::vector<KeyChange> keys;  // sorted
+    Bytes record;                   // sealed, as it goes to the log
+    std::vector<IndexChange> keys;  // sorted
+    KeyFilter filter{0};            // of `keys`
     std::map<std::uint64_t, TwigState> twigs;
     std::vector<UpperChanges> upper;  // [level], sorted; level 0 = twigs
 
-    [[nodiscard]] const KeyChange* find(ByteView key) const;
-    // The greatest changed key below `key`, alive or not.
-    [[nodiscard]] const KeyChange* before(ByteView key) const;
-    // The smallest changed key above `key`, alive or not.
-    [[nodiscard]] const KeyChange* after(ByteView key) const;
+    [[nodiscard]] const IndexChange* find(ByteView key) const;
+    // The parent's delta, or null when this one stands on the base.
+    [[nodiscard]] const StateDelta* older() const { return parent ? &parent->delta() : nullptr; }
     // The bytes of the log from `offset`, when they lie in this block's record.
     [[nodiscard]] ByteView bytes_at(std::uint64_t offset) const;
 };

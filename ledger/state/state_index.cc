@@ -1,265 +1,231 @@
 #include "ledger/state/state_index.h"
 
 #include <algorithm>
+#include <iterator>
+#include <utility>
 
 #include "ledger/base/assert.h"
+#include "ledger/state/spread.h"
 
 namespace sanquan {
 namespace {
 
-constexpr std::size_t kHeapBytesMax = 0xFFFF;
-constexpr std::size_t kMergeBelow =
-    16;  // a leaf with fewer keys joins its neighbour when both fit well
+constexpr std::size_t kNodeKeysMax = 127;
+// A leaf with fewer keys joins its neighbour when both fit well.
+constexpr std::size_t kMergeBelow = 32;
+// So many bytes tell most tables apart.
+constexpr std::size_t kTableBytes = 8;
 
-std::uint64_t pack(std::uint64_t position, std::size_t heap_offset, std::size_t key_bytes) {
-    SANQUAN_ASSERT(position < (std::uint64_t{1} << 40U) && key_bytes <= 0xFF);
-    return position << 24U | std::uint64_t{heap_offset} << 8U | std::uint64_t{key_bytes};
+std::array<std::uint32_t, 3> pack(StatePlaceInLog place) {
+    SANQUAN_ASSERT(place.position >> 40U == 0 && place.offset >> 56U == 0);
+    return {static_cast<std::uint32_t>(place.position), static_cast<std::uint32_t>(place.offset),
+            static_cast<std::uint32_t>(place.offset >> 32U << 8U | place.position >> 32U)};
+}
+
+template <typename Item>
+auto nth(std::vector<Item>& items, std::size_t number) {
+    return items.begin() + static_cast<std::ptrdiff_t>(number);
+}
+
+template <typename Item>
+std::vector<Item> cut_from(std::vector<Item>& items, std::size_t number) {
+    std::vector<Item> rest(std::make_move_iterator(nth(items, number)),
+                           std::make_move_iterator(items.end()));
+    items.resize(number);
+    items.shrink_to_fit();
+    return rest;
 }
 
 }  // namespace
 
-std::size_t StateIndex::Leaf::lower_bound(ByteView wanted) const {
-    std::size_t low = 0;
-    std::size_t high = count;
-    while (low < high) {
-        const std::size_t middle = (low + high) / 2;
-        if (key(middle) < wanted) {
-            low = middle + 1;
-        } else {
-            high = middle;
+StatePlaceInLog StateIndex::Cursor::place() const {
+    const auto [position, offset, high] = leaf->places[slot];
+    return {std::uint64_t{high & 0xFFU} << 32U | position,
+            std::uint64_t{high >> 8U} << 32U | offset};
+}
+
+StateIndex::Cursor StateIndex::Cursor::next() const {
+    return slot + 1 < leaf->keys.size() ? Cursor{leaf, slot + 1} : Cursor{leaf->next, 0};
+}
+
+StateIndex::Cursor StateIndex::Cursor::previous() const {
+    if (slot > 0) {
+        return {leaf, slot - 1};
+    }
+    const Node* left = leaf->previous;
+    return left == nullptr ? Cursor{} : Cursor{left, left->keys.size() - 1};
+}
+
+std::size_t StateIndex::Node::child_for(ByteView key) const {
+    const auto [slot, exact] = keys.search(key);
+    return exact ? slot + 1 : slot;
+}
+
+std::uint64_t StateIndex::Node::memory_bytes() const {
+    std::uint64_t total =
+        sizeof(Node) + keys.heap_bytes() + places.capacity() * sizeof(PackedPlace);
+    for (const auto& child : children) {
+        total += sizeof(child) + child->memory_bytes();
+    }
+    return total;
+}
+
+void StateIndex::Node::split_towards(ByteView key) {
+    if (is_leaf()) {
+        return;
+    }
+    const std::size_t number = child_for(key);
+    children[number]->split_towards(key);
+    if (children[number]->keys.size() > kNodeKeysMax) {
+        split_child(number);
+    }
+}
+
+void StateIndex::Node::split_child(std::size_t number) {
+    Node& left = *children[number];
+    auto right = std::make_unique<Node>();
+    const std::size_t half = left.keys.size() / 2;
+    KeyBuffer buffer;
+    ByteView border = left.keys.key(half, buffer);
+    if (left.is_leaf()) {
+        KeyBuffer last;
+        border = border.substr(0, shared_prefix(border, left.keys.key(half - 1, last)).size() + 1);
+        right->keys = left.keys.slice(half, left.keys.size());
+        right->places = cut_from(left.places, half);
+        right->previous = &left;
+        right->next = std::exchange(left.next, right.get());
+        if (right->next != nullptr) {
+            right->next->previous = right.get();
+        }
+    } else {
+        right->keys = left.keys.slice(half + 1, left.keys.size());
+        right->children = cut_from(left.children, half + 1);
+    }
+    left.keys = left.keys.slice(0, half);
+    keys.insert(number, border);
+    children.insert(nth(children, number + 1), std::move(right));
+}
+
+bool StateIndex::Node::shrink_towards(ByteView key) {
+    if (is_leaf()) {
+        return false;
+    }
+    const std::size_t number = child_for(key);
+    Node& child = *children[number];
+    const bool removed = child.shrink_towards(key);
+    if (!child.is_leaf()) {
+        return removed;
+    }
+    // A branch that lost its last child counts as an empty leaf.
+    if (child.keys.size() == 0) {
+        remove_child(number);
+        return true;
+    }
+    if (number + 1 == children.size() ||
+        child.keys.size() + child.next->keys.size() > kNodeKeysMax * 3 / 4) {
+        return false;
+    }
+    KeyBuffer buffer;
+    for (std::size_t slot = 0; slot < child.next->keys.size(); ++slot) {
+        child.keys.insert(child.keys.size(), child.next->keys.key(slot, buffer));
+        child.places.push_back(child.next->places[slot]);
+    }
+    remove_child(number + 1);
+    return true;
+}
+
+// The child's range goes to its left sibling, if it has one.
+void StateIndex::Node::remove_child(std::size_t number) {
+    const Node& child = *children[number];
+    if (child.previous != nullptr) {
+        child.previous->next = child.next;
+    }
+    if (child.next != nullptr) {
+        child.next->previous = child.previous;
+    }
+    children.erase(nth(children, number));
+    if (!children.empty()) {
+        keys.erase(number == 0 ? 0 : number - 1);
+    }
+}
+
+StateIndex::Found StateIndex::seek(ByteView key) const {
+    auto& last = last_leaves_[spread(key.substr(0, kTableBytes)) % last_leaves_.size()];
+    if (Node* leaf = last.load(std::memory_order_relaxed)) {
+        const auto [slot, exact] = leaf->keys.search(key);
+        if (exact || (slot > 0 && (slot < leaf->keys.size() || leaf->next == nullptr))) {
+            return {leaf, slot, exact};
         }
     }
-    return low;
-}
-
-void StateIndex::Leaf::put(std::size_t slot, ByteView new_key, StatePlaceInLog new_place) {
-    if (heap.size() + new_key.size() > kHeapBytesMax) {
-        compact();
+    Node* node = root_.get();
+    while (!node->is_leaf()) {
+        node = node->children[node->child_for(key)].get();
     }
-    std::move_backward(slots.begin() + static_cast<std::ptrdiff_t>(slot), slots.begin() + count,
-                       slots.begin() + count + 1);
-    slots[slot] = {pack(new_place.position, heap.size(), new_key.size()), new_place.offset};
-    heap.append(new_key);
-    ++count;
-}
-
-void StateIndex::Leaf::move_to(std::size_t slot, StatePlaceInLog new_place) {
-    Slot& entry = slots[slot];
-    entry = {pack(new_place.position, 0, 0) | (entry.packed & 0xFFFFFFU), new_place.offset};
-}
-
-void StateIndex::Leaf::remove(std::size_t slot) {
-    unused_bytes = static_cast<std::uint16_t>(unused_bytes + key(slot).size());
-    std::move(slots.begin() + static_cast<std::ptrdiff_t>(slot) + 1, slots.begin() + count,
-              slots.begin() + static_cast<std::ptrdiff_t>(slot));
-    --count;
-    if (unused_bytes > heap.size() / 2) {
-        compact();
-    }
-}
-
-void StateIndex::Leaf::append_from(const Leaf& other, std::size_t begin) {
-    for (std::size_t slot = begin; slot < other.count; ++slot) {
-        put(count, other.key(slot), other.place(slot));
-    }
-}
-
-void StateIndex::Leaf::compact() {
-    Leaf packed;
-    packed.append_from(*this, 0);
-    packed.heap.shrink_to_fit();
-    *this = std::move(packed);
-}
-
-StateIndex::Cursor StateIndex::seek(ByteView key) const {
-    SANQUAN_ASSERT(!branches_.empty());
-    const auto starts_after = [](ByteView wanted, const Leaf& leaf) {
-        return wanted < leaf.key(0);
-    };
-    const auto branch = std::upper_bound(
-        branches_.begin() + 1, branches_.end(), key,
-        [&](ByteView wanted, const Branch& b) { return starts_after(wanted, *b.leaves.front()); });
-    Cursor at;
-    at.branch = static_cast<std::size_t>(branch - branches_.begin()) - 1;
-    const auto& leaves = branches_[at.branch].leaves;
-    const auto leaf = std::upper_bound(
-        leaves.begin() + 1, leaves.end(), key,
-        [&](ByteView wanted, const std::unique_ptr<Leaf>& l) { return starts_after(wanted, *l); });
-    at.leaf = static_cast<std::size_t>(leaf - leaves.begin()) - 1;
-    at.slot = leaf_at(at).lower_bound(key);
-    return at;
-}
-
-StateIndex::Cursor StateIndex::settle(Cursor at) const {
-    if (at.slot < leaf_at(at).count) {
-        return at;
-    }
-    at.slot = 0;
-    if (++at.leaf == branches_[at.branch].leaves.size()) {
-        at.leaf = 0;
-        ++at.branch;
-    }
-    return at;
-}
-
-StateIndex::Cursor StateIndex::next(Cursor at) const {
-    ++at.slot;
-    return settle(at);
-}
-
-StateIndex::Cursor StateIndex::lower_bound(ByteView key) const {
-    return branches_.empty() ? Cursor{} : settle(seek(key));
+    last.store(node, std::memory_order_relaxed);
+    const auto [slot, exact] = node->keys.search(key);
+    return {node, slot, exact};
 }
 
 std::optional<StatePlaceInLog> StateIndex::find(ByteView key) const {
-    if (branches_.empty()) {
-        return std::nullopt;
-    }
-    const Cursor at = seek(key);
-    const Leaf& leaf = leaf_at(at);
-    if (at.slot == leaf.count || leaf.key(at.slot) != key) {
-        return std::nullopt;
-    }
-    return leaf.place(at.slot);
+    const auto [leaf, slot, exact] = seek(key);
+    return exact ? std::optional(Cursor{leaf, slot}.place()) : std::nullopt;
+}
+
+StateIndex::Around StateIndex::around(ByteView key) const {
+    const auto [leaf, slot, exact] = seek(key);
+    const Cursor at{leaf, slot};
+    return {at.previous(), exact ? at : Cursor{},
+            exact || slot == leaf->keys.size() ? at.next() : at};
 }
 
 void StateIndex::set(ByteView key, StatePlaceInLog place) {
-    if (branches_.empty()) {
-        branches_.emplace_back().leaves.push_back(std::make_unique<Leaf>());
-    }
-    Cursor at = seek(key);
-    Leaf* leaf = branches_[at.branch].leaves[at.leaf].get();
-    if (at.slot < leaf->count && leaf->key(at.slot) == key) {
-        leaf->move_to(at.slot, place);
+    const auto [leaf, slot, exact] = seek(key);
+    if (exact) {
+        leaf->places[slot] = pack(place);
         return;
     }
-    if (leaf->count == kLeafKeys) {
-        split(at);
-        at = seek(key);
-        leaf = branches_[at.branch].leaves[at.leaf].get();
-    }
-    leaf->put(at.slot, key, place);
+    leaf->keys.insert(slot, key);
+    reserve_tightly(leaf->places, 1);
+    leaf->places.insert(nth(leaf->places, slot), pack(place));
     ++size_;
-}
-
-void StateIndex::split(const Cursor& at) {
-    auto& leaves = branches_[at.branch].leaves;
-    Leaf& full = *leaves[at.leaf];
-    // Keys that arrive in order fill leaves completely: only the new key goes to the new leaf.
-    const bool at_end = at.slot == full.count;
-    const std::size_t keep = at_end ? full.count - 1U : full.count / 2U;
-    auto upper = std::make_unique<Leaf>();
-    upper->append_from(full, keep);
-    full.count = static_cast<std::uint16_t>(keep);
-    full.compact();
-    leaves.insert(leaves.begin() + static_cast<std::ptrdiff_t>(at.leaf) + 1, std::move(upper));
-    if (leaves.size() > kBranchLeaves) {
-        const std::size_t half = at_end ? leaves.size() - 1 : leaves.size() / 2;
-        Branch right;
-        right.leaves.assign(
-            std::make_move_iterator(leaves.begin() + static_cast<std::ptrdiff_t>(half)),
-            std::make_move_iterator(leaves.end()));
-        leaves.resize(half);
-        branches_.insert(branches_.begin() + static_cast<std::ptrdiff_t>(at.branch) + 1,
-                         std::move(right));
+    if (leaf->keys.size() > kNodeKeysMax) {
+        root_->split_towards(key);
+    }
+    if (root_->keys.size() > kNodeKeysMax) {
+        auto full = std::exchange(root_, std::make_unique<Node>());
+        root_->children.push_back(std::move(full));
+        root_->split_child(0);
     }
 }
 
 void StateIndex::erase(ByteView key) {
-    if (branches_.empty()) {
+    const auto [leaf, slot, exact] = seek(key);
+    if (!exact) {
         return;
     }
-    const Cursor at = seek(key);
-    Leaf& leaf = *branches_[at.branch].leaves[at.leaf];
-    if (at.slot == leaf.count || leaf.key(at.slot) != key) {
-        return;
-    }
-    leaf.remove(at.slot);
+    leaf->keys.erase(slot);
+    leaf->places.erase(nth(leaf->places, slot));
     --size_;
-    shrink(at);
-}
-
-void StateIndex::shrink(const Cursor& at) {
-    auto& leaves = branches_[at.branch].leaves;
-    Leaf& leaf = *leaves[at.leaf];
-    const auto here = leaves.begin() + static_cast<std::ptrdiff_t>(at.leaf);
-    if (leaf.count == 0) {
-        leaves.erase(here);
-    } else if (leaf.count < kMergeBelow && at.leaf + 1 < leaves.size() &&
-               leaf.count + leaves[at.leaf + 1]->count <= kLeafKeys * 3 / 4) {
-        leaf.append_from(*leaves[at.leaf + 1], 0);
-        leaves.erase(here + 1);
-    }
-    if (leaves.empty()) {
-        branches_.erase(branches_.begin() + static_cast<std::ptrdiff_t>(at.branch));
-    }
-}
-
-std::optional<Bytes> StateIndex::before(ByteView key) const {
-    if (branches_.empty()) {
-        return std::nullopt;
-    }
-    Cursor at = seek(key);
-    if (at.slot == 0) {
-        if (at.leaf == 0) {
-            if (at.branch == 0) {
-                return std::nullopt;
-            }
-            --at.branch;
-            at.leaf = branches_[at.branch].leaves.size();
+    if (leaf->keys.size() < kMergeBelow && root_->shrink_towards(key)) {
+        for (auto& last : last_leaves_) {
+            last.store(nullptr, std::memory_order_relaxed);
         }
-        --at.leaf;
-        at.slot = leaf_at(at).count;
     }
-    return Bytes(leaf_at(at).key(at.slot - 1));
 }
 
 std::optional<Bytes> StateIndex::before_by(ByteView key, std::uint64_t steps) const {
     SANQUAN_ASSERT(steps > 0);
-    if (branches_.empty()) {
+    Cursor at = around(key).below;
+    if (!at) {
         return std::nullopt;
     }
-    Cursor at = seek(key);
-    while (steps > at.slot) {
-        steps -= at.slot;
-        at.slot = 0;
-        if (at.leaf == 0 && at.branch == 0) {
-            break;
-        }
-        if (at.leaf == 0) {
-            --at.branch;
-            at.leaf = branches_[at.branch].leaves.size();
-        }
-        --at.leaf;
-        at.slot = leaf_at(at).count;
+    while (steps > at.slot + 1 && at.leaf->previous != nullptr) {
+        steps -= at.slot + 1;
+        at = Cursor{at.leaf, 0}.previous();
     }
-    const std::size_t slot = at.slot == 0 ? 0 : at.slot - steps;
-    const ByteView found = leaf_at(at).key(slot);
-    return found < key ? std::optional(Bytes(found)) : std::nullopt;
-}
-
-std::optional<Bytes> StateIndex::after(ByteView key) const {
-    if (branches_.empty()) {
-        return std::nullopt;
-    }
-    Cursor at = settle(seek(key));
-    if (valid(at) && leaf_at(at).key(at.slot) == key) {
-        at = next(at);
-    }
-    if (!valid(at)) {
-        return std::nullopt;
-    }
-    return Bytes(leaf_at(at).key(at.slot));
-}
-
-std::uint64_t StateIndex::memory_bytes() const {
-    std::uint64_t total = 0;
-    for (const Branch& branch : branches_) {
-        for (const auto& leaf : branch.leaves) {
-            total += sizeof(Leaf) + sizeof(leaf) + leaf->heap.capacity();
-        }
-    }
-    return total;
+    at.slot -= std::min<std::uint64_t>(at.slot, steps - 1);
+    KeyBuffer buffer;
+    return Bytes(at.key(buffer));
 }
 
 }  // namespace sanquan

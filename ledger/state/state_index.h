@@ -1,107 +1,109 @@
 // StateIndex: key to place of its current entry, ordered, in memory.
 //
-// Leaves pack up to 64 keys and their places into one slot array and one heap of key bytes: about
-// 25 bytes and the key itself per key. Branches hold up to 512 leaves, the top level all branches:
-// three binary searches find a key or its neighbour in about a microsecond at ten million keys. Not
-// thread-safe by itself (StateBase locks).
+// It is a B+ tree of packed keys (sorted_keys.h). A search first tries the leaf where the last search for a similar key
+// ended, so ordered passes and look-ups in small tables rarely descend the tree. Readers may share the index, and a
+// writer needs it alone (StateBase locks).
 #pragma once
 
 #include <array>
+#include <atomic>
 #include <cstdint>
 #include <memory>
 #include <optional>
 #include <vector>
 
 #include "ledger/base/bytes.h"
+#include "ledger/state/sorted_keys.h"
 
 namespace sanquan {
 
 // Where an entry stands: its number, and its byte offset in the state log.
 struct StatePlaceInLog {
     std::uint64_t position = 0;  // below 2^40
-    std::uint64_t offset = 0;
+    std::uint64_t offset = 0;    // below 2^56
     bool operator==(const StatePlaceInLog&) const = default;
 };
 
 class StateIndex {
+    struct Node;
+
   public:
+    // Points at a key, or at nothing beyond either end. A change of the index invalidates it.
+    struct Cursor {
+        const Node* leaf = nullptr;
+        std::size_t slot = 0;
+
+        explicit operator bool() const { return leaf != nullptr; }
+        [[nodiscard]] ByteView key(KeyBuffer& buffer) const { return leaf->keys.key(slot, buffer); }
+        [[nodiscard]] StatePlaceInLog place() const;
+        [[nodiscard]] Cursor next() const;
+        [[nodiscard]] Cursor previous() const;
+    };
+    // A key and its neighbours.
+    struct Around {
+        Cursor below;
+        Cursor at;
+        Cursor above;
+    };
+
     [[nodiscard]] std::optional<StatePlaceInLog> find(ByteView key) const;
+    [[nodiscard]] Around around(ByteView key) const;
     // Inserts the key or moves it.
     void set(ByteView key, StatePlaceInLog place);
     // Removes the key, if it is there.
     void erase(ByteView key);
-    // The greatest key below `key`; the smallest above it.
-    [[nodiscard]] std::optional<Bytes> before(ByteView key) const;
-    [[nodiscard]] std::optional<Bytes> after(ByteView key) const;
     // The key that stands `steps` (at least 1) places below `key`, or the smallest; nothing when none is below.
     [[nodiscard]] std::optional<Bytes> before_by(ByteView key, std::uint64_t steps) const;
 
     [[nodiscard]] std::uint64_t size() const { return size_; }
-    [[nodiscard]] std::uint64_t memory_bytes() const;
+    [[nodiscard]] std::uint64_t memory_bytes() const { return root_->memory_bytes(); }
 
     // Calls visit(key, place) for up to `limit` keys from `from` on (inclusive), in order; returns
-    // how many.
+    // how many. The key's bytes last only for the call.
     template <typename Visit>
     std::size_t visit_from(ByteView from, std::size_t limit, Visit visit) const {
+        const Around start = around(from);
+        KeyBuffer buffer;
         std::size_t count = 0;
-        for (Cursor at = lower_bound(from); count < limit && valid(at); at = next(at), ++count) {
-            const Leaf& leaf = leaf_at(at);
-            visit(leaf.key(at.slot), leaf.place(at.slot));
+        for (Cursor at = start.at ? start.at : start.above; count < limit && at; at = at.next()) {
+            visit(at.key(buffer), at.place());
+            ++count;
         }
         return count;
     }
 
   private:
-    static constexpr std::size_t kLeafKeys = 64;
-    static constexpr std::size_t kBranchLeaves = 512;
+    using PackedPlace = std::array<std::uint32_t, 3>;
 
-    struct Slot {
-        std::uint64_t packed = 0;  // position (40 bits) ‖ heap offset (16) ‖ key length (8)
-        std::uint64_t offset = 0;
-    };
-    struct Leaf {
-        std::uint16_t count = 0;
-        std::uint16_t unused_bytes = 0;  // of removed keys, in the heap
-        Bytes heap;
-        std::array<Slot, kLeafKeys> slots;
+    // A leaf has a place for each key. A branch has a key between each two children, where the right one's range begins.
+    // Only the root may be empty.
+    struct Node {
+        SortedKeys keys;
+        std::vector<PackedPlace> places;
+        std::vector<std::unique_ptr<Node>> children;
+        Node* previous = nullptr;  // among the leaves
+        Node* next = nullptr;
 
-        [[nodiscard]] ByteView key(std::size_t slot) const {
-            const std::uint64_t packed = slots[slot].packed;
-            return ByteView(heap).substr((packed >> 8U) & 0xFFFFU, packed & 0xFFU);
-        }
-        [[nodiscard]] StatePlaceInLog place(std::size_t slot) const {
-            return {slots[slot].packed >> 24U, slots[slot].offset};
-        }
-        [[nodiscard]] std::size_t lower_bound(ByteView wanted) const;
-        void put(std::size_t slot, ByteView key, StatePlaceInLog place);
-        void move_to(std::size_t slot, StatePlaceInLog place);
-        void remove(std::size_t slot);
-        void append_from(const Leaf& other, std::size_t begin);
-        void compact();
+        [[nodiscard]] bool is_leaf() const { return children.empty(); }
+        [[nodiscard]] std::size_t child_for(ByteView key) const;
+        [[nodiscard]] std::uint64_t memory_bytes() const;
+        void split_towards(ByteView key);
+        void split_child(std::size_t number);
+        // Whether it removed a node.
+        bool shrink_towards(ByteView key);
+        void remove_child(std::size_t number);
     };
-    struct Branch {
-        std::vector<std::unique_ptr<Leaf>> leaves;
-    };
-    struct Cursor {
-        std::size_t branch = 0;
-        std::size_t leaf = 0;
+    struct Found {
+        Node* leaf = nullptr;  // whose range holds the key
         std::size_t slot = 0;
+        bool exact = false;
     };
 
-    [[nodiscard]] const Leaf& leaf_at(const Cursor& at) const {
-        return *branches_[at.branch].leaves[at.leaf];
-    }
-    // The leaf whose range holds `key` and the first slot not below it (may be the leaf's end).
-    [[nodiscard]] Cursor seek(ByteView key) const;
-    [[nodiscard]] Cursor lower_bound(ByteView key) const;
-    [[nodiscard]] bool valid(const Cursor& at) const { return at.branch < branches_.size(); }
-    [[nodiscard]] Cursor next(Cursor at) const;
-    [[nodiscard]] Cursor settle(Cursor at) const;
-    void split(const Cursor& at);
-    void shrink(const Cursor& at);
+    [[nodiscard]] Found seek(ByteView key) const;
 
-    std::vector<Branch> branches_;
+    std::unique_ptr<Node> root_ = std::make_unique<Node>();
     std::uint64_t size_ = 0;
+    mutable std::array<std::atomic<Node*>, 1'024> last_leaves_{};  // by a key's first bytes
 };
 
 }  // namespace sanquan

@@ -16,29 +16,11 @@ namespace {
     std::abort();  // the handler returned: nothing may be answered from damaged state
 }
 
-// The value of the entry at `place`, read and checked.
-Bytes load_value(const StateBase& base, ByteView key, const StatePlaceInLog& place) {
-    if (auto known = base.entry_cache().find(place.offset)) {
-        return *std::move(known);
+Bytes value_or_stop(const StateBase& base, Result<StoredValue> stored) {
+    if (!stored) {
+        stop_for_damage(base, stored.error());
     }
-    const auto owned = load_entry(base.log(), place.offset);
-    if (!owned) {
-        stop_for_damage(base, owned.error());
-    }
-    const LogEntry& entry = (*owned)->entry;
-    if (entry.head.key != key || entry.head.kind != EntryKind::kValue) {
-        stop_for_damage(base, {Code::kCorrupt, "the key index and the state log disagree"});
-    }
-    base.entry_cache().put(place.offset, entry.value);
-    return Bytes(entry.value);
-}
-
-Bytes value_in_memory(const StateBase& base, ByteView bytes) {
-    const Result<LogEntry> entry = parse_log_entry(bytes);
-    if (!entry) {
-        stop_for_damage(base, entry.error());
-    }
-    return Bytes(entry->value);
+    return std::move(stored->value);
 }
 
 bool is_key(ByteView key) { return !key.empty() && key.size() <= limits::kStateKeyBytesMax; }
@@ -93,7 +75,7 @@ std::optional<Bytes> StateVersion::get(ByteView key) const {
                 return std::nullopt;
             }
             if (const ByteView bytes = view.in_memory(place->offset); !bytes.empty()) {
-                return value_in_memory(base, bytes);
+                return value_or_stop(base, parse_stored_value(bytes, key));
             }
         }
     }
@@ -104,7 +86,7 @@ std::optional<Bytes> StateVersion::get(ByteView key) const {
         }
         return *std::move(value);
     }
-    return load_value(base, key, *place);
+    return value_or_stop(base, base.entry_cache().load(base.log(), key, place->offset));
 }
 
 std::vector<std::pair<Bytes, Bytes>> StateVersion::scan(ByteView prefix, ByteView after,

@@ -1,133 +1,61 @@
 #include "ledger/state/touch_plan.h"
 
-#include <algorithm>
-#include <map>
+#include <utility>
 
 #include "ledger/base/assert.h"
 #include "ledger/base/limits.h"
+#include "ledger/state/chain_cursor.h"
 
 namespace sanquan {
 
 ByteView TouchPlan::keep(Bytes bytes) { return kept_.emplace_back(std::move(bytes)); }
 
-const Touch* TouchPlan::find(ByteView key) const {
-    const auto at =
-        std::lower_bound(touches_.begin(), touches_.end(), key,
-                         [](const Touch& touch, ByteView wanted) { return touch.key < wanted; });
-    return at != touches_.end() && at->key == key ? &*at : nullptr;
-}
-
 Status TouchPlan::make(const StateWrites& writes) {
-    classify(writes);
-    if (structural_ > 0) {
-        SANQUAN_TRY(add_predecessors());
-    }
-    link();
-    return {};
-}
-
-void TouchPlan::classify(const StateWrites& writes) {
-    touches_.reserve(writes.size());
-    for (const auto& [key, value] : writes) {
+    touches_.reserve(2 * writes.size());  // each write relinks at most one key, so none ever moves
+    ChainCursor cursor(parent_);
+    bool is_first = true;
+    ByteView next;                 // the parent's first key above the last write; empty: none
+    Touch* predecessor = nullptr;  // of this write after the block, if it has been touched
+    for (auto write = writes.begin(); write != writes.end();) {
+        const auto& [key, value] = *write++;
         SANQUAN_ASSERT(!key.empty() && key.size() <= limits::kStateKeyBytesMax);
-        Touch touch;
-        touch.key = key;
-        touch.old = parent_.find(key);
+        SANQUAN_ASSERT(!value || value->size() <= limits::kStateValueBytesMax);
+        std::optional<StatePlaceInLog> old;
+        // A key below `next` falls into the same gap as the last one, and needs no search.
+        if (std::exchange(is_first, false) || (!next.empty() && key >= next)) {
+            predecessor = key == next ? predecessor : nullptr;
+            old = cursor.seek(key);
+            next = cursor.after();
+            const bool is_written = write != writes.end() && write->first == next;
+            next = is_written ? ByteView(write->first) : keep(Bytes(next));
+        }
+        if (predecessor == nullptr && old.has_value() != value.has_value()) {
+            SANQUAN_TRY(add_relink(cursor.before()));
+            predecessor = &touches_.back();
+        }
+        if (predecessor != nullptr) {
+            predecessor->next_key = value ? ByteView(key) : next;
+        }
         if (value) {
-            SANQUAN_ASSERT(value->size() <= limits::kStateValueBytesMax);
-            touch.value = *value;
-            touch.act = touch.old ? TouchAct::kUpdate : TouchAct::kCreate;
-        } else if (touch.old) {
-            touch.act = TouchAct::kDelete;
-        } else {
-            continue;
-        }
-        structural_ += touch.act == TouchAct::kUpdate ? 0U : 1U;
-        touches_.push_back(touch);
-    }
-}
-
-// Finds, for every created or deleted key, the greatest key below it that is present after the
-// block.
-Status TouchPlan::add_predecessors() {
-    std::map<ByteView, Touch> relinks;
-    std::map<ByteView, ByteView> before_deleted;  // deleted key to its predecessor after the block
-    ByteView last_present;                        // greatest written and present key so far
-    for (const Touch& touch : touches_) {
-        if (touch.act != TouchAct::kUpdate) {
-            ByteView before = keep(parent_.before(touch.key));
-            if (const auto deleted = before_deleted.find(before); deleted != before_deleted.end()) {
-                before = deleted->second;
-            }
-            before = std::max(before, last_present);
-            if (touch.act == TouchAct::kDelete) {
-                before_deleted[touch.key] = before;
-            }
-            if (find(before) == nullptr && !relinks.contains(before)) {
-                Touch relink;
-                relink.act = TouchAct::kRelink;
-                relink.key = before;
-                SANQUAN_TRY(load_relink(relink));
-                relinks.emplace(before, relink);
-            }
-        }
-        if (touch.act != TouchAct::kDelete) {
-            last_present = touch.key;
+            touches_.push_back({TouchAct::kWrite, key, *value, {}, next, old});
+            predecessor = &touches_.back();
+        } else if (old) {
+            touches_.push_back({TouchAct::kDelete, key, {}, {}, {}, old});
         }
     }
-    for (const auto& [key, relink] : relinks) {
-        touches_.push_back(relink);
-    }
-    std::sort(touches_.begin(), touches_.end(),
-              [](const Touch& left, const Touch& right) { return left.key < right.key; });
     return {};
 }
 
-Status TouchPlan::load_relink(Touch& touch) {
-    touch.old = parent_.find(touch.key);
-    SANQUAN_ASSERT(touch.old.has_value());
-    const auto copy = [&](const LogEntry& entry) {
-        touch.value = keep(Bytes(entry.value));
-        touch.since = entry.head.since;
-    };
-    if (const ByteView bytes = parent_.in_memory(touch.old->offset); !bytes.empty()) {
-        SANQUAN_TRY_ASSIGN(const LogEntry entry, parse_log_entry(bytes));
-        copy(entry);
-        return {};
-    }
-    SANQUAN_TRY_ASSIGN(const auto owned, load_entry(parent_.base().log(), touch.old->offset));
-    if (owned->entry.head.key != touch.key) {
-        return fail(Code::kCorrupt, "the key index and the state log disagree");
-    }
-    copy(owned->entry);
+Status TouchPlan::add_relink(const IndexChange& current) {
+    const StateBase& base = parent_.base();
+    const ByteView bytes = parent_.in_memory(current.place.offset);
+    SANQUAN_TRY_ASSIGN(StoredValue stored,
+                       bytes.empty()
+                           ? base.entry_cache().load(base.log(), current.key, current.place.offset)
+                           : parse_stored_value(bytes, current.key));
+    touches_.push_back({TouchAct::kRelink, keep(Bytes(current.key)), keep(std::move(stored.value)),
+                        stored.since, ByteView(), current.place});
     return {};
-}
-
-// Gives every present touched key its successor after the block; from the last key down, so that a
-// run of deleted keys is stepped over once.
-void TouchPlan::link() {
-    std::map<ByteView, ByteView> after_deleted;  // deleted key to its successor after the block
-    ByteView created;                            // smallest created key so far; empty: none
-    for (auto touch = touches_.rbegin(); touch != touches_.rend(); ++touch) {
-        ByteView next;
-        if (std::optional<Bytes> after = parent_.after(touch->key)) {
-            next = keep(*std::move(after));
-            if (const auto deleted = after_deleted.find(next); deleted != after_deleted.end()) {
-                next = deleted->second;
-            }
-        }
-        if (!created.empty() && (next.empty() || created < next)) {
-            next = created;
-        }
-        if (touch->act == TouchAct::kDelete) {
-            after_deleted[touch->key] = next;
-        } else {
-            touch->next_key = next;
-        }
-        if (touch->act == TouchAct::kCreate) {
-            created = touch->key;
-        }
-    }
 }
 
 }  // namespace sanquan

@@ -12,10 +12,10 @@
 
 namespace sanquan {
 
-enum class TouchAct : std::uint8_t { kUpdate, kCreate, kDelete, kRelink };
+enum class TouchAct : std::uint8_t { kWrite, kDelete, kRelink };
 
 struct Touch {
-    TouchAct act = TouchAct::kUpdate;
+    TouchAct act = TouchAct::kWrite;
     ByteView key;
     ByteView value;                      // written, or kept by a relink
     Height since;                        // of a relink's value
@@ -33,17 +33,12 @@ class TouchPlan {
     [[nodiscard]] const std::vector<Touch>& touches() const { return touches_; }
 
   private:
-    void classify(const StateWrites& writes);
-    Status add_predecessors();
-    void link();
-    [[nodiscard]] Status load_relink(Touch& touch);
-    [[nodiscard]] const Touch* find(ByteView key) const;
+    Status add_relink(const IndexChange& current);
     [[nodiscard]] ByteView keep(Bytes bytes);
 
     const ChainView& parent_;
     std::vector<Touch> touches_;
-    std::size_t structural_ = 0;  // created or deleted keys
-    std::deque<Bytes> kept_;      // owners of keys and values that the touches show
+    std::deque<Bytes> kept_;  // owners of keys and values that the touches show
 };
 
 }  // namespace sanquan

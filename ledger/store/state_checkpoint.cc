@@ -180,13 +180,14 @@ Result<std::unique_ptr<CheckpointWriter>> CheckpointWriter::begin(Env& env, std:
 Result<bool> CheckpointWriter::step(const StateBase& base, std::size_t bytes) {
     for (std::size_t written = 0; written < bytes;) {
         Bytes out(8, '\0');
+        out.reserve(2 * kBlockBytes);
         const std::size_t count = base.index().visit_from(
             next_key_, kBlockKeys, [&](ByteView key, StatePlaceInLog place) {
                 out.push_back(static_cast<char>(key.size()));
                 out.append(key);
                 append_u64(out, place.position);
                 append_u64(out, place.offset);
-                next_key_ = Bytes(key);
+                next_key_.assign(key);
             });
         if (count == 0) {
             SANQUAN_TRY(finish(base));

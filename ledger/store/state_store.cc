@@ -35,17 +35,6 @@ void report_and_abort(const Error& error) {
 
 using VersionPtr = std::shared_ptr<const StateVersion>;
 
-// What a block wrote is soon read again, most of it; in the log alone each value would cost a system call.
-void keep_values(const StateBase& base, const StateDelta& delta) {
-    for (const KeyChange& change : delta.keys) {
-        const auto entry = parse_log_entry(delta.bytes_at(change.place.offset));
-        const bool was_moved = entry && entry->head.since < delta.tip.height;
-        if (entry && change.alive && !was_moved) {
-            base.entry_cache().put(change.place.offset, entry->value);
-        }
-    }
-}
-
 VersionPtr make_root_version(const StateBase& base) {
     auto delta = std::make_unique<StateDelta>();
     delta->base = &base;
@@ -147,7 +136,7 @@ Status StateStore::Parts::add_last_block(ByteView body) {
 }
 
 void StateStore::Parts::remember_tombstones(const StateDelta& delta) {
-    for (const KeyChange& change : delta.keys) {
+    for (const IndexChange& change : delta.keys) {
         if (!change.alive) {
             tombstones->add(change.key, delta.tip.height, change.place);
         }
@@ -242,7 +231,6 @@ void StateStore::Parts::fold_what_nobody_reads() {
                 durable.pop_front();  // nobody can come by it any more
             }
         }
-        keep_values(*base, oldest->delta());
         const std::unique_lock lock(base->mutex());
         if (oldest->delta().pins > 0) {
             return;  // scanned or proved from just now: with the next block

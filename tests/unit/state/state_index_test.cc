@@ -11,11 +11,32 @@
 namespace sanquan {
 namespace {
 
+Bytes hex_digits(std::uint64_t seed, std::size_t count) {
+    Bytes digits;
+    while (digits.size() < count) {
+        seed = seed * 6364136223846793005U + 1442695040888963407U;
+        digits.push_back("0123456789abcdef"[seed >> 60U]);
+    }
+    return digits;
+}
+
+Bytes key_at(StateIndex::Cursor cursor) {
+    KeyBuffer buffer;
+    return Bytes(cursor ? cursor.key(buffer) : "none");
+}
+
 Bytes random_key(std::mt19937_64& random, std::uint64_t space) {
     const std::uint64_t number = random() % space;
     Bytes key = "k/" + std::to_string(number);
     if (number % 7 == 0) {
         key.append(number % 240, '\xff');
+    } else if (number % 7 == 1) {
+        // Hexadecimal tails of every length that begin alike, some with a last byte that is no digit.
+        key = "d/" + hex_digits(number / 700, 1 + number % 253);
+        key.back() = number % 3 == 0 ? static_cast<char>(number) : key.back();
+    } else if (number % 7 == 2) {
+        // Zeros look like the padding of a short key.
+        key = std::to_string(number / 70) + Bytes(number % 10, '\0');
     }
     return key;
 }
@@ -44,7 +65,7 @@ TEST_CASE("the index agrees with a map", "[state][index]") {
             index.erase(key);
             model.erase(key);
         } else {
-            const StatePlaceInLog place{i, i * 1'000'003};
+            const StatePlaceInLog place{random() >> 24U, random() >> 8U};
             index.set(key, place);
             model[key] = place;
         }
@@ -55,9 +76,9 @@ TEST_CASE("the index agrees with a map", "[state][index]") {
             const auto lower = model.lower_bound(probe);
             const auto upper = model.upper_bound(probe);
             const Bytes above = upper == model.end() ? "none" : upper->first;
-            REQUIRE(index.after(probe).value_or("none") == above);
+            REQUIRE(key_at(index.around(probe).above) == above);
             const Bytes below = lower == model.begin() ? "none" : std::prev(lower)->first;
-            REQUIRE(index.before(probe).value_or("none") == below);
+            REQUIRE(key_at(index.around(probe).below) == below);
             auto far = lower;
             const std::uint64_t steps = 1 + i % 300;
             for (std::uint64_t step = 0; step < steps && far != model.begin(); ++step) {
@@ -73,7 +94,7 @@ TEST_CASE("the index agrees with a map", "[state][index]") {
     }
     CHECK(index.size() == 0);
     CHECK_FALSE(index.find("k/1").has_value());
-    CHECK_FALSE(index.after("").has_value());
+    CHECK(key_at(index.around("").above) == "none");
 }
 
 TEST_CASE("keys in order fill leaves", "[state][index]") {
@@ -86,6 +107,14 @@ TEST_CASE("keys in order fill leaves", "[state][index]") {
         model[key] = {i, i};
     }
     check_equal(index, model);
+    CHECK(index.memory_bytes() / index.size() < 30);
+}
+
+TEST_CASE("a key that ends in a digest takes less room than its digits", "[state][index]") {
+    StateIndex index;
+    for (std::uint64_t i = 0; i < 30'000; ++i) {
+        index.set("digest/" + hex_digits(i, 64), {i, i});
+    }
     CHECK(index.memory_bytes() / index.size() < 60);
 }
 
