@@ -3,7 +3,6 @@
 #include <openssl/ssl.h>
 
 #include <algorithm>
-#include <array>
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/write.hpp>
@@ -413,11 +412,12 @@ class Session {
             message.prepare_payload();
         }
         socket().expires_after(shared_->limits.answer);
-        const std::string head = head_text(message);
-        const std::array<asio::const_buffer, 2> pieces = {
-            asio::buffer(head),
-            asio::buffer(message.body(), head_only_ ? 0 : message.body().size())};
-        auto [error, size] = co_await asio::async_write(stream_, pieces, kWait);
+        // One buffer: Beast's stream stops writing at an empty buffer that precedes a large one.
+        std::string whole = head_text(message);
+        if (!head_only_) {
+            whole += std::exchange(message.body(), {});
+        }
+        auto [error, size] = co_await asio::async_write(stream_, asio::buffer(whole), kWait);
         co_return !error && keep_alive;
     }
 
