@@ -4,9 +4,6 @@
 
 #include <algorithm>
 #include <limits>
-#include <map>
-#include <mutex>
-#include <vector>
 
 #include "ledger/base/assert.h"
 
@@ -118,60 +115,11 @@ bool is_in_range(Kind kind, std::uint64_t value) {
     return true;
 }
 
-struct FieldForm;
-// What a descriptor says about the wire, by field number. Asking the descriptor itself takes a hash look-up for each field.
-using MessageForm = std::vector<FieldForm>;
-
-struct FieldForm {
-    bool is_known = false;
-    Kind kind = Kind::kUint64;
-    bool is_packed = false;
-    bool tag_may_repeat = false;
-    bool default_is_written = false;
-    std::uint64_t oneof_bit = 0;
-    const MessageForm* inner = nullptr;
-};
-
-// Adds the forms of `type` and of all that it holds. A form never changes afterwards.
-const MessageForm& add_form(const Descriptor& type,
-                            std::map<const Descriptor*, MessageForm>& forms) {
-    const auto [entry, is_new] = forms.try_emplace(&type);
-    MessageForm& form = entry->second;
-    if (!is_new) {
-        return form;
-    }
-    SANQUAN_ASSERT(type.real_oneof_decl_count() <= kOneofsMax);
-    for (int i = 0; i < type.field_count(); ++i) {
-        const FieldDescriptor& field = *type.field(i);
-        // Repeated numbers that are not packed would be written in a form of their own.
-        SANQUAN_ASSERT(field.is_packable() == field.is_packed());
-        const auto* oneof = field.real_containing_oneof();
-        const Descriptor* inner = field.message_type();
-        const auto number = static_cast<std::size_t>(field.number());
-        form.resize(std::max(form.size(), number + 1));
-        form[number] = {.is_known = true,
-                        .kind = kind_of(field),
-                        .is_packed = field.is_packed(),
-                        .tag_may_repeat = field.is_repeated() && !field.is_packed(),
-                        .default_is_written = field.has_presence() || field.is_repeated(),
-                        .oneof_bit = oneof == nullptr ? 0 : std::uint64_t{1} << oneof->index(),
-                        .inner = inner == nullptr ? nullptr : &add_form(*inner, forms)};
-    }
-    return form;
-}
-
-const MessageForm& form_of(const Descriptor& type) {
-    static std::mutex mutex;
-    // Never destroyed, like the descriptors: a thread may still decode while the program exits.
-    static auto* const forms = new std::map<const Descriptor*, MessageForm>();
-    const std::lock_guard lock(mutex);
-    return add_form(type, *forms);
-}
-
 // One look at a message and all that it holds.
 class FormCheck {
   public:
-    Code message(ByteView rest, const MessageForm& form, int nesting_left) {
+    Code message(ByteView rest, const Descriptor& type, int nesting_left) {
+        SANQUAN_ASSERT(type.real_oneof_decl_count() <= kOneofsMax);
         std::uint64_t previous = 0;
         std::uint64_t oneofs = 0;
         while (!rest.empty()) {
@@ -182,23 +130,28 @@ class FormCheck {
             if (tag < 8 || (tag & 7U) > 5 || tag > std::numeric_limits<std::uint32_t>::max()) {
                 return Code::kBadEncoding;
             }
-            if (tag >> 3U >= form.size() || !form[tag >> 3U].is_known) {
+            const FieldDescriptor* field = type.FindFieldByNumber(static_cast<int>(tag >> 3U));
+            if (field == nullptr) {
                 return Code::kUnknownField;
             }
-            const FieldForm& field = form[tag >> 3U];
-            if (tag < previous || (tag == previous && !field.tag_may_repeat)) {
+            if (tag < previous ||
+                (tag == previous && (!field->is_repeated() || field->is_packed()))) {
                 return Code::kNotCanonical;
             }
             if (fields_left_-- == 0) {
                 return Code::kTooLong;
             }
-            if (const Code code = content(rest, field, tag & 7U, nesting_left); code != Code::kOk) {
+            if (const Code code = content(rest, *field, tag & 7U, nesting_left);
+                code != Code::kOk) {
                 return code;
             }
-            if ((oneofs & field.oneof_bit) != 0) {
-                return Code::kNotCanonical;
+            if (const auto* oneof = field->real_containing_oneof(); oneof != nullptr) {
+                const std::uint64_t bit = std::uint64_t{1} << static_cast<unsigned>(oneof->index());
+                if ((oneofs & bit) != 0) {
+                    return Code::kNotCanonical;
+                }
+                oneofs |= bit;
             }
-            oneofs |= field.oneof_bit;
             previous = tag;
         }
         return Code::kOk;
@@ -227,29 +180,32 @@ class FormCheck {
     }
 
     // Takes the content of a field whose tag said `wire_type`.
-    Code content(ByteView& rest, const FieldForm& field, std::uint64_t wire_type,
+    Code content(ByteView& rest, const FieldDescriptor& field, std::uint64_t wire_type,
                  int nesting_left) {
-        const Kind kind = field.kind;
+        const Kind kind = kind_of(field);
         const bool is_number = kind != Kind::kOctets && kind != Kind::kMessage;
-        const bool is_bare = is_number && !field.is_packed;
+        // Repeated numbers that are not packed would be written in a form of their own.
+        SANQUAN_ASSERT(!is_number || field.is_repeated() == field.is_packed());
+        const bool default_is_written = field.has_presence() || field.is_repeated();
+        const bool is_bare = is_number && !field.is_packed();
         if (wire_type != (is_bare ? kVarint : kLengthDelimited)) {
             return Code::kNotCanonical;
         }
         if (is_bare) {
-            return number(rest, kind, field.default_is_written);
+            return number(rest, kind, default_is_written);
         }
         ByteView octets;
         if (const Code code = take_octets(rest, octets); code != Code::kOk) {
             return code;
         }
         if (kind == Kind::kMessage) {
-            return nesting_left > 0 ? message(octets, *field.inner, nesting_left - 1)
+            return nesting_left > 0 ? message(octets, *field.message_type(), nesting_left - 1)
                                     : Code::kTooDeep;
         }
         if (is_number) {
             return packed(kind, octets);
         }
-        return !octets.empty() || field.default_is_written ? Code::kOk : Code::kNotCanonical;
+        return !octets.empty() || default_is_written ? Code::kOk : Code::kNotCanonical;
     }
 
     std::size_t fields_left_ = kWireFieldsMax;
@@ -258,7 +214,7 @@ class FormCheck {
 }  // namespace
 
 Code wire_form(ByteView bytes, const Descriptor& type, int nesting_max) {
-    return FormCheck().message(bytes, form_of(type), nesting_max);
+    return FormCheck().message(bytes, type, nesting_max);
 }
 
 const FieldDescriptor* find_field(ByteView bytes, const Descriptor& type,
