@@ -18,7 +18,12 @@ constexpr std::uint32_t kRootAlone = ~std::uint32_t{0};
 
 // receipts := count (4) ‖ (length (4) ‖ bytes)* | FF FF FF FF ‖ root (32)
 Bytes encode_receipts(const std::vector<Bytes>& items) {
+    std::size_t bytes = 4;
+    for (const Bytes& item : items) {
+        bytes += 4 + item.size();
+    }
     Bytes out;
+    out.reserve(bytes);
     append_u32(out, static_cast<std::uint32_t>(items.size()));
     for (const Bytes& item : items) {
         append_u32(out, static_cast<std::uint32_t>(item.size()));

@@ -6,6 +6,13 @@
 #include "ledger/store/block_records.h"
 
 namespace sanquan {
+namespace {
+
+tl::unexpected<Error> no_such_record() {
+    return fail(Code::kNotFound, "the block store has no such record");
+}
+
+}  // namespace
 
 BlockStore::BlockStore(std::unique_ptr<KvStore> kv, HashAlgorithm hash)
     : kv_(std::move(kv)), hash_(hash), frontier_(hash) {}
@@ -85,6 +92,11 @@ Status BlockStore::append(std::span<const FinalizedBlock> blocks) {
     batch.put("H", encode_heights({first, *last, frontier}));
     SANQUAN_TRY(kv_->write(batch, /*sync=*/true));
     const std::lock_guard lock(mutex_);
+    for (const FinalizedBlock& block : blocks) {
+        for (const TransactionId& id : block.transactions) {
+            absent_.remove(id);
+        }
+    }
     first_ = first;
     last_ = last;
     frontier_ = std::move(frontier);
@@ -94,7 +106,7 @@ Status BlockStore::append(std::span<const FinalizedBlock> blocks) {
 Result<Bytes> BlockStore::value(const Bytes& key) const {
     SANQUAN_TRY_ASSIGN(std::optional<Bytes> found, kv_->get(key));
     if (!found) {
-        return fail(Code::kNotFound, "the block store has no such record");
+        return no_such_record();
     }
     count_read(found->size());
     return *std::move(found);
@@ -142,7 +154,22 @@ Result<Height> BlockStore::find_block(const BlockDigest& digest) const {
 }
 
 Result<TransactionPlace> BlockStore::find_transaction(const TransactionId& id) const {
-    SANQUAN_TRY_ASSIGN(const Bytes bytes, value(bytes_key('t', id.view())));
+    std::unique_lock lock(mutex_);
+    if (absent_.contains(id)) {
+        return no_such_record();
+    }
+    const std::optional<Height> last = last_;
+    lock.unlock();
+    Result<Bytes> found = value(bytes_key('t', id.view()));
+    if (!found) {
+        lock.lock();
+        // ORDER: a block that was appended during the read may hold the id.
+        if (found.error().code == Code::kNotFound && last_ == last) {
+            absent_.add(id);
+        }
+        return tl::unexpected(std::move(found.error()));
+    }
+    const Bytes& bytes = *found;
     if (bytes.size() != 12) {
         return fail(Code::kCorrupt, "the index of transactions is damaged");
     }

@@ -18,6 +18,7 @@
 #include "ledger/base/ids.h"
 #include "ledger/crypto/digest.h"
 #include "ledger/proof/merkle_log.h"
+#include "ledger/store/absent_transactions.h"
 #include "ledger/store/kv_store.h"
 
 namespace sanquan {
@@ -109,6 +110,7 @@ class BlockStore {
     std::optional<Height> first_;
     std::optional<Height> last_;
     MerkleFrontier frontier_;
+    mutable AbsentTransactions absent_;
 };
 
 }  // namespace sanquan

@@ -1,5 +1,7 @@
 #include "node/base/worker_pool.h"
 
+#include <pthread.h>
+
 #include <algorithm>
 #include <atomic>
 #include <exception>
@@ -54,6 +56,7 @@ WorkerPool::WorkerPool(std::size_t threads, const WorkQueueLimits& limits) : lim
     const std::size_t count = threads == 0 ? cores : threads;
     for (std::size_t i = 0; i < count; ++i) {
         threads_.emplace_back([this] { run(); });
+        pthread_setname_np(threads_.back().native_handle(), "worker");
     }
 }
 
@@ -121,6 +124,16 @@ void WorkerPool::parallel(std::size_t count, const std::function<void(std::size_
     }
     const std::lock_guard lock(mutex_);
     batches_.erase(std::remove(batches_.begin(), batches_.end(), batch), batches_.end());
+}
+
+void WorkerPool::parallel_in_runs(std::size_t count, const std::function<void(std::size_t)>& work) {
+    constexpr std::size_t kRunItems = 256;
+    parallel((count + kRunItems - 1) / kRunItems, [&](std::size_t number) {
+        for (std::size_t i = number * kRunItems; i < std::min(count, (number + 1) * kRunItems);
+             ++i) {
+            work(i);
+        }
+    });
 }
 
 std::size_t WorkerPool::waiting() const {

@@ -48,6 +48,8 @@ class WorkerPool {
     // Runs work(0) ... work(count - 1) on the workers and the calling thread; returns when all are done. Ahead of
     // everything posted.
     void parallel(std::size_t count, const std::function<void(std::size_t)>& work);
+    // The same for items of a few microseconds. They are handed out in runs, and a single run wakes no worker.
+    void parallel_in_runs(std::size_t count, const std::function<void(std::size_t)>& work);
 
     [[nodiscard]] std::size_t waiting() const;
     [[nodiscard]] std::size_t threads() const { return threads_.size(); }

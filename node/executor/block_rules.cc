@@ -1,37 +1,50 @@
 #include "node/executor/block_rules.h"
 
+#include <google/protobuf/io/coded_stream.h>
+
 #include <algorithm>
 #include <atomic>
 #include <mutex>
-#include <set>
+#include <optional>
+#include <vector>
 
 #include "consensus/leader_schedule.h"
 #include "ledger/base/limits.h"
-#include "ledger/codec/transaction.pb.h"
 #include "ledger/model/header_rules.h"
 #include "ledger/proof/merkle.h"
+#include "node/executor/admission_view.h"
 
 namespace sanquan::node {
 namespace {
 
 Status invalid(const std::string& what) { return fail(Code::kBlockInvalid, what); }
 
-struct Decoded {
-    SharedTransaction transaction;
-    bool is_pooled = false;
-};
-
-// The pool's decoded copy when the bytes are the same, a fresh one otherwise.
-Result<Decoded> decode_known(const TransactionRules& rules, const Bytes& raw) {
-    wire::SignedTransaction envelope;
-    if (envelope.ParseFromString(raw)) {
-        const auto pooled = rules.pool.find(transaction_id(rules.chain, envelope.body()));
-        if (pooled != nullptr && pooled->raw == raw) {
-            return Decoded{pooled, true};
-        }
+// The pool's decoded copy of exactly these bytes, or nothing. A well-formed transaction begins with its body.
+SharedTransaction find_pooled(const TransactionRules& rules, ByteView raw) {
+    google::protobuf::io::CodedInputStream in(as_octets(raw), static_cast<int>(raw.size()));
+    std::uint32_t length = 0;
+    if (in.ReadTag() == 0 || !in.ReadVarint32(&length)) {
+        return nullptr;
     }
-    SANQUAN_TRY_ASSIGN(auto transaction, decode_transaction(raw, rules.chain));
-    return Decoded{std::make_shared<const Transaction>(std::move(transaction)), false};
+    const ByteView body = raw.substr(static_cast<std::size_t>(in.CurrentPosition()), length);
+    const SharedTransaction pooled = rules.pool.find(transaction_id(rules.chain, body));
+    return pooled != nullptr && pooled->raw == raw ? pooled : nullptr;
+}
+
+Status check_ids_and_weight(const std::vector<SharedTransaction>& transactions) {
+    std::vector<TransactionId> ids;
+    ids.reserve(transactions.size());
+    std::size_t weight = 0;
+    for (const SharedTransaction& transaction : transactions) {
+        weight += transaction->weight;
+        ids.push_back(transaction->id);
+    }
+    std::sort(ids.begin(), ids.end());
+    if (std::adjacent_find(ids.begin(), ids.end()) != ids.end()) {
+        return invalid("a transaction stands twice in the block");
+    }
+    return weight > limits::kWeightPerBlockMax ? invalid("weight " + std::to_string(weight))
+                                               : Status();
 }
 
 }  // namespace
@@ -108,13 +121,17 @@ Result<std::vector<SharedTransaction>> check_transactions(
     std::optional<Error> refusal;
     std::optional<Error> failure;
     std::atomic<bool> refused{false};
-    rules.workers.parallel(decoded.size(), [&](std::size_t i) {
+    const auto admit = [&](std::size_t i) {
         if (refused) {
             return;  // one is enough: a bad block must not buy more checks
         }
         const auto check = [&]() -> Status {
-            SANQUAN_TRY_ASSIGN(const Decoded one, decode_known(rules, block.transactions[i]));
-            decoded[i] = one.transaction;
+            const bool is_pooled = decoded[i] != nullptr;
+            if (!is_pooled) {
+                SANQUAN_TRY_ASSIGN(auto fresh,
+                                   decode_transaction(block.transactions[i], rules.chain));
+                decoded[i] = std::make_shared<const Transaction>(std::move(fresh));
+            }
             if (in_ancestors(decoded[i]->id)) {
                 return fail(Code::kDuplicate, "in an unfinalized ancestor");
             }
@@ -128,10 +145,8 @@ Result<std::vector<SharedTransaction>> check_transactions(
             if (*is_final) {
                 return fail(Code::kDuplicate, "final already");
             }
-            SANQUAN_TRY(contracts::check_admission(
-                *decoded[i], context, *parent.state,
-                one.is_pooled ? verified_before : rules.signature_check));
-            return {};
+            return contracts::check_admission(*decoded[i], context, admission_view(parent.state),
+                                              is_pooled ? verified_before : rules.signature_check);
         };
         if (const Status status = check(); !status) {
             const std::lock_guard lock(mutex);
@@ -140,24 +155,22 @@ Result<std::vector<SharedTransaction>> check_transactions(
                                                          to_string(status.error())};
             }
         }
-    });
-    if (failure) {
-        return tl::unexpected(*failure);
-    }
-    if (refusal) {
-        return tl::unexpected(*refusal);
-    }
-    std::set<TransactionId> ids;
-    std::size_t weight = 0;
-    for (const SharedTransaction& transaction : decoded) {
-        weight += transaction->weight;
-        if (!ids.insert(transaction->id).second) {
-            return fail(Code::kBlockInvalid, "a transaction stands twice in the block");
+    };
+    std::vector<std::size_t> unseen;  // each costs signature checks, and is worth waking a worker
+    rules.workers.parallel_in_runs(decoded.size(), [&](std::size_t i) {
+        decoded[i] = find_pooled(rules, block.transactions[i]);
+        if (decoded[i] != nullptr) {
+            admit(i);
+        } else {
+            const std::lock_guard lock(mutex);
+            unseen.push_back(i);
         }
+    });
+    rules.workers.parallel(unseen.size(), [&](std::size_t i) { admit(unseen[i]); });
+    if (refused) {
+        return tl::unexpected(failure ? *failure : *refusal);
     }
-    if (weight > limits::kWeightPerBlockMax) {
-        return fail(Code::kBlockInvalid, "weight " + std::to_string(weight));
-    }
+    SANQUAN_TRY(check_ids_and_weight(decoded));
     return decoded;
 }
 

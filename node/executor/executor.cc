@@ -9,6 +9,7 @@
 #include "contracts/governance/restart.h"
 #include "ledger/base/limits.h"
 #include "node/base/log.h"
+#include "node/executor/admission_view.h"
 
 namespace sanquan::node {
 namespace {
@@ -388,7 +389,7 @@ std::vector<SharedTransaction> Executor::choose(const consensus::BuildPayload& r
     enum class Verdict : std::uint8_t { kFits, kNotHere, kFinalAlready, kRefused, kUnknown };
     std::vector<Verdict> verdicts(candidates.size(), Verdict::kNotHere);
     std::vector<Error> reasons(candidates.size(), Error{Code::kInternal, {}});
-    parts_.workers.parallel(candidates.size(), [&](std::size_t i) {
+    parts_.workers.parallel_in_runs(candidates.size(), [&](std::size_t i) {
         const auto place = parts_.blocks.find_transaction(candidates[i]->id);
         if (place) {
             verdicts[i] = Verdict::kFinalAlready;
@@ -398,7 +399,7 @@ std::vector<SharedTransaction> Executor::choose(const consensus::BuildPayload& r
         } else if (const Status ready = parts_.upgrade_gate.check(*candidates[i], parent); !ready) {
             verdicts[i] = Verdict::kRefused;
             reasons[i] = ready.error();
-        } else if (contracts::check_admission(*candidates[i], context, *parent.state,
+        } else if (contracts::check_admission(*candidates[i], context, admission_view(parent.state),
                                               was_verified)) {
             verdicts[i] = Verdict::kFits;
         } else if (const auto lasting = lasting_refusal(*candidates[i])) {

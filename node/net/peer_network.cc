@@ -1,5 +1,7 @@
 #include "node/net/peer_network.h"
 
+#include <pthread.h>
+
 #include <algorithm>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
@@ -81,6 +83,7 @@ class PeerNetwork::Core : public std::enable_shared_from_this<PeerNetwork::Core>
             start_dialling(peer);
         }
         thread_ = std::thread([this] { run_handlers(io_, "network_handler_failed"); });
+        pthread_setname_np(thread_.native_handle(), "peers");
     }
 
     void stop() {

@@ -29,9 +29,9 @@ Strand::Clock::time_point EffectsRunner::after_batch() {
     if (failed_) {
         return Strand::Clock::time_point::max();
     }
-    events_.push_ticks();
     blocks_.fetch_missing();
     update_work();
+    events_.push_ticks();
     run_events();
     input_.forget_verified();
     publish();
@@ -242,7 +242,9 @@ void EffectsRunner::update_work() {
     const bool pending = parts_.executor.work_pending();
     if (pending != work_pending_) {
         work_pending_ = pending;
-        events_.push(consensus::WorkPending{pending});
+        // ORDER: ahead of the news that a block is executed. Otherwise the next leader proposes for work that this block
+        // has taken, and its empty block competes with the finalize votes.
+        events_.push_first(consensus::WorkPending{pending});
     }
     if (!pending && parts_.executor.work_pending()) {
         // ORDER: it came before work_pending_ was written, so on_work_changed() may have seen what was there before.

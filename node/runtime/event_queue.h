@@ -20,6 +20,7 @@ class EventQueue {
     void post(Strand::Task task) { strand_.post(std::move(task)); }
 
     void push(consensus::Event event) { events_.push_back(std::move(event)); }
+    void push_first(consensus::Event event) { events_.push_front(std::move(event)); }
     [[nodiscard]] bool empty() const { return events_.empty(); }
     consensus::Event pop();
 

@@ -5,6 +5,7 @@
 
 #include "contracts/admission.h"
 #include "node/base/log.h"
+#include "node/executor/admission_view.h"
 
 namespace sanquan::node {
 namespace {
@@ -20,6 +21,8 @@ constexpr std::uint64_t kLeastValidityMs = 1'000;
 // Between two frames of new transactions. A frame costs each node two wake-ups and its TLS record, whatever is in it; a
 // transaction that comes alone does not wait.
 constexpr auto kGossipPause = std::chrono::milliseconds(10);
+// New transactions that fill a TLS record gain little by waiting for more.
+constexpr std::size_t kFreshBytesMax = 16U << 10U;
 // Of a frame's transactions that one worker takes.
 constexpr std::size_t kPerWorkerMax = 16;
 constexpr std::size_t kBytesPerWorkerMax = 64U << 10U;
@@ -40,10 +43,10 @@ Status Intake::check(const Transaction& transaction) const {
     const SharedExecution head = parts_.head();
     // An idle chain's last block is old: the next one will carry the present time.
     const TimeMs time{std::max(head->time().value + 1, parts_.wall_clock().value)};
-    const auto context =
-        contracts::block_on(*head->state, parts_.chain, head->height().next(), time);
+    const ReadView& state = admission_view(head->state);
+    const auto context = contracts::block_on(state, parts_.chain, head->height().next(), time);
     const auto admitted = contracts::check_admission(
-        transaction, context, *head->state,
+        transaction, context, state,
         [this](const PublicKey& key, ByteView message, ByteView signature) {
             return parts_.verifier.check(key, message, signature);
         });
@@ -120,7 +123,7 @@ void Intake::gossip_first(const SharedTransaction& transaction) {
 }
 
 std::vector<Bytes> Intake::take_fresh(Clock::time_point now) {
-    if (fresh_.empty() || (now < gossiped_at_ + kGossipPause && fresh_bytes_ < kBatchBytes)) {
+    if (fresh_.empty() || (now < gossiped_at_ + kGossipPause && fresh_bytes_ < kFreshBytesMax)) {
         return {};
     }
     gossiped_at_ = now;

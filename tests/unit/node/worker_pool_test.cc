@@ -15,11 +15,15 @@ TEST_CASE("parallel work is done exactly once each, also while tasks wait", "[no
     for (int i = 0; i < 5; ++i) {
         CHECK(workers.post(WorkClass::kClient, 1, [&] { ++posted; }));
     }
-    for (const std::size_t count : {0U, 1U, 2U, 1'000U}) {
+    for (const std::size_t count : {0U, 1U, 2U, 256U, 257U, 1'000U}) {
         std::vector<std::atomic<int>> done(count);
         workers.parallel(count, [&](std::size_t i) { ++done[i]; });
         for (const auto& times : done) {
             REQUIRE(times == 1);
+        }
+        workers.parallel_in_runs(count, [&](std::size_t i) { ++done[i]; });
+        for (const auto& times : done) {
+            REQUIRE(times == 2);
         }
     }
 }

@@ -5,6 +5,8 @@
 #include <unistd.h>
 
 #include <filesystem>
+#include <functional>
+#include <utility>
 
 #include "ledger/store/block_import.h"
 #include "ledger/store/memory_kv_store.h"
@@ -34,14 +36,22 @@ FinalizedBlock make_block(std::uint64_t height) {
 }
 
 // Lets a test keep hold of the store that the block store owns.
-class Shared final : public KvStore {
+class SharedKv final : public KvStore {
   public:
-    explicit Shared(std::shared_ptr<MemoryKvStore> kv) : kv_(std::move(kv)) {}
-    Result<std::optional<Bytes>> get(ByteView key) const override { return kv_->get(key); }
+    explicit SharedKv(std::shared_ptr<MemoryKvStore> kv) : kv_(std::move(kv)) {}
+    Result<std::optional<Bytes>> get(ByteView key) const override {
+        auto found = kv_->get(key);
+        if (const auto once = std::exchange(after_next_read, {})) {
+            once();
+        }
+        return found;
+    }
     Status write(const KvBatch& batch, bool sync) override { return kv_->write(batch, sync); }
     Result<std::vector<std::pair<Bytes, Bytes>>> scan(const KvRange& range) const override {
         return kv_->scan(range);
     }
+
+    mutable std::function<void()> after_next_read;
 
   private:
     std::shared_ptr<MemoryKvStore> kv_;
@@ -68,6 +78,25 @@ void check_blocks(const BlockStore& store, std::uint64_t last) {
     }
 }
 
+TEST_CASE("a transaction is remembered as absent only until its block is stored",
+          "[store][blocks]") {
+    auto kv = std::make_unique<SharedKv>(std::make_shared<MemoryKvStore>());
+    auto& after_next_read = kv->after_next_read;
+    const auto store = open(std::move(kv));
+    CHECK_FALSE(store->find_transaction(id_of(10)));
+    bool has_read = false;
+    after_next_read = [&] { has_read = true; };
+    CHECK(store->find_transaction(id_of(10)).error().code == Code::kNotFound);
+    CHECK_FALSE(has_read);
+    REQUIRE(store->append(make_block(1)));
+    CHECK(store->find_transaction(id_of(10)));
+
+    after_next_read = [&] { CHECK(store->append(make_block(2))); };
+    const auto overtaken = store->find_transaction(id_of(20));
+    CHECK_FALSE(overtaken);
+    CHECK(store->find_transaction(id_of(20)));
+}
+
 TEST_CASE("blocks are found by height, digest and transaction", "[store][blocks]") {
     const bool on_disk = GENERATE(false, true);
     const std::string directory =
@@ -80,7 +109,7 @@ TEST_CASE("blocks are found by height, digest and transaction", "[store][blocks]
             REQUIRE(kv.has_value());
             return *std::move(kv);
         }
-        return std::make_unique<Shared>(memory);
+        return std::make_unique<SharedKv>(memory);
     };
     {
         const auto store = open(make_kv());
@@ -168,22 +197,22 @@ TEST_CASE("a store that begins late goes on as a whole one does", "[store][block
     const auto kv = std::make_shared<MemoryKvStore>();
     const auto before = [&](std::uint64_t size) { return whole->history_frontier(size).value(); };
     {
-        const auto import = BlockImport::open(std::make_unique<Shared>(kv), kHash);
+        const auto import = BlockImport::open(std::make_unique<SharedKv>(kv), kHash);
         REQUIRE(import.has_value());
         CHECK_FALSE((*import)->first_height().has_value());
         REQUIRE((*import)->add(past_blocks(30, 30), before(30)));
     }
-    CHECK_FALSE(open(std::make_unique<Shared>(kv))->height().has_value());
+    CHECK_FALSE(open(std::make_unique<SharedKv>(kv))->height().has_value());
     {
         // After a stop it goes on below what is there.
-        const auto import = BlockImport::open(std::make_unique<Shared>(kv), kHash);
+        const auto import = BlockImport::open(std::make_unique<SharedKv>(kv), kHash);
         REQUIRE(import.has_value());
         CHECK((*import)->first_height() == Height{30});
         REQUIRE((*import)->add(past_blocks(first, 29), before(first)));
         CHECK((*import)->finish(make_block(0), {31, MerkleRoot{}}).error().code == Code::kCorrupt);
         REQUIRE((*import)->finish(make_block(0), whole->history()));
     }
-    const auto late = open(std::make_unique<Shared>(kv));
+    const auto late = open(std::make_unique<SharedKv>(kv));
     CHECK(late->first_height() == Height{first});
     CHECK(late->height() == Height{30});
     CHECK(late->verify());
@@ -218,7 +247,7 @@ TEST_CASE("a store that begins late goes on as a whole one does", "[store][block
 
 TEST_CASE("damage is found", "[store][blocks]") {
     const auto memory = std::make_shared<MemoryKvStore>();
-    const auto store = open(std::make_unique<Shared>(memory));
+    const auto store = open(std::make_unique<SharedKv>(memory));
     for (std::uint64_t height = 1; height <= 9; ++height) {
         REQUIRE(store->append(make_block(height)));
     }
@@ -245,19 +274,19 @@ TEST_CASE("damage is found", "[store][blocks]") {
 TEST_CASE("a store is opened with the hash algorithm that it records", "[store][blocks]") {
     const auto memory = std::make_shared<MemoryKvStore>();
     const auto again = [&memory] {
-        return BlockStore::open_recorded(std::make_unique<Shared>(memory));
+        return BlockStore::open_recorded(std::make_unique<SharedKv>(memory));
     };
     CHECK(again().error().code == Code::kCorrupt);  // an empty one records none
     const auto hash = GENERATE(HashAlgorithm::kSha256, HashAlgorithm::kSm3);
     const auto other = hash == HashAlgorithm::kSm3 ? HashAlgorithm::kSha256 : HashAlgorithm::kSm3;
-    const auto store = BlockStore::open(std::make_unique<Shared>(memory), hash);
+    const auto store = BlockStore::open(std::make_unique<SharedKv>(memory), hash);
     REQUIRE(store);
     REQUIRE((*store)->append(make_block(1)));
     const auto opened = again();
     REQUIRE(opened);
     CHECK((*opened)->verify());
     CHECK((*opened)->history() == (*store)->history());
-    CHECK(BlockStore::open(std::make_unique<Shared>(memory), other).error().code ==
+    CHECK(BlockStore::open(std::make_unique<SharedKv>(memory), other).error().code ==
           Code::kUnsupported);
     KvBatch later;
     later.put("M", "SQBS of a later version");
@@ -268,7 +297,7 @@ TEST_CASE("a store is opened with the hash algorithm that it records", "[store][
     lost.erase("M");
     REQUIRE(memory->write(lost, true));
     for (int start = 0; start < 2; ++start) {
-        CHECK(BlockStore::open(std::make_unique<Shared>(memory), hash).error().code ==
+        CHECK(BlockStore::open(std::make_unique<SharedKv>(memory), hash).error().code ==
               Code::kCorrupt);
     }
 }
