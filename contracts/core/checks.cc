@@ -106,8 +106,8 @@ TimeMs freeze_end(const wire::FreezeRecord& freeze) {
 
 std::optional<wire::FreezeRecord> active_freeze(const ReadView& view, const Context& context,
                                                 ByteView subject_key) {
-    auto freeze = load<wire::FreezeRecord>(view, keys::freeze(subject_key));
-    return freeze && context.time < freeze_end(*freeze) ? std::move(freeze) : std::nullopt;
+    const auto freeze = peek<wire::FreezeRecord>(view, keys::freeze(subject_key));
+    return freeze && context.time < freeze_end(*freeze) ? std::optional(*freeze) : std::nullopt;
 }
 
 Verdict require_not_frozen(const ReadView& view, const Context& context, ByteView subject_key) {

@@ -5,39 +5,51 @@
 namespace sanquan::contracts {
 namespace {
 
-constexpr auto kMakers = std::to_array({
-    &make_money_conserved,
-    &make_exclusive_franchises,
-    &make_governance_alive,
-    &make_shares_sum,
-    &make_objections_counted,
-    &make_grant_within_parent,  // before the next, which walks up the parents
-    &make_exclusive_grants,
-    &make_escrow_of_orders,
-    &make_one_settlement,
-    &make_statements_listed,
-    &make_legs_together,
+struct Watcher {
+    std::unique_ptr<Invariant> (*make)();
+    // SECURITY: the invariant sees no change to a record of another type.
+    std::array<std::string_view, 3> types;
+};
+
+constexpr auto kWatchers = std::to_array<Watcher>({
+    {&make_money_conserved, {"balance", "escrow", "supply"}},
+    {&make_exclusive_franchises, {"franchise"}},
+    {&make_governance_alive, {"governance", "organisation"}},
+    {&make_shares_sum, {"asset", "stakes"}},
+    {&make_objections_counted, {"asset", "objection"}},
+    {&make_grant_within_parent, {"grant"}},  // before the next, which walks up the parents
+    {&make_exclusive_grants, {"grant"}},
+    {&make_escrow_of_orders, {"order", "escrow"}},
+    {&make_one_settlement, {"order", "grant"}},
+    {&make_statements_listed, {"statement"}},
+    {&make_legs_together, {"agreement"}},
 });
 
 }  // namespace
 
 std::optional<std::string> find_breach(const Changes& changes, const ReadView& view,
                                        RulesVersion rules) {
-    std::array<std::unique_ptr<Invariant>, kMakers.size()> invariants;
-    for (std::size_t i = 0; i < kMakers.size(); ++i) {
-        invariants[i] = kMakers[i]();
-        invariants[i]->set_rules(rules);
-    }
+    std::array<std::unique_ptr<Invariant>, kWatchers.size()> invariants;
     for (const auto& [key, before, after] : changes) {
         if (before && after ? before->bytes() == after->bytes() : before == after) {
             continue;
         }
-        for (const auto& invariant : invariants) {
-            invariant->visit(key, before, after);
+        const ByteView type = key.substr(0, key.find('/'));
+#pragma GCC unroll 16  // turns the table into comparisons with constants
+        for (std::size_t i = 0; i < kWatchers.size(); ++i) {
+            const auto& [make, types] = kWatchers[i];
+            if (type != types[0] && type != types[1] && type != types[2]) {
+                continue;
+            }
+            if (!invariants[i]) {
+                invariants[i] = make();
+                invariants[i]->set_rules(rules);
+            }
+            invariants[i]->visit(key, before, after);
         }
     }
     for (const auto& invariant : invariants) {
-        if (auto breach = invariant->finalize(view)) {
+        if (auto breach = invariant ? invariant->finalize(view) : std::nullopt) {
             return std::string(invariant->name()) + ": " + *breach;
         }
     }

@@ -1,8 +1,8 @@
 // A ledger invariant, checked in production after every operation (or whole ATOMIC transaction) on
 // what it touched (D5).
 //
-// One named checker per file. A fresh checker sees every changed key once, then says whether the
-// invariant still holds. A breach rolls the work back with INVARIANT_BREACH and an alarm: it means
+// One named checker per file. A fresh checker sees each changed key of the types that all.cc lists for it, then says
+// whether the invariant still holds. A breach rolls the work back with INVARIANT_BREACH and an alarm: it means
 // that a contract has a bug. What nothing touched is looked at by check_whole_state (whole_state.h).
 #pragma once
 

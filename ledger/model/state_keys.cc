@@ -26,20 +26,6 @@ ByteView at(const std::array<ByteView, count>& words, int position) {
 
 }  // namespace
 
-Bytes join(std::initializer_list<ByteView> parts) {
-    std::size_t size = 0;
-    for (const ByteView part : parts) {
-        size += (size > 0 ? 1 : 0) + part.size();
-    }
-    Bytes key(size, '/');
-    std::size_t end = 0;
-    for (const ByteView part : parts) {
-        end += end > 0 ? 1 : 0;
-        end += part.copy(key.data() + end, part.size());
-    }
-    return key;
-}
-
 ByteView word(wire::Role role) { return at(kRoles, static_cast<int>(role)); }
 ByteView word(wire::ProviderKind kind) { return at(kProviderKinds, static_cast<int>(kind)); }
 

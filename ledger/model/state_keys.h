@@ -15,8 +15,23 @@
 
 namespace sanquan::keys {
 
-// The parts joined by "/".
-Bytes join(std::initializer_list<ByteView> parts);
+// The parts joined by "/". Inlined and unrolled, because a sale makes forty keys.
+[[gnu::always_inline]] inline Bytes join(std::initializer_list<ByteView> parts) {
+    std::size_t size = 0;
+#pragma GCC unroll 4
+    for (const ByteView part : parts) {
+        size += (size > 0 ? 1 : 0) + part.size();
+    }
+    Bytes key(size, '/');
+    std::size_t end = 0;
+#pragma GCC unroll 4
+    for (const ByteView part : parts) {
+        end += end > 0 ? 1 : 0;
+        Bytes::traits_type::copy(key.data() + end, part.data(), part.size());
+        end += part.size();
+    }
+    return key;
+}
 
 // "sector-authority" for SECTOR_AUTHORITY, "desensitising" for DESENSITISING; empty for values
 // without a name.

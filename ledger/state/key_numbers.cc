@@ -16,7 +16,7 @@ std::uint32_t KeyNumbers::find(ByteView key) const {
     return find(key, static_cast<std::uint32_t>(spread(key)));
 }
 
-std::uint32_t KeyNumbers::find(ByteView key, std::uint32_t hash) const {
+[[gnu::flatten]] std::uint32_t KeyNumbers::find(ByteView key, std::uint32_t hash) const {
     for (std::size_t i = 0; i < kPlacesTriedMax; ++i) {
         const Place& tried = places_[(hash + i) & (places_.size() - 1)];
         if (tried.number == kAbsent || (tried.hash == hash && key_at(tried.number) == key)) {
@@ -42,7 +42,7 @@ std::uint32_t KeyNumbers::add(ByteView key) {
 }
 
 ByteView KeyNumbers::key_at(std::uint32_t number) const {
-    return ByteView(keys_).substr(starts_[number], starts_[number + 1] - starts_[number]);
+    return {keys_.data() + starts_[number], keys_.data() + starts_[number + 1]};
 }
 
 void KeyNumbers::place(Place entry) {

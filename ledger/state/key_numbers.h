@@ -17,6 +17,8 @@ class KeyNumbers {
     static constexpr std::uint32_t kAbsent = ~0U;
 
     [[nodiscard]] std::uint32_t find(ByteView key) const;
+    // The same for a caller that has the low half of spread(key).
+    [[nodiscard]] std::uint32_t find(ByteView key, std::uint32_t hash) const;
     // The key's number. A new key gets the next one.
     std::uint32_t add(ByteView key);
 
@@ -26,7 +28,6 @@ class KeyNumbers {
         std::uint32_t number = kAbsent;
     };
 
-    [[nodiscard]] std::uint32_t find(ByteView key, std::uint32_t hash) const;
     [[nodiscard]] ByteView key_at(std::uint32_t number) const;
     void place(Place entry);
     void grow();

@@ -1,13 +1,29 @@
 #include "ledger/state/overlay.h"
 
 #include <algorithm>
+#include <cstring>
 
 #include "ledger/base/assert.h"
 #include "ledger/base/limits.h"
 
 namespace sanquan {
+namespace {
+
+// A hash of the first four letters, which mostly tell a record's type.
+std::size_t type_hash(ByteView key) {
+    std::uint32_t letters = 0;
+    if (key.size() >= sizeof letters) {
+        std::memcpy(&letters, key.data(), sizeof letters);
+    }
+    return (letters * 0x9E37'79B1U) >> 24U;
+}
+
+}  // namespace
 
 const Overlay::Slot* Overlay::find_written(ByteView key) const {
+    if (!written_types_[type_hash(key)]) {
+        return nullptr;
+    }
     const std::uint32_t number = keys_.find(key);
     return number != KeyNumbers::kAbsent && slots_[number].is_written ? &slots_[number] : nullptr;
 }
@@ -44,12 +60,17 @@ void Overlay::write(ByteView key, SharedValue value) {
     if (!slot.is_written) {
         slot.entry = writes_.emplace(key, std::nullopt).first;
         slot.is_written = true;
+        written_types_[type_hash(key)] = true;
     }
     set(slot, std::move(value));
 }
 
 void Overlay::set(Slot& slot, SharedValue value) {
-    slot.entry->second = bytes_in(value);
+    if (value) {
+        slot.entry->second = value->bytes();
+    } else {
+        slot.entry->second.reset();
+    }
     slot.value = std::move(value);
 }
 

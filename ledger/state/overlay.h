@@ -5,6 +5,7 @@
 // single-threaded; the parent must outlive it.
 #pragma once
 
+#include <bitset>
 #include <cstdint>
 #include <optional>
 #include <set>
@@ -78,6 +79,8 @@ class Overlay final : public ReadView {
 
     const ReadView& parent_;
     StateWrites writes_;  // keeps the order; only a key's first write searches it
+    // A block writes few types of record, so most reads end here.
+    std::bitset<256> written_types_;
     KeyNumbers keys_;
     std::vector<Slot> slots_;              // by the key's number
     std::vector<Undo> journal_;            // only while a savepoint is open

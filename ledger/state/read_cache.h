@@ -4,6 +4,7 @@
 // Deterministic and single-threaded; the parent must outlive it and must not change.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <vector>
@@ -31,6 +32,10 @@ class ReadCache final : public ReadView {
     mutable KeyNumbers keys_;
     mutable std::vector<SharedValue> answers_;  // by the key's number
     mutable std::size_t bytes_ = 0;
+    // Most absent keys concern one operation only. They replace each other here, by hash, and crowd out no record.
+    static constexpr std::size_t kAbsentKeys = 1'024;
+    mutable std::array<std::uint32_t, kAbsentKeys> absent_hashes_{};
+    mutable std::array<Bytes, kAbsentKeys> absent_;
 };
 
 }  // namespace sanquan

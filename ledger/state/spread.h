@@ -1,6 +1,7 @@
 // A fast hash of state keys for tables in memory. No result depends on it, so colliding keys cost only time.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <cstring>
 
@@ -9,23 +10,29 @@
 namespace sanquan {
 
 inline std::uint64_t spread(ByteView key) {
-    std::uint64_t hash = key.size();
-    const auto mix = [&](std::size_t from, std::size_t size) {
-        std::uint64_t word = 0;
-        std::memcpy(&word, key.data() + from, size);
-        hash = (hash ^ word) * 0x9E37'79B9'7F4A'7C15U;
-        hash ^= hash >> 29U;
+    __extension__ using Wide = unsigned __int128;
+    std::uint64_t hash = key.size() ^ 0xD6E8'FEB8'6659'FD93U;
+    const auto word = [&](std::size_t from, std::size_t size = 8) {
+        std::uint64_t value = 0;
+        std::memcpy(&value, key.data() + from, size);
+        return value;
     };
-    for (std::size_t from = 0; from + 8 < key.size(); from += 8) {
-        mix(from, 8);
+    const auto mix = [&](std::uint64_t first, std::uint64_t second) {
+        const Wide product = Wide{first ^ 0x9E37'79B9'7F4A'7C15U} * (second ^ hash);
+        hash = static_cast<std::uint64_t>(product) ^ static_cast<std::uint64_t>(product >> 64U);
+    };
+    std::size_t from = 0;
+    for (; from + 16 < key.size(); from += 16) {
+        mix(word(from), word(from + 8));
     }
     if (key.size() >= 8) {
-        mix(key.size() - 8, 8);  // overlapping the word before is cheaper than a loop over bytes
+        // Overlapping earlier words is cheaper than a loop over bytes.
+        mix(word(std::min(from, key.size() - 8)), word(key.size() - 8));
     } else if (!key.empty()) {
-        mix(0, key.size());
+        mix(word(0, key.size()), 0);
     }
-    hash *= 0x9E37'79B9'7F4A'7C15U;
-    return hash ^ (hash >> 32U);
+    mix(0, 0);
+    return hash;
 }
 
 }  // namespace sanquan
