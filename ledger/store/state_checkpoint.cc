@@ -178,7 +178,8 @@ Result<std::unique_ptr<CheckpointWriter>> CheckpointWriter::begin(Env& env, std:
 }
 
 Result<bool> CheckpointWriter::step(const StateBase& base, std::size_t bytes) {
-    for (std::size_t written = 0; written < bytes;) {
+    // A slice is larger than a small step, so its surplus counts towards the next steps.
+    while (ahead_bytes_ < bytes) {
         Bytes out(8, '\0');
         out.reserve(2 * kBlockBytes);
         const std::size_t count = base.index().visit_from(
@@ -198,9 +199,10 @@ Result<bool> CheckpointWriter::step(const StateBase& base, std::size_t bytes) {
         store_u32(out.data(), static_cast<std::uint32_t>(out.size() - 8));
         store_u32(out.data() + 4, crc32c(ByteView(out).substr(8)));
         SANQUAN_TRY(file_->append(out));
-        written += out.size();
+        ahead_bytes_ += out.size();
         unsynced_bytes_ += out.size();
     }
+    ahead_bytes_ -= bytes;
     if (unsynced_bytes_ >= kSyncBytes) {
         SANQUAN_TRY(file_->sync());
         unsynced_bytes_ = 0;

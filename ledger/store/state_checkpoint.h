@@ -50,6 +50,7 @@ class CheckpointWriter {
     std::unique_ptr<AppendFile> file_;
     Bytes next_key_;  // the slice that comes next begins here
     std::size_t unsynced_bytes_ = 0;
+    std::size_t ahead_bytes_ = 0;  // written beyond what the steps asked for
 };
 
 struct CheckpointName {

@@ -14,6 +14,7 @@
 
 #include "ledger/proof/state_proof.h"
 #include "ledger/store/memory_kv_store.h"
+#include "ledger/store/state_checkpoint.h"
 #include "tests/support/catch.h"
 #include "tests/support/virtual_disk.h"
 #include "tests/unit/store/state_model.h"
@@ -261,6 +262,26 @@ TEST_CASE("the state before the last block can be proven after a start", "[store
     const auto proof = before->prove_held(key);
     REQUIRE(proof.has_value());
     CHECK(verify_held(options.hash, roots.back(), key, *proof));
+}
+
+TEST_CASE("small blocks write a large checkpoint in small steps", "[store][state]") {
+    VirtualDisk disk;
+    const StateOptions options = small_options();
+    auto store = open(disk, options);
+    StateWrites writes;
+    for (std::uint64_t number = 0; number < 10'000; ++number) {
+        writes[key_of(number) + Bytes(110, 'x')] = "v";
+    }
+    REQUIRE(store->commit(extend(*store, store->head(), 1, writes)));
+    std::uint64_t height = 1;
+    while (list_checkpoints(disk, "/state").value().empty()) {
+        REQUIRE(++height < 30);
+        REQUIRE(store->commit(extend(*store, store->head(), height, {{key_of(height), "v"}})));
+    }
+    CHECK(height > 20);  // 1.3 MB in steps of 64 KiB
+    const StateRoot root = store->root();
+    store.reset();
+    CHECK(open(disk, options)->root() == root);
 }
 
 TEST_CASE("truncation goes back to an earlier block", "[store][state]") {
