@@ -10,7 +10,7 @@ POOL = "worker"  # These threads grow in number with the cores. Every other thre
 
 
 class Sampler:
-    """The processor seconds of each thread of one node, and the node's height, over time."""
+    """The processor seconds of each thread of one node, and the node's height and disk reads, over time."""
 
     def __init__(self, node):
         self._node = node
@@ -21,6 +21,8 @@ class Sampler:
         if not (status := self._node.status()):
             return
         counters = {"height": int(status["height"]), "process": self._node.cpu_seconds()}
+        io = pathlib.Path(f"/proc/{self._node.process.pid}/io").read_text().split()
+        counters["read"] = int(io[io.index("read_bytes:") + 1])
         for task in pathlib.Path(f"/proc/{self._node.process.pid}/task").iterdir():
             with contextlib.suppress(FileNotFoundError, ProcessLookupError):  # the thread has just ended
                 counters[(task / "comm").read_text().strip(), task.name] = int((task / "schedstat").read_text().split()[0]) / 1e9
@@ -40,6 +42,10 @@ class Sampler:
     def blocks_per_second(self, found, phase):
         """During one phase of the `sanquan bench` that answered `found`."""
         return self._per_second(found, phase)["height"]
+
+    def disk_reads(self, found, phase):
+        """Bytes per sale that the system's page cache did not hold."""
+        return self._per_second(found, phase)["read"] / found[phase]
 
     def costs(self, found, phase):
         """Processor seconds per sale: the total, ended threads included, and (seconds, name) of each thread, the busiest first."""

@@ -80,8 +80,10 @@ def assets(options):
     def measure(count):
         note(f"{count:,} assets: registering, certifying and selling")
         with running(options.programs, options.validators) as network:
+            sampler = Sampler(network.validators[0])
             found = bench(network, "--phases", "singles,batches", "--scatter", "--assets", count,
-                          "--transactions", transactions, "--batches", batches)
+                          "--transactions", transactions, "--batches", batches, sample=sampler)
+            found |= {phase + "_read": sampler.disk_reads(found, phase) for phase in (BATCHES, SINGLES)}
             return found | {"peak": max(map(peak_megabytes, network.validators)),
                             "keys": network.validators[0].metric("sanquan_state_keys")}
 
@@ -94,6 +96,8 @@ def assets(options):
           [row("sales/s in batches of 100", BATCHES, verdict(large[BATCHES] / small[BATCHES], 0.8)),
            row("single sales/s", SINGLES, verdict(large[SINGLES] / small[SINGLES], 0.8)),
            row("peak memory of a validator, MB", "peak", verdict(large["peak"], 450, at_most=True)),
+           *((f"bytes read from the disk per {name} sale", small[phase + "_read"], large[phase + "_read"], "", "")
+             for name, phase in (("batched", BATCHES), ("single", SINGLES))),
            row("keys in the state", "keys")])
 
 
