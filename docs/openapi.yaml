@@ -99,7 +99,7 @@ paths:
         comes when all have reached `wait`, been refused or timed out.
 
         Each transaction borrows one token from the address's budget until the response, and gets RATE_LIMITED if none is
-        left. A duplicate or an inadmissible transaction uses its token up, as it does alone. Once the response exceeds
+        left. A duplicate, inadmissible or timed-out transaction uses its token up. Once the response exceeds
         8 MiB, further outcomes read TIMEOUT: look them up by id. Older nodes answer 404; use /v1/transactions there.
       security: [{}]
       parameters:

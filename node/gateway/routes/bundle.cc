@@ -38,14 +38,15 @@ Answer bundle_answer(PendingBundle& bundle) {
     answer.headers = stamped.headers;
     double refund = 0;
     for (auto& slot : bundle.slots) {
-        const bool is_cut = slot.outcome && answer.body.size() > kBundleAnswerBytesMax;
-        if (is_cut) {
+        if (slot.outcome && answer.body.size() > kBundleAnswerBytesMax) {
             slot.outcome =
                 fail(Code::kTimeout, "the response is full; ask for this outcome by its id");
         }
         const Answer line = submit_answer(bundle.language, stamped, slot.outcome, slot.id);
         answer.body.append(line.body).push_back('\n');
-        refund += slot.holds_token && !line.charge && !is_cut ? 1 : 0;
+        // SECURITY: a short timeout answers before admission does, and would otherwise make signature checks free.
+        const bool timed_out = !slot.outcome && slot.outcome.error().code == Code::kTimeout;
+        refund += slot.holds_token && !line.charge && !timed_out ? 1 : 0;
     }
     bundle.context->gate.charge(bundle.remote, -refund, AdmissionGate::Clock::now());
     return answer;

@@ -106,7 +106,11 @@ TEST_CASE("each transaction of a bundle borrows a token, and only a refused one 
     };
     CHECK(statuses({good.raw, good.raw, good.raw, good.raw}) == "202 202 202 429 ");
     CHECK(statuses({"junk", good.raw, "junk"}) == "400 202 400 ");
-    CHECK(statuses({"junk", good.raw}) == "400 429 ");
+    SECTION("junk") { CHECK(statuses({"junk", good.raw}) == "400 429 "); }
+    SECTION("a timeout, which may hide a refusal") {
+        server.ledger.refuse_with(Code::kTimeout);
+        CHECK(statuses({good.raw, good.raw}).substr(4) == "429 ");
+    }
     CHECK(statuses({good.raw, good.raw}) == "429 ");
 }
 
