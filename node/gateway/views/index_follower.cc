@@ -1,31 +1,13 @@
 #include "node/gateway/views/index_follower.h"
 
 #include <pthread.h>
-#include <unistd.h>
 
-#include <algorithm>
 #include <chrono>
-#include <future>
-#include <tuple>
 #include <utility>
 
 #include "node/base/log.h"
 
 namespace sanquan::node {
-namespace {
-
-// A turn indexes at least one block, which can take longer than a trade needs to become final. So it runs at a low
-// priority. That takes a thread of its own, because a thread cannot raise its priority again.
-Status follow_in_background(HistoryIndex& index, HistoryIndex::Clock::duration time) {
-    constexpr int kNiceness = 10;
-    const auto turn = [&] {
-        std::ignore = ::nice(kNiceness);  // Linux applies it to this thread alone
-        return index.follow(time);
-    };
-    return std::async(std::launch::async, turn).get();
-}
-
-}  // namespace
 
 IndexFollower::IndexFollower(const LedgerService& ledger, std::shared_ptr<HistoryIndex> index)
     : ledger_(ledger), index_(std::move(index)), thread_([this] { run(); }) {}
@@ -62,14 +44,11 @@ void IndexFollower::run() {
         if (yields && start < next_turn) {
             continue;
         }
-        const Status status = yields ? follow_in_background(*index_, 10ms) : index_->follow(100ms);
-        if (!status) {
+        if (const Status status = index_->follow(yields ? 10ms : 100ms); !status) {
             log(LogLevel::kWarn, "journal_behind", {{"why", to_string(status.error())}});
             pause = 1min;
         } else if (yields) {
-            // Waiting for a core lengthens a turn, and must not put off the next one for minutes.
-            next_turn =
-                start + std::min<Clock::duration>((Clock::now() - start) * kRestPerWork, 10s);
+            next_turn = start + (Clock::now() - start) * kRestPerWork;
         } else if (index_->indexed() < head) {
             pause = 5ms;
         }
