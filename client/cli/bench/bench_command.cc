@@ -226,7 +226,7 @@ Status measure_both_signed(Context& context, const BenchFlags& flags, BenchWorld
     SANQUAN_TRY_ASSIGN(
         const auto both,
         run_load(nodes, all_nodes, [&] { return world.signed_by_both(1); },
-                 {flags.transactions / 2, flags.connections, world.single_period(1)}));
+                 {(flags.transactions + 1) / 2, flags.connections, world.single_period(1)}));
     report.add("both_signed_transactions_per_second",
                "single sales per second, signed by both parties", "每秒双方签名单笔交易", both, 1,
                2);
@@ -378,6 +378,7 @@ void add_bench_command(CLI::App& app, Context& context) {
             context.say(
                 "Only send single sales, at this rate per second, without waiting for responses",
                 "仅按此速率每秒发送单笔交易，不等待此前交易的答复"))
+        ->excludes("--phases")
         ->check(CLI::Range(1, 100'000));
     command
         ->add_option("--cores", flags->cores,
