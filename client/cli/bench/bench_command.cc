@@ -295,6 +295,8 @@ Status bench(Context& context, const BenchFlags& flags) {
         progress.update(context.say("an even rate", "匀速发送"));
         return hold_rate(context, flags, *world);
     }
+    progress.update(context.say("waiting for idle nodes", "等待节点空闲"));
+    wait_until_idle(all_nodes);
     Report report(context, flags, verifying, signature_ceiling(flags.cores), signature_ceiling(1));
     if (flags.has("latency")) {
         progress.update(context.say("latency", "时延"));

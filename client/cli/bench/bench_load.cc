@@ -13,6 +13,7 @@
 #include <future>
 #include <optional>
 #include <thread>
+#include <utility>
 
 #include "client/lib/bundles.h"
 #include "ledger/crypto/random.h"
@@ -77,6 +78,18 @@ double processor_seconds(const std::vector<client::NodeAddress>& nodes) {
 bool is_accepted(const client::SubmitResult& sent) {
     return sent.response && sent.response->status == 200 &&
            sent.response->body.find(R"("accepted":true)") != std::string::npos;
+}
+
+void wait_until_idle(const std::vector<client::NodeAddress>& nodes) {
+    constexpr double kIdleSecondsPerNode = 0.03;
+    double spent = processor_seconds(nodes);
+    // A node begins to index up to two seconds after the last block.
+    for (int second = 0, idle = 0; second < 30 && idle < 2; ++second) {
+        std::this_thread::sleep_for(std::chrono::seconds(1));
+        const double before = std::exchange(spent, processor_seconds(nodes));
+        idle =
+            spent - before < kIdleSecondsPerNode * static_cast<double>(nodes.size()) ? idle + 1 : 0;
+    }
 }
 
 Rotation::Rotation(std::size_t transactions, std::size_t period)

@@ -72,6 +72,10 @@ Result<std::vector<double>> run_light(client::LedgerClient& ledger, const MakeTr
                                       client::Stage stage, std::size_t transactions,
                                       std::size_t per_second);
 
+// Waits, for at most half a minute, until the nodes have indexed the set-up. They would otherwise slow the measurement of
+// the ceiling, which flatters every ratio to it.
+void wait_until_idle(const std::vector<client::NodeAddress>& nodes);
+
 // What all nodes together executed since their start, by their own /metrics.
 struct ExecutionWork {
     double operations = 0;
