@@ -132,7 +132,8 @@ TEST_CASE("bundled tasks each get their own outcome, despite a wrong node or a s
             if (sent == 200) {
                 return std::nullopt;
             }
-            return client::SubmitTask{sent++, sample_transaction(server.ledger.chain(), key)};
+            sent += 1;
+            return client::SubmitTask{sent, sample_transaction(server.ledger.chain(), key)};
         },
         [&](const client::SubmitResult& result) {
             const auto answer = client::parse_submit_answer(result.response.value());
