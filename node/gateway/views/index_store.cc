@@ -54,6 +54,9 @@ Error IndexStore::report_damage() const {
 }
 
 Status IndexStore::clear() {
+    if (const auto first = scan({{}, {}, 1}); first && first->empty() && !is_damaged_) {
+        return {};
+    }
     const std::unique_lock lock(mutex_);
     ++generation_;
     store_.reset();
