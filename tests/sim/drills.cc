@@ -1,9 +1,11 @@
 #include "tests/sim/drills.h"
 
+#include <dlfcn.h>
 #include <malloc.h>
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <memory>
 #include <set>
 #include <variant>
@@ -124,11 +126,19 @@ std::uint64_t long_absence(Simulator& sim) {
     return ticks * kTickMs;
 }
 
-// The heap that a copy of the replica takes. Sanitizers bring their own allocator, and it then reads as 0.
+// AddressSanitizer brings its own allocator, which mallinfo2 does not see.
+std::size_t heap_bytes() {
+    using Counter = std::size_t (*)();
+    static const auto sanitized =
+        std::bit_cast<Counter>(dlsym(RTLD_DEFAULT, "__sanitizer_get_current_allocated_bytes"));
+    return sanitized != nullptr ? sanitized() : mallinfo2().uordblks;
+}
+
+// The heap that a copy of the replica takes.
 std::uint64_t replica_bytes(const SimNode& node) {
-    const std::size_t before = mallinfo2().uordblks;
+    const std::size_t before = heap_bytes();
     const auto copy = std::make_unique<Replica>(node.replica());
-    return std::max(before, mallinfo2().uordblks) - before;
+    return std::max(before, heap_bytes()) - before;
 }
 
 // Memory plus vote log, with the blocks that are not final. A block with transactions counts as 1 MiB.
