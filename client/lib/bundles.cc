@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "ledger/codec/strict_json.h"
+#include "ledger/proof/big_endian.h"
 
 namespace sanquan::client {
 namespace {
@@ -28,9 +29,7 @@ std::optional<unsigned> status_of_line(std::string_view line, const TransactionI
 }  // namespace
 
 void append_to_bundle(ByteView transaction, Bytes& bundle) {
-    for (const unsigned shift : {24U, 16U, 8U, 0U}) {
-        bundle.push_back(static_cast<char>(transaction.size() >> shift));
-    }
+    append_u32(bundle, static_cast<std::uint32_t>(transaction.size()));
     bundle.append(transaction);
 }
 
