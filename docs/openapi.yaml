@@ -72,7 +72,7 @@ paths:
       security: [{}]
       parameters:
         - {name: wait, in: query, schema: {type: string, enum: [admitted, final, sealed], default: admitted}}
-        - {name: timeout_ms, in: query, schema: {type: integer, minimum: 0, maximum: 60000, default: 10000}}
+        - {name: timeout_ms, in: query, description: "A shorter timeout still waits up to 10 s for admission", schema: {type: integer, minimum: 0, maximum: 60000, default: 10000}}
       requestBody:
         required: true
         content:
@@ -99,12 +99,12 @@ paths:
         comes when all have reached `wait`, been refused or timed out.
 
         Each transaction borrows one token from the address's budget until the response, and gets RATE_LIMITED if none is
-        left. A duplicate, inadmissible or timed-out transaction uses its token up. Once the response exceeds
+        left. A duplicate or inadmissible transaction uses its token up. Once the response exceeds
         8 MiB, further outcomes read TIMEOUT: look them up by id. Older nodes answer 404; use /v1/transactions there.
       security: [{}]
       parameters:
         - {name: wait, in: query, schema: {type: string, enum: [admitted, final, sealed], default: admitted}}
-        - {name: timeout_ms, in: query, schema: {type: integer, minimum: 0, maximum: 60000, default: 10000}}
+        - {name: timeout_ms, in: query, description: "A shorter timeout still waits up to 10 s for admission", schema: {type: integer, minimum: 0, maximum: 60000, default: 10000}}
       requestBody:
         required: true
         description: Each canonical sanquan.wire.SignedTransaction follows its length in four bytes, big-endian. At most 256 KiB in all

@@ -15,6 +15,10 @@
 namespace sanquan::node {
 namespace {
 
+// SECURITY: a shorter timeout waits for admission's answer. Otherwise a forged transaction would time out before it is
+// refused, and its sender would not be charged for the signature check.
+constexpr std::chrono::milliseconds kAdmissionWaitMax{10'000};
+
 // Why this validator does not vote now and what ends it; empty when it may vote (consensus/SPEC.md, 9).
 std::string abstaining_text(const consensus::ReplicaStatus& replica) {
     if (!replica.abstaining) {
@@ -155,22 +159,32 @@ void LedgerServiceImpl::submit(Bytes raw, WaitFor wait, std::chrono::millisecond
         });
         return;
     }
-    const auto deadline = OutcomeWaiters::Clock::now() + timeout;
-    const auto ticket = parts_.waiters.add(wait, deadline, std::move(done));
-    if (parts_.waiters.is_earlier(deadline)) {
-        parts_.on_deadline();
-    }
+    const auto now = OutcomeWaiters::Clock::now();
+    const auto deadline = now + timeout;
+    const auto latest = now + std::max(timeout, kAdmissionWaitMax);
+    const auto ticket = parts_.waiters.add(wait, latest, std::move(done));
+    wake_for(latest);
     parts_.intake.submit(
         std::move(raw),
         // ORDER: watched before the pool has it, else the news could come before anyone listens.
         [this, ticket](const TransactionId& id) { parts_.waiters.watch(ticket, id); },
-        [this, ticket](Result<IntakeAnswer> answer) {
+        [this, ticket, deadline, latest](Result<IntakeAnswer> answer) {
             if (!answer) {
                 parts_.waiters.answer(ticket, tl::unexpected(answer.error()));
             } else if (answer->was_known) {
                 answer_known(ticket, answer->id);
             }
+            if (answer && deadline < latest) {
+                parts_.waiters.shorten(ticket, deadline);
+                wake_for(deadline);
+            }
         });
+}
+
+void LedgerServiceImpl::wake_for(OutcomeWaiters::Clock::time_point deadline) const {
+    if (parts_.waiters.is_earlier(deadline)) {
+        parts_.on_deadline();
+    }
 }
 
 void LedgerServiceImpl::answer_known(OutcomeWaiters::Ticket ticket, const TransactionId& id) {

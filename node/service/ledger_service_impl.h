@@ -94,6 +94,8 @@ class LedgerServiceImpl final : public LedgerService {
     [[nodiscard]] Vitals vitals() const;
     // Wraps `done` so that its outcome is counted.
     OutcomeWaiters::Done tallied(OutcomeWaiters::Done done);
+    // Makes sure that the waiters are looked at by then.
+    void wake_for(OutcomeWaiters::Clock::time_point deadline) const;
     void answer_known(OutcomeWaiters::Ticket ticket, const TransactionId& id);
     [[nodiscard]] Result<BlockHeader> header_of(Height height) const;
 

@@ -41,6 +41,13 @@ void OutcomeWaiters::watch(Ticket ticket, const TransactionId& id) {
     }
 }
 
+void OutcomeWaiters::shorten(Ticket ticket, Clock::time_point deadline) {
+    const std::lock_guard lock(mutex_);
+    if (const auto found = waiters_.find(ticket); found != waiters_.end()) {
+        found->second.deadline = deadline;
+    }
+}
+
 // Removes the ticket; the lock is held.
 OutcomeWaiters::Done OutcomeWaiters::take(Ticket ticket) {
     const auto found = waiters_.find(ticket);

@@ -25,6 +25,8 @@ class OutcomeWaiters {
     Ticket add(WaitFor wait, Clock::time_point deadline, Done done);
     // Waits for the transaction of that id; answers kRateLimited when 16 others do already.
     void watch(Ticket ticket, const TransactionId& id);
+    // Gives the ticket an earlier deadline; nothing when it was answered before.
+    void shorten(Ticket ticket, Clock::time_point deadline);
     // Answers and forgets the ticket; nothing when it was answered before.
     void answer(Ticket ticket, Result<TransactionOutcome> outcome);
     // The transaction is final already; answers now, or when the wished seal comes.

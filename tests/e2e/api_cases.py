@@ -308,6 +308,10 @@ def bundles(api, market):
     for raw, line in zip(mixed, lines):
         alone = api.ask("POST", "/v1/transactions?wait=sealed", raw, content_type=PROTOBUF).json()
         expect(f"{line} equals {alone}", line | moving == alone | moving)
+    hasty = "?wait=final&timeout_ms=0"
+    codes = {line["code"] for line in send(hasty, *[mixed[1]] * 16)}
+    codes |= {api.ask("POST", "/v1/transactions" + hasty, mixed[1], content_type=PROTOBUF).json()["code"] for _ in range(16)}
+    expect(f"a short timeout hides no refusal: {codes}", codes == {lines[1]["code"]})
     expect("the default is admission", send("", later)[0]["stage"] == "admitted")
     expect("64 fit", [line["duplicate"] for line in send("", *[good] * 64)] == [True] * 64)
     for body in (b"", b"\xff" * 4, bundle_of(good)[:-1], bundle_of(good) + b"\0"):

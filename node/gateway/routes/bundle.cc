@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "ledger/proof/big_endian.h"
 #include "node/gateway/routes/submit_answers.h"
 
 namespace sanquan::node {
@@ -38,15 +39,15 @@ Answer bundle_answer(PendingBundle& bundle) {
     answer.headers = stamped.headers;
     double refund = 0;
     for (auto& slot : bundle.slots) {
+        // A duplicate was read from the store, even if the response has no room for it.
+        const bool is_duplicate = slot.outcome && slot.outcome->duplicate;
         if (slot.outcome && answer.body.size() > kBundleAnswerBytesMax) {
             slot.outcome =
                 fail(Code::kTimeout, "the response is full; ask for this outcome by its id");
         }
         const Answer line = submit_answer(bundle.language, stamped, slot.outcome, slot.id);
         answer.body.append(line.body).push_back('\n');
-        // SECURITY: a short timeout answers before admission does, and would otherwise make signature checks free.
-        const bool timed_out = !slot.outcome && slot.outcome.error().code == Code::kTimeout;
-        refund += slot.holds_token && !line.charge && !timed_out ? 1 : 0;
+        refund += slot.holds_token && !line.charge && !is_duplicate ? 1 : 0;
     }
     bundle.context->gate.charge(bundle.remote, -refund, AdmissionGate::Clock::now());
     return answer;
@@ -74,14 +75,11 @@ Result<std::vector<BundledTransaction>> read_bundle(const Call& call) {
         if (transactions.size() == kBundleTransactionsMax || rest.size() > kBundleBytesMax) {
             return fail(Code::kTooLong, "a bundle has at most 64 transactions and 256 KiB");
         }
-        std::size_t size = 0;
-        for (const char octet : rest.substr(0, kBundleLengthBytes)) {
-            size = (size << 8U) | static_cast<unsigned char>(octet);
-        }
-        if (rest.size() < kBundleLengthBytes || size > rest.size() - kBundleLengthBytes) {
+        if (rest.size() < kBundleLengthBytes || load_u32(rest) > rest.size() - kBundleLengthBytes) {
             return fail(Code::kBadLength,
                         "each transaction must follow its length in four bytes, big-endian");
         }
+        const std::size_t size = load_u32(rest);
         transactions.push_back({Bytes(rest.substr(kBundleLengthBytes, size))});
         rest.remove_prefix(kBundleLengthBytes + size);
     }

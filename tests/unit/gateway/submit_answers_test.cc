@@ -106,11 +106,9 @@ TEST_CASE("each transaction of a bundle borrows a token, and only a refused one 
     };
     CHECK(statuses({good.raw, good.raw, good.raw, good.raw}) == "202 202 202 429 ");
     CHECK(statuses({"junk", good.raw, "junk"}) == "400 202 400 ");
-    SECTION("junk") { CHECK(statuses({"junk", good.raw}) == "400 429 "); }
-    SECTION("a timeout, which may hide a refusal") {
-        server.ledger.refuse_with(Code::kTimeout);
-        CHECK(statuses({good.raw, good.raw}).substr(4) == "429 ");
-    }
+    server.ledger.refuse_with(Code::kTimeout);
+    CHECK(statuses({good.raw}) == "504 ");  // free, because a short timeout waits for admission
+    CHECK(statuses({"junk", good.raw}).substr(4) == "429 ");
     CHECK(statuses({good.raw, good.raw}) == "429 ");
 }
 
