@@ -5,6 +5,7 @@
 
 #include "contracts/admission.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/party_records.h"
 #include "contracts/invariants/invariant.h"
 #include "contracts/policy/rule_book.h"
 #include "contracts/quotas/daily_quota.h"
@@ -55,25 +56,37 @@ void set_refusal(wire::OperationResult& result, const Rule& rule, const Refusal&
     set_facts(*result.mutable_would_pass(), refusal.would_pass, room);
 }
 
+// What the transactions of a block share.
+struct Workspace {
+    explicit Workspace(const ReadView& parent) : before(parent) {}
+
+    const ReadCache before;
+    Overlay overlay{before};
+    RuleBook rule_book;
+    PartyBook party_book{overlay};
+    wire::Receipt receipt;  // reused, which saves allocating its results again
+    std::vector<std::string> alarms;
+};
+
 class TransactionRun {
   public:
     // `unsigned_now` refuses every operation.
     TransactionRun(const BlockContext& block, const TransactionId& id,
                    const wire::TransactionBody& body, std::set<std::string> signers,
-                   Verdict unsigned_now, Overlay& overlay, RuleBook& rule_book,
-                   std::vector<std::string>& alarms)
+                   Verdict unsigned_now, Workspace& workspace)
         : signers_(std::move(signers)),
           unsigned_now_(std::move(unsigned_now)),
           context_{block.chain, block.height, block.time,      id, 0, body.sender(),
                    signers_,    block.rules,  block.is_restart},
           body_(body),
-          overlay_(overlay),
-          alarms_(alarms) {
+          overlay_(workspace.overlay),
+          alarms_(workspace.alarms) {
         context_.valid_until = TimeMs{body.valid_until_ms()};
-        context_.rule_book = &rule_book;
+        context_.rule_book = &workspace.rule_book;
+        context_.party_book = &workspace.party_book;
     }
 
-    // Returns the encoded receipt. A block uses one `receipt` throughout, which saves allocating its results again.
+    // Returns the encoded receipt.
     Bytes run(std::uint32_t index, wire::Receipt& receipt) {
         receipt.Clear();
         receipt.set_transaction_id(context_.transaction.bytes());
@@ -206,34 +219,26 @@ BlockResult apply_block(const BlockContext& context,
                         const std::vector<const Transaction*>& transactions,
                         const ReadView& parent) {
     BlockResult block;
-    const ReadCache before(parent);
-    Overlay overlay(before);
-    RuleBook rule_book;
-    wire::Receipt receipt;
+    Workspace workspace(parent);
     std::uint32_t index = 0;
     for (const Transaction* transaction : transactions) {
-        TransactionRun run(context, transaction->id, transaction->body,
-                           signers_of(transaction->body),
-                           check_still_signed(*transaction, context.time, overlay), overlay,
-                           rule_book, block.alarms);
-        block.receipts.push_back(run.run(index, receipt));
+        TransactionRun run(
+            context, transaction->id, transaction->body, signers_of(transaction->body),
+            check_still_signed(*transaction, context.time, workspace.overlay), workspace);
+        block.receipts.push_back(run.run(index, workspace.receipt));
         ++index;
     }
-    block.valid = block_holds(overlay, context.rules, block.alarms);
-    block.writes = std::move(overlay).take_writes();
+    block.valid = block_holds(workspace.overlay, context.rules, workspace.alarms);
+    block.alarms = std::move(workspace.alarms);
+    block.writes = std::move(workspace.overlay).take_writes();
     return block;
 }
 
 Bytes dry_run(const BlockContext& context, const TransactionId& id,
               const wire::TransactionBody& body, const std::set<std::string>& signers,
               const ReadView& view) {
-    const ReadCache before(view);
-    Overlay overlay(before);
-    RuleBook rule_book;
-    std::vector<std::string> alarms;
-    wire::Receipt receipt;
-    return TransactionRun(context, id, body, signers, kPass, overlay, rule_book, alarms)
-        .run(0, receipt);
+    Workspace workspace(view);
+    return TransactionRun(context, id, body, signers, kPass, workspace).run(0, workspace.receipt);
 }
 
 }  // namespace sanquan::contracts

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "contracts/core/explain.h"
+#include "contracts/core/party_records.h"
 #include "contracts/core/records.h"
 #include "ledger/base/text.h"
 #include "ledger/model/state_keys.h"
@@ -45,19 +46,22 @@ Verdict require_registered(const ReadView& view, ByteView id) {
 }
 
 Verdict require_active(const ReadView& view, const Context& context, ByteView id) {
-    const auto organisation = find_organisation(view, id);
-    if (!organisation) {
-        return refuse(Code::kPartyUnknown, {fact("organisation", id)});
-    }
-    if (organisation->threshold() == 0) {
-        return refuse(Code::kPartyUnclaimed, {fact("organisation", id)});
-    }
-    if (const auto freeze = active_freeze(view, context, keys::organisation(id))) {
-        return refuse(Code::kPartyFrozen,
-                      {fact("organisation", id), fact("frozen_by", freeze->by()),
-                       fact("until", freeze_end(*freeze)), fact("now", context.time)});
-    }
-    return kPass;
+    return ask_party(view, context, id, [&](PartyRecords& party) -> Verdict {
+        const auto* organisation = party.organisation();
+        if (organisation == nullptr) {
+            return refuse(Code::kPartyUnknown, {fact("organisation", id)});
+        }
+        if (organisation->threshold() == 0) {
+            return refuse(Code::kPartyUnclaimed, {fact("organisation", id)});
+        }
+        if (const auto* freeze = party.freeze();
+            freeze != nullptr && context.time < freeze_end(*freeze)) {
+            return refuse(Code::kPartyFrozen,
+                          {fact("organisation", id), fact("frozen_by", freeze->by()),
+                           fact("until", freeze_end(*freeze)), fact("now", context.time)});
+        }
+        return kPass;
+    });
 }
 
 Verdict require_signer(const ReadView& view, const Context& context, ByteView id) {
@@ -73,9 +77,16 @@ bool holds_role(const ReadView& view, const Context& context, ByteView organisat
     if (organisation.empty()) {
         return false;
     }
-    const auto record = peek<wire::RoleRecord>(view, keys::role(organisation, role, scope));
-    return record &&
-           (record->valid_until_ms() == 0 || context.time.value < record->valid_until_ms());
+    const auto is_in_force = [&](const wire::RoleRecord* record) {
+        return record != nullptr &&
+               (record->valid_until_ms() == 0 || context.time.value < record->valid_until_ms());
+    };
+    if (!scope.empty()) {
+        return is_in_force(
+            peek<wire::RoleRecord>(view, keys::role(organisation, role, scope)).get());
+    }
+    return ask_party(view, context, organisation,
+                     [&](PartyRecords& party) { return is_in_force(party.role(role)); });
 }
 
 Verdict require_role(const ReadView& view, const Context& context, wire::Role role,

@@ -25,6 +25,7 @@
 
 namespace sanquan::contracts {
 
+class PartyBook;
 class RuleBook;
 
 // What an accepted operation did.
@@ -48,8 +49,9 @@ struct Context {
     // These two bound how long ago the signers may have signed.
     TimeMs valid_until = {};  // of the transaction; 0 in a draft, or when there is no transaction
     TimeMs drafted = {};      // when the draft was submitted; 0 outside a draft
-    // The requirements that this block has read so far. It saves time and affects no result.
+    // What this block has read so far. The books save time and affect no result.
     RuleBook* rule_book = nullptr;
+    PartyBook* party_book = nullptr;
 
     [[nodiscard]] BlockContext block() const { return {chain, height, time, rules, is_restart}; }
     [[nodiscard]] bool has(Change change) const { return contracts::has(rules, change); }

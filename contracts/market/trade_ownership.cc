@@ -10,6 +10,7 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
+#include "contracts/core/party_records.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/market/sale_terms.h"
@@ -178,7 +179,8 @@ Verdict TradeOwnershipContract::check(const Preflighted<Operation>& preflighted,
                       {fact("seller", operation.seller()), fact("basis_points", sold)},
                       {fact("seller", owners_text(*asset)), fact("basis_points", needed)});
     }
-    if (!find_organisation(view, operation.buyer())) {
+    if (ask_party(view, context, operation.buyer(),
+                  [](PartyRecords& buyer) { return buyer.organisation() == nullptr; })) {
         return refuse(Code::kBuyerUnknown, {fact("buyer", operation.buyer())});
     }
     if (operation.buyer() == operation.seller()) {

@@ -4,6 +4,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/party_records.h"
 #include "contracts/core/records.h"
 #include "ledger/model/mandate_limits.h"
 #include "ledger/model/state_keys.h"
@@ -73,22 +74,23 @@ Fit fit_of_limits(const wire::MandateRecord& mandate, Side side, const Deal& dea
                                                                                  : Fit::kCovers;
 }
 
-// The oldest mandate that covers the deal, otherwise the nearest miss.
-Nearest nearest_mandate(const ReadView& view, const Context& context, ByteView party, Side side,
-                        const Deal& deal) {
+Nearest nearest_of(PartyRecords& records, const ReadView& view, const Context& context,
+                   ByteView party, Side side, const Deal& deal) {
     Nearest nearest;
-    const auto index = peek<wire::MandateIndexRecord>(view, keys::mandates(party, context.sender));
-    if (!index) {
+    const auto* index = records.mandates(context.sender);
+    if (index == nullptr) {
         return nearest;
     }
-    const auto grantor = peek_existing<wire::OrganisationRecord>(view, keys::organisation(party));
+    const auto* grantor = records.organisation();
+    SANQUAN_ASSERT(grantor != nullptr);
     const bool has_limits =
         context.has(Change::kMandateLimits) && (side == Side::kBuy || deal.limits_required);
     const auto totals = has_limits ? peek<wire::MandateTotalsRecord>(
                                          view, keys::mandate_totals(party, context.sender))
                                    : nullptr;
-    for (const auto& id : index->mandates()) {
-        auto mandate = peek_existing<wire::MandateRecord>(view, keys::mandate(id));
+    for (int position = 0; position < index->mandates_size(); ++position) {
+        const std::string& id = index->mandates(position);
+        auto mandate = records.mandate(position);
         for (int i = 0; totals && i < totals->totals_size(); ++i) {
             if (totals->totals(i).mandate() == id) {
                 auto with_rest = std::make_shared<wire::MandateRecord>(*mandate);
@@ -109,6 +111,14 @@ Nearest nearest_mandate(const ReadView& view, const Context& context, ByteView p
         }
     }
     return nearest;
+}
+
+// The oldest mandate that covers the deal, otherwise the nearest miss.
+Nearest nearest_mandate(const ReadView& view, const Context& context, ByteView party, Side side,
+                        const Deal& deal) {
+    return ask_party(view, context, party, [&](PartyRecords& records) {
+        return nearest_of(records, view, context, party, side, deal);
+    });
 }
 
 std::vector<Fact> price_limits(const wire::GrantMandate& terms, Side side) {
@@ -175,7 +185,7 @@ std::uint64_t ended_ms(const wire::MandateRecord& mandate,
 
 Verdict require_consent(const ReadView& view, const Context& context, ByteView party, Side side,
                         const Deal& deal) {
-    if (context.signers.contains(std::string(party.substr(0, limits::kIdentifierBytesMax)))) {
+    if (std::ranges::count(context.signers, party.substr(0, limits::kIdentifierBytesMax)) != 0) {
         return require_signer(view, context, party);
     }
     // Without a mandate in sight the plain answer is that a signature is missing.

@@ -2,6 +2,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/party_records.h"
 #include "contracts/core/records.h"
 #include "ledger/model/state_keys.h"
 
@@ -9,7 +10,8 @@ namespace sanquan::contracts {
 namespace {
 
 Verdict require_confirmed(const ReadView& view, const Context& context, ByteView id) {
-    if (!context.has(Change::kEntriesConfirmed) || !exists(view, keys::unconfirmed(id))) {
+    if (!context.has(Change::kEntriesConfirmed) ||
+        !ask_party(view, context, id, [](PartyRecords& party) { return party.is_unconfirmed(); })) {
         return kPass;
     }
     return refuse(Code::kPartyUnconfirmed, {fact("organisation", id)},

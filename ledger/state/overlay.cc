@@ -60,8 +60,12 @@ void Overlay::write(ByteView key, SharedValue value) {
     if (!slot.is_written) {
         slot.entry = writes_.emplace(key, std::nullopt).first;
         slot.is_written = true;
+        slot.is_watched = std::ranges::any_of(watched_, [&](ByteView prefix) {
+            return key.front() == prefix.front() && key.starts_with(prefix);
+        });
         written_types_[type_hash(key)] = true;
     }
+    watched_edits_ += slot.is_watched ? 1U : 0U;
     set(slot, std::move(value));
 }
 
@@ -89,6 +93,7 @@ void Overlay::rollback() {
     for (; journal_.size() > savepoints_.back(); journal_.pop_back()) {
         Undo& undo = journal_.back();
         Slot& slot = slots_[undo.slot];
+        watched_edits_ += slot.is_watched ? 1U : 0U;
         if (undo.was_written) {
             set(slot, std::move(undo.value));
         } else {
@@ -127,25 +132,9 @@ Changes Overlay::changes() const {
     return changes;
 }
 
-std::set<Bytes> Overlay::touched() const {
-    std::set<Bytes> keys;
-    for (const KeyChange& change : changes()) {
-        keys.emplace(change.key);
-    }
-    return keys;
-}
-
-std::optional<Bytes> Overlay::before(ByteView key) const {
-    if (savepoints_.empty()) {
-        return parent_.get(key);
-    }
-    const std::uint32_t number = keys_.find(key);
-    for (std::size_t i = savepoints_.back(); i < journal_.size(); ++i) {
-        if (journal_[i].slot == number) {
-            return journal_[i].was_written ? bytes_in(journal_[i].value) : parent_.get(key);
-        }
-    }
-    return get(key);
+void Overlay::watch(std::span<const ByteView> prefixes) {
+    SANQUAN_ASSERT(slots_.empty() && watched_.empty());
+    watched_ = prefixes;
 }
 
 }  // namespace sanquan

@@ -8,7 +8,7 @@
 #include <bitset>
 #include <cstdint>
 #include <optional>
-#include <set>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -55,15 +55,17 @@ class Overlay final : public ReadView {
     [[nodiscard]] StateWrites take_writes() && { return std::move(writes_); }
     // What was written since the innermost begin() (everything when none is open).
     [[nodiscard]] Changes changes() const;
-    // The keys of changes().
-    [[nodiscard]] std::set<Bytes> touched() const;
-    // The value that `key` had at the innermost begin() (in the parent when none is open).
-    [[nodiscard]] std::optional<Bytes> before(ByteView key) const;
+
+    // Counts the writes and rollbacks of keys with these prefixes. Call it once, before the first write.
+    void watch(std::span<const ByteView> prefixes);
+    // While this number stays the same, so does every watched key.
+    [[nodiscard]] std::uint64_t watched_edits() const { return watched_edits_; }
 
   private:
     // A key that was ever written.
     struct Slot {
         bool is_written = false;  // false after a rollback
+        bool is_watched = false;
         StateWrites::iterator entry;
         SharedValue value;
         mutable std::optional<SharedValue> in_parent;  // read on first use
@@ -85,6 +87,8 @@ class Overlay final : public ReadView {
     std::vector<Slot> slots_;              // by the key's number
     std::vector<Undo> journal_;            // only while a savepoint is open
     std::vector<std::size_t> savepoints_;  // journal lengths
+    std::span<const ByteView> watched_;
+    std::uint64_t watched_edits_ = 0;
 };
 
 }  // namespace sanquan

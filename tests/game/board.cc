@@ -87,8 +87,9 @@ Code Board::run(Move& move, bool is_trial) {
         return Code::kOk;
     }
     const auto id = contracts::testing::numbered_transaction(transactions_ + 1);
-    const contracts::Context context{chain(), Height{1},   TimeMs{now_ms_}, id,
-                                     0,       move.sender, move.signers,    setup_.rules};
+    contracts::Context context{chain(), Height{1},   TimeMs{now_ms_}, id,
+                               0,       move.sender, move.signers,    setup_.rules};
+    context.party_book = &world_.party_book();
     Overlay& state = world_.state();
     state.begin();
     const auto execution = contracts::execute(move.operation, context, state);

@@ -2,7 +2,7 @@
 // Method: World::run derives the operation's rows, and compares their movements with the balances that really changed.
 #pragma once
 
-#include <set>
+#include <algorithm>
 #include <vector>
 
 #include "contracts/core/checks.h"
@@ -16,13 +16,15 @@ namespace sanquan::contracts::testing {
 // The state at the overlay's innermost savepoint.
 class StateBefore final : public ReadView {
   public:
-    explicit StateBefore(const Overlay& overlay) : overlay_(overlay) {}
+    explicit StateBefore(const Overlay& overlay) : overlay_(overlay), changes_(overlay.changes()) {}
     [[nodiscard]] std::optional<Bytes> get(ByteView key) const override {
-        return overlay_.before(key);
+        const auto change = std::ranges::find(changes_, key, &KeyChange::key);
+        return change == changes_.end() ? overlay_.get(key) : bytes_in(change->before);
     }
 
   private:
     const Overlay& overlay_;
+    const Changes changes_;
 };
 
 // `after` holds the writes of a done operation in its innermost savepoint.
@@ -62,11 +64,11 @@ inline void check_journal(const wire::Operation& operation, const Context& conte
             }
         }
     }
-    std::set<Bytes> touched = after.touched();
-    touched.merge(booked.touched());
-    for (const Bytes& key : touched) {
-        if (key.starts_with("balance/") && booked.get(key) != after.get(key)) {
-            FAIL_CHECK("the journal does not add up to " << key);
+    for (const Changes& changes : {after.changes(), booked.changes()}) {
+        for (const auto& [key, was, is] : changes) {
+            if (key.starts_with("balance/") && booked.get(key) != after.get(key)) {
+                FAIL_CHECK("the journal does not add up to " << key);
+            }
         }
     }
 }

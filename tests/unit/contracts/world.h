@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "contracts/core/contract.h"
+#include "contracts/core/party_records.h"
 #include "contracts/invariants/whole_state.h"
 #include "ledger/base/amount.h"
 #include "ledger/codec/transaction.pb.h"
@@ -72,6 +73,7 @@ class World {
 
     [[nodiscard]] const Overlay& state() const { return overlay_; }
     [[nodiscard]] Overlay& state() { return overlay_; }
+    [[nodiscard]] PartyBook& party_book() { return party_book_; }
     [[nodiscard]] TimeMs time() const { return time_; }
     // A context for questions; lives as long as the world.
     [[nodiscard]] Context context() const;
@@ -79,6 +81,7 @@ class World {
   private:
     EmptyView empty_;
     Overlay overlay_{empty_};
+    PartyBook party_book_{overlay_};  // kept for the whole story, so that a stale record would show
     Chain chain_;
     TimeMs time_{kStart};
     void governance();

@@ -45,7 +45,8 @@ Ran World::run(const std::string& sender, const std::set<std::string>& signers,
     const TransactionId id = numbered_transaction(++transactions_);
     std::set<std::string> all = signers;
     all.insert(sender);
-    const Context context{chain_, height_, time_, id, 0, sender, all, rules(), is_restart_};
+    Context context{chain_, height_, time_, id, 0, sender, all, rules(), is_restart_};
+    context.party_book = &party_book_;
     if (const Status known = wire_versions().check_fields(context.rules, encode(operation),
                                                           *wire::Operation::descriptor());
         !known) {

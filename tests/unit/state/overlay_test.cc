@@ -3,6 +3,7 @@
 #include "ledger/state/overlay.h"
 
 #include <random>
+#include <set>
 
 #include "ledger/state/read_cache.h"
 #include "ledger/state/spread.h"
@@ -23,6 +24,14 @@ class MapView final : public ReadView {
     std::map<Bytes, Bytes> values_;
 };
 
+std::set<Bytes> touched(const Overlay& overlay) {
+    std::set<Bytes> keys;
+    for (const KeyChange& change : overlay.changes()) {
+        keys.emplace(change.key);
+    }
+    return keys;
+}
+
 TEST_CASE("an overlay reads through and hides", "[state][overlay]") {
     const MapView parent(std::map<Bytes, Bytes>{{"a", "1"}, {"b", "2"}});
     Overlay overlay(parent);
@@ -32,7 +41,7 @@ TEST_CASE("an overlay reads through and hides", "[state][overlay]") {
     CHECK(overlay.get("a") == "9");
     CHECK(overlay.get("b") == std::nullopt);
     CHECK(overlay.get("c") == "");
-    CHECK(overlay.before("a") == "1");
+    CHECK(bytes_in(overlay.changes().at(0).before) == "1");
     CHECK(overlay.writes() == StateWrites{{"a", "9"}, {"b", std::nullopt}, {"c", ""}});
 }
 
@@ -44,13 +53,13 @@ TEST_CASE("a rollback keeps the outer savepoint's writes", "[state][overlay]") {
     overlay.begin();
     overlay.put("a", "3");
     overlay.put("d", "4");
-    CHECK(overlay.touched() == std::set<Bytes>{"a", "d"});
-    CHECK(overlay.before("a") == "2");
-    CHECK(overlay.before("d") == std::nullopt);
+    CHECK(touched(overlay) == std::set<Bytes>{"a", "d"});
+    CHECK(bytes_in(overlay.changes().at(0).before) == "2");
+    CHECK(overlay.changes().at(1).before == nullptr);
     overlay.rollback();
     CHECK(overlay.get("a") == "2");
     CHECK(overlay.get("d") == std::nullopt);
-    CHECK(overlay.touched() == std::set<Bytes>{"a"});
+    CHECK(touched(overlay) == std::set<Bytes>{"a"});
     overlay.rollback();
     CHECK(overlay.writes().empty());
 }
@@ -62,7 +71,7 @@ TEST_CASE("a committed inner savepoint is undone by the outer rollback", "[state
     overlay.begin();
     overlay.put("k", "v");
     overlay.commit();
-    CHECK(overlay.touched() == std::set<Bytes>{"k"});
+    CHECK(touched(overlay) == std::set<Bytes>{"k"});
     overlay.rollback();
     CHECK(overlay.writes().empty());
     CHECK(overlay.depth() == 0);
@@ -114,7 +123,7 @@ TEST_CASE("random operations agree with copies of maps", "[state][overlay]") {
             REQUIRE(bytes_in(change.after) == in(model.back(), change.key));
         }
         REQUIRE(bytes_in(overlay.share(key)) == in(model.back(), key));
-        REQUIRE((overlay.touched().contains(key) || overlay.get(key) == in(at_begin, key)));
+        REQUIRE((touched(overlay).contains(key) || overlay.get(key) == in(at_begin, key)));
     }
 }
 
