@@ -72,6 +72,14 @@ int SortedKeys::compare_tail(Slot slot, ByteView rest) const {
     return ByteView(digits.data(), slot.length - kKeyHeadBytes).compare(tail_of(rest));
 }
 
+void SortedKeys::prefetch() const {
+    constexpr std::size_t kSlotsPerCacheLine = 64 / sizeof(Slot);
+    __builtin_prefetch(bytes_.data());
+    for (std::size_t slot = 0; slot < slots_.size(); slot += kSlotsPerCacheLine) {
+        __builtin_prefetch(slots_.data() + slot);
+    }
+}
+
 SortedKeys::Found SortedKeys::search(ByteView wanted) const {
     if (const int order = wanted.substr(0, prefix_bytes_).compare(prefix()); order != 0) {
         return {order < 0 ? 0 : size(), false};

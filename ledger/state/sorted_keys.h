@@ -34,6 +34,8 @@ class SortedKeys {
     };
 
     [[nodiscard]] Found search(ByteView wanted) const;
+    // Asks the processor for all that search() may need, so that its cache misses overlap.
+    void prefetch() const;
     // Unpacks a key into `buffer`.
     [[nodiscard]] ByteView key(std::size_t slot, KeyBuffer& buffer) const;
     // A copy of the keys in [begin, end), which must not be empty, under their longest prefix.

@@ -160,6 +160,7 @@ StateIndex::Found StateIndex::seek(ByteView key) const {
     Node* node = root_.get();
     while (!node->is_leaf()) {
         node = node->children[node->child_for(key)].get();
+        node->keys.prefetch();
     }
     last.store(node, std::memory_order_relaxed);
     const auto [slot, exact] = node->keys.search(key);
