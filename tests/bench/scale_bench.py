@@ -87,7 +87,9 @@ def assets(options):
             return found | {"peak": max(map(peak_megabytes, network.validators)),
                             "keys": network.validators[0].metric("sanquan_state_keys")}
 
-    small, large = map(measure, counts)
+    # The small state is measured on both sides of the large one, because the machine's speed drifts.
+    before, large, after = map(measure, (*counts, counts[0]))
+    small = {key: (before[key] + after[key]) / 2 for key in (BATCHES, SINGLES, BATCHES + "_read", SINGLES + "_read", "peak", "keys")}
 
     def row(name, key, goal=""):
         return name, small[key], large[key], large[key] / small[key], goal
