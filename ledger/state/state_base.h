@@ -29,6 +29,8 @@ class LogBytes {
     // Up to `length` bytes from `offset`, fewer at the end of a segment; kNotFound before the first
     // kept byte and at or after the end.
     virtual Result<Bytes> read(std::uint64_t offset, std::size_t length) const = 0;
+    // A hint that read() will follow. It does not wait.
+    virtual void read_ahead(std::uint64_t /*offset*/, std::size_t /*length*/) const {}
 };
 
 // A sealed or growing twig without its bitmap.

@@ -11,6 +11,13 @@
 namespace sanquan {
 namespace {
 
+// The end of the log was written lately, so asking for it ahead would only cost a system call.
+constexpr std::uint64_t kWarmLogBytes = 64U << 20U;
+
+bool is_cold(const StateTip& tip, std::uint64_t offset) {
+    return offset + kWarmLogBytes < tip.end_offset;
+}
+
 [[noreturn]] void stop_for_damage(const StateBase& base, const Error& error) {
     base.environment().on_damage(error);
     std::abort();  // the handler returned: nothing may be answered from damaged state
@@ -87,6 +94,21 @@ std::optional<Bytes> StateVersion::get(ByteView key) const {
         return *std::move(value);
     }
     return value_or_stop(base, base.entry_cache().load(base.log(), key, place->offset));
+}
+
+bool StateVersion::has_cold_entries() const {
+    return is_cold(delta_->tip, delta_->tip.floor.offset);
+}
+
+void StateVersion::read_ahead(ByteView key) const {
+    const StateBase& base = *delta_->base;
+    std::shared_lock lock(base.mutex());
+    // The base is enough: a key that a later block has written is in memory anyway.
+    const auto place = is_key(key) ? base.index().find(key) : std::nullopt;
+    lock.unlock();
+    if (place && is_cold(delta_->tip, place->offset)) {
+        base.log().read_ahead(place->offset, kUsualEntryBytes);
+    }
 }
 
 std::vector<std::pair<Bytes, Bytes>> StateVersion::scan(ByteView prefix, ByteView after,

@@ -36,6 +36,8 @@ class RandomFile {
     virtual ~RandomFile() = default;
     // Up to `length` bytes from `offset`; fewer only at the end of the file.
     virtual Result<Bytes> read(std::uint64_t offset, std::size_t length) const = 0;
+    // Asks the disk for these bytes without waiting. A failure shows only when they are read.
+    virtual void read_ahead(std::uint64_t /*offset*/, std::size_t /*length*/) const {}
 };
 
 // Held while the object lives.

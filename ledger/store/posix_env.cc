@@ -93,6 +93,10 @@ class PosixRandomFile final : public RandomFile {
         bytes.resize(filled);
         return bytes;
     }
+    void read_ahead(std::uint64_t offset, std::size_t length) const override {
+        ::posix_fadvise(file_.get(), static_cast<off_t>(offset), static_cast<off_t>(length),
+                        POSIX_FADV_WILLNEED);
+    }
 
   private:
     std::string path_;

@@ -141,6 +141,19 @@ Result<Bytes> StateLog::read(std::uint64_t offset, std::size_t length) const {
     return bytes;
 }
 
+void StateLog::read_ahead(std::uint64_t offset, std::size_t length) const {
+    std::unique_lock lock(mutex_);
+    const auto next = segments_.upper_bound(offset);
+    if (next == segments_.begin()) {
+        return;
+    }
+    const auto [start, segment] = *std::prev(next);  // a copy, which keeps the file open
+    lock.unlock();
+    if (segment.file != nullptr) {
+        segment.file->read_ahead(offset - start, length);
+    }
+}
+
 Status StateLog::scan(std::uint64_t offset, std::uint64_t sequence, OnTorn on_torn,
                       const Visitor& visit) {
     std::vector<std::uint64_t> starts;

@@ -31,6 +31,7 @@ class StateLog final : public LogBytes {
     [[nodiscard]] Result<std::uint64_t> first_sequence() const;
 
     Result<Bytes> read(std::uint64_t offset, std::size_t length) const override;
+    void read_ahead(std::uint64_t offset, std::size_t length) const override;
 
     // Hands the records from `offset` on to `visit`, in order; the first has `sequence`. A torn
     // tail of the last segment is cut off durably, or left alone; damage anywhere is kCorrupt and

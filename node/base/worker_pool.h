@@ -21,9 +21,10 @@ enum class WorkClass : std::uint8_t {
     kClient = 0,
     kGossip = 1,
     kServing = 2,
-    kServingFollowers = 3
+    kServingFollowers = 3,
+    kReadAhead = 4
 };
-constexpr std::size_t kWorkClasses = 4;
+constexpr std::size_t kWorkClasses = 5;
 
 // What may wait in one queue.
 struct WorkLimits {

@@ -13,6 +13,7 @@
 #include "ledger/model/header_rules.h"
 #include "ledger/proof/merkle.h"
 #include "node/executor/admission_view.h"
+#include "node/executor/read_ahead.h"
 
 namespace sanquan::node {
 namespace {
@@ -166,7 +167,11 @@ Result<std::vector<SharedTransaction>> check_transactions(
             unseen.push_back(i);
         }
     });
-    rules.workers.parallel(unseen.size(), [&](std::size_t i) { admit(unseen[i]); });
+    rules.workers.parallel(unseen.size(), [&](std::size_t i) {
+        if (admit(unseen[i]); !refused) {
+            ask_disk_ahead(*decoded[unseen[i]], *parent.state);
+        }
+    });
     if (refused) {
         return tl::unexpected(failure ? *failure : *refusal);
     }

@@ -10,6 +10,7 @@
 #include "ledger/base/limits.h"
 #include "node/base/log.h"
 #include "node/executor/admission_view.h"
+#include "node/executor/read_ahead.h"
 
 namespace sanquan::node {
 namespace {
@@ -336,7 +337,7 @@ Result<SharedExecution> Executor::run(const Block& block,
     std::sort(ids.begin(), ids.end());
     contracts::BlockResult result = contracts::apply_block(
         contracts::context_of(*parent.state, parts_.chain, block.header, pointers), pointers,
-        *parent.state);
+        ReadAheadView(*parent.state, pointers, parts_.workers));
     for (const std::string& alarm : result.alarms) {
         ++counters_.alarms;
         log(LogLevel::kError, "invariant_breach",

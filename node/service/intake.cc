@@ -6,6 +6,7 @@
 #include "contracts/admission.h"
 #include "node/base/log.h"
 #include "node/executor/admission_view.h"
+#include "node/executor/read_ahead.h"
 
 namespace sanquan::node {
 namespace {
@@ -81,6 +82,7 @@ Result<IntakeAnswer> Intake::admit(const SharedTransaction& transaction, bool fr
     SANQUAN_TRY(parts_.pool.check_room(*transaction));
     SANQUAN_TRY(check(*transaction));
     log_step(3, id, Height{}, View{});
+    ask_disk_ahead(*transaction, *head->state);
     if (const Status added = parts_.pool.add(transaction); !added) {
         if (added.error().code == Code::kDuplicate) {
             return IntakeAnswer{id, true};
