@@ -57,7 +57,8 @@ void edit_a_party(Overlay& overlay, const std::string& id, const std::string& br
 
 TEST_CASE("a party book follows every write and rollback", "[contracts][party_book]") {
     std::mt19937_64 random(GENERATE(1U, 2U));
-    const testing::MapView parent({{keys::mandate("M-1"), ""}, {keys::mandate("M-2"), ""}});
+    const sanquan::testing::MapView parent(
+        {{keys::mandate("M-1"), ""}, {keys::mandate("M-2"), ""}});
     Overlay overlay(parent);
     PartyBook book(overlay);
     const auto any = [&](const char* first, const char* second) {
@@ -84,7 +85,7 @@ TEST_CASE("a party book follows every write and rollback", "[contracts][party_bo
 }
 
 TEST_CASE("a party book serves only its own overlay, and is bounded", "[contracts][party_book]") {
-    const testing::MapView parent({{keys::organisation("X-A"), ""}});
+    const sanquan::testing::MapView parent({{keys::organisation("X-A"), ""}});
     Overlay overlay(parent);
     PartyBook book(overlay);
     // The parent parses anew for each read, so a second read would give another address.
