@@ -4,3 +4,5 @@ content_type_overrides:
   application/vnd.sanquan.trust: application/octet-stream
   application/vnd.sanquan.consistency: application/octet-stream
   application/x-protobuf: application/octet-stream
+  application/vnd.sanquan.bundle: application/octet-stream
+  application/x-ndjson: text/plain
