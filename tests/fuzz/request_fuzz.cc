@@ -112,10 +112,12 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
         }
     }
     if (const auto body_bytes = sanquan::node::check_http_request(bytes)) {
-        const auto end = bytes.find("\r\n\r\n");
+        // RFC 9112, 2.2: one empty line may come first.
+        const auto request = bytes.substr(bytes.starts_with("\r\n") ? 2 : 0);
+        const auto end = request.find("\r\n\r\n");
         REQUIRE_THAT(end != sanquan::ByteView::npos);
-        REQUIRE_THAT(*body_bytes <= size - end - 4);
-        REQUIRE_THAT(sanquan::node::parse_request_head(bytes.substr(0, end + 4)).has_value());
+        REQUIRE_THAT(*body_bytes <= request.size() - end - 4);
+        REQUIRE_THAT(sanquan::node::parse_request_head(request.substr(0, end + 4)).has_value());
     }
     return 0;
 }
