@@ -150,7 +150,11 @@ Status restore_block(ByteView items, StateBase& base) {
         }
         const ByteView key = items.substr(1, key_bytes);
         items.remove_prefix(1U + key_bytes);
-        base.restore_key(key, {load_u64(items), load_u64(items.substr(8))});
+        const StatePlaceInLog place{load_u64(items), load_u64(items.substr(8))};
+        if (place.position >> 40U != 0 || place.offset >> 56U != 0) {  // state_index.h
+            return damaged("a key lies beyond any log");
+        }
+        base.restore_key(key, place);
         items.remove_prefix(16);
     }
     return {};
