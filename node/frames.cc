@@ -23,7 +23,7 @@ void Node::serve(const PeerInfo& peer, std::function<SharedFrame()> answer) {
 }
 
 bool Node::on_snapshot_frame(const PeerInfo& peer, PeerMessage& message, std::size_t bytes) {
-    const auto answer = [&](auto make) {
+    const auto answer = [&](const auto& make) {
         if (range_server_->take_token(peer)) {
             serve(peer, [make] { return encode_peer_message(make()); });
         }
