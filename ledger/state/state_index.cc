@@ -17,7 +17,7 @@ constexpr std::size_t kMergeBelow = 32;
 constexpr std::size_t kTableBytes = 8;
 
 std::array<std::uint32_t, 3> pack(StatePlaceInLog place) {
-    SANQUAN_ASSERT(place.position >> 40U == 0 && place.offset >> 56U == 0);
+    SANQUAN_ASSERT(place.fits_index());
     return {static_cast<std::uint32_t>(place.position), static_cast<std::uint32_t>(place.offset),
             static_cast<std::uint32_t>(place.offset >> 32U << 8U | place.position >> 32U)};
 }

@@ -19,8 +19,11 @@ namespace sanquan {
 
 // Where an entry stands: its number, and its byte offset in the state log.
 struct StatePlaceInLog {
-    std::uint64_t position = 0;  // below 2^40
-    std::uint64_t offset = 0;    // below 2^56
+    std::uint64_t position = 0;
+    std::uint64_t offset = 0;
+
+    // The index packs both numbers into 96 bits.
+    [[nodiscard]] bool fits_index() const { return position >> 40U == 0 && offset >> 56U == 0; }
     bool operator==(const StatePlaceInLog&) const = default;
 };
 

@@ -151,7 +151,7 @@ Status restore_block(ByteView items, StateBase& base) {
         const ByteView key = items.substr(1, key_bytes);
         items.remove_prefix(1U + key_bytes);
         const StatePlaceInLog place{load_u64(items), load_u64(items.substr(8))};
-        if (place.position >> 40U != 0 || place.offset >> 56U != 0) {  // state_index.h
+        if (!place.fits_index()) {
             return damaged("a key lies beyond any log");
         }
         base.restore_key(key, place);
