@@ -9,7 +9,10 @@ endif()
 add_test(NAME game_known_harms COMMAND sanquan_game --rules 1 --seeds 1..1000 --expect-known --brief)
 add_test(NAME game_no_harm COMMAND sanquan_game --seeds 1..50)
 add_test(NAME game_upgrade COMMAND sanquan_game --upgrade --seeds 1..30)
-set_tests_properties(game_upgrade game_known_harms game_no_harm PROPERTIES TIMEOUT 600 LABELS "game")
+# In this game an owner licenses a product whose sources take 99.97 % of the price.
+add_test(NAME game_share_promised_away COMMAND sanquan_game --seeds 4385)
+set_tests_properties(game_upgrade game_known_harms game_no_harm game_share_promised_away
+                     PROPERTIES TIMEOUT 600 LABELS "game")
 
 add_test(NAME game_twenty_minutes COMMAND sanquan_game --seeds 1000 --seconds 1200)
 set_tests_properties(game_twenty_minutes PROPERTIES TIMEOUT 1800 LABELS "game;long")

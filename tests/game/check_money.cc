@@ -73,6 +73,10 @@ class Shares {
         std::uint64_t granted_points = 0;
         std::uint64_t default_points = 0;  // counts once, however many sources the owner has
         std::uint64_t least_price = 0;
+
+        [[nodiscard]] std::uint64_t points() const {
+            return std::max(granted_points, default_points);
+        }
     };
     struct Claims {
         Payment payment;
@@ -104,7 +108,23 @@ class Shares {
                 claim.least_price = std::max(claim.least_price, least_price);
             }
         }
+        if (product.owners_size() == 1 &&
+            (payment.grant.empty() || root_terms(board, payment.grant).right() == wire::USAGE)) {
+            waive_if_promised_away(claims, product.owners(0).organisation());
+        }
         return claims;
+    }
+
+    // A product's only owner has accepted the shares of its sources. From a price of its own it gets
+    // what they leave, so it cannot expect the least share once they take the rest.
+    static void waive_if_promised_away(Claims& claims, const std::string& seller) {
+        std::uint64_t of_others = 0;
+        for (const auto& [party, claim] : claims.of_owners) {
+            of_others += party == seller ? 0 : claim.points();
+        }
+        if (of_others + kLeastShare >= kBasisPointsWhole) {
+            claims.of_owners.erase(seller);
+        }
     }
 
     static std::string find_unmet(const Board& board, const Claims& claims) {
@@ -122,8 +142,7 @@ class Shares {
                 return fill("% set a least price of % fen, and % was sold for %.",
                             {party, claim.least_price, payment.asset, payment.price});
             }
-            const std::uint64_t points = std::max(claim.granted_points, claim.default_points);
-            const std::uint64_t due = std::max(least, paid * points / kBasisPointsWhole);
+            const std::uint64_t due = std::max(least, paid * claim.points() / kBasisPointsWhole);
             if (const auto got = flow_of(board, party).gained; got < due) {
                 return fill("% is owed % of the % fen paid for %, and got %.",
                             {party, due, payment.price, payment.asset, got});
