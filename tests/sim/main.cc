@@ -1,10 +1,14 @@
 // sanquan_sim: runs seeds, prints one line per failure with the command that replays it.
+#include <unistd.h>
+
 #include <algorithm>
 #include <chrono>
+#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <map>
 #include <string>
+#include <tuple>
 
 #include "consensus/rules.h"
 #include "tests/sim/drills.h"
@@ -124,7 +128,34 @@ struct Totals {
                   epochs = 0, lost = 0, orders = 0, figure = 0;
 };
 
+std::string replay_line(const SimOptions& options, const Arguments& arguments) {
+    std::string line = "  replay: sanquan_sim --seeds " + std::to_string(options.seed) +
+                       " --nodes " + std::to_string(options.nodes) + " --ticks " +
+                       std::to_string(options.trouble_ticks);
+    if (options.steady) {
+        line += " --crash-step " + std::to_string(options.crash_step) +
+                (options.crash_after ? " --crash-after" : "");
+    }
+    if (options.drill != nullptr) {
+        line += std::string(" --drill ") + options.drill->name;
+    }
+    if (!arguments.without.empty()) {
+        line += " --without " + arguments.without;
+    }
+    return line + " --trace\n";
+}
+
+// A failed assertion ends the process. Without this line, nobody would know in which of many runs.
+std::string current_replay;
+
+void print_replay_on_abort(int number) {
+    std::ignore = write(STDERR_FILENO, current_replay.data(), current_replay.size());
+    std::signal(number, SIG_DFL);
+    std::raise(number);
+}
+
 SimResult run_one(const SimOptions& options, const Arguments& arguments, Totals& totals) {
+    current_replay = replay_line(options, arguments);
     auto result = Simulator(options).run();
     if (arguments.twice && Simulator(options).run().trace_hash != result.trace_hash) {
         result.violations.push_back("determinism: the same seed gave another trace");
@@ -140,24 +171,10 @@ SimResult run_one(const SimOptions& options, const Arguments& arguments, Totals&
     totals.figure = std::max(totals.figure, result.figure);
     if (!result.violations.empty()) {
         ++totals.failures;
-        std::string step;
-        if (options.steady) {
-            step = " --crash-step " + std::to_string(options.crash_step) +
-                   (options.crash_after ? " --crash-after" : "");
-        }
-        if (options.drill != nullptr) {
-            step += std::string(" --drill ") + options.drill->name;
-        }
-        if (!arguments.without.empty()) {
-            step += " --without " + arguments.without;
-        }
-        std::printf(
-            "FAILED seed=%llu nodes=%u villain=%s trace=%016llx\n  %s\n"
-            "  replay: sanquan_sim --seeds %llu --nodes %u --ticks %llu%s --trace\n",
-            static_cast<unsigned long long>(options.seed), options.nodes, result.villain.c_str(),
-            static_cast<unsigned long long>(result.trace_hash), result.violations.front().c_str(),
-            static_cast<unsigned long long>(options.seed), options.nodes,
-            static_cast<unsigned long long>(options.trouble_ticks), step.c_str());
+        std::printf("FAILED seed=%llu nodes=%u villain=%s trace=%016llx\n  %s\n%s",
+                    static_cast<unsigned long long>(options.seed), options.nodes,
+                    result.villain.c_str(), static_cast<unsigned long long>(result.trace_hash),
+                    result.violations.front().c_str(), current_replay.c_str());
     }
     return result;
 }
@@ -182,6 +199,7 @@ int main(int argc, char** argv) {
         return usage();
     }
     std::setvbuf(stdout, nullptr, _IOLBF, 0);
+    std::signal(SIGABRT, print_replay_on_abort);
     const auto start = std::chrono::steady_clock::now();
     const auto seconds_passed = [&start] {
         return std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
