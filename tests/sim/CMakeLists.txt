@@ -16,6 +16,9 @@ function(sanquan_sim_test name labels)
   set_tests_properties(sim_${name} PROPERTIES TIMEOUT 1200 LABELS "${labels}")
 endfunction()
 
+# A node loses its log, crashes before its abstain record is durable, and then loses its last blocks.
+sanquan_sim_test(log_and_blocks_lost sim --seeds 103790 --nodes 7)
+
 foreach(drill clocks_corrected leader_killed partition_healed all_restarted all_paused slow_clock fast_clock)
   sanquan_sim_test(${drill} sim --drill ${drill} --seeds 1..24)
 endforeach()

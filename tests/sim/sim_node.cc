@@ -100,7 +100,8 @@ void SimNode::restore_log(std::size_t records, bool marked) {
 }
 
 void SimNode::prune_log() {
-    if (!chain_.back().finalization) {
+    // A lost log stays empty until its abstain record is durable, and a node rewrites only a large log.
+    if (log_.empty() || !chain_.back().finalization) {
         return;
     }
     const Vote& last = chain_.back().finalization->subject;
