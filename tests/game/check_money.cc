@@ -73,6 +73,7 @@ class Shares {
         std::uint64_t granted_points = 0;
         std::uint64_t default_points = 0;  // counts once, however many sources the owner has
         std::uint64_t least_price = 0;
+        bool may_get_nothing = false;
 
         [[nodiscard]] std::uint64_t points() const {
             return std::max(granted_points, default_points);
@@ -123,7 +124,8 @@ class Shares {
             of_others += party == seller ? 0 : claim.points();
         }
         if (of_others + kLeastShare >= kBasisPointsWhole) {
-            claims.of_owners.erase(seller);
+            claims.of_owners[seller].default_points = 0;
+            claims.of_owners[seller].may_get_nothing = true;
         }
     }
 
@@ -142,7 +144,8 @@ class Shares {
                 return fill("% set a least price of % fen, and % was sold for %.",
                             {party, claim.least_price, payment.asset, payment.price});
             }
-            const std::uint64_t due = std::max(least, paid * claim.points() / kBasisPointsWhole);
+            const std::uint64_t due = std::max(claim.may_get_nothing ? 0 : least,
+                                               paid * claim.points() / kBasisPointsWhole);
             if (const auto got = flow_of(board, party).gained; got < due) {
                 return fill("% is owed % of the % fen paid for %, and got %.",
                             {party, due, payment.price, payment.asset, got});
