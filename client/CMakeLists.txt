@@ -1,4 +1,5 @@
 add_subdirectory(lib)
 if(SANQUAN_PROGRAMS)
+  add_subdirectory(formats)
   add_subdirectory(cli)
 endif()

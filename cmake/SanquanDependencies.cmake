@@ -11,6 +11,7 @@ if(NOT SANQUAN_PROGRAMS)
   return()
 endif()
 
+find_package(fmt REQUIRED)
 find_package(spdlog REQUIRED)
 find_package(CLI11 REQUIRED)
 find_package(CURL REQUIRED)

@@ -2,6 +2,6 @@ add_compile_options(${SANQUAN_INLINING})
 
 sanquan_library(
   contracts
-  FOLDERS . core odrl parties money tenders rights policy governance assets market agreements invariants quotas journal reports alerts
+  FOLDERS . core odrl parties money tenders rights policy governance assets market agreements invariants quotas
   DEPENDS sanquan_model sanquan_state_view
   PURE)

@@ -24,6 +24,7 @@ sanquan_library(node
                 SOURCES ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc
                 DEPENDS sanquan_verifier sanquan_node_net sanquan_contracts sanquan_store sanquan_proof sanquan_voucher
                 PRIVATE_DEPENDS prometheus-cpp::core)
+add_subdirectory(reports)
 add_subdirectory(gateway)
 sanquan_library(vectors
   SOURCES vectors.cc vectors/certificate_ops.cc vectors/http_ops.cc vectors/ledger_ops.cc vectors/merkle_ops.cc

@@ -6,7 +6,7 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS
              ${PROJECT_SOURCE_DIR}/network-config/codes/sectors.csv
              ${PROJECT_SOURCE_DIR}/network-config/codes/regions.csv
              ${PROJECT_SOURCE_DIR}/network-config/codes/currencies.csv)
-configure_file(network/embedded_codes.cc.in ${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc @ONLY)
+configure_file(founding/embedded_codes.cc.in ${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc @ONLY)
 
 file(GLOB migration_files CONFIGURE_DEPENDS mirror/sql/*.sql)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${migration_files})
@@ -27,9 +27,9 @@ set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/build_id.cc PROPERTIES S
 
 sanquan_library(
   cli
-  FOLDERS shell queries operations operations/table policy network sheets harvest catalogue trades proofs bench desk watch mirror
+  FOLDERS shell queries operations operations/table policy processes founding health console network catalogue trades proofs bench desk watch mirror
   SOURCES ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc
           ${CMAKE_CURRENT_BINARY_DIR}/embedded_migrations.cc
-  DEPENDS sanquan_client
-  PRIVATE_DEPENDS sanquan_console_files CLI11::CLI11 CURL::libcurl OpenSSL::Crypto PkgConfig::SPREADSHEETS PkgConfig::CATALOGUES PkgConfig::LIBPQ Threads::Threads)
+  DEPENDS sanquan_client sanquan_formats fmt::fmt
+  PRIVATE_DEPENDS sanquan_console_files CLI11::CLI11 CURL::libcurl OpenSSL::Crypto PkgConfig::LIBPQ Threads::Threads)
 sanquan_program(sanquan SOURCES main.cc DEPENDS sanquan_cli)

@@ -1,6 +1,6 @@
 // Where a server is: what may stand for HOST in HOST:PORT, and how the two are written.
 //
-// Files of others name hosts too (client/cli/network/part_file.h), so nothing but these three forms is taken. Pure; any thread.
+// Files of others name hosts too (client/cli/founding/part_file.h), so nothing but these three forms is taken. Pure; any thread.
 #pragma once
 
 #include <cstdint>

@@ -15,8 +15,8 @@
 #include <thread>
 #include <utility>
 
-#include "ledger/console/console_files.h"
 #include "ledger/crypto/key_store.h"
+#include "ledger/display/console_files.h"
 #include "ledger/store/storage_faults.h"
 #include "node/base/log.h"
 #include "node/base/log_limiter.h"

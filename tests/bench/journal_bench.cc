@@ -7,9 +7,9 @@
 #include <filesystem>
 #include <set>
 
-#include "contracts/reports/reports.h"
 #include "node/gateway/views/journal_page.h"
 #include "node/gateway/views/visible_journal.h"
+#include "node/reports/reports.h"
 #include "tests/bench/bench_report.h"
 #include "tests/support/sales_ledger.h"
 

@@ -27,7 +27,7 @@ def follow(play, api, who, kind):
 
 
 def commands_exist(network):
-    for command in set(re.findall(r'"sanquan ([^"]+)"', (ROOT / "contracts/reports/duties.def").read_text(encoding="utf-8"))):
+    for command in set(re.findall(r'"sanquan ([^"]+)"', (ROOT / "node/reports/duties.def").read_text(encoding="utf-8"))):
         words = command.split()
         page = network.cli(*words[:2], "--help").stdout
         usage = network.cli("forms", "show", words[1]).stdout if words[0] == "attest" else page

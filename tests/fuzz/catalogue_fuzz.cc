@@ -4,7 +4,7 @@
 #include <unistd.h>
 
 #include "client/cli/catalogue/sector_mapping.h"
-#include "client/cli/harvest/harvest.h"
+#include "client/formats/catalogues/harvest.h"
 #include "ledger/base/limits.h"
 #include "ledger/base/text.h"
 #include "ledger/model/asset_code.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "client/cli/network/code_lists.h"
+#include "client/cli/founding/code_lists.h"
 #include "tests/fuzz/fuzz.h"
 
 namespace {

@@ -1,6 +1,6 @@
 // Goal: no part or signature file of another organisation crashes the reader or gets a setting into anybody's node.toml.
 // Method: the input as a file, and as the texts of a part that its own organisation has signed.
-#include "client/cli/network/part_file.h"
+#include "client/cli/founding/part_file.h"
 #include "ledger/model/wire_keys.h"
 #include "node/base/config.h"
 #include "tests/fuzz/fuzz.h"

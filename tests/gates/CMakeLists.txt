@@ -26,7 +26,8 @@ sanquan_gate(format scripts/check_format.sh)
 sanquan_gate(shell scripts/check_shell.sh)
 if(TARGET sanquan_consensus AND TARGET sanquan_contracts AND NOT CMAKE_CXX_FLAGS MATCHES "sanitize|coverage")
   # Instrumented code calls its runtime everywhere; purity is judged on plain builds.
-  sanquan_gate(purity scripts/check_purity.sh $<TARGET_FILE:sanquan_consensus> $<TARGET_FILE:sanquan_contracts>)
+  sanquan_gate(purity scripts/check_purity.sh $<TARGET_FILE:sanquan_consensus> $<TARGET_FILE:sanquan_contracts>
+               $<TARGET_FILE:sanquan_reports>)
 endif()
 
 foreach(tool exempt ruff mypy eslint tsc clang-tidy)

@@ -247,7 +247,7 @@ GATES = {
     ]),
     "policy_rules": (["python3", "scripts/check_policy_rules.py"], [
         ("unread form", many(planted("contracts/forms.def", 'SANQUAN_FORM("planted", "P", "植", R"()")\n', True),
-                             planted("contracts/reports/planted.cc", '// "planted"\n')), ["nothing reads the form planted"]),
+                             planted("node/reports/planted.cc", '// "planted"\n')), ["nothing reads the form planted"]),
         ("answer without effect", planted("contracts/forms.def",
                                           'SANQUAN_FORM("planted", "P", "植", R"(answers: "task" effect: ANSWER_ADDS)")\n', True),
          ["nothing reads the form planted"]),

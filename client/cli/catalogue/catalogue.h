@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "client/cli/catalogue/holdings.h"
-#include "client/cli/harvest/harvest.h"
 #include "client/cli/shell/command.h"
+#include "client/formats/catalogues/harvest.h"
 
 namespace sanquan::cli {
 

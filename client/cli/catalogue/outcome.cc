@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "client/cli/catalogue/preview.h"
+#include "client/cli/catalogue/read_command.h"
 #include "client/cli/catalogue/sector_mapping.h"
-#include "client/cli/harvest/read_command.h"
 #include "client/cli/shell/fact_text.h"
 #include "client/cli/shell/receipt_text.h"
 #include "client/cli/shell/record_json.h"

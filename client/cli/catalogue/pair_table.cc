@@ -1,8 +1,8 @@
 #include "client/cli/catalogue/pair_table.h"
 
 #include "client/cli/catalogue/normalise.h"
-#include "client/cli/sheets/cell_values.h"
 #include "client/cli/shell/reader.h"
+#include "client/formats/sheets/cell_values.h"
 
 namespace sanquan::cli {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "client/cli/sheets/sheet.h"
+#include "client/formats/sheets/sheet.h"
 #include "ledger/base/result.h"
 
 namespace sanquan::cli {

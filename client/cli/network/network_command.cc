@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <boost/json/array.hpp>
 
-#include "client/cli/network/console_command.h"
-#include "client/cli/network/network_files.h"
-#include "client/cli/network/node_process.h"
-#include "client/cli/network/plan_command.h"
+#include "client/cli/console/console_command.h"
+#include "client/cli/founding/network_files.h"
+#include "client/cli/founding/plan_command.h"
 #include "client/cli/network/refresh_command.h"
+#include "client/cli/processes/node_process.h"
 #include "client/cli/queries/node_status.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/host_port.h"

@@ -4,10 +4,10 @@
 #include <boost/json/array.hpp>
 #include <iostream>
 
-#include "client/cli/network/network_join.h"
-#include "client/cli/network/network_parts.h"
-#include "client/cli/network/node_process.h"
-#include "client/cli/network/plan_command.h"
+#include "client/cli/founding/network_join.h"
+#include "client/cli/founding/network_parts.h"
+#include "client/cli/founding/plan_command.h"
+#include "client/cli/processes/node_process.h"
 #include "client/cli/queries/node_register.h"
 #include "client/cli/queries/node_status.h"
 #include "client/cli/shell/command.h"

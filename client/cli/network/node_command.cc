@@ -5,13 +5,13 @@
 #include <boost/json/array.hpp>
 #include <iostream>
 
-#include "client/cli/network/node_keys.h"
-#include "client/cli/network/part_file.h"
+#include "client/cli/founding/part_file.h"
 #include "client/cli/network/recover_command.h"
 #include "client/cli/operations/key_registration.h"
 #include "client/cli/operations/operation_examples.h"
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/send_transaction.h"
+#include "client/cli/processes/node_keys.h"
 #include "client/cli/queries/node_register.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/reader.h"

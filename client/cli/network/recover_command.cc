@@ -3,11 +3,11 @@
 #include <CLI/CLI.hpp>
 #include <iostream>
 
-#include "client/cli/network/network_join.h"
-#include "client/cli/network/node_process.h"
-#include "client/cli/network/part_file.h"
+#include "client/cli/founding/network_join.h"
+#include "client/cli/founding/part_file.h"
 #include "client/cli/operations/key_registration.h"
 #include "client/cli/operations/send_transaction.h"
+#include "client/cli/processes/node_process.h"
 #include "client/cli/queries/node_register.h"
 #include "client/cli/shell/reader.h"
 #include "ledger/codec/json_format.h"

@@ -6,7 +6,7 @@
 #include <charconv>
 #include <iostream>
 
-#include "client/cli/network/code_lists.h"
+#include "client/cli/founding/code_lists.h"
 #include "client/cli/proofs/cover_sheet.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/directory.h"

@@ -5,6 +5,8 @@
 // --json one object or one line per result is all that goes to standard output.
 #pragma once
 
+#include <fmt/core.h>
+
 #include <boost/json/object.hpp>
 #include <chrono>
 #include <filesystem>
@@ -53,6 +55,15 @@ struct Context {
     // The English or the Chinese text, as --lang says.
     [[nodiscard]] const char* say(const char* english, const char* chinese_text) const {
         return chinese ? chinese_text : english;
+    }
+    // A whole sentence in each language, so that each can put {0} and {1} where its grammar wants them.
+    // The compiler checks both against the values.
+    template <typename... Values>
+        requires(sizeof...(Values) > 0)
+    [[nodiscard]] std::string say(fmt::format_string<const Values&...> english,
+                                  fmt::format_string<const Values&...> chinese_text,
+                                  const Values&... values) const {
+        return fmt::vformat(chinese ? chinese_text : english, fmt::make_format_args(values...));
     }
 
     Result<client::Profile*> profile();

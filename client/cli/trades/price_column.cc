@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "client/cli/sheets/cell_values.h"
+#include "client/formats/sheets/cell_values.h"
 
 namespace sanquan::cli {
 namespace {

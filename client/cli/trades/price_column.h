@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "client/cli/sheets/columns.h"
+#include "client/formats/sheets/columns.h"
 #include "ledger/base/amount.h"
 
 namespace sanquan::cli {

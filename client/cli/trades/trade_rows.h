@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "client/cli/sheets/cell_values.h"
 #include "client/cli/trades/price_column.h"
+#include "client/formats/sheets/cell_values.h"
 
 namespace sanquan::cli {
 

@@ -4,7 +4,7 @@ import type { Plugin } from 'vite';
 
 const ROOT = new URL('../../../', import.meta.url);
 const MODULE = 'virtual:vocabulary';
-const TEST_CURRENCY = ['XTS', 18]; // ISO 4217 gives it no exponent, so client/cli/network/code_lists.cc does.
+const TEST_CURRENCY = ['XTS', 18]; // ISO 4217 gives it no exponent, so client/cli/founding/code_lists.cc does.
 const STRING = String.raw`\s*((?:"(?:[^"\\]|\\.)*"\s*)+)`;
 
 function read(path: string): string {
@@ -28,7 +28,7 @@ function tables(): Record<string, unknown[]> {
     codes: rows('ledger/base/codes/', /CODE\(\w+, \d+,@, \w+,@,@\)/).map(bilingual),
     actors: rows('ledger/model/actors.def', /\nSANQUAN_ACTOR\(@,@,@\)/).map(bilingual),
     subjects: rows('ledger/model/actors.def', /\nSANQUAN_SUBJECT\(@,@,@\)/).map(bilingual),
-    headings: rows('client/cli/harvest/inventory.cc', /\n {4}\{@,@,@\},/).map(([name, term, others]) => [name, [term, name, ...others.split(' ')]]),
+    headings: rows('client/formats/catalogues/inventory.cc', /\n {4}\{@,@,@\},/).map(([name, term, others]) => [name, [term, name, ...others.split(' ')]]),
     exponents: [TEST_CURRENCY, ...Array.from(currencies, ([, code, exponent]) => [code, Number(exponent)])],
   };
 }

@@ -1,6 +1,6 @@
 // Files of the web console under /console/, read once at start: no path from a request ever reaches
 // the file system.
-#include "ledger/console/console_files.h"
+#include "ledger/display/console_files.h"
 #include "node/gateway/routes/routes.h"
 
 namespace sanquan::node {

@@ -2,7 +2,6 @@
 #include <charconv>
 
 #include "contracts/core/records.h"
-#include "contracts/reports/reports.h"
 #include "contracts/rights/rights_query.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/state/read_cache.h"
@@ -10,6 +9,7 @@
 #include "node/gateway/views/report_source.h"
 #include "node/gateway/views/table_answer.h"
 #include "node/gateway/views/visible_journal.h"
+#include "node/reports/reports.h"
 
 namespace sanquan::node {
 namespace {

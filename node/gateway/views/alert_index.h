@@ -13,8 +13,8 @@
 #include <stop_token>
 #include <thread>
 
-#include "contracts/alerts/detector.h"
 #include "node/gateway/views/history_index.h"
+#include "node/reports/alerts/detector.h"
 
 namespace sanquan::node {
 

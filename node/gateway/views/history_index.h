@@ -13,10 +13,10 @@
 #include <string>
 #include <vector>
 
-#include "contracts/journal/journal.h"
 #include "node/gateway/views/index_store.h"
 #include "node/gateway/views/index_writer.h"
 #include "node/ledger_service.h"
+#include "node/reports/journal/journal.h"
 
 namespace sanquan::node {
 

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <optional>
 
-#include "contracts/journal/row_bytes.h"
 #include "ledger/state/read_meter.h"
 #include "node/gateway/views/index_keys.h"
 #include "node/gateway/views/subjects.h"
+#include "node/reports/journal/row_bytes.h"
 
 namespace sanquan::node {
 namespace {

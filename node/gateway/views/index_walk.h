@@ -1,8 +1,8 @@
 // Walks the rows in the history index, and skips the spans of blocks that have none for the filter. Any thread.
 #pragma once
 
-#include "contracts/journal/journal.h"
 #include "node/gateway/views/index_store.h"
+#include "node/reports/journal/journal.h"
 
 namespace sanquan::node {
 

@@ -2,12 +2,12 @@
 
 #include <map>
 
-#include "contracts/journal/derive.h"
-#include "contracts/journal/row_bytes.h"
 #include "ledger/model/block.h"
 #include "node/gateway/views/history_index.h"
 #include "node/gateway/views/index_keys.h"
 #include "node/gateway/views/subjects.h"
+#include "node/reports/journal/derive.h"
+#include "node/reports/journal/row_bytes.h"
 
 namespace sanquan::node {
 namespace {

@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include "contracts/journal/row.h"
 #include "ledger/store/kv_store.h"
 #include "node/ledger_service.h"
+#include "node/reports/journal/row.h"
 
 namespace sanquan::node {
 

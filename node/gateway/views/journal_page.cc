@@ -5,10 +5,10 @@
 #include <ranges>
 
 #include "contracts/core/records.h"
-#include "contracts/journal/row_table.h"
 #include "contracts/money/balances.h"
 #include "ledger/model/state_keys.h"
 #include "node/gateway/views/listing.h"
+#include "node/reports/journal/row_table.h"
 
 namespace sanquan::node {
 namespace {
@@ -74,7 +74,7 @@ Result<std::vector<journal::Kind>> read_row_kinds(const Call& call) {
         } else {
             return fail(Code::kBadRequest, "kind must be one or more of: trade"
 #define SANQUAN_ROW_KIND(Name, word, zh) ", " word
-#include "contracts/journal/kinds.def"
+#include "node/reports/journal/kinds.def"
 #undef SANQUAN_ROW_KIND
             );
         }

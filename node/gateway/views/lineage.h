@@ -7,9 +7,9 @@
 #include <optional>
 #include <string>
 
-#include "contracts/journal/journal.h"
 #include "node/gateway/views/effective_status.h"
 #include "node/gateway/views/visible_journal.h"
+#include "node/reports/journal/journal.h"
 
 namespace sanquan::node {
 

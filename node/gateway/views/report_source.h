@@ -1,8 +1,8 @@
 // Gives a report its records and its reader's rights. One per request, on the request's thread.
 #pragma once
 
-#include "contracts/reports/source.h"
 #include "node/gateway/views/viewer.h"
+#include "node/reports/source.h"
 
 namespace sanquan::node {
 

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "contracts/journal/table.h"
 #include "node/gateway/views/period.h"
+#include "node/reports/journal/table.h"
 
 namespace sanquan::node {
 

@@ -7,8 +7,8 @@
 #include <unordered_set>
 #include <utility>
 
-#include "contracts/journal/journal.h"
 #include "node/gateway/views/viewer.h"
+#include "node/reports/journal/journal.h"
 
 namespace sanquan::node {
 

@@ -1,6 +1,6 @@
 // Goal: a folder of code lists is taken as a spreadsheet saves it, and refused with file and line where it is wrong.
 // Method: a table of lists, each read from a folder beside sound ones; and the lists that are built in.
-#include "client/cli/network/code_lists.h"
+#include "client/cli/founding/code_lists.h"
 
 #include <fstream>
 #include <map>

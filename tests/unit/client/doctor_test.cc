@@ -3,7 +3,7 @@
 #include <boost/json/parse.hpp>
 #include <fstream>
 
-#include "client/cli/network/network_files.h"
+#include "client/cli/founding/network_files.h"
 #include "tests/support/catch.h"
 #include "tests/unit/client/run_program.h"
 #include "tests/unit/client/temporary_folder.h"

@@ -1,6 +1,6 @@
 // Goal: every form yields what its publisher meant, and a flaw costs one record at most.
 // Method: one dataset in all forms, tables of spellings, and seeded damage.
-#include "client/cli/harvest/harvest.h"
+#include "client/formats/catalogues/harvest.h"
 
 #include <algorithm>
 #include <catch2/catch.hpp>
@@ -8,9 +8,9 @@
 #include <random>
 #include <sstream>
 
-#include "client/cli/harvest/canonical_json.h"
-#include "client/cli/harvest/loose_json.h"
-#include "client/cli/harvest/vocabulary.h"
+#include "client/formats/catalogues/canonical_json.h"
+#include "client/formats/catalogues/loose_json.h"
+#include "client/formats/catalogues/vocabulary.h"
 #include "ledger/base/text.h"
 #include "ledger/crypto/digest.h"
 #include "ledger/model/dataset_rules.h"

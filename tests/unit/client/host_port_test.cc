@@ -1,7 +1,7 @@
 // Goal: nothing but a host and a port gets from others' files into ours, and what is written is read back. Method: tables.
 #include "client/lib/host_port.h"
 
-#include "client/cli/network/node_toml.h"
+#include "client/cli/processes/node_toml.h"
 #include "client/lib/toml_text.h"
 #include "tests/support/catch.h"
 

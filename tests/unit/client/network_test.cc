@@ -6,10 +6,10 @@
 #include <fstream>
 #include <functional>
 
-#include "client/cli/network/network_files.h"
-#include "client/cli/network/network_join.h"
-#include "client/cli/network/network_parts.h"
-#include "client/cli/network/part_file.h"
+#include "client/cli/founding/network_files.h"
+#include "client/cli/founding/network_join.h"
+#include "client/cli/founding/network_parts.h"
+#include "client/cli/founding/part_file.h"
 #include "client/lib/key_ring.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/crypto/key_store.h"

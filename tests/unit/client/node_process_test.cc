@@ -1,6 +1,6 @@
 // Goal: a node's process is found and ended by whichever path its folder is named, and nobody else's is touched. Method: a
 // process that sleeps under the command line of a node.
-#include "client/cli/network/node_process.h"
+#include "client/cli/processes/node_process.h"
 
 #include <signal.h>
 #include <spawn.h>

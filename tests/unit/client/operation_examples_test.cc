@@ -11,7 +11,7 @@
 #include <sstream>
 #include <utility>
 
-#include "client/cli/network/network_files.h"
+#include "client/cli/founding/network_files.h"
 #include "client/cli/operations/key_registration.h"
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/operation_file.h"

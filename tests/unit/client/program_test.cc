@@ -10,7 +10,7 @@
 #include <fstream>
 #include <iterator>
 
-#include "client/cli/network/network_files.h"
+#include "client/cli/founding/network_files.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_json.h"
 #include "ledger/model/genesis.h"

@@ -5,8 +5,8 @@
 #include <random>
 
 #include "client/cli/operations/line_order.h"
-#include "client/cli/sheets/number_format.h"
 #include "client/cli/trades/trade_rows.h"
+#include "client/formats/sheets/number_format.h"
 
 namespace sanquan::cli {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <random>
 
-#include "contracts/alerts/detector.h"
+#include "node/reports/alerts/detector.h"
 #include "tests/support/catch.h"
 
 namespace sanquan::alerts {

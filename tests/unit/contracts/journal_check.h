@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "contracts/core/checks.h"
-#include "contracts/journal/derive.h"
-#include "contracts/journal/row_bytes.h"
 #include "contracts/money/balances.h"
+#include "node/reports/journal/derive.h"
+#include "node/reports/journal/row_bytes.h"
 #include "tests/support/catch.h"
 
 namespace sanquan::contracts::testing {

@@ -1,6 +1,6 @@
 // Reports give the figures that docs/REPORTS.md defines. reports.table runs real operations and asks after each step;
 // the cases here supply journal rows.
-#include "contracts/reports/reports.h"
+#include "node/reports/reports.h"
 
 #include <algorithm>
 #include <map>
@@ -111,8 +111,7 @@ TEST_CASE("Reports follow the ledger step by step", "[reports]") {
                                      Words(given.begin() + 1, given.end())));
         };
     }
-    CHECK_FALSE(
-        run_script(SANQUAN_SOURCE_DIR "/tests/unit/contracts/reports.table", words).empty());
+    CHECK_FALSE(run_script(SANQUAN_SOURCE_DIR "/tests/unit/node/reports.table", words).empty());
 }
 
 TEST_CASE("The market report counts each completed trade of its period once", "[reports]") {

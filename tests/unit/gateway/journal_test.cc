@@ -2,7 +2,6 @@
 // what people expect. Method: a ledger of sales, with a plain list of its rows as the model.
 #include <random>
 
-#include "contracts/journal/row_bytes.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/store/memory_kv_store.h"
@@ -10,6 +9,7 @@
 #include "node/gateway/views/index_keys.h"
 #include "node/gateway/views/table_text.h"
 #include "node/gateway/views/visible_journal.h"
+#include "node/reports/journal/row_bytes.h"
 #include "tests/support/catch.h"
 #include "tests/support/sales_ledger.h"
 

@@ -1,0 +1,104 @@
+#include "client/cli/console/node_forwarder.h"
+
+#include <chrono>
+
+namespace sanquan::cli {
+namespace {
+
+client::HttpRequest make_forwarded(const BrowserRequest& request) {
+    client::HttpRequest forwarded{
+        request.method, request.target, request.header("content-type"), request.body, {}};
+    for (const char* name : {"accept", "accept-language", "authorization", "last-event-id"}) {
+        if (request.headers.contains(name)) {
+            forwarded.headers.emplace_back(name, request.header(name));
+        }
+    }
+    return forwarded;
+}
+
+std::chrono::seconds forwarding_timeout(const BrowserRequest& request) {
+    // Pages poll the status, so its short timeout steers the other requests away from a node that hangs.
+    if (request.path() == "/v1/status") {
+        return std::chrono::seconds(4);
+    }
+    // A node holds a request for up to a minute while it waits for a block.
+    return std::chrono::seconds(request.path().starts_with("/v1/transactions") ? 65 : 30);
+}
+
+void relay_answer(const client::HttpResponse& response, BrowserConnection& browser) {
+    // SECURITY: the console's policy trusts scripts from its own origin, so a node's answer must never count as one.
+    std::string type = response.content_type.substr(0, response.content_type.find_first_of(";,"));
+    if (type == "text/csv" || type == "text/plain") {
+        type += "; charset=utf-8";
+    } else if (type.empty() && response.status >= 400) {
+        type = "application/problem+json";  // a refused event stream
+    } else if (type != "application/json" && type != "application/problem+json" &&
+               !type.starts_with("application/vnd.sanquan.")) {
+        type = "application/octet-stream";
+    }
+    browser.answer(response.status,
+                   {{"Content-Type", type},
+                    {"X-Sanquan-Height", response.height},
+                    {"X-Sanquan-State-Root", response.state_root},
+                    {"X-Sanquan-Next-Cursor", response.next_cursor}},
+                   response.body);
+}
+
+}  // namespace
+
+std::vector<std::size_t> NodeForwarder::candidates(const std::string& name) const {
+    const std::size_t first = preferred_;
+    std::vector<std::size_t> order;
+    // Audit nodes take no transactions, but they keep the pages readable when no validator answers.
+    for (const bool audit : {false, true}) {
+        for (std::size_t step = 0; step < nodes_.size(); ++step) {
+            const std::size_t index = (first + step) % nodes_.size();
+            if (nodes_[index].audit == audit && (name.empty() || nodes_[index].name == name)) {
+                order.push_back(index);
+            }
+        }
+    }
+    return order;
+}
+
+void NodeForwarder::forward(const BrowserRequest& request, BrowserConnection& browser) {
+    const std::string name = request.header("x-sanquan-node");
+    const client::HttpRequest forwarded = make_forwarded(request);
+    const auto timeout = forwarding_timeout(request);
+    const bool wants_events = request.method == "GET" && request.path() == "/v1/events";
+    bool streaming = false;
+    const auto relay_events = [&](std::string_view events) {
+        if (!streaming) {
+            browser.answer(200, {{"Content-Type", "text/event-stream"}}, std::nullopt);
+        }
+        streaming = true;
+        return browser.write(events);
+    };
+    Result<client::HttpResponse> best =
+        fail(Code::kNotFound, "X-Sanquan-Node names no node of the profile");
+    // Repeating a request is safe, because a transaction counts only once.
+    for (const std::size_t index : candidates(name)) {
+        auto& node = clients_.try_emplace(index, nodes_[index]).first->second;
+        auto response = wants_events ? node.stream(forwarded, timeout, relay_events)
+                                     : node.request(forwarded, timeout);
+        if (streaming) {
+            return;  // the browser resumes from its last event
+        }
+        if (response || !best) {
+            best = std::move(response);
+        }
+        if (best && best->status != 503) {
+            if (name.empty()) {
+                preferred_ = index;
+            }
+            break;
+        }
+    }
+    if (best) {
+        relay_answer(*best, browser);
+    } else {
+        browser.refuse(best.error().code == Code::kNotFound ? 404 : 503, best.error());
+    }
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,84 @@
+#include "client/cli/founding/plan_command.h"
+
+#include <CLI/CLI.hpp>
+#include <memory>
+
+namespace sanquan::cli {
+namespace {
+
+struct PlanCommandFlags {
+    std::size_t validators = 4;
+    fs::path check;
+};
+
+Status print_or_check_plan(const Context& context, const PlanCommandFlags& flags) {
+    if (flags.check.empty()) {
+        SANQUAN_TRY_ASSIGN(const std::string text, plan_template(flags.validators));
+        show(context, {{"plan", text}}, text);
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(const NetworkOptions options, load_plan(flags.check));
+    SANQUAN_TRY_ASSIGN(const NetworkPlan plan, plan_of(options));
+    std::string text = context.say("The plan is valid. Organisations: ", "方案有效。机构数：") +
+                       std::to_string(plan.organisations.size()) +
+                       context.say(", validators: ", "，验证节点数：") +
+                       std::to_string(options.validators) + '\n';
+    if (!options.demo && plan.calendar.empty()) {
+        text += context.say("It lists no holidays, so periods count every Monday to Friday.\n",
+                            "方案未列出节假日，周一至周五均计为工作日。\n");
+    }
+    show(context,
+         {{"organisations", plan.organisations.size()}, {"validators", options.validators}},
+         text + context.say("Next, each founder runs:\n", "下一步，各创始机构执行：\n") +
+             "  sanquan network keys --plan " + flags.check.string() +
+             " --dir mine --organisation ALIAS\n");
+    return {};
+}
+
+}  // namespace
+
+void add_plan_command(CLI::App& network, Context& context) {
+    const auto flags = std::make_shared<PlanCommandFlags>();
+    auto* command = network.add_subcommand(
+        "plan",
+        context.say("Print a plan to fill in with your organisations and nodes, or check one",
+                    "输出组网方案模板（填写机构与节点），或检查方案"));
+    auto* check =
+        command->add_option("--check", flags->check, context.say("Check this plan", "检查该方案"));
+    command
+        ->add_option("--validators", flags->validators,
+                     context.say("Number of validators", "验证节点数"))
+        ->excludes(check);
+    command->footer(example_footer(
+        context, "sanquan network plan > plan.toml\n  sanquan network plan --check plan.toml"));
+    on_call(command, context, [&context, flags] { return print_or_check_plan(context, *flags); });
+}
+
+void add_plan_option(CLI::App& command, const Context& context, fs::path& file) {
+    auto* plan = command.add_option(
+        "--plan", file,
+        context.say(
+            "The founders' plan, from `sanquan network plan` (default: built-in placeholders)",
+            "创始机构约定的组网方案，由 `sanquan network plan` 生成（默认为内置示例机构）"));
+    for (const char* name : {"--validators", "--kind", "--rules", "--strict", "--policy", "--hash",
+                             "--template", "--name", "--region", "--codes"}) {
+        if (auto* settled = command.get_option_no_throw(name)) {
+            plan->excludes(settled);
+        }
+    }
+}
+
+Status apply_plan(const fs::path& file, NetworkOptions& options) {
+    if (file.empty()) {
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(NetworkOptions planned, load_plan(file));
+    planned.directory = options.directory;
+    planned.host = options.host;
+    planned.listen = options.listen;
+    planned.base_port = options.base_port;
+    options = std::move(planned);
+    return {};
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,16 @@
+// plan.toml: what the founders of a network agree on (docs/operating/plan.md).
+#pragma once
+
+#include <string>
+
+#include "client/cli/founding/network_files.h"
+
+namespace sanquan::cli {
+
+// The options that the file stands for; kBadConfig with "FILE:LINE: " and the remedy, kIo, kTooLong.
+Result<NetworkOptions> load_plan(const fs::path& file);
+
+// The built-in plan with comments, and with the policy and the strict duties switched on.
+Result<std::string> plan_template(std::size_t validators);
+
+}  // namespace sanquan::cli

@@ -1,0 +1,69 @@
+// `sanquan doctor`: what is wrong with the profile and its nodes, and what to do about it.
+#include <CLI/CLI.hpp>
+#include <boost/json/array.hpp>
+
+#include "client/cli/health/doctor.h"
+#include "client/cli/health/survey.h"
+#include "client/cli/shell/command.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace json = boost::json;
+
+Status doctor(Context& context) {
+    SANQUAN_TRY_ASSIGN(const auto nodes, context.all_nodes());
+    const auto states = ask_settled_nodes(nodes);
+    Findings findings = check_folder(context, states);
+    for (auto& finding : check_nodes(context, states)) {
+        findings.push_back(std::move(finding));
+    }
+    json::array list;
+    std::string text;
+    std::size_t serious = 0;
+    for (const auto& one : findings) {
+        serious += one.serious ? 1 : 0;
+        list.push_back({{"serious", one.serious},
+                        {"subject", one.subject},
+                        {"en", one.what.english},
+                        {"zh", one.what.chinese},
+                        {"action_en", one.action.english},
+                        {"action_zh", one.action.chinese}});
+        text += paint(context, one.serious ? 'r' : 'y',
+                      one.serious ? context.say("problem", "问题") : context.say("note", "提示")) +
+                "  " + one.subject + context.say(": ", "：") +
+                (context.chinese ? one.what.chinese : one.what.english) + "\n    " +
+                (context.chinese ? one.action.chinese : one.action.english) + '\n';
+    }
+    text += quorum_line(context, make_survey(states));
+    text += context.say("nodes asked: ", "已查询节点：") + std::to_string(states.size()) +
+            context.say(", problems: ", "，问题：") + std::to_string(serious) + '\n';
+    show(context, {{"well", serious == 0}, {"nodes", states.size()}, {"findings", std::move(list)}},
+         text);
+    if (serious != 0) {
+        context.exit = ExitCode::kFailed;
+    }
+    return {};
+}
+
+}  // namespace
+
+void add_doctor_command(CLI::App& app, Context& context) {
+    auto* command = app.add_subcommand(
+        "doctor",
+        context.say("Check the profile folder and its nodes for problems, and suggest fixes",
+                    "检查配置目录及其节点，列出问题和处理办法"));
+    command->footer(
+        std::string(context.say(
+            "Checks files and permissions, certificates, ports, disk space, clocks, "
+            "releases, heights, state roots, connections, votes and the quorum.\n"
+            "Exits with 1 if there is a problem.\n",
+            "检查文件及权限、证书、端口、磁盘、时钟、版本、高度、状态根、连接、投票与法定数。\n"
+            "有问题时退出码为 1。\n")) +
+        example_footer(context,
+                       "sanquan doctor\n"
+                       "  sanquan --profile net doctor --json | jq '.findings[] | .en'"));
+    on_call(command, context, [&context] { return doctor(context); });
+}
+
+}  // namespace sanquan::cli

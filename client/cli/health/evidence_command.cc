@@ -1,0 +1,82 @@
+#include "client/cli/health/evidence_command.h"
+
+#include <CLI/CLI.hpp>
+#include <boost/json/array.hpp>
+
+#include "client/cli/shell/record_json.h"
+#include "client/lib/http_client.h"
+#include "ledger/codec/strict_json.h"
+
+namespace sanquan::cli {
+namespace {
+
+Result<std::vector<boost::json::object>> load_evidence(const client::NodeAddress& node) {
+    client::HttpRequest request;
+    request.target = "/v1/evidence";
+    SANQUAN_TRY_ASSIGN(const auto answer,
+                       client::HttpClient(node).request(request, std::chrono::seconds(3)));
+    const auto body = parse_strict_json(answer.body);
+    if (answer.status != 200 || !body || !body->is_object()) {
+        return fail(Code::kBadAnswer, "HTTP " + std::to_string(answer.status) +
+                                          "; look for the event evidence in its log");
+    }
+    return member_objects(body->get_object(), "evidence");
+}
+
+Status show_evidence(Context& context) {
+    SANQUAN_TRY_ASSIGN(const auto nodes, context.all_nodes());
+    std::vector<std::vector<std::string>> rows = {
+        {context.say("validator", "验证节点"), context.say("kind", "类型"),
+         context.say("epoch", "纪元"), context.say("view", "视图"), context.say("times", "次数"),
+         context.say("seen by", "报告节点")}};
+    boost::json::array entries;
+    boost::json::array unanswered;
+    std::string failures;
+    for (const client::NodeAddress& node : nodes) {
+        auto held = load_evidence(node);
+        if (!held) {
+            unanswered.emplace_back(node.name);
+            failures.append(node.name).append(context.say(" was not checked: ", " 未能检查："));
+            failures += visible(to_string(held.error())) + '\n';
+            continue;
+        }
+        for (boost::json::object& entry : *held) {
+            entry["seen_by"] = node.name;
+            auto& row = rows.emplace_back();
+            for (const char* column : {"validator", "kind", "epoch", "view", "count", "seen_by"}) {
+                row.push_back(visible(member_text(entry, column)));
+            }
+            entries.push_back(std::move(entry));
+        }
+    }
+    std::string text;
+    if (!entries.empty()) {
+        text = table(context, rows) +
+               context.say("Save the signed messages for the leading group: ",
+                           "请保存签名消息并交给领导小组：") +
+               "sanquan audit evidence --json > evidence.json\n";
+    } else if (unanswered.size() < nodes.size()) {
+        text = context.say("The nodes that answered have seen no evidence since they started.\n",
+                           "作答的节点自启动以来未发现违规证据。\n");
+    }
+    if (!entries.empty() || !unanswered.empty()) {
+        context.exit = ExitCode::kFailed;
+    }
+    show(context, {{"evidence", std::move(entries)}, {"unanswered", std::move(unanswered)}},
+         text + failures);
+    return {};
+}
+
+}  // namespace
+
+void add_evidence_command(CLI::App& audit, Context& context) {
+    auto* command = audit.add_subcommand(
+        "evidence",
+        context.say("List validators that signed conflicting messages; exit code 1 if there are "
+                    "any, or a node does not answer",
+                    "列出签署过矛盾消息的验证节点；存在此类节点或有节点未响应时退出码为 1"));
+    command->footer(example_footer(context, "sanquan audit evidence --json"));
+    on_call(command, context, [&context] { return show_evidence(context); });
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,268 @@
+#include "client/cli/health/survey.h"
+
+#include <algorithm>
+#include <set>
+#include <thread>
+#include <tuple>
+
+namespace sanquan::cli {
+namespace {
+
+// Two answers from a busy network differ by fewer blocks, or less time, than this.
+constexpr std::uint64_t kLagBlocks = 64;
+constexpr std::uint64_t kLagMs = 60'000;
+
+using Symptoms = std::vector<Symptom>;
+
+Quorum quorum_of(const std::vector<SeenNode>& nodes, std::uint64_t needed) {
+    Quorum quorum{.needed = needed};
+    for (const SeenNode& node : nodes) {
+        quorum.validators += node.validator ? 1U : 0U;
+        quorum.connected += node.validator && node.connected ? 1U : 0U;
+        quorum.voting += node.votes ? 1U : 0U;
+    }
+    return quorum;
+}
+
+const SeenNode* find_seen(const std::vector<SeenNode>& nodes, const std::string& name) {
+    const auto found = std::ranges::find(nodes, name, &SeenNode::name);
+    return found == nodes.end() ? nullptr : &*found;
+}
+
+// Validators count as the best-connected node sees them, because a union over both sides of a partition would invent a
+// quorum.
+std::vector<SeenNode> merge_register(const NodeState& witness,
+                                     const std::vector<NodeState>& states) {
+    std::vector<SeenNode> nodes = witness.seen;
+    for (SeenNode& node : nodes) {
+        for (const NodeState& state : states) {
+            const SeenNode* seen = find_seen(state.seen, node.name);
+            if (seen == nullptr) {
+                continue;
+            }
+            node.duplicated = node.duplicated || seen->duplicated;
+            node.connected = node.connected || (!node.validator && seen->connected);
+            // A node knows before the others that it does not vote.
+            if (state.name == node.name) {
+                node.votes = node.votes && seen->votes;
+            }
+        }
+    }
+    return nodes;
+}
+
+void add_progress(const NodeState& state, const NodeState& newest, Symptoms& symptoms) {
+    const std::string& name = state.address.name;
+    const std::uint64_t lag = std::max(newest.height - state.height, state.blocks_behind);
+    if (state.readiness == "no_quorum") {
+        symptoms.push_back(
+            {{"no quorum", "不足法定数"},
+             {true,
+              name,
+              quorum_of(state.seen, state.votes_needed).text(),
+              {"start the validators that are down; if they run, check the peer ports and "
+               "[[peers]] in node.toml",
+               "请启动未运行的验证节点；若已运行，请检查节点间端口及 node.toml 的 [[peers]]"}}});
+    } else if (state.readiness == "stalled") {
+        const std::string quiet = std::to_string(state.quiet_ms / 1'000);
+        symptoms.push_back(
+            {{"stalled", "停滞"},
+             {true,
+              name,
+              {"stalled: no block for " + quiet + " s", "停滞：" + quiet + " 秒内没有新区块"},
+              {"check its log and disk; if all nodes stall, look for validators that are frozen or "
+               "do not vote",
+               "请检查其日志与磁盘；若所有节点均停滞，请排查卡死或未投票的验证节点"}}});
+    } else if (state.readiness == "catching_up" || lag > kLagBlocks ||
+               (lag > 1 && newest.time_ms > state.time_ms + kLagMs)) {
+        const std::string left = std::to_string(lag);
+        symptoms.push_back({{"catching up", "同步中"},
+                            {true,
+                             name,
+                             lag == 0 ? Bilingual{"catching up", "正在同步"}
+                                      : Bilingual{"catching up, " + left + " to go",
+                                                  "正在同步，还差 " + left + " 个区块"},
+                             {"wait; if its height does not rise, check its log",
+                              "请稍候；若高度不再增长，请查看其日志"}}});
+    }
+}
+
+void add_own_report(const NodeState& state, Symptoms& symptoms) {
+    const std::string& name = state.address.name;
+    if (state.wrong_vote_key && state.readiness != "catching_up") {
+        symptoms.push_back(
+            {{"does not vote", "未投票"},
+             {true,
+              name,
+              {"does not vote: vote_key is not the one that the ledger lists",
+               "未投票：vote_key 与账本登记的不一致"},
+              {"set keys.vote_key in its node.toml to this epoch's key, and restart "
+               "it (docs/operating/keys.md); after node recover, wait for the next epoch instead",
+               "请将其 node.toml 的 keys.vote_key 设为本纪元的密钥并重启（见 "
+               "docs/operating/keys.md）；若刚执行过 node recover，等待下一纪元即可"}}});
+    }
+    for (const std::string& store : state.damaged_stores) {
+        const bool mends_itself = store.starts_with("index");
+        symptoms.push_back(
+            {{"damaged", "数据损坏"},
+             {!mends_itself,
+              name,
+              {"has met damage or disk errors in its store " + store,
+               "存储 " + store + " 出现数据损坏或磁盘错误"},
+              {"look for storage_fault in its log, and see docs/operating/recover.md",
+               "请在其日志中查找 storage_fault，并参阅 docs/operating/recover.md"}}});
+    }
+}
+
+// What the others see of a node. `asked` is null if the profile does not know it.
+void add_sighting(const SeenNode& node, const NodeState* asked, Symptoms& symptoms) {
+    const std::string& name = asked == nullptr ? node.name : asked->address.name;
+    const bool is_explained =
+        (asked != nullptr && (!asked->is_well() || !asked->abstaining.empty())) ||
+        std::ranges::any_of(symptoms, [&](const Symptom& one) {
+            return one.finding.serious && one.finding.subject == name;
+        });
+    if (node.duplicated) {
+        symptoms.push_back(
+            {{"runs twice", "重复运行"},
+             {true,
+              name,
+              {"two processes may run with this key: its connections keep displacing each other",
+               "可能有两个进程在使用该密钥：其连接反复相互顶替"},
+              {"have its operator stop one, then run sanquan audit evidence",
+               "请其运营方停止其中一个，再运行 sanquan audit evidence"}}});
+    }
+    if (is_explained) {
+        return;
+    }
+    if (!node.connected) {
+        symptoms.push_back(
+            {{"not connected", "未连接"},
+             {node.validator,
+              name,
+              {"is listed on the ledger, but is not connected", "已在账本登记，但未连接"},
+              {"ask its operator to run sanquan doctor", "请其运营方运行 sanquan doctor"}}});
+    } else if (node.validator && !node.votes) {
+        symptoms.push_back(
+            {{"does not vote", "未投票"},
+             {true,
+              name,
+              {"is connected, but its votes do not arrive", "已连接，但未收到其投票"},
+              {"ask its operator to run sanquan doctor", "请其运营方运行 sanquan doctor"}}});
+    }
+}
+
+void add_accusations(const std::vector<NodeState>& states, Symptoms& symptoms) {
+    std::set<std::string> named;
+    for (const NodeState& state : states) {
+        const std::string& witness = state.address.name;
+        for (const std::string& name : state.accused) {
+            if (named.insert(name).second) {
+                symptoms.push_back(
+                    {{"signed twice", "矛盾签名"},
+                     {true,
+                      name.empty() ? "validators" : name,
+                      {"signed conflicting messages, says " + witness +
+                           "; two processes may run with this key",
+                       "据 " + witness + " 报告，签署了相互矛盾的消息；可能有两个进程在使用该密钥"},
+                      {"run sanquan audit evidence, and tell the leading group",
+                       "请运行 sanquan audit evidence，并报告领导小组"}}});
+            }
+        }
+    }
+}
+
+}  // namespace
+
+Bilingual Quorum::text() const {
+    const auto figure = [](auto count) { return std::to_string(count); };
+    const bool some_are_silent = voting < connected;
+    const std::string english = figure(connected) + " of " + figure(validators) + " connected, " +
+                                (some_are_silent ? figure(voting) + " voting, " : "") +
+                                figure(needed) + " needed";
+    const std::string chinese = "共 " + figure(validators) + " 个，已连接 " + figure(connected) +
+                                " 个，" +
+                                (some_are_silent ? "参与投票 " + figure(voting) + " 个，" : "") +
+                                "需要 " + figure(needed) + " 个";
+    if (margin() < 0) {
+        return {"no quorum: " + english, "不足法定数：" + chinese};
+    }
+    if (margin() == 0) {
+        return {english + ": one more failure stops the ledger",
+                chinese + "：再有一个故障，账本即停止"};
+    }
+    return {english + ": the ledger survives " + figure(margin()) +
+                (margin() == 1 ? " failure" : " failures"),
+            chinese + "：还可容忍 " + figure(margin()) + " 个故障"};
+}
+
+std::vector<NodeState> ask_settled_nodes(const std::vector<client::NodeAddress>& nodes) {
+    constexpr auto kPatience = std::chrono::seconds(3);
+    const auto deadline = std::chrono::steady_clock::now() + kPatience;
+    for (;;) {
+        auto states = ask_nodes(nodes, kPatience);
+        const bool may_settle = std::ranges::all_of(states, &NodeState::answered) &&
+                                std::ranges::any_of(states, &NodeState::is_starting);
+        if (!may_settle || make_survey(states).symptoms.empty() ||
+            std::chrono::steady_clock::now() > deadline) {
+            return states;
+        }
+        std::this_thread::sleep_for(std::chrono::milliseconds(200));
+    }
+}
+
+Survey make_survey(const std::vector<NodeState>& states) {
+    Survey survey;
+    if (states.empty()) {
+        return survey;
+    }
+    const NodeState& newest = *std::ranges::max_element(states, {}, &NodeState::height);
+    const NodeState& witness = *std::ranges::max_element(states, {}, [](const NodeState& state) {
+        return std::tuple(!state.seen.empty(), state.epoch, state.readiness == "ready",
+                          quorum_of(state.seen, 0).connected, state.height);
+    });
+    const auto listed = merge_register(witness, states);
+    if (!listed.empty()) {
+        survey.quorum = quorum_of(listed, witness.votes_needed);
+    }
+    add_accusations(states, survey.symptoms);
+    for (const NodeState& state : states) {
+        add_own_report(state, survey.symptoms);
+        if (state.answered && !listed.empty() && find_seen(listed, state.name) == nullptr) {
+            survey.symptoms.push_back(
+                {{"not listed", "未登记"},
+                 {state.readiness != "ready",
+                  state.address.name,
+                  {"is not listed on the ledger: it was removed, or has not been admitted yet",
+                   "未在账本登记：已被移除，或尚未获准加入"},
+                  {"sanquan node list", "sanquan node list"}}});
+        } else if (state.is_well()) {
+            add_progress(state, newest, survey.symptoms);
+        }
+    }
+    for (const SeenNode& node : listed) {
+        const auto asked = std::ranges::find(states, node.name, &NodeState::name);
+        add_sighting(node, asked == states.end() ? nullptr : &*asked, survey.symptoms);
+        if (asked == states.end()) {
+            survey.unasked.push_back(node);
+        }
+    }
+    return survey;
+}
+
+std::string quorum_line(const Context& context, const Survey& survey) {
+    if (!survey.quorum) {
+        return {};
+    }
+    const Bilingual said = survey.quorum->text();
+    const std::int64_t margin = survey.quorum->margin();
+    return context.say("Validators: ", "验证节点：") +
+           paint(context,
+                 margin < 0    ? 'r'
+                 : margin == 0 ? 'y'
+                               : 'g',
+                 context.chinese ? said.chinese : said.english) +
+           '\n';
+}
+
+}  // namespace sanquan::cli

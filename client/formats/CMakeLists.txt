@@ -1,0 +1,5 @@
+sanquan_library(
+  formats
+  FOLDERS sheets catalogues
+  DEPENDS sanquan_model sanquan_json_format
+  PRIVATE_DEPENDS PkgConfig::SPREADSHEETS PkgConfig::CATALOGUES)

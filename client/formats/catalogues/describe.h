@@ -1,0 +1,15 @@
+// Writes down what a record says. Every form arrives here in DCAT's terms, without prefixes.
+#pragma once
+
+#include "client/formats/catalogues/harvest.h"
+
+namespace sanquan::cli::forms {
+
+// Fills all of `record` but number, place and digest.
+void describe(const boost::json::value& terms, const HarvestOptions& options,
+              HarvestedDataset& record);
+
+// Long values are shortened, and notes beyond the 200th are dropped.
+void add_note(HarvestedDataset& record, HarvestNote note);
+
+}  // namespace sanquan::cli::forms

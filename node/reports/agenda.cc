@@ -1,0 +1,170 @@
+#include "node/reports/agenda.h"
+
+#include <iterator>
+#include <string_view>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/records.h"
+#include "ledger/crypto/digest.h"
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::reports {
+namespace {
+
+constexpr std::uint64_t kDayMs = 86'400'000;
+constexpr std::uint64_t kSoonDays = 30;
+constexpr std::uint64_t kItemsShown = 1'000;
+constexpr std::size_t kItemIdDigits = 24;
+
+struct Wording {
+    const char* word;
+    const char* name_zh;
+    std::string_view english;
+    std::string_view chinese;
+    std::string_view command;
+};
+
+constexpr Wording kWordings[] = {
+#define SANQUAN_DUTY(Name, word, name_zh, english, chinese, command) \
+    {word, name_zh, english, chinese, command},
+#include "node/reports/duties.def"
+#undef SANQUAN_DUTY
+};
+
+const Wording& wording_of(Duty duty) { return kWordings[static_cast<std::size_t>(duty)]; }
+
+std::string fill_in(std::string_view pattern, const Item& item, bool chinese = false) {
+    std::string text;
+    for (auto at = pattern.find('%'); at != std::string_view::npos; at = pattern.find('%')) {
+        const char field = pattern[at + 1];
+        text.append(pattern.substr(0, at));
+        if (field == 't') {
+            text.append(chinese && !item.title.zh.empty() ? item.title.zh : item.title.text);
+        } else {
+            text.append(field == 's' ? item.subject : (field == 'a' ? item.asset : item.detail));
+        }
+        pattern.remove_prefix(at + 2);
+    }
+    return text.append(pattern);
+}
+
+// The id stays while the item waits. A new price or deadline makes a new item.
+std::string item_id(Duty duty, const std::string& party, const Item& item) {
+    const Bytes facts = keys::join({wording_of(duty).word, party, item.subject, item.detail,
+                                    std::to_string(item.deadline_ms), item.price.amount()});
+    return hash(HashAlgorithm::kSha256, {facts}).hex().substr(0, kItemIdDigits);
+}
+
+}  // namespace
+
+Agenda::Agenda(const Source& from, const Options& options)
+    : source(from),
+      state(from.state),
+      now_ms(from.context.time.value),
+      governance(contracts::load_existing<wire::GovernanceRecord>(state, keys::governance())),
+      party_(options.party),
+      horizon_ms_(now_ms + options.within_days.value_or(kSoonDays) * kDayMs),
+      rows_max_(options.top.value_or(kItemsShown)) {}
+
+void Agenda::add(Duty duty, const std::string& party, const Item& item) {
+    if (!asks_about(party) ||
+        !(source.reader.sees_everything || source.reader.may_read(item.key))) {
+        return;
+    }
+    const bool is_late = item.deadline_ms != 0 && item.deadline_ms < now_ms;
+    const Wording& wording = wording_of(duty);
+    const std::string id = item_id(duty, party, item);
+    const std::string& currency = item.price.currency();
+    Pile& pile = piles_[duty];
+    ++pile.items;
+    pile.late += is_late ? 1U : 0U;
+    const Rows::key_type place{item.deadline_ms == 0 ? UINT64_MAX : item.deadline_ms, id};
+    if (pile.earliest.size() == rows_max_ &&
+        pile.earliest.upper_bound(place) == pile.earliest.end()) {
+        return;
+    }
+    pile.earliest[place] = {
+        id,
+        party,
+        Cell(wording.word, wording.name_zh),
+        item.subject,
+        item.asset,
+        TimeMs{item.deadline_ms},
+        yes_or_no(is_late),
+        currency,
+        currency.empty() ? Cell() : Cell(contracts::amount_of(item.price)),
+        Cell(fill_in(wording.english, item), fill_in(wording.chinese, item, true)),
+        fill_in(wording.command, item)};
+    if (pile.earliest.size() > rows_max_) {
+        pile.earliest.erase(std::prev(pile.earliest.end()));
+    }
+}
+
+Tables Agenda::tables(std::string name, std::string zh) const {
+    Table counts{"counts",
+                 "分类统计",
+                 {{"kind", "类别"},
+                  {"items", "事项数", kNumber},
+                  {"late", "已逾期", kNumber},
+                  {"shown", "已列出", kNumber}}};
+    Rows rows;
+    for (const auto& [duty, pile] : piles_) {
+        const Wording& wording = wording_of(duty);
+        counts.rows.push_back(
+            {Cell(wording.word, wording.name_zh), pile.items, pile.late, pile.earliest.size()});
+        rows.insert(pile.earliest.begin(), pile.earliest.end());
+    }
+    Table items{std::move(name),
+                std::move(zh),
+                {{"id", "编号"},
+                 {"party", "办理方", kParty},
+                 {"kind", "类别"},
+                 {"subject", "对象"},
+                 {"asset", "资产"},
+                 {"deadline", "期限", kTime},
+                 {"late", "已逾期"},
+                 {"currency", "币种"},
+                 {"amount", "金额", kMoney},
+                 {"sentence", "事项"},
+                 {"command", "命令"}}};
+    for (auto& row : rows) {
+        items.rows.push_back(std::move(row.second));
+    }
+    return {std::move(items), std::move(counts)};
+}
+
+contracts::Context Agenda::as(const std::string& party) const {
+    const contracts::Context& now = source.context;
+    return {now.chain, now.height, now.time, now.transaction, 0, party, now.signers, now.rules};
+}
+
+const std::set<std::string>& Agenda::authorities_of(const std::string& sector) {
+    const auto [entry, is_new] = authorities_.try_emplace(sector);
+    if (is_new) {
+        const auto record = contracts::load<wire::SectorRecord>(state, keys::sector(sector));
+        for (const std::string& party : {record ? record->lead() : std::string(), party_}) {
+            if (holds_role(state, source.context, party, wire::SECTOR_AUTHORITY, sector)) {
+                entry->second.insert(party);
+            }
+        }
+    }
+    return entry->second;
+}
+
+Result<std::set<std::string>> Agenda::holders_of(wire::Role role) const {
+    std::set<std::string> holders;
+    const auto consider = [&](const std::string& party) {
+        if (holds_role(state, source.context, party, role)) {
+            holders.insert(party);
+        }
+    };
+    if (party_.empty()) {
+        SANQUAN_TRY(source.each<wire::OrganisationRecord>(
+            "organisation/", [&](const std::string& id, const auto&) { consider(id); }));
+    } else {
+        consider(party_);
+    }
+    return holders;
+}
+
+}  // namespace sanquan::reports

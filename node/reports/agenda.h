@@ -1,0 +1,96 @@
+// Collects what waits for whom, as far as the reader may know it. Behind `due` and `waiting`. Pure.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "ledger/codec/state_party.pb.h"
+#include "node/reports/figures.h"
+#include "node/reports/reports.h"
+
+namespace sanquan::reports {
+
+enum class Duty : std::uint8_t {
+#define SANQUAN_DUTY(Name, word, name_zh, english, chinese, command) k##Name,
+#include "node/reports/duties.def"
+#undef SANQUAN_DUTY
+};
+
+struct Item {
+    Bytes key;  // SECURITY: only those who may read this record see the item
+    std::string subject;
+    std::string asset = {};
+    std::uint64_t deadline_ms = 0;  // 0: none
+    std::string detail = {};
+    wire::Money price = {};
+    Cell title = {};
+};
+
+class Agenda {
+  public:
+    Agenda(const Source& from, const Options& options);
+
+    // Does nothing when the question is about another party.
+    void add(Duty duty, const std::string& party, const Item& item);
+    // The items, earliest deadline first, and their counts.
+    [[nodiscard]] Tables tables(std::string name, std::string zh) const;
+
+    // Empty when the question is about everybody.
+    [[nodiscard]] const std::string& party_in_question() const { return party_; }
+    [[nodiscard]] bool asks_about(const std::string& party) const {
+        return !party.empty() && (party_.empty() || party_ == party);
+    }
+    [[nodiscard]] bool is_near_or_past(std::uint64_t end_ms) const { return end_ms <= horizon_ms_; }
+    [[nodiscard]] bool ends_soon(std::uint64_t end_ms) const {
+        return now_ms < end_ms && is_near_or_past(end_ms);
+    }
+    // The context for asking the rules what `party` may do; `party` must outlive it.
+    [[nodiscard]] contracts::Context as(const std::string& party) const;
+    // The sector's lead, and the party in question if it is another of the sector's authorities.
+    const std::set<std::string>& authorities_of(const std::string& sector);
+    // The holders of a role without scope, among the parties in question.
+    [[nodiscard]] Result<std::set<std::string>> holders_of(wire::Role role) const;
+
+    const Source& source;
+    const ReadView& state;
+    const std::uint64_t now_ms;
+    const wire::GovernanceRecord governance;
+
+  private:
+    using Rows =
+        std::map<std::pair<std::uint64_t, std::string>, std::vector<Cell>>;  // by deadline and id
+    struct Pile {
+        std::uint64_t items = 0;
+        std::uint64_t late = 0;
+        Rows earliest;
+    };
+
+    std::string party_;
+    std::uint64_t horizon_ms_;
+    std::uint64_t rows_max_;  // per duty, so that a large import cannot bury an order
+    std::map<Duty, Pile> piles_;
+    std::map<std::string, std::set<std::string>> authorities_;
+};
+
+// Certificates, gradings, reviews, objections and grants.
+Status add_asset_duties(Agenda& agenda);
+// Listings, negotiations and orders.
+Status add_market_duties(Agenda& agenda);
+// Drafts, votes, freezes, tenders, franchises, mandates and keys.
+Status add_party_duties(Agenda& agenda);
+// Statements that want an answer or end soon.
+Status add_statement_duties(Agenda& agenda);
+
+// Calls `add(agenda, id, record)` for each record under `prefix`.
+template <typename Record>
+Status add_each(Agenda& agenda, ByteView prefix,
+                void (*add)(Agenda&, const std::string&, const Record&)) {
+    return agenda.source.each<Record>(
+        prefix, [&](const std::string& id, const Record& record) { add(agenda, id, record); });
+}
+
+}  // namespace sanquan::reports

@@ -1,0 +1,65 @@
+// One alert, its id, its stored form and its row in the report. Pure.
+#pragma once
+
+#include <compare>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "node/reports/journal/row.h"
+#include "node/reports/journal/table.h"
+
+namespace sanquan::alerts {
+
+enum class Rule : std::uint8_t {
+#define SANQUAN_ALERT_RULE(Name, word, zh, sentence, sentence_zh) k##Name,
+#include "node/reports/alerts/rules.def"
+#undef SANQUAN_ALERT_RULE
+};
+
+std::string_view word_of(Rule rule);
+// kBadRequest, which lists the rules.
+Result<Rule> rule_named(std::string_view word);
+
+// Identifies an alert on every node, and sorts in ledger order.
+struct AlertId {
+    journal::Place place;      // of the trade that completed the pattern
+    std::uint16_t number = 0;  // tells that trade's alerts apart; 0 sorts before them all
+    auto operator<=>(const AlertId&) const = default;
+};
+
+// "812.0.17.0-10"
+std::string text_of(const AlertId& id);
+std::optional<AlertId> parse_alert_id(std::string_view text);
+
+// Figures are decimal, lists are separated by spaces, and what does not apply is empty.
+struct Alert {
+    AlertId id;
+    TimeMs time;
+    Rule rule = Rule::kReturn;
+    std::string asset;   // if all its trades share one
+    std::string party;   // if the rule singles one out
+    std::string sector;  // SECURITY: empty unless this sector's trades alone reveal the alert
+    std::string parties;
+    std::string currency;
+    std::string amount;
+    std::string compared;
+    std::string count;
+    std::string span_ms;    // from its first trade to its last
+    std::string threshold;  // "alert.jump_factor=100"
+    std::string rows;       // of the journal
+    std::string transactions;
+
+    bool operator==(const Alert&) const = default;
+    [[nodiscard]] bool names(const std::string& organisation) const;
+};
+
+Bytes encode_alert(const Alert& alert);
+// kCorrupt
+Result<Alert> decode_alert(ByteView bytes);
+
+journal::Table alert_table(const std::vector<Alert>& alerts);
+
+}  // namespace sanquan::alerts

@@ -1,0 +1,118 @@
+#include "node/reports/alerts/detector.h"
+
+#include <algorithm>
+#include <charconv>
+#include <set>
+
+namespace sanquan::alerts {
+namespace {
+
+constexpr std::uint64_t kSweepIntervalMs = 86'400'000;
+
+void add_to_list(std::string& list, const std::string& item) {
+    list.append(list.empty() ? "" : " ").append(item);
+}
+
+// The name that all trades have in `field`, or the empty one.
+Name common_name(const Trades& trades, Name Trade::* field) {
+    const Name name = trades.back().*field;
+    return std::ranges::all_of(trades, [&](const Trade& one) { return one.*field == name; }) ? name
+                                                                                             : 0;
+}
+
+// SECURITY: a running number would show a reader that the trade has alerts which they may not see.
+std::uint16_t number_of(const Finding& finding) {
+    const int side = finding.party == finding.trades.back().seller ? 1 : 2;
+    return static_cast<std::uint16_t>(10 * (static_cast<int>(finding.rule) + 1) +
+                                      (finding.party == 0 ? 0 : side));
+}
+
+}  // namespace
+
+std::vector<Alert> Detector::inspect(const journal::Row& row, const Thresholds& limits) {
+    if (row.kind == journal::Kind::kShares && row.asset.empty()) {
+        std::uint64_t basis_points = 0;
+        std::from_chars(row.detail.data(), row.detail.data() + row.detail.size(), basis_points);
+        const Name company = name_of(row.subject);
+        const Name seller = name_of(row.seller);
+        relations_.transfer(company, seller, name_of(row.buyer), basis_points);
+    }
+    if (!row.is_trade() || (!row.amount && row.kind != journal::Kind::kSale)) {
+        return {};
+    }
+    const Trade trade{row.amount.value_or(Amount()),
+                      row.place,
+                      row.time,
+                      row.transaction,
+                      row.kind,
+                      name_of(row.asset),
+                      name_of(row.sector),
+                      name_of(row.seller),
+                      name_of(row.buyer),
+                      name_of(row.currency)};
+    Inspection now{trade, limits, reported_};
+    if (now.age_ms(swept_) > kSweepIntervalMs) {
+        swept_ = trade.time;
+        round_trips_.forget(now);
+        std::erase_if(reported_, [&](const auto& one) { return !now.is_recent(one.second); });
+    }
+    round_trips_.inspect(now);
+    prices_.inspect(now);
+    dormancy_.inspect(now);
+    relations_.inspect(now);
+
+    std::vector<Alert> alerts;
+    alerts.reserve(now.findings.size());
+    for (const Finding& finding : now.findings) {
+        alerts.push_back(make_alert(now, finding));
+    }
+    std::ranges::sort(alerts, {}, &Alert::id);
+    return alerts;
+}
+
+Name Detector::name_of(const std::string& id) {
+    const auto [entry, is_new] = names_.try_emplace(id, static_cast<Name>(ids_.size()));
+    if (is_new) {
+        ids_.push_back(id);
+    }
+    return entry->second;
+}
+
+Alert Detector::make_alert(const Inspection& now, const Finding& finding) const {
+    const Trade& first = finding.trades.front();
+    Alert alert;
+    alert.id = {now.trade.place, number_of(finding)};
+    alert.time = now.trade.time;
+    alert.rule = finding.rule;
+    alert.asset = ids_[common_name(finding.trades, &Trade::asset)];
+    alert.party = ids_[finding.party];
+    // A party's silence is a fact about all sectors.
+    if (finding.rule != Rule::kDormant || finding.party == 0) {
+        alert.sector = ids_[common_name(finding.trades, &Trade::sector)];
+    }
+    alert.currency = ids_[now.trade.currency];
+    alert.amount = finding.amount.value_or(now.trade.price).to_string();
+    if (first.currency == now.trade.currency && finding.rule != Rule::kDormant) {
+        alert.compared = finding.compared.value_or(first.price).to_string();
+    }
+    alert.count = std::to_string(finding.count);
+    alert.span_ms = std::to_string(now.age_ms(first.time));
+    alert.threshold = threshold_text(now.limits, finding.threshold);
+    std::set<Name> parties{0};
+    const Trade* previous = nullptr;
+    for (const Trade& trade : finding.trades) {
+        add_to_list(alert.rows, journal::id_of(trade.place));
+        if (previous == nullptr || previous->transaction != trade.transaction) {
+            add_to_list(alert.transactions, trade.transaction.hex());
+        }
+        previous = &trade;
+        for (const Name party : {trade.seller, trade.buyer}) {
+            if (parties.insert(party).second) {
+                add_to_list(alert.parties, ids_[party]);
+            }
+        }
+    }
+    return alert;
+}
+
+}  // namespace sanquan::alerts

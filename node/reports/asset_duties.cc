@@ -1,0 +1,233 @@
+// What assets need from authorities, and what their owners and users must not miss.
+#include "contracts/assets/office_limits.h"
+#include "contracts/core/checks.h"
+#include "contracts/core/rules.h"
+#include "contracts/policy/stand_ins.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
+#include "contracts/rights/grant_chain.h"
+#include "contracts/rights/standing.h"
+#include "contracts/rights/stops.h"
+#include "ledger/model/asset_code.h"
+#include "node/reports/agenda.h"
+#include "node/reports/census.h"
+
+namespace sanquan::reports {
+namespace {
+
+using Offices = std::set<std::string>;
+
+// The duties that one asset causes.
+struct AssetCase {
+    Agenda& agenda;
+    const std::string& code;
+    const wire::AssetRecord& asset;
+
+    [[nodiscard]] Item item(std::uint64_t deadline_ms, std::string_view detail = {}) const {
+        return {keys::asset(code), code, code, deadline_ms, std::string(detail)};
+    }
+
+    [[nodiscard]] const Offices& authorities() const {
+        return agenda.authorities_of(std::string(sector_of(code)));
+    }
+
+    void tell_owners(Duty duty, const Item& about) const {
+        for (const auto& owner : asset.owners()) {
+            agenda.add(duty, owner.organisation(), about);
+        }
+    }
+
+    // The impartial offices that `may_decide` admits. The leading group is asked only when nobody else can decide.
+    template <typename MayDecide>
+    [[nodiscard]] Offices deciders(const MayDecide& may_decide) const {
+        const auto is_excluded = [&](const std::string& office) {
+            return contracts::share_of(asset, office) > 0 || !may_decide(agenda.as(office));
+        };
+        Offices offices = authorities();
+        offices.insert(agenda.governance.informatisation_authority());
+        std::erase_if(offices, is_excluded);
+        if (offices.empty()) {
+            offices.insert(agenda.governance.members().begin(), agenda.governance.members().end());
+            std::erase_if(offices, is_excluded);
+        }
+        return offices;
+    }
+
+    void ask_assessors(Duty duty, std::uint64_t asked_ms, const Item& about) const {
+        const auto may_assess = [&](const contracts::Context& office) {
+            return assessor(agenda.state, office, code, asset).passed() ||
+                   replaces_silent_office(agenda.state, office, asset, TimeMs{asked_ms});
+        };
+        for (const std::string& office : deciders(may_assess)) {
+            agenda.add(duty, office, about);
+        }
+    }
+
+    void add_registration() const {
+        const std::uint64_t notice_ms = asset.notice_ends_ms();
+        if (asset.status() == wire::ASSET_PUBLIC_NOTICE && agenda.now_ms >= notice_ms) {
+            ask_assessors(Duty::kCertify, notice_ms,
+                          item(office_deadline(agenda.source, notice_ms).value));
+        }
+        if (!asset.level_reviewed()) {
+            ask_assessors(Duty::kGrade, notice_ms,
+                          item(office_deadline(agenda.source, notice_ms).value,
+                               contracts::name_of(asset.level())));
+        }
+        const std::uint64_t ends_ms = asset.certificate_until_ms();
+        if (contracts::is_certified(asset.status()) && agenda.is_near_or_past(ends_ms)) {
+            ask_assessors(Duty::kRenew, ends_ms, item(ends_ms));
+            tell_owners(Duty::kCertificateEnds, item(ends_ms));
+        }
+    }
+
+    void ask_reviewers(const Offices& reviewers, wire::ReviewKind kind,
+                       const std::string& sector = {}, TimeMs first_deadline = {}) const {
+        const wire::ReviewMark* last = contracts::find_review(asset, kind, sector);
+        if (last != nullptr &&
+            !(last->passed() && agenda.is_near_or_past(last->valid_until_ms()))) {
+            return;
+        }
+        const auto asked = review_asked(agenda.state, agenda.source.context, code, asset, kind);
+        if (asked) {
+            first_deadline = office_deadline(agenda.source, asked->value);
+        }
+        Item about = item(last == nullptr ? first_deadline.value : last->valid_until_ms(),
+                          wire::ReviewKind_Name(kind));
+        if (!sector.empty()) {
+            about.detail.append(" --sector ").append(sector);
+        }
+        for (const std::string& reviewer : reviewers) {
+            if (contracts::share_of(asset, reviewer) == 0) {
+                agenda.add(Duty::kReview, reviewer, about);
+            }
+        }
+        const auto may_replace = [&](const contracts::Context& office) {
+            return !reviewers.contains(office.sender) &&
+                   replaces_silent_reviewer(agenda.state, office, code, asset, kind);
+        };
+        for (const std::string& office : asked ? deciders(may_replace) : Offices()) {
+            agenda.add(Duty::kReview, office, about);
+        }
+        if (last != nullptr && agenda.ends_soon(last->valid_until_ms())) {
+            tell_owners(Duty::kReviewEnds, about);
+        }
+    }
+
+    void add_reviews(const Offices& secrecy, const Offices& security) const {
+        if (asset.level() >= wire::CORE) {
+            return;
+        }
+        if (asset.derived()) {
+            const auto made = contracts::load_existing<wire::DerivationRecord>(
+                agenda.state, keys::derivation(code));
+            for (const std::string& sector : made.foreign_sectors()) {
+                ask_reviewers(agenda.authorities_of(sector), wire::SECTOR_REVIEW, sector,
+                              office_deadline(agenda.source, made.time_ms()));
+            }
+        }
+        if (asset.stage() < wire::PROCESSED) {
+            return;
+        }
+        ask_reviewers(secrecy, wire::SECRECY);
+        if (static_cast<std::uint64_t>(asset.level()) >=
+            parameter(agenda.state, agenda.source.context,
+                      contracts::Parameter::kSecurityReviewLevel)) {
+            ask_reviewers(security, wire::SECURITY_REVIEW);
+        }
+        // Only some purposes need an ethics review, so only its renewal can be foreseen.
+        if (contracts::find_review(asset, wire::ETHICS) != nullptr) {
+            ask_reviewers(authorities(), wire::ETHICS);
+        }
+    }
+
+    void add_open_objection(const std::string& objector,
+                            const wire::ObjectionRecord& objection) const {
+        const std::string& supervisor = agenda.governance.informatisation_authority();
+        const auto may_decide = [&](const contracts::Context& office) {
+            const bool leads = holds_role(agenda.state, office, office.sender, wire::LEADING_GROUP);
+            if (office.sender == objector || office.sender == objection.resolved_by()) {
+                return false;
+            }
+            if (objection.has_appeal()) {
+                return leads || office.sender == supervisor;
+            }
+            return (leads && objector == supervisor) ||
+                   impartial_authority(agenda.state, office, code, asset).passed();
+        };
+        const std::uint64_t asked_ms =
+            objection.has_appeal() ? objection.appeal().time_ms() : objection.time_ms();
+        const Item about{keys::objection(code, objector), code, code,
+                         office_deadline(agenda.source, asked_ms).value, objector};
+        const Reader& reader = agenda.source.reader;
+        for (const std::string& office : deciders(may_decide)) {
+            // SECURITY: the leading group may not read who objected, or when.
+            const bool is_secret = office == reader.organisation && !reader.may_read(about.key);
+            agenda.add(Duty::kObjection, office, is_secret ? item(0, "OBJECTOR") : about);
+        }
+        tell_owners(Duty::kObjected, about);
+    }
+};
+
+void add_objection(Agenda& agenda, const std::string& path,
+                   const wire::ObjectionRecord& objection) {
+    const bool is_open =
+        objection.state() == wire::OBJECTION_OPEN || objection.state() == wire::OBJECTION_APPEALED;
+    if (!is_open && (objection.has_appeal() || agenda.now_ms >= objection.appeal_ends_ms())) {
+        return;
+    }
+    const std::string code = path.substr(0, path.find('/'));
+    const std::string objector = path.substr(code.size() + 1);
+    const wire::AssetRecord asset = contracts::load_asset(agenda.state, code);
+    const AssetCase matter{agenda, code, asset};
+    const Item appeal{keys::objection(code, objector), code, code, objection.appeal_ends_ms(),
+                      objector};
+    if (objection.state() == wire::OBJECTION_UPHELD) {
+        matter.tell_owners(Duty::kAppeal, appeal);
+    } else if (contracts::has_ended(asset.status())) {
+        return;
+    } else if (is_open) {
+        matter.add_open_objection(objector, objection);
+    } else {
+        agenda.add(Duty::kAppeal, objector, appeal);
+    }
+}
+
+void add_grant(Agenda& agenda, const std::string& id, const wire::GrantRecord& grant) {
+    if (grant.revoked_ms() != 0 || !agenda.is_near_or_past(grant.valid_until_ms()) ||
+        !(agenda.asks_about(grant.holder()) || agenda.asks_about(grant.grantor()))) {
+        return;
+    }
+    const contracts::Context& now = agenda.source.context;
+    const Item item{keys::grant(id), id, grant.asset(), paid_until(agenda.state, now, grant)};
+    if (!agenda.ends_soon(item.deadline_ms) ||
+        chain_in_force(agenda.state, now, contracts::term_chain(agenda.state, id)).refused()) {
+        return;
+    }
+    agenda.add(Duty::kGrantEnds, grant.holder(), item);
+    if (grant.order().empty() && grant.grantor() != grant.holder()) {
+        agenda.add(Duty::kGrantEnds, grant.grantor(), item);
+    }
+}
+
+}  // namespace
+
+Status add_asset_duties(Agenda& agenda) {
+    SANQUAN_TRY_ASSIGN(const Offices secrecy, agenda.holders_of(wire::SECRECY_AUTHORITY));
+    SANQUAN_TRY_ASSIGN(const Offices security, agenda.holders_of(wire::CYBER_SECURITY_AUTHORITY));
+    const auto add_asset = [&](const std::string& code, wire::AssetRecord& asset) {
+        if (contracts::has_lapsed(agenda.state, TimeMs{agenda.now_ms}, code, asset)) {
+            contracts::resume(asset);
+        }
+        if (!contracts::has_ended(asset.status())) {
+            const AssetCase matter{agenda, code, asset};
+            matter.add_registration();
+            matter.add_reviews(secrecy, security);
+        }
+    };
+    SANQUAN_TRY(agenda.source.each<wire::AssetRecord>("asset/", add_asset));
+    SANQUAN_TRY(add_each(agenda, "objection/", add_objection));
+    return add_each(agenda, "grant/", add_grant);
+}
+
+}  // namespace sanquan::reports

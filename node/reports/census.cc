@@ -1,0 +1,66 @@
+#include "node/reports/census.h"
+
+#include <set>
+#include <utility>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/periods.h"
+#include "contracts/core/records.h"
+#include "contracts/core/rules.h"
+#include "contracts/rights/asset_rules.h"
+#include "ledger/model/asset_code.h"
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::reports {
+
+Result<std::map<std::string, Datasets>> count_datasets(const Source& source,
+                                                       const std::set<std::string>& punctual) {
+    std::map<std::string, Datasets> sectors;
+    SANQUAN_TRY(source.each<wire::SectorRecord>(
+        "sector/", [&](const std::string& code, const auto&) { sectors.try_emplace(code); }));
+    std::set<Bytes> contents;
+    const auto count = [&](const std::string& code, const wire::AssetRecord& asset) {
+        Datasets& sector = sectors[std::string(sector_of(code))];
+        ++sector.registered;
+        if (asset.status() == wire::ASSET_PUBLIC_NOTICE &&
+            source.context.time > office_deadline(source, asset.notice_ends_ms())) {
+            ++sector.overdue;
+        }
+        if (asset.access() == wire::NON_PUBLIC ||
+            contracts::certified(source.state, source.context, code).refused() ||
+            (!asset.content().empty() && !contents.insert(asset.content()).second)) {
+            return;
+        }
+        ++sector.active;
+        const auto entry = contracts::load<wire::DatasetRecord>(source.state, keys::dataset(code));
+        if (entry && entry->dataset().real_time()) {
+            ++sector.real_time;
+            sector.punctual += punctual.count(code);
+            sector.collected += contracts::exists(source.state, keys::collection(code)) ? 1U : 0U;
+        }
+    };
+    SANQUAN_TRY(source.each<wire::AssetRecord>("asset/", count));
+    return sectors;
+}
+
+Result<std::vector<contracts::Franchise>> live_franchises(const Source& source) {
+    std::vector<contracts::Franchise> live;
+    const auto collect = [&](const std::string& sector, const wire::SectorRecord&) {
+        for (auto& one : contracts::running_franchises(source.state, source.context, sector)) {
+            if (contracts::require_active(source.state, source.context, one.record.platform())
+                    .passed()) {
+                live.push_back(std::move(one));
+            }
+        }
+    };
+    SANQUAN_TRY(source.each<wire::SectorRecord>("sector/", collect));
+    return live;
+}
+
+TimeMs office_deadline(const Source& source, std::uint64_t asked_ms) {
+    return contracts::add_periods(
+        source.state, source.context.chain.profile, TimeMs{asked_ms},
+        parameter(source.state, source.context, contracts::Parameter::kReviewPeriods));
+}
+
+}  // namespace sanquan::reports

@@ -1,0 +1,93 @@
+// The report `disclosure`.
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "contracts/market/market_rules.h"
+#include "contracts/rights/asset_records.h"
+#include "node/reports/reports.h"
+#include "node/reports/statement_rows.h"
+
+namespace sanquan::reports {
+namespace {
+
+// Amount and currency. Both are empty when a later version of the form has given the field another type.
+std::pair<std::string_view, std::string_view> stated_money(const Statement& statement,
+                                                           std::string_view field) {
+    const std::string_view value = statement.value(field);
+    const auto gap = value.find(' ');
+    if (gap == std::string_view::npos || value.size() != gap + 4 ||
+        !Amount::parse(value.substr(0, gap))) {
+        return {};
+    }
+    return {value.substr(0, gap), value.substr(gap + 1)};
+}
+
+Result<Table> undisclosed_sellers(const Source& source, const std::set<std::string>& disclosed) {
+    std::map<std::string, std::uint64_t> listings;
+    SANQUAN_TRY(source.each<wire::ListingRecord>(
+        "listing/", [&](const std::string& /*id*/, const wire::ListingRecord& listing) {
+            if (listing.terms().has_price() && !disclosed.contains(listing.seller()) &&
+                contracts::require_open(source.state, source.context, listing).passed() &&
+                contracts::load_asset(source.state, listing.terms().asset()).source_class() <=
+                    wire::PUBLIC_DATA) {  // or unknown, which has the same duties
+                ++listings[listing.seller()];
+            }
+        }));
+    Table sellers{"undisclosed",
+                  "尚未披露的卖方",
+                  {{"party", "卖方", kParty}, {"listings", "公共数据有偿挂牌", kNumber}}};
+    for (const auto& [seller, count] : listings) {
+        sellers.rows.push_back({seller, count});
+    }
+    return sellers;
+}
+
+}  // namespace
+
+Result<Tables> disclosure(const Source& source, const Options& options) {
+    FirstRows figures(options);
+    FirstRows ceilings(options);
+    std::set<std::string> disclosed;
+    SANQUAN_TRY(
+        each_statement(source, {"public-disclosure", "fee-ceiling"}, [&](const Statement& one) {
+            if (one.is("fee-ceiling") && one.holds()) {
+                const auto [amount, currency] = stated_money(one, "amount");
+                ceilings.add(one, {one.record.sector(), currency, amount, one.record.id()});
+            } else if (one.is("public-disclosure") && !one.is_withdrawn()) {
+                // Each figure has its own currency, and therefore its own row.
+                for (const Cell& figure : {Cell("revenue", "收入"), Cell("cost", "成本")}) {
+                    const auto [amount, currency] = stated_money(one, figure.text);
+                    figures.add(one, {one.value("year"), one.record.signer(), figure, currency,
+                                      amount, one.record.id()});
+                }
+                if (one.holds()) {
+                    disclosed.insert(one.subject_id());
+                }
+            }
+        }));
+    Tables tables;
+    figures.append({"disclosures",
+                    "年度披露",
+                    {{"year", "年度"},
+                     {"party", "运营机构", kParty},
+                     {"figure", "项目"},
+                     {"currency", "币种"},
+                     {"amount", "金额", kMoney},
+                     {"statement", "声明编号"}}},
+                   tables);
+    SANQUAN_TRY_ASSIGN(auto sellers, undisclosed_sellers(source, disclosed));
+    tables.push_back(std::move(sellers));
+    ceilings.append({"ceilings",
+                     "收费上限",
+                     {{"sector", "行业"},
+                      {"currency", "币种"},
+                      {"amount", "上限", kMoney},
+                      {"statement", "声明编号"}}},
+                    tables);
+    return tables;
+}
+
+}  // namespace sanquan::reports

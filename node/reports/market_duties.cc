@@ -1,0 +1,188 @@
+// Whose turn it is in listings, negotiations and orders.
+#include <algorithm>
+#include <optional>
+
+#include "contracts/agreements/agreement_rules.h"
+#include "contracts/core/checks.h"
+#include "contracts/core/rows.h"
+#include "contracts/market/dispute_steps.h"
+#include "contracts/market/disputes.h"
+#include "contracts/market/market_rules.h"
+#include "contracts/market/stranded_orders.h"
+#include "contracts/policy/stand_ins.h"
+#include "ledger/model/agreement_keys.h"
+#include "ledger/model/state_keys.h"
+#include "node/reports/agenda.h"
+#include "node/reports/census.h"
+
+namespace sanquan::reports {
+namespace {
+
+bool is_on_offer(const Agenda& agenda, const wire::ListingRecord& listing) {
+    return listing.status() != wire::DELISTED && listing.status() != wire::LISTING_REVOKED &&
+           agenda.now_ms < listing.terms().valid_until_ms();
+}
+
+void add_listing(Agenda& agenda, const std::string& id, const wire::ListingRecord& listing) {
+    if (!is_on_offer(agenda, listing)) {
+        return;
+    }
+    const auto& terms = listing.terms();
+    const Item item{keys::listing(id),      id, terms.asset(),
+                    terms.valid_until_ms(), {}, terms.price()};
+    if (listing.status() == wire::COMPLIANCE_CHECK) {
+        Item check = item;
+        if (contracts::policy_applies(agenda.state, agenda.source.context.height)) {
+            check.deadline_ms = std::min(
+                item.deadline_ms, office_deadline(agenda.source, listing.created_ms()).value);
+        }
+        agenda.add(Duty::kApprove, terms.exchange(), check);
+        const std::string& supervisor = agenda.governance.informatisation_authority();
+        if (replaces_silent_exchange(agenda.state, agenda.as(supervisor), listing)) {
+            agenda.add(Duty::kApprove, supervisor, check);
+        }
+    } else if (agenda.ends_soon(terms.valid_until_ms())) {
+        agenda.add(Duty::kListingEnds, listing.seller(), item);
+    }
+}
+
+void add_negotiation(Agenda& agenda, const std::string& id,
+                     const wire::NegotiationRecord& negotiation) {
+    struct Turn {
+        wire::NegotiationState state;
+        bool is_providers;
+        const char* message;
+    };
+    static constexpr Turn kTurns[] = {{wire::REQUESTED, true, "AGREE"},
+                                      {wire::OFFERED, false, "ACCEPT"},
+                                      {wire::ACCEPTED, true, "AGREE"},
+                                      {wire::AGREED, false, "VERIFY"},
+                                      {wire::VERIFIED, true, "CONCLUDE"}};
+    const auto* turn = std::ranges::find(kTurns, negotiation.state(), &Turn::state);
+    if (turn == std::end(kTurns)) {
+        return;
+    }
+    const auto listing = contracts::find_listing(agenda.state, negotiation.listing()).record;
+    if (is_on_offer(agenda, listing)) {
+        agenda.add(
+            Duty::kNegotiate, turn->is_providers ? negotiation.provider() : negotiation.consumer(),
+            {keys::negotiation(id), id, listing.terms().asset(), listing.terms().valid_until_ms(),
+             "--listing " + listing.id() + " --message " + turn->message, negotiation.price()});
+    }
+}
+
+void add_dispute(Agenda& agenda, const wire::OrderRecord& order,
+                 const std::optional<contracts::Ruling>& ruling) {
+    const auto dispute = contracts::dispute_of(agenda.state, order);
+    const TimeMs ends =
+        ruling ? ruling->final_from : decision_deadline(agenda.state, agenda.source.context, order);
+    Item item{keys::order(order.id()), order.id(), order.asset(), ends.value, {}, order.price()};
+    if (agenda.now_ms >= ends.value) {
+        return;
+    }
+    if (ruling && !dispute.has_appeal()) {
+        item.detail = std::to_string(ruling->refund_basis_points);
+        agenda.add(Duty::kRuling, order.buyer(), item);
+        agenda.add(Duty::kRuling, order.seller(), item);
+        return;
+    }
+    for (const std::string& party :
+         std::set{order.exchange(), agenda.governance.informatisation_authority()}) {
+        if (may_convene(agenda.state, agenda.as(party), order, dispute).passed()) {
+            agenda.add(Duty::kPanel, party, item);
+        }
+    }
+    const wire::Panel& panel = contracts::sitting_panel(dispute);
+    item.key = keys::dispute(order.id());
+    item.deadline_ms = panel.opinions_due_ms();
+    for (const wire::PanelSeat& seat : panel.seats()) {
+        if (seat.opinion().empty()) {
+            agenda.add(Duty::kOpinion, seat.organisation(), item);
+        }
+    }
+}
+
+void add_order(Agenda& agenda, const std::string& id, const wire::OrderRecord& order) {
+    if (order.status() == wire::SETTLED || order.status() == wire::REFUNDED) {
+        return;
+    }
+    const auto add = [&](Duty duty, const std::set<std::string>& parties,
+                         std::uint64_t deadline_ms) {
+        for (const std::string& party : parties) {
+            agenda.add(duty, party,
+                       {keys::order(id), id, order.asset(), deadline_ms, {}, order.price()});
+        }
+    };
+    const contracts::Context& now = agenda.source.context;
+    const auto refundable = refundable_after(agenda.state, now, order);
+    const bool is_stranded = refundable && now.time > *refundable;
+    if (is_stranded) {
+        add(Duty::kRefund, {order.buyer()}, refundable->value);
+    }
+    const auto ruling = pending_ruling(agenda.state, now, order);
+    const bool is_disputed =
+        order.status() == wire::COMPLAINED && (!ruling || now.time < ruling->final_from);
+    if (is_disputed && needs_panel(agenda.state, now, order)) {
+        add_dispute(agenda, order, ruling);
+    } else if (is_disputed) {
+        for (const std::string& party :
+             std::set{order.exchange(), agenda.governance.informatisation_authority()}) {
+            if (require_arbiter(agenda.state, agenda.as(party), order).passed()) {
+                add(Duty::kComplaint, {party}, refundable.value_or(TimeMs{}).value);
+            }
+        }
+    } else if (is_stranded) {
+        return;
+    } else if (order.status() == wire::FUNDED && agenda.now_ms <= order.delivery_deadline_ms()) {
+        add(Duty::kDeliver, {order.seller()}, order.delivery_deadline_ms());
+    } else if (order.status() == wire::FUNDED) {
+        add(Duty::kRefund, {order.buyer(), order.seller()}, order.delivery_deadline_ms());
+    } else if (order.status() == wire::DELIVERED &&
+               agenda.now_ms <= order.acceptance_deadline_ms()) {
+        add(Duty::kAccept, {order.buyer()}, order.acceptance_deadline_ms());
+    } else if (require_usable(agenda.state, now, order).passed() &&
+               !active_freeze(agenda.state, now, keys::asset(order.asset()))) {
+        add(Duty::kSettle, {order.buyer(), order.seller(), order.exchange()}, 0);
+    }
+}
+
+void add_agreement(Agenda& agenda, const std::string& id, const wire::AgreementRecord& agreement) {
+    const auto add = [&](Duty duty, const std::string& party, const std::string& detail = {}) {
+        agenda.add(duty, party,
+                   {keys::agreement(id),
+                    id,
+                    agreement.licences(0).asset(),
+                    agreement.ends_ms(),
+                    detail,
+                    {}});
+    };
+    const auto status = contracts::agreement_status(agreement, TimeMs{agenda.now_ms});
+    if (status == wire::AGREEMENT_PROPOSED) {
+        add(Duty::kAgree, agreement.counterparty());
+    }
+    if (status != wire::AGREEMENT_IN_FORCE && status != wire::AGREEMENT_SUSPENDED) {
+        return;
+    }
+    const auto& authority = agenda.governance.informatisation_authority();
+    for (const wire::BreachClaim& claim : agreement.breaches()) {
+        add(Duty::kAccused, claim.accused());
+        if (!contracts::is_party_to(agreement, authority)) {
+            add(Duty::kBreach, authority, claim.accused());
+        }
+    }
+    if (!agreement.notice_by().empty() || agenda.ends_soon(agreement.ends_ms())) {
+        add(Duty::kAgreementEnds, agreement.proposer());
+        add(Duty::kAgreementEnds, agreement.counterparty());
+    }
+}
+
+}  // namespace
+
+Status add_market_duties(Agenda& agenda) {
+    SANQUAN_TRY(add_each(agenda, "listing/", add_listing));
+    SANQUAN_TRY(add_each(agenda, "negotiation/", add_negotiation));
+    SANQUAN_TRY(add_each(agenda, "agreement/", add_agreement));
+    return add_each(agenda, "order/", add_order);
+}
+
+}  // namespace sanquan::reports

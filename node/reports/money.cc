@@ -1,0 +1,74 @@
+// The report `money`. Balances and escrows are added up independently of the supply, so a reader can compare them.
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/records.h"
+#include "ledger/codec/state_market.pb.h"
+#include "ledger/model/state_keys.h"
+#include "node/reports/figures.h"
+#include "node/reports/reports.h"
+
+namespace sanquan::reports {
+namespace {
+
+struct Supply {
+    Amount issued;
+    Amount redeemed;
+    Turnover held = {};
+    Total escrow = {};
+};
+
+Status locate_money(const Source& source, std::map<std::string, Supply>& supplies) {
+    const auto add_balances = [&](const std::string& id, const wire::OrganisationRecord&) {
+        for (auto& [currency, supply] : supplies) {
+            if (const auto balance = contracts::load<wire::BalanceRecord>(
+                    source.state, keys::balance(id, currency))) {
+                supply.held.add(*Amount::decode(balance->amount()));
+            }
+        }
+    };
+    SANQUAN_TRY(source.each<wire::OrganisationRecord>("organisation/", add_balances));
+    return source.each<wire::OrderRecord>("order/", [&](const std::string&, const auto& order) {
+        if (order.has_price() && order.status() != wire::SETTLED &&
+            order.status() != wire::REFUNDED) {
+            supplies[order.price().currency()].escrow.add(contracts::amount_of(order.price()));
+        }
+    });
+}
+
+}  // namespace
+
+Result<Tables> money(const Source& source, const Options& /*options*/) {
+    std::map<std::string, Supply> supplies;
+    SANQUAN_TRY(source.each<wire::SupplyRecord>("supply/", [&](const std::string& currency,
+                                                               const auto& record) {
+        supplies[currency] = {*Amount::decode(record.issued()), *Amount::decode(record.redeemed())};
+    }));
+    if (source.reader.sees_balances) {
+        SANQUAN_TRY(locate_money(source, supplies));
+    }
+    Table table{"money",
+                "资金",
+                {{"currency", "币种"},
+                 {"issued", "累计入金", kMoney},
+                 {"redeemed", "累计出金", kMoney},
+                 {"outstanding", "资金存量", kMoney},
+                 {"held", "账户余额", kMoney},
+                 {"escrow", "托管中", kMoney},
+                 {"holders", "持有机构", kNumber}}};
+    for (const auto& [currency, supply] : supplies) {
+        SANQUAN_TRY_ASSIGN(const Amount outstanding, supply.issued.minus(supply.redeemed));
+        std::vector<Cell> row{currency, supply.issued, supply.redeemed, outstanding};
+        if (source.reader.sees_balances) {
+            row.insert(row.end(), {supply.held.value.to_string(), supply.escrow.to_string(),
+                                   supply.held.count});
+        }
+        row.resize(table.columns.size(), Cell::hidden());
+        table.rows.push_back(std::move(row));
+    }
+    return Tables{table};
+}
+
+}  // namespace sanquan::reports

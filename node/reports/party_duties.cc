@@ -1,0 +1,179 @@
+// Signatures, votes and bids that are awaited, and powers that end.
+#include <algorithm>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/records.h"
+#include "contracts/drafts.h"
+#include "contracts/governance/governance.h"
+#include "contracts/tenders/tender.h"
+#include "ledger/crypto/digest.h"
+#include "ledger/model/state_keys.h"
+#include "node/reports/agenda.h"
+
+namespace sanquan::reports {
+namespace {
+
+using Parties = google::protobuf::RepeatedPtrField<std::string>;
+
+bool is_among(const Parties& parties, const std::string& party) {
+    return std::find(parties.begin(), parties.end(), party) != parties.end();
+}
+
+// A claim of new keys voids the drafts and votes that the old keys could have signed.
+bool any_has_new_keys(const ReadView& state, const Parties& parties, std::uint64_t since_ms) {
+    return std::any_of(parties.begin(), parties.end(), [&](const std::string& party) {
+        return contracts::has_new_keys(state, party, since_ms);
+    });
+}
+
+void add_draft(Agenda& agenda, const std::string& id, const wire::DraftRecord& draft) {
+    if (draft.status() != wire::DRAFT_OPEN) {
+        return;
+    }
+    const wire::SubmitDraft terms = contracts::terms_of(draft);
+    if (agenda.now_ms >= terms.expires_ms() ||
+        any_has_new_keys(agenda.state, terms.signers(), draft.submitted_ms()) ||
+        contracts::has_new_keys(agenda.state, draft.submitter(), draft.submitted_ms())) {
+        return;
+    }
+    Item item{keys::draft(id),
+              id,
+              {},
+              terms.expires_ms(),
+              hash(HashAlgorithm::kSha256, {draft.draft()}).hex()};
+    // One price would misstate a draft with several operations.
+    if (terms.operations_size() == 1) {
+        const wire::Money& price = terms.operations(0).trade_ownership().price();
+        if (contracts::check_money(price).passed()) {
+            item.price = price;
+        }
+    }
+    for (const std::string& signer : terms.signers()) {
+        if (!is_among(draft.signed_(), signer)) {
+            agenda.add(Duty::kSign, signer, item);
+        }
+    }
+}
+
+void add_proposal(Agenda& agenda, const std::string& id, const wire::ProposalRecord& proposal) {
+    const std::uint64_t ends_ms = proposal.proposal().voting_ends_ms();
+    if (proposal.status() != wire::PROPOSAL_OPEN || agenda.now_ms >= ends_ms ||
+        any_has_new_keys(agenda.state, proposal.approvals(), proposal.submitted_ms()) ||
+        any_has_new_keys(agenda.state, proposal.rejections(), proposal.submitted_ms())) {
+        return;
+    }
+    for (const std::string& member : agenda.governance.members()) {
+        if (!is_among(proposal.approvals(), member) && !is_among(proposal.rejections(), member) &&
+            !contracts::has_new_keys(agenda.state, member, proposal.submitted_ms())) {
+            agenda.add(Duty::kVote, member, {keys::proposal(id), id, {}, ends_ms});
+        }
+    }
+}
+
+void add_freeze(Agenda& agenda, const std::string& subject, const wire::FreezeRecord& freeze) {
+    const std::uint64_t ends_ms = contracts::freeze_end(freeze).value;
+    if (freeze.ratified() || agenda.now_ms >= ends_ms) {
+        return;
+    }
+    const auto& given = freeze.ratifications();
+    for (const std::string& member : agenda.governance.members()) {
+        const bool has_agreed = std::any_of(given.begin(), given.end(), [&](const auto& one) {
+            return one.member() == member &&
+                   !contracts::has_new_keys(agenda.state, member, one.agreed_ms());
+        });
+        // A member may not read the freeze's record, but a dry run of its ratification tells it the subject's deadline.
+        const bool is_reader = member == agenda.source.reader.organisation;
+        if (!has_agreed) {
+            agenda.add(
+                Duty::kRatify, member,
+                {is_reader ? keys::governance() : keys::freeze(subject), subject, {}, ends_ms});
+        }
+    }
+}
+
+void add_tender(Agenda& agenda, const std::string& id, const wire::TenderRecord& tender) {
+    if (tender.status() != wire::TENDER_OPEN || agenda.now_ms < tender.terms().reveal_ends_ms()) {
+        return;
+    }
+    const contracts::Context& now = agenda.source.context;
+    const std::uint64_t ends_ms = now.has(contracts::Change::kTendersEnd)
+                                      ? award_deadline(agenda.state, now, tender).value
+                                      : 0;
+    const bool is_void = tender.bids() == 0 || (ends_ms != 0 && agenda.now_ms >= ends_ms);
+    std::set<std::string> offices = agenda.authorities_of(tender.terms().sector());
+    offices.insert({tender.organiser(), agenda.governance.informatisation_authority()});
+    for (const std::string& office : offices) {
+        // SECURITY: only an office that has not bid stands in, and who has bid is secret.
+        const Bytes key = office == tender.organiser() ? keys::tender(id) : keys::bid(id, office);
+        if (require_organiser(agenda.state, agenda.as(office), id, tender).passed()) {
+            agenda.add(is_void ? Duty::kCloseTender : Duty::kAward, office, {key, id, {}, ends_ms});
+        }
+    }
+}
+
+void add_bid(Agenda& agenda, const std::string& path, const wire::BidRecord& bid) {
+    if (bid.revealed()) {
+        return;
+    }
+    const std::string id = path.substr(0, path.find('/'));
+    const std::string bidder = path.substr(id.size() + 1);
+    const auto tender =
+        contracts::load_existing<wire::TenderRecord>(agenda.state, keys::tender(id));
+    const auto& terms = tender.terms();
+    if (tender.status() == wire::TENDER_OPEN && terms.bids_close_ms() <= agenda.now_ms &&
+        agenda.now_ms < terms.reveal_ends_ms()) {
+        agenda.add(Duty::kReveal, bidder, {keys::bid(id, bidder), id, {}, terms.reveal_ends_ms()});
+    }
+}
+
+void add_franchise(Agenda& agenda, const std::string& id, const wire::FranchiseRecord& franchise) {
+    if (!agenda.ends_soon(franchise.valid_until_ms())) {
+        return;
+    }
+    std::set<std::string> parties = agenda.authorities_of(franchise.sector());
+    parties.insert(franchise.platform());
+    for (const std::string& party : parties) {
+        agenda.add(Duty::kFranchiseEnds, party,
+                   {keys::franchise(id), id, {}, franchise.valid_until_ms(), franchise.sector()});
+    }
+}
+
+void add_mandate(Agenda& agenda, const std::string& id, const wire::MandateRecord& mandate) {
+    const std::uint64_t ends_ms = mandate.terms().valid_until_ms();
+    if (mandate.revoked_ms() == 0 && agenda.ends_soon(ends_ms)) {
+        agenda.add(Duty::kMandateEnds, mandate.grantor(), {keys::mandate(id), id, {}, ends_ms});
+    }
+}
+
+void add_key(Agenda& agenda, const std::string& id, const wire::KeyRecord& key) {
+    if (key.revoked_ms() == 0 && agenda.ends_soon(key.valid_until_ms())) {
+        agenda.add(Duty::kKeyEnds, key.organisation(),
+                   {keys::organisation(key.organisation()), id, {}, key.valid_until_ms()});
+    }
+}
+
+void add_organisation(Agenda& agenda, const std::string& id,
+                      const wire::OrganisationRecord& organisation) {
+    if (organisation.threshold() > 0 && contracts::exists(agenda.state, keys::unconfirmed(id))) {
+        agenda.add(Duty::kConfirm, agenda.governance.informatisation_authority(),
+                   {keys::unconfirmed(id), id});
+    }
+}
+
+}  // namespace
+
+Status add_party_duties(Agenda& agenda) {
+    SANQUAN_TRY(add_each(agenda, "draft/", add_draft));
+    SANQUAN_TRY(add_each(agenda, "proposal/", add_proposal));
+    SANQUAN_TRY(add_each(agenda, "freeze/", add_freeze));
+    SANQUAN_TRY(add_each(agenda, "tender/", add_tender));
+    SANQUAN_TRY(add_each(agenda, "bid/", add_bid));
+    SANQUAN_TRY(add_each(agenda, "franchise/", add_franchise));
+    SANQUAN_TRY(add_each(agenda, "mandate/", add_mandate));
+    if (agenda.asks_about(agenda.governance.informatisation_authority())) {
+        SANQUAN_TRY(add_each(agenda, "organisation/", add_organisation));
+    }
+    return add_each(agenda, "key/", add_key);
+}
+
+}  // namespace sanquan::reports

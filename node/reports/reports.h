@@ -1,0 +1,46 @@
+// The reports of docs/REPORTS.md. Each passes on the errors of its source. Called by the gateway; pure.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "node/reports/journal/table.h"
+#include "node/reports/source.h"
+
+namespace sanquan::reports {
+
+struct Options {
+    std::string sector = {};
+    std::string asset = {};
+    std::string party = {};
+    std::optional<std::uint64_t> top = {};  // rows of a ranking or list; each report has a default
+    std::optional<std::uint64_t> within_days = {};  // what "ends soon" means
+};
+
+// Volume, value, prices, top traders and refusals.
+Result<journal::Tables> market_day(const Source& source, const Options& options);
+// Active datasets and their real-time share, against the policy's targets.
+Result<journal::Tables> catalogue(const Source& source, const Options& options);
+// Franchised platforms, against the policy's target.
+Result<journal::Tables> platforms(const Source& source, const Options& options);
+// The policy's targets against the ledger, and each sector's latest monitoring report.
+Result<journal::Tables> targets(const Source& source, const Options& options);
+// Yearly plans and their tasks.
+Result<journal::Tables> plan(const Source& source, const Options& options);
+// Requests for data, and the listings that were matched with them.
+Result<journal::Tables> requests(const Source& source, const Options& options);
+// Yearly disclosures and fee ceilings of public data, and the sellers that have not disclosed.
+Result<journal::Tables> disclosure(const Source& source, const Options& options);
+// Points out of 100 for each platform and sector authority.
+Result<journal::Tables> scorecard(const Source& source, const Options& options);
+// What ends or is late, for whom.
+Result<journal::Tables> due(const Source& source, const Options& options);
+// What is due for the reader.
+Result<journal::Tables> waiting(const Source& source, const Options& options);
+// What was made from an asset, who bought it, and what its owners received; kBadRequest, kNotFound.
+Result<journal::Tables> descendants(const Source& source, const Options& options);
+// Money issued, held and in escrow.
+Result<journal::Tables> money(const Source& source, const Options& options);
+
+}  // namespace sanquan::reports

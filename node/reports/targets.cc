@@ -1,0 +1,139 @@
+// The report `targets`.
+#include <charconv>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "contracts/core/checks.h"
+#include "ledger/base/rfc3339.h"
+#include "node/reports/census.h"
+#include "node/reports/reports.h"
+#include "node/reports/statement_rows.h"
+
+namespace sanquan::reports {
+namespace {
+
+// Two days back, in China Standard Time: a collector has all of today to report on yesterday.
+constexpr std::uint64_t kSummaryAgeMs = (48 - 8) * 3'600'000ULL;
+constexpr std::uint64_t kHeartbeatsPerMiss = 20;  // 95% on time
+
+struct LatestDay {
+    std::string day;
+    bool is_met = false;
+};
+
+std::uint64_t heartbeats(const Statement& summary, std::string_view field) {
+    const std::string text(summary.value(field));
+    std::uint64_t number = 0;
+    std::from_chars(text.data(), text.data() + text.size(), number);
+    return number;
+}
+
+// The assets whose collectors all met the objective on the latest recent day that they reported.
+Result<std::set<std::string>> punctual_assets(const Source& source) {
+    const std::string oldest =
+        format_rfc3339(
+            static_cast<std::int64_t>(shortfall(kSummaryAgeMs, source.context.time.value) / 1'000))
+            .substr(0, 10);
+    std::map<std::string, LatestDay> latest;
+    SANQUAN_TRY(each_statement(source, {"collection-day"}, [&](const Statement& summary) {
+        const std::string day(summary.value("day"));
+        if (!summary.holds() || day < oldest) {
+            return;
+        }
+        const std::uint64_t expected = heartbeats(summary, "expected");
+        const bool is_met = expected > 0 && shortfall(heartbeats(summary, "on_time"), expected) <=
+                                                expected / kHeartbeatsPerMiss;
+        if (LatestDay& known = latest[summary.record.asset()]; day >= known.day) {
+            known = {day, is_met && (day > known.day || known.is_met)};
+        }
+    }));
+    std::set<std::string> assets;
+    for (const auto& [asset, known] : latest) {
+        if (known.is_met) {
+            assets.insert(asset);
+        }
+    }
+    return assets;
+}
+
+Status add_dataset_targets(const Source& source, Table& goals) {
+    SANQUAN_TRY_ASSIGN(const auto punctual, punctual_assets(source));
+    SANQUAN_TRY_ASSIGN(const auto sectors, count_datasets(source, punctual));
+    Datasets all;
+    for (const auto& entry : sectors) {
+        all.active += entry.second.active;
+        all.punctual += entry.second.punctual;
+    }
+    const std::uint64_t share = all.active == 0 ? 0 : all.punctual * 10'000 / all.active;
+    goals.rows.push_back({"datasets", Cell("Active datasets", "有效数据集"), all.active,
+                          kDatasetsTarget, yes_or_no(all.active >= kDatasetsTarget), Cell()});
+    goals.rows.push_back({"real-time", Cell("Collected in real time (%)", "实时采集率（%）"),
+                          hundredths(share), kRealTimePercentTarget,
+                          yes_or_no(share >= kRealTimePercentTarget * 100),
+                          std::to_string(all.punctual) + '/' + std::to_string(all.active)});
+    return {};
+}
+
+Status add_company_targets(const Source& source, Table& goals) {
+    SANQUAN_TRY_ASSIGN(const auto franchises, live_franchises(source));
+    std::set<std::string> companies;
+    for (const auto& franchise : franchises) {
+        companies.insert(franchise.record.platform());
+    }
+    std::set<std::string> enterprises;
+    SANQUAN_TRY(each_statement(source, {"key-enterprise"}, [&](const Statement& designation) {
+        if (designation.holds() &&
+            contracts::require_active(source.state, source.context, designation.subject_id())
+                .passed()) {
+            enterprises.insert(designation.subject_id());
+        }
+    }));
+    const auto add = [&](const char* measure, const Cell& name, std::uint64_t count) {
+        goals.rows.push_back(
+            {measure, name, count, kPlatformsTarget, yes_or_no(count >= kPlatformsTarget), Cell()});
+    };
+    add("platforms", Cell("Live platforms", "在营平台"), companies.size());
+    add("key-enterprises", Cell("Key enterprises", "骨干企业"), enterprises.size());
+    return {};
+}
+
+}  // namespace
+
+Result<Tables> targets(const Source& source, const Options& /*options*/) {
+    Table goals{"targets",
+                "政策目标",
+                {{"measure", "指标"},
+                 {"name", "名称"},
+                 {"reached", "当前值", kNumber},
+                 {"target", "目标", kNumber},
+                 {"met", "已达标"},
+                 {"fraction", "占比"}}};
+    SANQUAN_TRY(add_dataset_targets(source, goals));
+    SANQUAN_TRY(add_company_targets(source, goals));
+    Table monitoring{"monitoring",
+                     "监测评估",
+                     {{"sector", "行业"},
+                      {"score", "评分"},
+                      {"summary", "摘要"},
+                      {"time", "时间", kTime},
+                      {"status", "状态"},
+                      {"statement", "声明编号"}}};
+    std::map<std::string, std::pair<std::uint64_t, std::vector<Cell>>> newest;
+    SANQUAN_TRY(each_statement(source, {"monitoring-report"}, [&](const Statement& one) {
+        const wire::StatementRecord& record = one.record;
+        if (!one.is_withdrawn() && record.made_ms() >= newest[record.sector()].first) {
+            newest[record.sector()] = {record.made_ms(),
+                                       {record.sector(), one.value("score"), one.value("summary"),
+                                        TimeMs{record.made_ms()}, one.status_cell(), record.id()}};
+        }
+    }));
+    for (const auto& entry : newest) {
+        monitoring.rows.push_back(entry.second.second);
+    }
+    return Tables{goals, monitoring};
+}
+
+}  // namespace sanquan::reports
