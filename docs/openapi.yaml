@@ -209,7 +209,7 @@ paths:
       operationId: listAssets
       tags: [assets]
       summary: The catalogue
-      description: Anonymous callers see assets whose access level is PUBLIC. `q` and the parameters after it make the request a search, which takes neither `at` nor `content` and answers 504 while the node builds its index (docs/SEARCH.md).
+      description: Anonymous callers see assets whose access level is PUBLIC. `q` and the parameters after it make the request a search, which takes neither `at` nor `content` and answers 504 while the node builds its index (docs/QUERIES.md).
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
         - {$ref: "#/components/parameters/At"}
@@ -240,7 +240,7 @@ paths:
       operationId: getCatalogue
       tags: [assets]
       summary: A page of the public catalogue as DCAT
-      description: Every caller gets the PUBLIC datasets that are not gone, cancelled or refused (docs/SEARCH.md).
+      description: Every caller gets the PUBLIC datasets that are not gone, cancelled or refused (docs/QUERIES.md).
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
         - {name: format, in: query, schema: {type: string, enum: [dcat, dcat-us], default: dcat}}
@@ -551,7 +551,7 @@ paths:
     get:
       operationId: getAlertsReport
       tags: [reports]
-      summary: The suspicious trades of a period, for supervisors (docs/ALERTS.md)
+      summary: The suspicious trades of a period, for supervisors (docs/JOURNAL.md)
       security: [{challenge: []}, {certificate: []}]
       parameters:
         - {$ref: "#/components/parameters/From"}

@@ -1,4 +1,4 @@
-// Rule rows: code lists, forms and requirements, versioned by activation height like parameters (docs/RULE_ROWS.md).
+// Rule rows: code lists, forms and requirements, versioned by activation height like parameters (docs/FORMS.md).
 //
 // The defaults are version 0. They are part of the program, and the state holds only what proposals have enacted.
 #pragma once

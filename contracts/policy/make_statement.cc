@@ -1,4 +1,4 @@
-// MakeStatement 作出声明: somebody whom a form entitles signs a dated fact about a subject (docs/STATEMENTS.md).
+// MakeStatement 作出声明: somebody whom a form entitles signs a dated fact about a subject (docs/FORMS.md).
 #include <algorithm>
 #include <limits>
 #include <string>

@@ -1,4 +1,4 @@
-// The gates at which requirements apply, and the operands that each gate knows (docs/RULE_ROWS.md).
+// The gates at which requirements apply, and the operands that each gate knows (docs/FORMS.md).
 #pragma once
 
 #include <span>

@@ -1,4 +1,4 @@
-# docs/operating/incidents.md says what to do about each alert. Give each network a job of its own.
+# docs/operating/monitor.md says what to do about each alert. Give each network a job of its own.
 groups:
   - name: sanquan
     rules:

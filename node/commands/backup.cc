@@ -15,14 +15,14 @@ constexpr const char* kHelpOfBackup = R"(Examples:
   sanquan-node backup --config net/nodes/NAME/node.toml --to backups/monday
 
 The node may keep running. The backup holds every block that it had reported when the command began, and the state. It holds
-no keys and no votes, and it is not encrypted. What else belongs in the safe: docs/operating/back-up.md.
+no keys and no votes, and it is not encrypted. What else belongs in the safe: docs/operating/recover.md.
 )";
 
 constexpr const char* kHelpOfRestore = R"(Examples:
   sanquan-node restore --config net/nodes/NAME/node.toml --from backups/monday
 
 The data directory must be absent or empty. A backup of any node of the same ledger will do. Votes are never restored: a
-validator abstains until the others have shown that it cannot vote twice. See docs/operating/back-up.md.
+validator abstains until the others have shown that it cannot vote twice. See docs/operating/recover.md.
 )";
 
 struct BackupFlags {
@@ -58,7 +58,7 @@ int run_backup(const BackupFlags& flags) {
     }
     std::cout << "backed up " << config->name << " at block " << height->value << " to "
               << flags.folder
-              << "\nThe backup holds no keys; docs/operating/back-up.md lists what belongs in the "
+              << "\nThe backup holds no keys; docs/operating/recover.md lists what belongs in the "
                  "safe.\n";
     return kExitOk;
 }

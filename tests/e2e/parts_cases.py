@@ -1,4 +1,4 @@
-"""A network whose organisations each have a machine of their own: here a folder, as docs/operating/several-machines.md tells it."""
+"""A network whose organisations each have a machine of their own: here a folder, as docs/operating/create-a-network.md tells it."""
 
 import json
 import pathlib

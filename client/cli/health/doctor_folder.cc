@@ -106,8 +106,8 @@ void check_certificate(const LocalNode& node, Findings& findings) {
         return;
     }
     const Bilingual action = {
-        "replace it with a new certificate for the same key (docs/X509_PROFILE.md)",
-        "请为同一密钥签发新证书并替换（见 docs/X509_PROFILE.md）"};
+        "replace it with a new certificate for the same key (docs/operating/configuration.md)",
+        "请为同一密钥签发新证书并替换（见 docs/operating/configuration.md）"};
     const std::string file = node.tls_certificate.string();
     if (!days) {
         findings.push_back({true, file, {"is not a certificate", "不是证书"}, action});

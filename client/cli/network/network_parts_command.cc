@@ -297,9 +297,8 @@ void add_keys(CLI::App& network, Context& context) {
                        "shared \\\n"
                        "    --node newcomer --host new.example.org --peer-port 20000 --client-port "
                        "20001") +
-        context.say(
-            "All steps: docs/operating/several-machines.md and docs/operating/add-a-node.md.\n",
-            "完整步骤见 docs/operating/several-machines.md 和 docs/operating/add-a-node.md。\n"));
+        context.say("All steps: docs/operating/create-a-network.md and docs/operating/keys.md.\n",
+                    "完整步骤见 docs/operating/create-a-network.md 和 docs/operating/keys.md。\n"));
     on_call(keys, context, [&context, flags] { return make_part(context, *flags); });
 }
 

@@ -160,8 +160,8 @@ void add_recover_command(CLI::App& group, Context& context) {
                     "绑定的 IP 地址（默认同 --host；--host 为域名时为 0.0.0.0）"));
     add_send_flags(command, context, flags->sending);
     command->footer(
-        context.say("All steps: docs/operating/lost-machine.md.\n",
-                    "完整步骤见 docs/operating/lost-machine.md。\n") +
+        context.say("All steps: docs/operating/recover.md.\n",
+                    "完整步骤见 docs/operating/recover.md。\n") +
         example_footer(
             context,
             "sanquan node recover --name data-exchange --from shared --host new.example.org \\\n"

@@ -1,6 +1,6 @@
 // `sanquan node recover`: sets a node up again after its machine was lost together with its keys.
 //
-// The organisation's signing key replaces the node's keys and address in one transaction (docs/operating/lost-machine.md).
+// The organisation's signing key replaces the node's keys and address in one transaction (docs/operating/recover.md).
 #pragma once
 
 #include "client/cli/shell/command.h"

@@ -13,7 +13,7 @@
 
 namespace sanquan::cli {
 
-// docs/guides/import-trades.md explains each.
+// docs/guides/member.md explains each.
 enum class TradeStatus : std::uint8_t {
     kDone,
     kAlreadyDone,

@@ -1,4 +1,4 @@
-// Delivers events by HTTP POST. docs/ALERTS.md tells receivers how to check the signature.
+// Delivers events by HTTP POST. docs/JOURNAL.md tells receivers how to check the signature.
 #include <curl/curl.h>
 #include <openssl/evp.h>
 #include <openssl/hmac.h>

@@ -173,7 +173,7 @@ class AsyncClient:
         return next(iter((await self.report("journal", **query)).values()))
 
     async def report(self, name: str, /, **query: object) -> Report:
-        """A report of docs/REPORTS.md, such as "market-day", or your "statement", or what is "waiting" for you."""
+        """A report of docs/JOURNAL.md, such as "market-day", or your "statement", or what is "waiting" for you."""
         path = f"/v1/{name}" if name in ("journal", "statement", "waiting") else f"/v1/reports/{name}"
         return Report([page async for page in self.pages(path, **query)])
 

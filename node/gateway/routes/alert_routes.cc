@@ -1,4 +1,4 @@
-// Market alerts for supervisors: the report of a period, and the feed that `sanquan watch` follows (docs/ALERTS.md).
+// Market alerts for supervisors: the report of a period, and the feed that `sanquan watch` follows (docs/JOURNAL.md).
 #include <algorithm>
 #include <set>
 

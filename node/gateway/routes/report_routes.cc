@@ -1,4 +1,4 @@
-// The reports of docs/REPORTS.md, and what waits for the caller.
+// The reports of docs/JOURNAL.md, and what waits for the caller.
 #include <charconv>
 
 #include "contracts/core/records.h"

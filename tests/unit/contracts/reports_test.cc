@@ -1,4 +1,4 @@
-// Reports give the figures that docs/REPORTS.md defines. reports.table runs real operations and asks after each step;
+// Reports give the figures that docs/JOURNAL.md defines. reports.table runs real operations and asks after each step;
 // the cases here supply journal rows.
 #include "node/reports/reports.h"
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// The suspicious patterns of the period, each with links to its trades (docs/ALERTS.md).
+// The suspicious patterns of the period, each with links to its trades (docs/JOURNAL.md).
 import { AssetName, PartyName, dateTime, money, t } from '../../frame';
 import ExportButton from './ExportButton.vue';
 import PagedList from './PagedList.vue';

@@ -49,6 +49,6 @@ export function describe(condition: Condition): { label: string; tone?: 'good' |
     case 'disagrees':
       return { label: t('不一致', 'Disagrees'), tone: 'bad', advice: t('请保全其数据和日志，运行 sanquan audit status，并报告领导小组。查明之前，请勿采信有争议的区块。', 'Preserve its data and log, run sanquan audit status, and tell the leading group. Do not rely on the disputed blocks until the cause is known.') };
     case 'halted':
-      return { label: t('已停机', 'Halted'), tone: 'bad', advice: t('它已证实故障验证节点过多。请暂停交易，由领导小组按 docs/operating/restart-a-halted-ledger.md 处理。', 'It has proof that too many validators are faulty. Stop trading, and have the leading group follow docs/operating/restart-a-halted-ledger.md.') };
+      return { label: t('已停机', 'Halted'), tone: 'bad', advice: t('它已证实故障验证节点过多。请暂停交易，由领导小组按 docs/operating/recover.md 处理。', 'It has proof that too many validators are faulty. Stop trading, and have the leading group follow docs/operating/recover.md.') };
   }
 }
