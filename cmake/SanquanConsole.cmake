@@ -8,8 +8,8 @@ file(GLOB_RECURSE web_sources CONFIGURE_DEPENDS client/console/src/* client/cons
 list(FILTER web_sources EXCLUDE REGEX /src/generated/)
 # Types, codes and words are generated from these.
 file(GLOB web_definitions ledger/codec/*.proto ledger/base/codes/*.def contracts/*.def docs/openapi.yaml
-     client/cli/shell/words.def client/cli/operations/table/*.cc ledger/model/fact_names.cc network-config/codes/*.csv
-     client/formats/catalogues/inventory.cc)
+     ledger/display/words/*.tsv client/cli/operations/table/*.cc ledger/model/actors.def network-config/codes/*.csv
+     ledger/model/state_record.cc)
 
 add_custom_command(
   OUTPUT ${SANQUAN_CONSOLE_DIR}/index.html ${SANQUAN_CONSOLE_DIR}/verify.html

@@ -4,41 +4,63 @@ import type { Plugin } from 'vite';
 
 const ROOT = new URL('../../../', import.meta.url);
 const MODULE = 'virtual:vocabulary';
+const CODES = 'ledger/base/codes/';
 const TEST_CURRENCY = ['XTS', 18]; // ISO 4217 gives it no exponent, so client/cli/founding/code_lists.cc does.
-const STRING = String.raw`\s*((?:"(?:[^"\\]|\\.)*"\s*)+)`;
 
-function read(path: string): string {
-  const place = new URL(path, ROOT);
-  if (!path.endsWith('/')) return readFileSync(place, 'utf8');
-  return readdirSync(place).sort().map((name) => read(path + name)).join('\n');
+const linesOf = (path: string) => readFileSync(new URL(path, ROOT), 'utf8').split('\n');
+
+/** The rows of a table in ledger/display/words, whose README gives the format. */
+function wordRows(table: string): string[][] {
+  return linesOf(`ledger/display/words/${table}.tsv`)
+    .filter((line) => line && !line.startsWith('#'))
+    .map((line) => line.split('\t').map((cell) => (cell === '-' ? '' : cell)));
 }
 
-/** The C++ strings at each @ of the pattern, for every match. */
-function rows(path: string, pattern: RegExp): string[][] {
-  const found = [...read(path).matchAll(new RegExp(pattern.source.replaceAll('@', STRING), 'g'))];
-  if (found.length === 0) throw new Error(`${path} has changed its form; adapt plugins/vocabulary.ts`);
-  return found.map((match) => match.slice(1).map((literal) => JSON.parse(literal.replace(/"\s+"/g, ''))));
+const spellings = (table: string) => wordRows(table).map(([value, others]) => [value, others.split(' ')]);
+
+/**
+ * The name and the two sentences of each row of a .def table. The rules compile these tables, so they stay lists of macros.
+ * A row is one line, and its only quoted cells are these three.
+ */
+function phrases(paths: string[], macro: string) {
+  const rows = paths.flatMap(linesOf).filter((line) => line.startsWith(`${macro}(`));
+  if (rows.length === 0) throw new Error(`${paths.join(', ')}: no row begins with ${macro}`);
+  return rows.map((row) => {
+    const quoted = row.replaceAll('\\"', '\\u0022').split('"').filter((_, index) => index % 2 === 1);
+    if (quoted.length !== 3) throw new Error(`expected a name, English and Chinese in ${row}`);
+    const [name, en, zh] = quoted.map((cell): string => JSON.parse(`"${cell}"`));
+    return [name, { en, zh }];
+  });
 }
 
-function tables(): Record<string, unknown[]> {
-  const currencies = read('network-config/codes/currencies.csv').matchAll(/^([A-Z]{3}),\d+,(\d)/gm);
-  const bilingual = ([name, en, zh]: string[]) => [name, { en, zh }];
-  return {
-    words: [...rows('ledger/model/fact_names.cc', /\{@,@\}/), ...rows('client/cli/shell/words.def', /WORD\(@,@\)/)],
-    codes: rows('ledger/base/codes/', /CODE\(\w+, \d+,@, \w+,@,@\)/).map(bilingual),
-    actors: rows('ledger/model/actors.def', /\nSANQUAN_ACTOR\(@,@,@\)/).map(bilingual),
-    subjects: rows('ledger/model/actors.def', /\nSANQUAN_SUBJECT\(@,@,@\)/).map(bilingual),
-    headings: rows('client/formats/catalogues/inventory.cc', /\n {4}\{@,@,@\},/).map(([name, term, others]) => [name, [term, name, ...others.split(' ')]]),
-    exponents: [TEST_CURRENCY, ...Array.from(currencies, ([, code, exponent]) => [code, Number(exponent)])],
+function exponents() {
+  const rows = linesOf('network-config/codes/currencies.csv').map((line) => line.split(','));
+  return rows.filter(([, , exponent]) => /^\d$/.test(exponent)).map(([code, , exponent]) => [code, Number(exponent)]);
+}
+
+function source(): string {
+  const codeFiles = readdirSync(new URL(CODES, ROOT)).sort().map((name) => CODES + name);
+  const maps = {
+    words: [...wordRows('facts'), ...wordRows('records')],
+    codes: phrases(codeFiles, 'SANQUAN_CODE'),
+    actors: phrases(['ledger/model/actors.def'], 'SANQUAN_ACTOR'),
+    subjects: phrases(['ledger/model/actors.def'], 'SANQUAN_SUBJECT'),
+    headings: wordRows('inventory_headings').map(([name, term, others]) => [name, [term, name, ...others.split(' ')]]),
+    accessLevels: spellings('access_levels'),
+    periods: spellings('periods'),
+    mediaTypes: spellings('media_types'),
+    exponents: [TEST_CURRENCY, ...exponents()],
   };
+  return [
+    ...Object.entries(maps).map(([name, entries]) => `export const ${name} = new Map(${JSON.stringify(entries)});`),
+    `export const accessQuestions = ${JSON.stringify(wordRows('access_questions').flat())};`,
+  ].join('\n');
 }
 
 export function vocabulary(): Plugin {
-  const source = () =>
-    Object.entries(tables()).map(([name, entries]) => `export const ${name} = new Map(${JSON.stringify(entries)});`);
   return {
     name: 'sanquan-vocabulary',
     resolveId: (id) => (id === MODULE ? id : undefined),
-    load: (id) => (id === MODULE ? source().join('\n') : undefined),
+    load: (id) => (id === MODULE ? source() : undefined),
   };
 }

@@ -5,5 +5,10 @@ declare module 'virtual:vocabulary' {
   export const actors: typeof codes;
   export const subjects: typeof codes;
   export const headings: Map<string, string[]>;
+  export const accessQuestions: string[];
+  /** Each value with its spellings. */
+  export const accessLevels: Map<string, string[]>;
+  export const periods: typeof accessLevels;
+  export const mediaTypes: typeof accessLevels;
   export const exponents: Map<string, number>;
 }

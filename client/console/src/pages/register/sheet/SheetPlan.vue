@@ -20,7 +20,7 @@ const plan = reactive<Plan>({
   catalogue: myId().toLowerCase(),
   region: registrant.region,
   hasDetails: (status.value?.rules ?? 1) > 1,
-  readSector: oneOf(Object.fromEntries(sectors.map(({ code, zh, en }) => [code, [zh, en].join('|')]))),
+  readSector: oneOf(sectors.map(({ code, zh, en }) => [code, [zh, en]])),
 });
 const busy = ref(false);
 const fields = FIELDS.filter((field) => plan.hasDetails || !['description', 'download', 'theme'].includes(field));
