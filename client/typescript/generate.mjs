@@ -11,7 +11,14 @@ import openapiTypescript, { astToString } from "openapi-typescript";
 const root = new URL("../../", import.meta.url);
 const output = new URL("src/generated/", import.meta.url);
 /** @type {Record<string, string>} */
-const SCALARS = { bool: "boolean", uint32: "number", uint64: "string", string: "string", bytes: "string", amount: "string" };
+const SCALARS = {
+  bool: "boolean",
+  uint32: "number",
+  uint64: "string",
+  string: "string",
+  bytes: "string",
+  amount: "string",
+};
 
 /** @param {string} name @param {string[]} lines */
 function write(name, lines) {
@@ -20,7 +27,10 @@ function write(name, lines) {
 
 /** @param {string} folder @param {string} suffix */
 function filesIn(folder, suffix) {
-  return readdirSync(new URL(folder, root)).filter((name) => name.endsWith(suffix)).sort().map((name) => folder + name);
+  return readdirSync(new URL(folder, root))
+    .filter((name) => name.endsWith(suffix))
+    .sort()
+    .map((name) => folder + name);
 }
 
 /** The pairs that a pattern captures in a table of the node. @param {string[]} files @param {RegExp} pattern */
@@ -33,7 +43,9 @@ function loadTable(files, pattern) {
 function loadTypes() {
   const file = fileURLToPath(new URL("descriptors.bin", output));
   const sources = filesIn("ledger/codec/", ".proto").filter((name) => !name.endsWith("/peer.proto"));
-  execFileSync(process.env.PROTOC ?? "protoc", ["--include_imports", `--descriptor_set_out=${file}`, ...sources], { cwd: root });
+  execFileSync(process.env.PROTOC ?? "protoc", ["--include_imports", `--descriptor_set_out=${file}`, ...sources], {
+    cwd: root,
+  });
   const registry = createFileRegistry(fromBinary(FileDescriptorSetSchema, readFileSync(file)));
   rmSync(file);
   return [...registry];
@@ -57,14 +69,22 @@ function describe(field) {
 /** @param {boolean} complete whether fields that have a default are always present */
 function declarations(complete) {
   return [
-    ...enums.map(({ name, values }) => `export type ${name} = ${values.map((value) => `"${value.name}"`).join(" | ")};`),
+    ...enums.map(
+      ({ name, values }) => `export type ${name} = ${values.map((value) => `"${value.name}"`).join(" | ")};`,
+    ),
     ...messages.flatMap(({ name, fields }) => [
       `export type ${name} = {`,
-      ...fields.map(describe).map(({ name, type, list, optional }) =>
-        `  ${name}${complete && !optional ? "" : "?"}: ${SCALARS[type] ?? type}${list ? "[]" : ""};`),
+      ...fields
+        .map(describe)
+        .map(
+          ({ name, type, list, optional }) =>
+            `  ${name}${complete && !optional ? "" : "?"}: ${SCALARS[type] ?? type}${list ? "[]" : ""};`,
+        ),
       "};",
     ]),
-    "export interface Messages {", ...messages.map(({ name }) => `  ${name}: ${name};`), "}",
+    "export interface Messages {",
+    ...messages.map(({ name }) => `  ${name}: ${name};`),
+    "}",
   ];
 }
 
@@ -78,10 +98,14 @@ write("decoded.ts", declarations(true));
 write("tables.ts", [
   'import type { Field, MessageName } from "../codec.js";',
   "export const MESSAGES: Record<string, Field[]> = {",
-  ...messages.map(({ name, fields }) => `  ${name}: ${JSON.stringify(fields.map(describe).sort((a, b) => a.number - b.number))},`),
+  ...messages.map(
+    ({ name, fields }) => `  ${name}: ${JSON.stringify(fields.map(describe).sort((a, b) => a.number - b.number))},`,
+  ),
   "};",
   "export const ENUMS: Record<string, [string, number][]> = {",
-  ...enums.map(({ name, values }) => `  ${name}: ${JSON.stringify(values.map((value) => [value.name, value.number]))},`),
+  ...enums.map(
+    ({ name, values }) => `  ${name}: ${JSON.stringify(values.map((value) => [value.name, value.number]))},`,
+  ),
   "};",
   "export const RECORDS: Record<string, MessageName> =",
   loadTable(["ledger/model/state_record.cc"], /\{"([a-z-]+)", &make<wire::(\w+)>/g),

@@ -27,7 +27,11 @@ export function oneFile(): Plugin {
           delete bundle[file.fileName];
           return file.type === 'chunk' ? file.code : Buffer.from(file.source).toString();
         };
-        this.emitFile({ type: 'asset', fileName: 'verify.html', source: pack(take('.html'), take('.js'), take('.css')) });
+        this.emitFile({
+          type: 'asset',
+          fileName: 'verify.html',
+          source: pack(take('.html'), take('.js'), take('.css')),
+        });
       },
     },
   };

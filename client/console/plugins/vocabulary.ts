@@ -26,7 +26,10 @@ function phrases(paths: string[], macro: string) {
   const rows = paths.flatMap(linesOf).filter((line) => line.startsWith(`${macro}(`));
   if (rows.length === 0) throw new Error(`${paths.join(', ')}: no row begins with ${macro}`);
   return rows.map((row) => {
-    const quoted = row.replaceAll('\\"', '\\u0022').split('"').filter((_, index) => index % 2 === 1);
+    const quoted = row
+      .replaceAll('\\"', '\\u0022')
+      .split('"')
+      .filter((_, index) => index % 2 === 1);
     if (quoted.length !== 3) throw new Error(`expected a name, English and Chinese in ${row}`);
     const [name, en, zh] = quoted.map((cell): string => JSON.parse(`"${cell}"`));
     return [name, { en, zh }];
@@ -39,7 +42,9 @@ function exponents() {
 }
 
 function source(): string {
-  const codeFiles = readdirSync(new URL(CODES, ROOT)).sort().map((name) => CODES + name);
+  const codeFiles = readdirSync(new URL(CODES, ROOT))
+    .sort()
+    .map((name) => CODES + name);
   const maps = {
     words: [...wordRows('facts'), ...wordRows('records')],
     codes: phrases(codeFiles, 'SANQUAN_CODE'),

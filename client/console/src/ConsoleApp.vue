@@ -27,7 +27,8 @@ const menu = computed<Record<string, string>>(() => ({
 const page = useLoad(async () => {
   const name = route.page;
   const load = pages.find(([path]) => path.startsWith(`./pages/${name}/`))?.[1];
-  if (!load) throw new Error(t('没有这个页面，请从上方菜单选择。', 'This page does not exist. Choose one from the menu.'));
+  if (!load)
+    throw new Error(t('没有这个页面，请从上方菜单选择。', 'This page does not exist. Choose one from the menu.'));
   return { name, component: await load() };
 });
 const main = ref<HTMLElement>();
@@ -44,7 +45,9 @@ watch([() => route.page, () => route.id], () => {
     <button class="button skip" @click="main?.focus()">{{ t('跳到正文', 'Skip to content') }}</button>
     <header class="masthead no-print">
       <div class="column top">
-        <a class="brand" :href="link('market')"><img src="/icon.svg" alt="" width="30" height="30" />{{ t('三权', 'Sanquan') }}</a>
+        <a class="brand" :href="link('market')"
+          ><img src="/icon.svg" alt="" width="30" height="30" />{{ t('三权', 'Sanquan') }}</a
+        >
         <SearchBox :key="me?.id" />
         <ReaderSettings />
         <div v-if="me" class="row">
@@ -55,7 +58,13 @@ watch([() => route.page, () => route.id], () => {
         <button v-else class="button" data-test="sign-in" @click="askSignIn">{{ t('登录', 'Sign in') }}</button>
       </div>
       <nav class="column" :aria-label="t('页面', 'Pages')">
-        <a v-for="(title, name) in menu" :key="name" :href="link(name)" :aria-current="name === route.page ? 'page' : undefined">{{ title }}</a>
+        <a
+          v-for="(title, name) in menu"
+          :key="name"
+          :href="link(name)"
+          :aria-current="name === route.page ? 'page' : undefined"
+          >{{ title }}</a
+        >
       </nav>
     </header>
     <LedgerPulse />
@@ -70,16 +79,48 @@ watch([() => route.page, () => route.id], () => {
 </template>
 
 <style scoped>
-.top { display: flex; flex-wrap: wrap; align-items: center; gap: 10px; }
-.brand { margin-right: auto; }
-nav { display: flex; flex-wrap: wrap; gap: 0 28px; margin-block: 6px -12px; }
-nav a { padding: 8px 0; border-bottom: 3px solid transparent; text-decoration: none; }
-nav a:hover { border-color: #7f97b5; }
-nav a[aria-current] { border-color: #f2c063; font-weight: 700; }
-.skip { position: absolute; z-index: 1; }
-.skip:not(:focus) { top: -100px; }
+.top {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 10px;
+}
+.brand {
+  margin-right: auto;
+}
+nav {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 28px;
+  margin-block: 6px -12px;
+}
+nav a {
+  padding: 8px 0;
+  border-bottom: 3px solid transparent;
+  text-decoration: none;
+}
+nav a:hover {
+  border-color: #7f97b5;
+}
+nav a[aria-current] {
+  border-color: #f2c063;
+  font-weight: 700;
+}
+.skip {
+  position: absolute;
+  z-index: 1;
+}
+.skip:not(:focus) {
+  top: -100px;
+}
 @media (max-width: 700px) {
-  nav { gap: 0 4px; justify-content: space-between; font-size: 12px; }
-  .top { gap: 10px 6px; }
+  nav {
+    gap: 0 4px;
+    justify-content: space-between;
+    font-size: 12px;
+  }
+  .top {
+    gap: 10px 6px;
+  }
 }
 </style>

@@ -9,7 +9,11 @@ import { startStage } from './stage.mjs';
 test('a trade goes from the order to the voucher and the statement', async (context) => {
   const stage = await startStage();
   context.after(() => stage.close());
-  const [ownerId, sellerId, buyerId] = [await stage.play('member', ['owner']), 'X-PLATFORM-COMPANY', await stage.play('member', ['buyer', 25_000])];
+  const [ownerId, sellerId, buyerId] = [
+    await stage.play('member', ['owner']),
+    'X-PLATFORM-COMPANY',
+    await stage.play('member', ['buyer', 25_000]),
+  ];
   const asset = await stage.play('asset', [ownerId]);
   await stage.play('listing', [ownerId, asset, sellerId, await stage.play('operate', [ownerId, asset, sellerId])]);
   const file = fileOf('rain.csv', 'Monday,12 mm');
@@ -33,7 +37,12 @@ test('a trade goes from the order to the voucher and the statement', async (cont
   await stage.shot(buyer.page, 'desk-accept');
   await buyer.submit({ 收到的文件: file });
   await buyer.act('结算');
-  for (const [party, fen] of [[buyerId, 15_000], [sellerId, 5000], [ownerId, 5000]]) assert.equal(await stage.play('balance', [party]), fen);
+  for (const [party, fen] of [
+    [buyerId, 15_000],
+    [sellerId, 5000],
+    [ownerId, 5000],
+  ])
+    assert.equal(await stage.play('balance', [party]), fen);
 
   await buyer.desk('订单');
   const verified = await stage.play('cli', ['--json', 'verify', await stage.save(buyer.page, '下载凭证')]);
@@ -45,6 +54,9 @@ test('a trade goes from the order to the voucher and the statement', async (cont
   await buyer.desk('对账单');
   assert.match(await buyer.main.getByRole('row', { name: '期末余额' }).innerText(), /¥100\.00\s+¥250\.00\s+¥150\.00/);
   assert.match(await readFile(await stage.save(buyer.page, '导出 CSV'), 'utf8'), /contract-7/);
-  assert(await buyer.page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'the page fits the phone');
+  assert(
+    await buyer.page.evaluate(() => document.documentElement.scrollWidth <= innerWidth),
+    'the page fits the phone',
+  );
   await stage.shot(buyer.page, 'desk-statement');
 });

@@ -8,9 +8,18 @@ import { startStage } from './stage.mjs';
 test('a negotiated order ends in a refund, and the owner withdraws', async (context) => {
   const stage = await startStage();
   context.after(() => stage.close());
-  const [ownerId, sellerId, buyerId] = [await stage.play('member', ['owner']), 'X-PLATFORM-COMPANY', await stage.play('member', ['buyer', 10_000])];
+  const [ownerId, sellerId, buyerId] = [
+    await stage.play('member', ['owner']),
+    'X-PLATFORM-COMPANY',
+    await stage.play('member', ['buyer', 10_000]),
+  ];
   const asset = await stage.play('asset', [ownerId]);
-  const listing = await stage.play('listing', [ownerId, asset, sellerId, await stage.play('operate', [ownerId, asset, sellerId])]);
+  const listing = await stage.play('listing', [
+    ownerId,
+    asset,
+    sellerId,
+    await stage.play('operate', [ownerId, asset, sellerId]),
+  ]);
   const [buyer, seller] = [await openDesk(stage, buyerId), await openDesk(stage, sellerId)];
   const turn = async (clerk, tab, button, answers) => {
     await clerk.desk(tab);
@@ -41,5 +50,8 @@ test('a negotiated order ends in a refund, and the owner withdraws', async (cont
   await turn(owner, 'Licences', 'Revoke', { Reason: 'The operator sends empty files.' });
   await owner.sees('Not in force');
   await stage.shot(owner.page, 'desk-licences');
-  assert.equal((await stage.play('get', [`/v1/market/listings/${listing}`])).listing.effective_status, 'LISTING_BLOCKED');
+  assert.equal(
+    (await stage.play('get', [`/v1/market/listings/${listing}`])).listing.effective_status,
+    'LISTING_BLOCKED',
+  );
 });

@@ -16,23 +16,43 @@ async function signWithoutKey(stage) {
   await page.getByLabel('Organisation id').fill(MEMBER);
   await page.keyboard.press('Enter');
   await page.locator('nav a[href="#/register"]').first().click();
-  await clerk.fill({ Title: 'Rain', 'Data file': fileOf('rain.csv', '12'), 'Kind of data': { option: 'ENTERPRISE_DATA' }, Access: { option: 'PUBLIC' }, Sector: { option: 'S01' } });
+  await clerk.fill({
+    Title: 'Rain',
+    'Data file': fileOf('rain.csv', '12'),
+    'Kind of data': { option: 'ENTERPRISE_DATA' },
+    Access: { option: 'PUBLIC' },
+    Sector: { option: 'S01' },
+  });
   await clerk.click('Continue');
   const signed = join(stage.profile, 'signed.tx');
   await stage.play('cli', ['sign', await stage.save(page, 'Save the file'), '--out', signed]);
   await page.getByLabel('Transaction file').setInputFiles(signed);
   await stage.sign(page);
-  assert.deepEqual((await stage.play('get', ['/v1/assets'])).assets.map(({ title }) => title.en), ['Rain']);
+  assert.deepEqual(
+    (await stage.play('get', ['/v1/assets'])).assets.map(({ title }) => title.en),
+    ['Rain'],
+  );
 }
 
 async function readDraft(stage, page) {
   const operations = [{ redeem_money: { from: MEMBER, money, reference: 'drafted' } }];
-  const draft = await stage.play('do', [BANK, 'submit_draft'], { reference: 'draft', signers: [MEMBER], operations, expires_ms: String(Date.now() + 600_000) });
+  const draft = await stage.play('do', [BANK, 'submit_draft'], {
+    reference: 'draft',
+    signers: [MEMBER],
+    operations,
+    expires_ms: String(Date.now() + 600_000),
+  });
   const { content } = (await stage.play('get', [`/v1/drafts/${draft}`])).draft;
   const file = join(stage.profile, 'draft.tx');
   await page.getByRole('button', { name: 'Sign a file' }).click();
-  for (const [digest, shown] of [['0'.repeat(64), 'Do not sign it'], [content, 'drafted']]) {
-    await stage.play('sign_alone', [file + digest, { as: MEMBER, also: [], operations: [{ sign_draft: { draft, content: digest } }] }]);
+  for (const [digest, shown] of [
+    ['0'.repeat(64), 'Do not sign it'],
+    [content, 'drafted'],
+  ]) {
+    await stage.play('sign_alone', [
+      file + digest,
+      { as: MEMBER, also: [], operations: [{ sign_draft: { draft, content: digest } }] },
+    ]);
     await page.setInputFiles('[type=file]', file + digest);
     await page.getByRole('dialog').getByText(shown).waitFor();
   }
@@ -41,12 +61,23 @@ async function readDraft(stage, page) {
 test('the frame', async (t) => {
   const stage = await startStage();
   t.after(() => stage.close());
-  const cli = async (words, document) => JSON.parse((await stage.play('cli', ['--json', ...words], { stdin: JSON.stringify(document) })).stdout);
+  const cli = async (words, document) =>
+    JSON.parse((await stage.play('cli', ['--json', ...words], { stdin: JSON.stringify(document) })).stdout);
   const { registration } = await cli(['key', 'new', MEMBER, '--algorithm', 'ecdsa-p256']);
-  await stage.play('do', ['X-INFORMATISATION-AUTHORITY', 'register_organisation'],
-    { id: MEMBER, name: { zh: '曲线公司', en: 'Curve Ltd' }, kind: 'ENTERPRISE', region: '530000', keys: [registration], threshold: 1 });
+  await stage.play('do', ['X-INFORMATISATION-AUTHORITY', 'register_organisation'], {
+    id: MEMBER,
+    name: { zh: '曲线公司', en: 'Curve Ltd' },
+    kind: 'ENTERPRISE',
+    region: '530000',
+    keys: [registration],
+    threshold: 1,
+  });
   const page = await stage.open('#/network');
-  const search = (words) => page.getByRole('searchbox').fill(words).then(() => page.keyboard.press('Enter'));
+  const search = (words) =>
+    page
+      .getByRole('searchbox')
+      .fill(words)
+      .then(() => page.keyboard.press('Enter'));
 
   await t.test('a name is found in either language', async () => {
     await search('曲线');
@@ -63,13 +94,19 @@ test('the frame', async (t) => {
     await stage.shot(page, 'sign-in');
     await page.keyboard.press('Escape');
     await stage.signIn(page, MEMBER);
-    assert.deepEqual(await page.evaluate(() => [Object.keys({ ...localStorage, ...sessionStorage }), document.cookie]), [['sanquan.language'], '']);
+    assert.deepEqual(
+      await page.evaluate(() => [Object.keys({ ...localStorage, ...sessionStorage }), document.cookie]),
+      [['sanquan.language'], ''],
+    );
   });
 
   await t.test('a file passes from the command line through the browser and back', async () => {
     await stage.play('do', [BANK, 'issue_money'], { to: MEMBER, money, reference: 'in' });
     const begun = join(stage.profile, 'begun.tx');
-    await stage.play('sign_alone', [begun, { as: BANK, also: [MEMBER, EXCHANGE], operations: [{ redeem_money: { from: MEMBER, money, reference: 'out' } }] }]);
+    await stage.play('sign_alone', [
+      begun,
+      { as: BANK, also: [MEMBER, EXCHANGE], operations: [{ redeem_money: { from: MEMBER, money, reference: 'out' } }] },
+    ]);
     await page.getByRole('button', { name: 'Sign a file' }).click();
     await page.setInputFiles('[type=file]', begun);
     await page.getByText('¥9,007,199,254,740,993.01').waitFor();
@@ -77,7 +114,14 @@ test('the frame', async (t) => {
     await stage.shot(page, 'sign-file');
 
     const other = join(stage.profile, 'other.tx');
-    await stage.play('sign_alone', [other, { as: BANK, also: [MEMBER, EXCHANGE], operations: [{ redeem_money: { from: MEMBER, money, reference: 'other' } }] }]);
+    await stage.play('sign_alone', [
+      other,
+      {
+        as: BANK,
+        also: [MEMBER, EXCHANGE],
+        operations: [{ redeem_money: { from: MEMBER, money, reference: 'other' } }],
+      },
+    ]);
     await page.setInputFiles('[type=file]', other);
     await page.getByText('This file differs').waitFor();
 

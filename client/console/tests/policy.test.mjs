@@ -15,7 +15,12 @@ test('forms lift a refusal and answer a finding', async (context) => {
   const asset = await stage.play('asset', [owner], { source_class: 'PUBLIC_DATA' });
   const grant = await stage.play('operate', [owner, asset, SELLER]);
   const attest = (form, fields, name, value) =>
-    stage.play('do', [AUTHORITY, 'make_statement'], { form, evidence: 'ab'.repeat(32), values: [{ name, value }], ...fields });
+    stage.play('do', [AUTHORITY, 'make_statement'], {
+      form,
+      evidence: 'ab'.repeat(32),
+      values: [{ name, value }],
+      ...fields,
+    });
   await attest('fee-ceiling', { subject: 'sector/S01' }, 'amount', '50000 CNY');
 
   const seller = await openDesk(stage, SELLER);
@@ -32,7 +37,9 @@ test('forms lift a refusal and answer a finding', async (context) => {
   await stage.shot(page, 'policy-form');
   await seller.submit({ Year: '2026' });
   await seller.sees('¥1,250.50');
-  const { statements: [{ statement }] } = await stage.play('get', [`/v1/statements?subject=organisation/${SELLER}`]);
+  const {
+    statements: [{ statement }],
+  } = await stage.play('get', [`/v1/statements?subject=organisation/${SELLER}`]);
   assert.deepEqual(statement.terms.values.map(({ value }) => value).sort(), ['125050 CNY', '2026', '8000 USD']);
   await stage.play('listing', [owner, asset, SELLER, grant]);
 

@@ -12,7 +12,12 @@ const Evidence = fileOf('findings.csv', 'nothing found');
 
 async function register(owner, partnerId) {
   await owner.page.locator('a[href="#/register"]').click();
-  await owner.fill({ Title: TITLE, 'Data file': DATA, 'Kind of data': { option: 'ENTERPRISE_DATA' }, Access: { option: 'PUBLIC' } });
+  await owner.fill({
+    Title: TITLE,
+    'Data file': DATA,
+    'Kind of data': { option: 'ENTERPRISE_DATA' },
+    Access: { option: 'PUBLIC' },
+  });
   await owner.click('Add an organisation');
   await owner.choose(owner.form.getByRole('combobox', { name: 'Organisation' }).last(), partnerId);
   await owner.form.getByLabel('Per cent').last().fill('33.33');
@@ -51,7 +56,9 @@ test('a file becomes a listing', async (context) => {
   await partner.desk('Waiting');
   await partner.act('Read the draft', {});
   await owner.act('Sell it as it is', { Reason: 'one source, no personal data' });
-  await (await openDesk(stage, 'X-SECRECY-AUTHORITY')).act('Record the review', { Result: { option: 'passed' }, Evidence });
+  await (
+    await openDesk(stage, 'X-SECRECY-AUTHORITY')
+  ).act('Record the review', { Result: { option: 'passed' }, Evidence });
   await owner.click('Create a listing');
   await owner.fill({ Price: '1,250' });
   await stage.shot(owner.page, 'register-listing');
@@ -61,6 +68,12 @@ test('a file becomes a listing', async (context) => {
 
   const [{ status, terms }] = (await stage.play('get', ['/v1/market/listings'])).listings;
   assert.deepEqual([status, terms.asset, terms.price.amount], ['LISTED', code, '125000']);
-  assert.deepEqual(terms.split.map((share) => [share.organisation, share.basis_points]), [[ownerId, 8000], [partnerId, 2000]]);
+  assert.deepEqual(
+    terms.split.map((share) => [share.organisation, share.basis_points]),
+    [
+      [ownerId, 8000],
+      [partnerId, 2000],
+    ],
+  );
   assert.equal(await owner.main.locator('img').count(), 0);
 });

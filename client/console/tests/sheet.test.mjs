@@ -17,14 +17,25 @@ const CSV = `数据清单,,,,,
 
 function workbook(rows) {
   const cell = (value, column, row) => `<c r="${'AB'[column]}${row}" t="inlineStr"><is><t>${value}</t></is></c>`;
-  const cells = rows.map((row, index) => `<row r="${index + 1}">${row.map((value, column) => cell(value, column, index + 1)).join('')}</row>`);
+  const cells = rows.map(
+    (row, index) =>
+      `<row r="${index + 1}">${row.map((value, column) => cell(value, column, index + 1)).join('')}</row>`,
+  );
   const relations = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships';
-  return Buffer.from(zipSync({
-    'xl/workbook.xml': strToU8(`<workbook xmlns:r="${relations}"><sheets><sheet name="List" sheetId="1" r:id="a"/></sheets></workbook>`),
-    'xl/_rels/workbook.xml.rels': strToU8(`<Relationships><Relationship Id="a" Type="${relations}/worksheet" Target="worksheets/sheet1.xml"/></Relationships>`),
-    // The padding passes the size at which the parser would start a worker.
-    'xl/worksheets/sheet1.xml': strToU8(`<worksheet>${' '.repeat(600_000)}<sheetData>${cells.join('')}</sheetData></worksheet>`),
-  }));
+  return Buffer.from(
+    zipSync({
+      'xl/workbook.xml': strToU8(
+        `<workbook xmlns:r="${relations}"><sheets><sheet name="List" sheetId="1" r:id="a"/></sheets></workbook>`,
+      ),
+      'xl/_rels/workbook.xml.rels': strToU8(
+        `<Relationships><Relationship Id="a" Type="${relations}/worksheet" Target="worksheets/sheet1.xml"/></Relationships>`,
+      ),
+      // The padding passes the size at which the parser would start a worker.
+      'xl/worksheets/sheet1.xml': strToU8(
+        `<worksheet>${' '.repeat(600_000)}<sheetData>${cells.join('')}</sheetData></worksheet>`,
+      ),
+    }),
+  );
 }
 
 test('spreadsheets become a catalogue', async (context) => {
@@ -34,7 +45,8 @@ test('spreadsheets become a catalogue', async (context) => {
   const page = await stage.open('#/register?from=sheet', { as: owner });
   const click = (name) => page.getByRole('button', { name }).click();
   const sees = (words) => page.getByText(words).first().waitFor();
-  const drop = (name, buffer) => page.getByLabel('Spreadsheet (').setInputFiles({ name, buffer, mimeType: 'application/octet-stream' });
+  const drop = (name, buffer) =>
+    page.getByLabel('Spreadsheet (').setInputFiles({ name, buffer, mimeType: 'application/octet-stream' });
   const choose = (part, name, option) => page.locator(`[data-test=${part}] [name=${name}]`).selectOption(option);
 
   await drop('cut.xlsx', workbook([]).subarray(0, 90));
@@ -45,7 +57,14 @@ test('spreadsheets become a catalogue', async (context) => {
   await choose('defaults', 'access', 'PUBLIC');
   await click('My organisation owns the rest');
   await click('Check the rows');
-  for (const words of ['Refused 1', 'Left out 2', 'It repeats row 4', '“待定” is not understood', '“2025/2/30” is not understood']) await sees(words);
+  for (const words of [
+    'Refused 1',
+    'Left out 2',
+    'It repeats row 4',
+    '“待定” is not understood',
+    '“2025/2/30” is not understood',
+  ])
+    await sees(words);
   await stage.shot(page, 'sheet-checked');
   await click('Sign and register 2');
   await sees('Registered 2');
@@ -55,7 +74,10 @@ test('spreadsheets become a catalogue', async (context) => {
   const { dataset } = (await stage.play('get', [`/v1/assets/${code}`])).dataset;
   assert.deepEqual([dataset.title.zh, dataset.issued, dataset.license], ['气候观测,逐日', '2025-03-09', 'CC-BY-4.0']);
 
-  await drop('gauges.xlsx', workbook([['Title', 'Access'], ...Array.from({ length: 101 }, (_, index) => [`Gauge ${index}`, 'Public'])]));
+  await drop(
+    'gauges.xlsx',
+    workbook([['Title', 'Access'], ...Array.from({ length: 101 }, (_, index) => [`Gauge ${index}`, 'Public'])]),
+  );
   await sees('gauges.xlsx');
   await choose('defaults', 'sector', 'S02');
   await click('Check the rows');
@@ -73,7 +95,10 @@ test('spreadsheets become a catalogue', async (context) => {
   await page.getByRole('link', { name: 'CC-BY-4.0 1' }).click();
   await sees('1 found');
   await page.getByRole('link', { name: '气候观测' }).click();
-  await page.locator('[data-test=revisions]').filter({ hasText: /a typing error.*2025-03-09/s }).waitFor();
+  await page
+    .locator('[data-test=revisions]')
+    .filter({ hasText: /a typing error.*2025-03-09/s })
+    .waitFor();
   await click('中文');
   await stage.shot(page, 'sheet-revisions');
 });

@@ -30,9 +30,22 @@ function converse(program, words, end) {
 }
 
 function launch() {
-  const executablePath = env.CHROMIUM ?? env.PATH.split(delimiter).map((folder) => join(folder, 'chromium')).find(existsSync);
+  const executablePath =
+    env.CHROMIUM ??
+    env.PATH.split(delimiter)
+      .map((folder) => join(folder, 'chromium'))
+      .find(existsSync);
   assert(executablePath, 'install the package chromium, or set CHROMIUM');
-  return chromium.launch({ executablePath, args: ['--disable-gpu', '--disable-quic', '--disable-background-networking', '--disable-component-update', '--disable-sync'] });
+  return chromium.launch({
+    executablePath,
+    args: [
+      '--disable-gpu',
+      '--disable-quic',
+      '--disable-background-networking',
+      '--disable-component-update',
+      '--disable-sync',
+    ],
+  });
 }
 
 class Stage {
@@ -40,7 +53,10 @@ class Stage {
 
   async start({ validators = 1, forward = false, flags = [] }) {
     this.profile = env.SANQUAN_PROFILE;
-    if (!this.profile) this.ledger = converse('python3', [beside('stage.py'), validators, files, ...flags], (child) => child.stdin.end());
+    if (!this.profile)
+      this.ledger = converse('python3', [beside('stage.py'), validators, files, ...flags], (child) =>
+        child.stdin.end(),
+      );
     this.browser = await launch();
     Object.assign(this, (await this.ledger?.ask())?.value);
     if (forward || !this.ledger) {
@@ -60,8 +76,15 @@ class Stage {
     const page = await this.browser.newPage({ viewport, ignoreHTTPSErrors: true, reducedMotion: 'reduce' });
     const url = new URL(address, this.url);
     page.on('pageerror', (error) => this.faults.push(error.stack));
-    page.on('console', (line) => line.type() === 'error' && !line.text().startsWith('Failed to load resource') && this.faults.push(line.text()));
-    page.on('request', (request) => new URL(request.url()).origin === url.origin || this.faults.push(`asked ${request.url()}`));
+    page.on(
+      'console',
+      (line) =>
+        line.type() === 'error' && !line.text().startsWith('Failed to load resource') && this.faults.push(line.text()),
+    );
+    page.on(
+      'request',
+      (request) => new URL(request.url()).origin === url.origin || this.faults.push(`asked ${request.url()}`),
+    );
     await page.goto(url.href);
     if (language === 'en') await page.getByRole('button', { name: 'English' }).click();
     if (as) await this.signIn(page, as);
@@ -89,14 +112,18 @@ class Stage {
 
   /** Clicks the button, and returns the path of the file that it downloads. */
   async save(page, button) {
-    const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: button }).click()]);
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: button }).click(),
+    ]);
     const path = join(this.profile, download.suggestedFilename());
     await download.saveAs(path);
     return path;
   }
 
   async shot(page, name) {
-    if (env.SANQUAN_SHOTS) await page.screenshot({ path: join(env.SANQUAN_SHOTS, `${name}.png`), fullPage: true, caret: 'initial' });
+    if (env.SANQUAN_SHOTS)
+      await page.screenshot({ path: join(env.SANQUAN_SHOTS, `${name}.png`), fullPage: true, caret: 'initial' });
   }
 
   /** Fails if a page threw, broke its Content-Security-Policy or asked another host. */

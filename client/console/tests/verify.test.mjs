@@ -16,18 +16,36 @@ async function verdict(page, buffer) {
 }
 
 async function trade(stage) {
-  const [owner, seller, buyer] = [await stage.play('member', ['owner']), await stage.play('member', ['seller']), await stage.play('member', ['buyer', 10_000])];
+  const [owner, seller, buyer] = [
+    await stage.play('member', ['owner']),
+    await stage.play('member', ['seller']),
+    await stage.play('member', ['buyer', 10_000]),
+  ];
   const asset = await stage.play('asset', [owner], { identifier: TITLE });
-  const listing = await stage.play('listing', [owner, asset, seller, await stage.play('operate', [owner, asset, seller])]);
+  const listing = await stage.play('listing', [
+    owner,
+    asset,
+    seller,
+    await stage.play('operate', [owner, asset, seller]),
+  ]);
   const order = await stage.play('order', [buyer, listing]);
   const prove = async (...words) => {
     const file = join(stage.profile, `proof-${++drops}`);
-    await stage.play('cli', ['prove', ...words, '-o', file, ...(['state', 'receipt'].includes(words[0]) ? ['--as', 'X-REGULATOR'] : [])]);
+    await stage.play('cli', [
+      'prove',
+      ...words,
+      '-o',
+      file,
+      ...(['state', 'receipt'].includes(words[0]) ? ['--as', 'X-REGULATOR'] : []),
+    ]);
     return readFileSync(file);
   };
   const send = async (as, operation) => {
     const stdin = JSON.stringify({ as, operations: [operation] });
-    return JSON.parse((await stage.play('cli', ['--json', 'submit', '--file', '-', '--wait', 'sealed'], { stdin, check: false })).stdout).id;
+    return JSON.parse(
+      (await stage.play('cli', ['--json', 'submit', '--file', '-', '--wait', 'sealed'], { stdin, check: false }))
+        .stdout,
+    ).id;
   };
   const { content } = (await stage.play('get', [`/v1/assets/${asset}`])).asset;
   const refused = await send('X-DATA-EXCHANGE', { settle_order: { order } });
@@ -35,7 +53,16 @@ async function trade(stage) {
   await stage.play('do', [seller, 'deliver'], { order, delivered: content });
   await stage.play('do', [buyer, 'accept_delivery'], { order, received: content });
   const settlement = await send('X-DATA-EXCHANGE', { settle_order: { order } });
-  return { buyer, seller, asset, prove, refused, settlement, unsettled, settled: await prove('state', `order/${order}`) };
+  return {
+    buyer,
+    seller,
+    asset,
+    prove,
+    refused,
+    settlement,
+    unsettled,
+    settled: await prove('state', `order/${order}`),
+  };
 }
 
 test('Verify', async (t) => {
@@ -45,7 +72,10 @@ test('Verify', async (t) => {
   const page = await stage.open('#/verify');
 
   await t.test('names and titles need vouchers of their own', async () => {
-    assert.match(await verdict(page, settled), RegExp(`Verified\\s+${buyer} bought a licence for ${asset} from ${seller} for ¥100.00 on \\d+ \\w+ \\d{4}`));
+    assert.match(
+      await verdict(page, settled),
+      RegExp(`Verified\\s+${buyer} bought a licence for ${asset} from ${seller} for ¥100.00 on \\d+ \\w+ \\d{4}`),
+    );
     assert(!(await page.innerText('main')).includes(TITLE));
     const cover = await prove('receipt', settlement, '--html');
     assert((await verdict(page, cover)).includes(`bought a licence for “${TITLE}”`));
@@ -56,25 +86,39 @@ test('Verify', async (t) => {
   await t.test('a genuine voucher of something else never reads as a purchase', async () => {
     assert.match(await verdict(page, unsettled), /ordered a licence .* As of height \d+ .* not as settled/);
     assert.match(await verdict(page, await prove('receipt', refused)), /refused this transaction/);
-    assert.match(await verdict(page, await prove('state', `right/${asset}/X-STRANGER`)), /X-STRANGER had never been granted/);
+    assert.match(
+      await verdict(page, await prove('state', `right/${asset}/X-STRANGER`)),
+      /X-STRANGER had never been granted/,
+    );
     assert.match(await verdict(page, await prove('checkpoint')), /Block \d+ is final/);
     assert.match(await verdict(page, await prove('trust')), /proves no trade/);
   });
 
   await t.test('the absence of a misspelt key denies nobody a right', async () => {
-    for (const key of [`right/${asset}./${buyer}`, `right/${asset}/${buyer},`, `right/${asset}/${buyer.toLowerCase()}`]) {
+    for (const key of [
+      `right/${asset}./${buyer}`,
+      `right/${asset}/${buyer},`,
+      `right/${asset}/${buyer.toLowerCase()}`,
+    ]) {
       assert.match(await verdict(page, await prove('state', key)), /the ledger had no record "right/);
     }
   });
 
   await t.test('changed, short and empty files are refused', async () => {
-    for (const bytes of [settled.map((byte, at) => (at === settled.length >> 1 ? byte ^ 1 : byte)), settled.subarray(0, -1), Buffer.alloc(0)]) {
+    for (const bytes of [
+      settled.map((byte, at) => (at === settled.length >> 1 ? byte ^ 1 : byte)),
+      settled.subarray(0, -1),
+      Buffer.alloc(0),
+    ]) {
       assert.match(await verdict(page, bytes), /Not verified/);
     }
   });
 
   await t.test('the downloaded verifier works offline, and another digest withdraws its verdict', async () => {
-    const copy = await stage.open(pathToFileURL(await stage.save(page, 'offline verifier')), { language: 'zh', phone: true });
+    const copy = await stage.open(pathToFileURL(await stage.save(page, 'offline verifier')), {
+      language: 'zh',
+      phone: true,
+    });
     await copy.context().setOffline(true);
     assert.match(await verdict(copy, settled), /验证通过[^]*¥100.00/);
     assert(await copy.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
@@ -88,7 +132,9 @@ test('Verify', async (t) => {
     await blank.getByText('Not checked yet').waitFor();
     await page.getByRole('link', { name: 'Network' }).click();
     const buffer = await page.getByRole('img', { name: 'QR code' }).screenshot({ caret: 'initial' });
-    await blank.getByLabel('A picture of the QR code').setInputFiles({ name: 'code.png', mimeType: 'image/png', buffer });
+    await blank
+      .getByLabel('A picture of the QR code')
+      .setInputFiles({ name: 'code.png', mimeType: 'image/png', buffer });
     assert.match(await checked, /Verified/);
   });
 });

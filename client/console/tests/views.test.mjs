@@ -18,7 +18,11 @@ const cli = async (words, named) => JSON.parse((await stage.play('cli', ['--json
 const region = (name, on = page) => on.getByRole('region', { name, exact: true });
 const visit = (hash, on = page) => on.evaluate((address) => (location.hash = address), hash);
 const sale = (asset, seller, to, fen) => ({ asset, seller, buyer: to, price: cny(fen), client_reference: hex() });
-const registration = (title) => ({ ...template, content: hex(), dataset: { ...template.dataset, identifier: hex(), title: { en: title } } });
+const registration = (title) => ({
+  ...template,
+  content: hex(),
+  dataset: { ...template.dataset, identifier: hex(), title: { en: title } },
+});
 
 // Sixty of the heaviest operations fit into one transaction.
 async function batch([as, ...also], operation, list, check = true) {
@@ -89,8 +93,16 @@ test('a supervisor clicks from the totals down to a trade and its voucher', asyn
 test('refusals, alerts and the day lead to their rows', async () => {
   await visit('#/market?day=all');
   await region('Refusals by reason').getByTitle('NOT_ASSET_AUTHORITY').click();
-  await region('Refused operations').getByRole('row').filter({ hasText: buyer }).filter({ hasText: /authority/ }).waitFor();
-  await region('Alerts').getByRole('listitem').filter({ hasText: 'former owner' }).getByRole('link', { name: 'Trade 1' }).click();
+  await region('Refused operations')
+    .getByRole('row')
+    .filter({ hasText: buyer })
+    .filter({ hasText: /authority/ })
+    .waitFor();
+  await region('Alerts')
+    .getByRole('listitem')
+    .filter({ hasText: 'former owner' })
+    .getByRole('link', { name: 'Trade 1' })
+    .click();
   await page.getByRole('dialog').getByText('Sale of ownership · ¥1,234.56').waitFor();
   await page.goBack();
   await page.getByLabel('Day', { exact: true }).fill('2020-05-03');
@@ -130,12 +142,31 @@ test('an asset tells its story, and proves who could use it before a freeze', as
 
 test('a picture of 500 boxes has no overlaps and follows the keyboard', async () => {
   template = await stage.play('registration', [maker]);
-  const inputs = [{ asset: source, grant }, { asset: resold, grant: await stage.play('operate', [owner, resold, maker]) }];
-  const products = await batch([maker], 'aggregate_assets', Array.from({ length: 249 }, (_, n) => ({ inputs, output: registration(`Product ${n}`) })));
-  await batch([AUTHORITY], 'review_grading', products.slice(0, -1).map((asset) => ({ asset, level: 'GENERAL', evidence: hex() })));
+  const inputs = [
+    { asset: source, grant },
+    { asset: resold, grant: await stage.play('operate', [owner, resold, maker]) },
+  ];
+  const products = await batch(
+    [maker],
+    'aggregate_assets',
+    Array.from({ length: 249 }, (_, n) => ({ inputs, output: registration(`Product ${n}`) })),
+  );
+  await batch(
+    [AUTHORITY],
+    'review_grading',
+    products.slice(0, -1).map((asset) => ({ asset, level: 'GENERAL', evidence: hex() })),
+  );
   await stage.play('certify', [products.at(-1)]);
-  await batch([AUTHORITY], 'certify_asset', products.slice(0, -1).map((asset) => ({ asset })));
-  await batch([maker, buyer], 'trade_ownership', products.map((asset) => sale(asset, maker, buyer, 1000)));
+  await batch(
+    [AUTHORITY],
+    'certify_asset',
+    products.slice(0, -1).map((asset) => ({ asset })),
+  );
+  await batch(
+    [maker, buyer],
+    'trade_ownership',
+    products.map((asset) => sale(asset, maker, buyer, 1000)),
+  );
 
   await visit(`#/asset/${products[0]}`);
   const left = async (role) => (await page.locator(`.box.${role}`).first().boundingBox()).x;

@@ -48,7 +48,11 @@ export class Client {
     const status = parseJson<Status>(await nodes.ask({ path: "/v1/status" }));
     check(/^[0-9a-f]{64}$/.test(status.chain_id), "BAD_ANSWER", `${nodes.current} is not a Sanquan node`);
     const chain = options.chain ?? { id: status.chain_id, hash: status.hash };
-    check(chain.id === status.chain_id, "WRONG_CHAIN", `${nodes.current} serves chain ${status.chain_id}, not ${chain.id}`);
+    check(
+      chain.id === status.chain_id,
+      "WRONG_CHAIN",
+      `${nodes.current} serves chain ${status.chain_id}, not ${chain.id}`,
+    );
     const client = new Client({ ...options, chain });
     client.nodes = nodes;
     return client;
@@ -87,7 +91,9 @@ export class Client {
 
   /** The organisation that registered this key. */
   async organisationOf(signer: Signer): Promise<string> {
-    const { records } = await this.as("", signer).get<{ records: { record: KeyRecord }[] }>("/v1/records", { key: `key/${signer.id}` });
+    const { records } = await this.as("", signer).get<{ records: { record: KeyRecord }[] }>("/v1/records", {
+      key: `key/${signer.id}`,
+    });
     return records[0].record.organisation;
   }
 
@@ -104,7 +110,11 @@ export class Client {
   /** Each item on every page, as in `items("/v1/assets", "assets")`. */
   async *items<T = Record<string, unknown>>(path: string, member: string, query?: Query): AsyncGenerator<T> {
     for await (const page of this.pages<Record<string, T[]>>(path, query)) {
-      check(Array.isArray(page[member]), "BAD_REQUEST", `${path} has no list "${member}"; it has ${Object.keys(page).join(", ")}`);
+      check(
+        Array.isArray(page[member]),
+        "BAD_REQUEST",
+        `${path} has no list "${member}"; it has ${Object.keys(page).join(", ")}`,
+      );
       yield* page[member];
     }
   }
@@ -121,7 +131,12 @@ export class Client {
 
   /** Every block once and in order, and the nodes' alarms, until you leave the loop or abort. */
   async *events({ after, signal, onRetry }: EventOptions = {}): AsyncGenerator<LedgerEvent> {
-    yield* follow(this.nodes, this.signed({ path: "/v1/events", signal }), BigInt(after ?? (await this.status()).height), onRetry);
+    yield* follow(
+      this.nodes,
+      this.signed({ path: "/v1/events", signal }),
+      BigInt(after ?? (await this.status()).height),
+      onRetry,
+    );
   }
 
   /** Builds an unsigned transaction locally. */
@@ -135,14 +150,19 @@ export class Client {
   async prepare(operations: Operation[], options?: Partial<BuildOptions>): Promise<Transaction> {
     const asked = await this.build(operations, options);
     const { id, body, message } = await this.post<Prepared>("/v1/transactions:prepare", asked.content);
-    check(id === asked.id && body === toHex(asked.body) && message === toHex(asked.message), "BAD_ANSWER",
-      `${this.node} prepared a different transaction than you asked for; nothing was signed`);
+    check(
+      id === asked.id && body === toHex(asked.body) && message === toHex(asked.message),
+      "BAD_ANSWER",
+      `${this.node} prepared a different transaction than you asked for; nothing was signed`,
+    );
     return asked;
   }
 
   /** The receipt that a transaction would get now. Your own signatures are withheld, so the node cannot submit it. */
   dryRun(transaction: Transaction): Promise<DryRun> {
-    const signatures = transaction.signatures.filter(({ key_id }) => !this.identity?.signers.some(({ id }) => id === key_id));
+    const signatures = transaction.signatures.filter(
+      ({ key_id }) => !this.identity?.signers.some(({ id }) => id === key_id),
+    );
     return this.post("/v1/transactions:dry-run", { ...transaction.toJSON(), signatures });
   }
 
@@ -158,8 +178,11 @@ export class Client {
     if (outcome.accepted !== false) return outcome;
     const results: { code: string; en?: string; zh?: string }[] = outcome.receipt?.results ?? [];
     const refused = results.find(({ code }) => code !== "OK");
-    throw new SanquanError(refused?.code ?? outcome.receipt?.code ?? "REFUSED_BY_LEDGER",
-      refused?.[this.language] ?? "the ledger refused the transaction", { transactionId: outcome.id, outcome });
+    throw new SanquanError(
+      refused?.code ?? outcome.receipt?.code ?? "REFUSED_BY_LEDGER",
+      refused?.[this.language] ?? "the ledger refused the transaction",
+      { transactionId: outcome.id, outcome },
+    );
   }
 
   /** The voucher of a sealed transaction, for `verifyVoucher`. */
@@ -176,7 +199,9 @@ export class Client {
     const headers = async (method: string, target: string) => {
       const plain = { "Accept-Language": this.language, ...(call.body && { "Content-Type": contentType }) };
       const signer = this.identity?.signers[0];
-      return signer ? { ...plain, Authorization: await authorization(this.chain, signer, method, target, call.body) } : plain;
+      return signer
+        ? { ...plain, Authorization: await authorization(this.chain, signer, method, target, call.body) }
+        : plain;
     };
     return { ...call, headers };
   }

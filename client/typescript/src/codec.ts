@@ -25,8 +25,11 @@ function isNumber(type: string): boolean {
 function toUnsigned(value: unknown, bits: number, code: string, place: string): bigint {
   const exact = typeof value === "string" || typeof value === "bigint" || Number.isSafeInteger(value);
   const digits = exact ? String(value) : "";
-  check(/^(0|[1-9]\d{0,38})$/.test(digits) && BigInt(digits) >> BigInt(bits) === 0n, code,
-    `${place} must be a whole number below 2^${bits}`);
+  check(
+    /^(0|[1-9]\d{0,38})$/.test(digits) && BigInt(digits) >> BigInt(bits) === 0n,
+    code,
+    `${place} must be a whole number below 2^${bits}`,
+  );
   return BigInt(digits);
 }
 
@@ -38,8 +41,14 @@ function toVarint(type: string, value: unknown, place: string): bigint {
   if (!(type in ENUMS)) return toUnsigned(value, type === "uint32" ? 32 : 64, "BAD_NUMBER", place);
   // Enumerations are open: a value from a newer release decodes as a number, and must encode again.
   const number = ENUMS[type].find(([name]) => name === value)?.[1] ?? value;
-  check(typeof number === "number" && number === (number | 0), "BAD_REQUEST",
-    `${place} must be one of ${ENUMS[type].slice(1).map(([name]) => name).join(", ")}`);
+  check(
+    typeof number === "number" && number === (number | 0),
+    "BAD_REQUEST",
+    `${place} must be one of ${ENUMS[type]
+      .slice(1)
+      .map(([name]) => name)
+      .join(", ")}`,
+  );
   return BigInt.asUintN(64, BigInt(number));
 }
 
@@ -78,7 +87,11 @@ function writeList(writer: BinaryWriter, field: Field, values: unknown, place: s
 }
 
 function writeMessage(type: string, message: unknown, place: string): Uint8Array {
-  check(message && typeof message === "object" && !Array.isArray(message), "BAD_ENCODING", `${place} must be an object`);
+  check(
+    message && typeof message === "object" && !Array.isArray(message),
+    "BAD_ENCODING",
+    `${place} must be an object`,
+  );
   const unknown = Object.keys(message).find((name) => !MESSAGES[type].some((field) => field.name === name));
   check(unknown === undefined, "UNKNOWN_FIELD", `${place} has no field "${unknown}"`);
   const writer = new BinaryWriter();
@@ -139,11 +152,25 @@ export function encode<Name extends MessageName>(type: Name, message: wire.Messa
 }
 
 /** Decodes canonical bytes only, so the result shows everything that they say. */
-export function decode<Name extends MessageName>(type: Name, input: Bytes, bytesMax = BYTES_MAX): decoded.Messages[Name] {
-  check(input.length <= bytesMax * (typeof input === "string" ? 2 : 1), "TOO_LONG", `${type} exceeds ${bytesMax} bytes`);
+export function decode<Name extends MessageName>(
+  type: Name,
+  input: Bytes,
+  bytesMax = BYTES_MAX,
+): decoded.Messages[Name] {
+  check(
+    input.length <= bytesMax * (typeof input === "string" ? 2 : 1),
+    "TOO_LONG",
+    `${type} exceeds ${bytesMax} bytes`,
+  );
   const bytes = raw(input);
-  const message = withCode("BAD_ENCODING", `${type} is truncated or damaged`, () => readMessage(type, bytes, { fields: FIELDS_MAX }, 0));
-  check(equalBytes(writeMessage(type, message, type), bytes), "NOT_CANONICAL", `${type} is not in its canonical encoding`);
+  const message = withCode("BAD_ENCODING", `${type} is truncated or damaged`, () =>
+    readMessage(type, bytes, { fields: FIELDS_MAX }, 0),
+  );
+  check(
+    equalBytes(writeMessage(type, message, type), bytes),
+    "NOT_CANONICAL",
+    `${type} is not in its canonical encoding`,
+  );
   return message as decoded.Messages[Name];
 }
 

@@ -12,7 +12,11 @@ export class SanquanError extends Error {
   /** Holds the receipt, when a rule refused an operation. */
   declare outcome?: Outcome;
 
-  constructor(readonly code: string, message: string, details: Partial<SanquanError> = {}) {
+  constructor(
+    readonly code: string,
+    message: string,
+    details: Partial<SanquanError> = {},
+  ) {
     super(message);
     Object.assign(this, details);
   }

@@ -29,7 +29,11 @@ function loadText(file: string): string {
 
 function loadSecret(file: string): string {
   const text = loadText(file);
-  check(process.platform === "win32" || (statSync(file).mode & 0o077) === 0, "KEY_FILE_MODE", `others can read ${file}; run \`chmod 600\` on it`);
+  check(
+    process.platform === "win32" || (statSync(file).mode & 0o077) === 0,
+    "KEY_FILE_MODE",
+    `others can read ${file}; run \`chmod 600\` on it`,
+  );
   return text;
 }
 
@@ -59,16 +63,33 @@ export async function openProfile(path: string, organisation?: string): Promise<
   const beside = (name: string) => resolve(dirname(file), name);
   const unusable = `${file} is not a client profile; \`sanquan network create\` writes one`;
   const profile: Profile = withCode("BAD_PROFILE", unusable, () => parse(readFileSync(file, "utf8")));
-  check(profile.chain_id && Array.isArray(profile.nodes) && profile.nodes.every((node) => node.tls_pin || node.ca_file), "BAD_PROFILE", unusable);
-  const nodes = profile.nodes.map(({ address, tls_pin, ca_file }) => ({ url: `https://${address}`, pin: tls_pin, ca: ca_file && loadText(beside(ca_file)) }));
+  check(
+    profile.chain_id && Array.isArray(profile.nodes) && profile.nodes.every((node) => node.tls_pin || node.ca_file),
+    "BAD_PROFILE",
+    unusable,
+  );
+  const nodes = profile.nodes.map(({ address, tls_pin, ca_file }) => ({
+    url: `https://${address}`,
+    pin: tls_pin,
+    ca: ca_file && loadText(beside(ca_file)),
+  }));
   const chain = { id: profile.chain_id, hash: profile.hash ?? "sha256" };
-  const client = new Client({ chain, language: profile.language, nodes: nodes.map(({ url }) => url), fetch: pinnedFetch(nodes) });
+  const client = new Client({
+    chain,
+    language: profile.language,
+    nodes: nodes.map(({ url }) => url),
+    fetch: pinnedFetch(nodes),
+  });
   if (organisation === undefined) return client;
 
   const id = profile.organisations?.find(({ alias }) => alias === organisation)?.id ?? organisation;
   const folder = beside(profile.keys_dir ?? "keys");
   const found = await loadKeys(folder, beside(profile.passphrase_file ?? "passphrase"), id);
   const signers = found.length > 1 ? await keysInForce(client, id, found) : found;
-  check(signers.length > 0, "NO_SIGNING_KEY", `${folder} holds no valid key of ${id}; create one with \`sanquan key new ${id}\``);
+  check(
+    signers.length > 0,
+    "NO_SIGNING_KEY",
+    `${folder} holds no valid key of ${id}; create one with \`sanquan key new ${id}\``,
+  );
   return client.as(id, ...signers);
 }

@@ -28,19 +28,41 @@ const VALIDITY_MS = 300_000;
 function checkBody(chain: Chain, body: decoded.TransactionBody): void {
   const { sender, cosigners, operations } = body;
   check(body.chain_id === chain.id, "WRONG_CHAIN", `the transaction is not for chain ${chain.id}`);
-  check([sender, ...cosigners].every((id) => id && utf8(id).length <= 64), "MISSING_FIELD", "each signer needs an id of 1 to 64 bytes");
-  check(isAscending(cosigners) && !cosigners.includes(sender), "DUPLICATE_SIGNER", "cosigners must be sorted and exclude the sender");
+  check(
+    [sender, ...cosigners].every((id) => id && utf8(id).length <= 64),
+    "MISSING_FIELD",
+    "each signer needs an id of 1 to 64 bytes",
+  );
+  check(
+    isAscending(cosigners) && !cosigners.includes(sender),
+    "DUPLICATE_SIGNER",
+    "cosigners must be sorted and exclude the sender",
+  );
   check(body.nonce.length === 32, "BAD_LENGTH", "the nonce must have 16 bytes");
-  check(body.mode === "ATOMIC" || body.mode === "INDEPENDENT", "MISSING_FIELD", "the mode must be ATOMIC or INDEPENDENT");
-  check(operations.length > 0 && operations.every((one) => Object.keys(one).length > 0), "MISSING_FIELD", "an operation is missing");
-  check(operations.length <= OPERATIONS_MAX && cosigners.length < SIGNATURES_MAX, "TRANSACTION_TOO_LARGE",
-    "a transaction has at most 1,000 operations and 63 cosigners; split it");
+  check(
+    body.mode === "ATOMIC" || body.mode === "INDEPENDENT",
+    "MISSING_FIELD",
+    "the mode must be ATOMIC or INDEPENDENT",
+  );
+  check(
+    operations.length > 0 && operations.every((one) => Object.keys(one).length > 0),
+    "MISSING_FIELD",
+    "an operation is missing",
+  );
+  check(
+    operations.length <= OPERATIONS_MAX && cosigners.length < SIGNATURES_MAX,
+    "TRANSACTION_TOO_LARGE",
+    "a transaction has at most 1,000 operations and 63 cosigners; split it",
+  );
 }
 
 function checkSignatures(signatures: decoded.Signature[]): void {
   check(signatures.length <= SIGNATURES_MAX, "TRANSACTION_TOO_LARGE", "a transaction has at most 64 signatures");
-  check(signatures.every(({ key_id, signature }) => key_id.length === 32 && signature && signature.length <= 256), "BAD_LENGTH",
-    "a key id has 16 bytes, and a signature 1 to 128");
+  check(
+    signatures.every(({ key_id, signature }) => key_id.length === 32 && signature && signature.length <= 256),
+    "BAD_LENGTH",
+    "a key id has 16 bytes, and a signature 1 to 128",
+  );
   check(isAscending(signatures.map((one) => one.key_id)), "DUPLICATE_SIGNER", "signatures must be sorted by key id");
 }
 
@@ -52,7 +74,11 @@ export class Transaction {
   /** Decoded from `body`: show this to the person who signs. */
   readonly content: decoded.TransactionBody;
 
-  constructor(readonly chain: Chain, readonly body: Uint8Array, readonly signatures: decoded.Signature[] = []) {
+  constructor(
+    readonly chain: Chain,
+    readonly body: Uint8Array,
+    readonly signatures: decoded.Signature[] = [],
+  ) {
     this.content = decode("TransactionBody", body, BYTES_MAX);
     checkBody(chain, this.content);
     checkSignatures(signatures);
@@ -61,15 +87,18 @@ export class Transaction {
   }
 
   static build(chain: Chain, operations: Operation[], options: BuildOptions): Transaction {
-    return new Transaction(chain, encode("TransactionBody", {
-      chain_id: chain.id,
-      sender: options.sender,
-      nonce: toHex(randomBytes(16)),
-      valid_until_ms: String(options.validUntilMs ?? Date.now() + VALIDITY_MS),
-      mode: options.mode ?? "ATOMIC",
-      operations,
-      cosigners: [...new Set(options.cosigners)].filter((id) => id !== options.sender).sort(),
-    }));
+    return new Transaction(
+      chain,
+      encode("TransactionBody", {
+        chain_id: chain.id,
+        sender: options.sender,
+        nonce: toHex(randomBytes(16)),
+        valid_until_ms: String(options.validUntilMs ?? Date.now() + VALIDITY_MS),
+        mode: options.mode ?? "ATOMIC",
+        operations,
+        cosigners: [...new Set(options.cosigners)].filter((id) => id !== options.sender).sort(),
+      }),
+    );
   }
 
   static fromBytes(chain: Chain, bytes: Bytes): Transaction {
@@ -85,8 +114,13 @@ export class Transaction {
   /** A copy that also carries the signatures of these keys. */
   async sign(...signers: Signer[]): Promise<Transaction> {
     const all = new Map(this.signatures.map((one) => [one.key_id, one]));
-    for (const signer of signers) all.set(signer.id, { key_id: signer.id, signature: toHex(await signer.sign(this.message)) });
-    return new Transaction(this.chain, this.body, [...all.values()].sort((a, b) => (a.key_id < b.key_id ? -1 : 1)));
+    for (const signer of signers)
+      all.set(signer.id, { key_id: signer.id, signature: toHex(await signer.sign(this.message)) });
+    return new Transaction(
+      this.chain,
+      this.body,
+      [...all.values()].sort((a, b) => (a.key_id < b.key_id ? -1 : 1)),
+    );
   }
 
   toJSON(): decoded.SignedTransaction {

@@ -17,20 +17,34 @@ const sealed = () => json({ id: transaction.id, stage: "sealed", accepted: true 
 function scripted(...script) {
   const calls = [];
   const fetch = async (url, init) => script[calls.push({ url, ...init }) - 1](init);
-  return { calls, client: new Client({ chain, nodes: ["https://a.invalid", "https://b.invalid"], fetch }).as("X-A", key) };
+  return {
+    calls,
+    client: new Client({ chain, nodes: ["https://a.invalid", "https://b.invalid"], fetch }).as("X-A", key),
+  };
 }
 
 test("retries send the same bytes, to one node after the other", async () => {
-  const { client, calls } = scripted(lost, problem("POOL_FULL", 503), () => json({ id: "00", stage: "sealed", accepted: false }), sealed);
+  const { client, calls } = scripted(
+    lost,
+    problem("POOL_FULL", 503),
+    () => json({ id: "00", stage: "sealed", accepted: false }),
+    sealed,
+  );
   assert.equal((await client.submit(transaction)).accepted, true);
-  assert.deepEqual(calls.map(({ url, body }) => [new URL(url).host[0], body]), [..."abab"].map((node) => [node, transaction.toBytes()]));
+  assert.deepEqual(
+    calls.map(({ url, body }) => [new URL(url).host[0], body]),
+    [..."abab"].map((node) => [node, transaction.toBytes()]),
+  );
 });
 
 test("a refusal after a lost answer is not reported as a refusal", async () => {
   const [expired, unknown, transactionId] = [problem("EXPIRED", 409), problem("NOT_FOUND", 404), transaction.id];
   await assert.rejects(scripted(expired).client.submit(transaction), { code: "EXPIRED", transactionId });
   assert.equal((await scripted(lost, expired, unknown, sealed).client.submit(transaction)).accepted, true);
-  await assert.rejects(scripted(lost, expired, unknown, lost).client.submit(transaction), { code: "TIMEOUT", transactionId });
+  await assert.rejects(scripted(lost, expired, unknown, lost).client.submit(transaction), {
+    code: "TIMEOUT",
+    transactionId,
+  });
 });
 
 test("prepare refuses another body, message or id", async () => {
@@ -55,12 +69,17 @@ test("a dry run withholds the caller's signature", async () => {
 
 test("events survive a cut and a gap, and end when every node is pruned", async () => {
   const block = (height) => `event: block\ndata: {"height":"${height}"}\n\n`;
-  const streams = [block(1) + block(2).slice(0, -1), block(3), `: idle\n\n${block(2)}${block(3)}`].map((text) => () => new Response(text));
+  const streams = [block(1) + block(2).slice(0, -1), block(3), `: idle\n\n${block(2)}${block(3)}`].map(
+    (text) => () => new Response(text),
+  );
   const { client, calls } = scripted(...streams, problem("HISTORY_PRUNED", 503), problem("HISTORY_PRUNED", 503));
   const heights = [];
-  await assert.rejects(async () => {
-    for await (const { data } of client.events({ after: 0 })) heights.push(data.height);
-  }, { code: "HISTORY_PRUNED" });
+  await assert.rejects(
+    async () => {
+      for await (const { data } of client.events({ after: 0 })) heights.push(data.height);
+    },
+    { code: "HISTORY_PRUNED" },
+  );
   assert.deepEqual([heights.join(""), calls.map(({ url }) => url.at(-1)).join("")], ["123", "01133"]);
 });
 
@@ -79,11 +98,14 @@ test("mistakes in an operation are refused with their place", () => {
   assert.throws(build([{ issue_money: {}, freeze: {} }]), { code: "NOT_CANONICAL" });
   assert.throws(build([{ issue_money: { to: "\ud800" } }]), { code: "BAD_UTF8" });
   assert.throws(build([{}]), { code: "MISSING_FIELD" });
-  assert.throws(() => Transaction.fromText({ ...chain, id: "cd".repeat(32) }, transaction.toText()), { code: "WRONG_CHAIN" });
+  assert.throws(() => Transaction.fromText({ ...chain, id: "cd".repeat(32) }, transaction.toText()), {
+    code: "WRONG_CHAIN",
+  });
 });
 
 test("decoding is canonical and bounded", () => {
-  for (const bytes of ["0800", "088100", "10010801", "08010802", "0a01"]) assert.throws(() => decode("Vote", bytes), { code: "NOT_CANONICAL" });
+  for (const bytes of ["0800", "088100", "10010801", "08010802", "0a01"])
+    assert.throws(() => decode("Vote", bytes), { code: "NOT_CANONICAL" });
   assert.equal(decode("Text", "0a03efbbbf").zh, "\ufeff");
   assert.throws(() => decode("Text", "0a01ff"), { code: "BAD_UTF8" });
   assert.throws(() => decode("Certificate", "1200".repeat(2 ** 18 + 1)), { code: "TOO_LONG" });

@@ -19,9 +19,16 @@ export function sanquan(words, files = {}) {
   const cwd = mkdtempSync(join(tmpdir(), "sanquan-typescript-"));
   try {
     for (const [name, content] of Object.entries(files)) writeFileSync(join(cwd, name), content);
-    const { stdout, error } = spawnSync(join(process.env.SANQUAN_BIN, "sanquan"), ["--json", ...words], { cwd, encoding: "utf8", maxBuffer: 1 << 26 });
+    const { stdout, error } = spawnSync(join(process.env.SANQUAN_BIN, "sanquan"), ["--json", ...words], {
+      cwd,
+      encoding: "utf8",
+      maxBuffer: 1 << 26,
+    });
     assert.ifError(error);
-    return stdout.split(/^(?=\{)/m).filter(Boolean).map((text) => JSON.parse(text));
+    return stdout
+      .split(/^(?=\{)/m)
+      .filter(Boolean)
+      .map((text) => JSON.parse(text));
   } finally {
     rmSync(cwd, { recursive: true });
   }
@@ -29,7 +36,9 @@ export function sanquan(words, files = {}) {
 
 /** Appends the checksum, as a forger would. Without this, no change would reach the checks behind it. */
 export function seal(voucher) {
-  const checksum = toHex(digest("sha256", Buffer.from("sanquan/voucher/v1\0"), encode("Voucher", { ...voucher, checksum: "" })));
+  const checksum = toHex(
+    digest("sha256", Buffer.from("sanquan/voucher/v1\0"), encode("Voucher", { ...voucher, checksum: "" })),
+  );
   return encode("Voucher", { ...voucher, checksum });
 }
 
@@ -50,22 +59,23 @@ export function* changes(value, vary, name = "") {
 }
 
 /** Varies a scalar. Of hexadecimal bytes, it flips a bit in one out of every `step`. */
-export const varyEvery = (step) => function* (value, name) {
-  if (typeof value === "number" || /^\d{1,15}$/.test(value) && name !== "sides") {
-    yield* [Number(value) + 1, Math.abs(value - 1)];
-  } else if (/^([0-9a-f]{2})+$/.test(value)) {
-    yield `${value}00`;
-    for (let at = value.length / 2 - 1; at >= 0; at -= step) {
-      const bytes = Buffer.from(value, "hex");
-      bytes[at] ^= 1 << at % 8;
-      yield toHex(bytes);
+export const varyEvery = (step) =>
+  function* (value, name) {
+    if (typeof value === "number" || (/^\d{1,15}$/.test(value) && name !== "sides")) {
+      yield* [Number(value) + 1, Math.abs(value - 1)];
+    } else if (/^([0-9a-f]{2})+$/.test(value)) {
+      yield `${value}00`;
+      for (let at = value.length / 2 - 1; at >= 0; at -= step) {
+        const bytes = Buffer.from(value, "hex");
+        bytes[at] ^= 1 << at % 8;
+        yield toHex(bytes);
+      }
+    } else if (/^[A-Z][A-Z0-9_]+$/.test(value)) {
+      yield* [1, 2, 3, 257];
+    } else if (value) {
+      yield* [`${value} `, `${value}\u202e`, `${value}节点`, value.repeat(65)];
     }
-  } else if (/^[A-Z][A-Z0-9_]+$/.test(value)) {
-    yield* [1, 2, 3, 257];
-  } else if (value) {
-    yield* [`${value} `, `${value}\u202e`, `${value}节点`, value.repeat(65)];
-  }
-};
+  };
 
 function verdict(bytes, trusted) {
   try {
@@ -78,14 +88,24 @@ function verdict(bytes, trusted) {
 
 /** Both verifiers accept the same files and read the same from them. Returns what they accept, and undefined for the rest. */
 export function expectAgreement(files, trusted) {
-  const flags = trusted.checkpoint ? ["--anchor", trusted.anchor, "--checkpoint", "checkpoint"] : ["--genesis-digest", trusted];
-  const answers = sanquan(["verify", ...flags, ...Object.keys(files)], { ...files, checkpoint: trusted.checkpoint ?? "" });
+  const flags = trusted.checkpoint
+    ? ["--anchor", trusted.anchor, "--checkpoint", "checkpoint"]
+    : ["--genesis-digest", trusted];
+  const answers = sanquan(["verify", ...flags, ...Object.keys(files)], {
+    ...files,
+    checkpoint: trusted.checkpoint ?? "",
+  });
   const accepted = new Map(answers.filter((answer) => answer.verified).map((answer) => [Number(answer.file), answer]));
   return files.map((bytes, i) => {
     const [ours, theirs] = [verdict(bytes, trusted), accepted.get(i)];
-    assert.equal(Boolean(ours), Boolean(theirs), `only ${ours ? "the package" : "sanquan"} accepts file ${i}: ${toHex(bytes)}`);
+    assert.equal(
+      Boolean(ours),
+      Boolean(theirs),
+      `only ${ours ? "the package" : "sanquan"} accepts file ${i}: ${toHex(bytes)}`,
+    );
     assert.deepEqual(ours?.sets, theirs?.sets);
-    for (const [name, value] of Object.entries(ours?.assumptions ?? {})) assert.deepEqual(value, theirs.assumptions[name], name);
+    for (const [name, value] of Object.entries(ours?.assumptions ?? {}))
+      assert.deepEqual(value, theirs.assumptions[name], name);
     for (const name of ["kind", "height", "time_ms", "key", "at", "since", "value", "anchor"]) {
       assert.deepEqual(ours?.fact?.[name], theirs?.fact?.[name], name);
     }

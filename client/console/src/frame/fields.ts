@@ -8,11 +8,15 @@ import type { Fact } from './signing/transact';
 export const PROVEN_NAMES: InjectionKey<(key: string) => Text | undefined> = Symbol();
 
 export const ASSET_CODE = /^\d{6}[A-Z]\d{10}[0-9A-Z]$/;
-const PARTY_FIELD = /^(organisation|buyer|seller|sender|holder|grantor|grantee|owners?|exchange|consumer|provider|objector|operator|responsible_officer|(co)?signers?|signed|submitter|proposer|reviewer|members|payee|payer|addressees|asker|counterparty|accused|to|from|\w+_by)$/;
-const ENUM_FIELD = /(^|_)(status|state|stage|mode|part|actions?|right|level|class|access|kind|change|message|roles?|review|before|operator)$|^left_operand$/;
+const PARTY_FIELD =
+  /^(organisation|buyer|seller|sender|holder|grantor|grantee|owners?|exchange|consumer|provider|objector|operator|responsible_officer|(co)?signers?|signed|submitter|proposer|reviewer|members|payee|payer|addressees|asker|counterparty|accused|to|from|\w+_by)$/;
+const ENUM_FIELD =
+  /(^|_)(status|state|stage|mode|part|actions?|right|level|class|access|kind|change|message|roles?|review|before|operator)$|^left_operand$/;
 
-export const isParty = (name: string, value: unknown) => PARTY_FIELD.test(name) && /^(X-[\w.-]+|[0-9A-Z]{18,20})$/.test(String(value));
-export const isAsset = (name: string, value: unknown) => /^(asset|source|subject|code)$/.test(name) && ASSET_CODE.test(String(value));
+export const isParty = (name: string, value: unknown) =>
+  PARTY_FIELD.test(name) && /^(X-[\w.-]+|[0-9A-Z]{18,20})$/.test(String(value));
+export const isAsset = (name: string, value: unknown) =>
+  /^(asset|source|subject|code)$/.test(name) && ASSET_CODE.test(String(value));
 
 /** The text of a value, or undefined when it has parts to list. `currency` is that of bare amounts. */
 export function fieldText(name: string, value: unknown, currency?: string): string | undefined {
@@ -23,13 +27,15 @@ export function fieldText(name: string, value: unknown, currency?: string): stri
     return hasOnly('zh', 'en') ? visible(Object.values(value).filter(Boolean).join(' / ')) : undefined;
   }
   const written = String(value ?? '');
-  if (written === '0' && /^(acceptance_ms_max|owners_basis_points)$/.test(name)) return t('按网络规则', 'As the network’s rules say');
+  if (written === '0' && /^(acceptance_ms_max|owners_basis_points)$/.test(name))
+    return t('按网络规则', 'As the network’s rules say');
   if (written.endsWith('_UNSPECIFIED') && ENUM_FIELD.test(name)) return '–';
   if (/^\d+$/.test(written)) {
     if (/term_ms(_max)?$|^notice_ms$|^acceptance_ms|^earlier_ms/.test(name)) return duration(written);
     if (name.endsWith('_ms')) return dateTime(written);
     if (name.endsWith('basis_points')) return percent(written);
-    if (currency && /^(amount|balance|escrow|issued|paid|price|refund|total|at_least|right_operand)/.test(name)) return money(written, currency);
+    if (currency && /^(amount|balance|escrow|issued|paid|price|refund|total|at_least|right_operand)/.test(name))
+      return money(written, currency);
   }
   return ENUM_FIELD.test(name) && /^\w+$/.test(written) ? word(written) : visible(written);
 }
@@ -39,7 +45,8 @@ export function factFields(facts: Fact[] = []): Record<string, unknown> {
   const fields = new Map<string, unknown[]>();
   for (const { name = '', value = '' } of facts) {
     const [amount, currency] = value.split(' ').sort();
-    const isMoney = /^([A-Z]{3} \d+|\d+ [A-Z]{3})$/.test(value) && !/purpose|reason|reference|name|identifier/.test(name);
+    const isMoney =
+      /^([A-Z]{3} \d+|\d+ [A-Z]{3})$/.test(value) && !/purpose|reason|reference|name|identifier/.test(name);
     const shown = isMoney ? { amount, currency } : value;
     const [part, organisation] = name.split(' ');
     const [key, item] = isParty('organisation', organisation) ? [part, { organisation, amount: shown }] : [name, shown];

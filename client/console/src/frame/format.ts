@@ -26,14 +26,17 @@ export function money(value?: Partial<Money> | Whole | null, currency = 'CNY'): 
   if (typeof value === 'object') return money(value.amount || 0, value.currency);
   const places = exponent(currency);
   const sign = String(value).startsWith('-') ? '−' : '';
-  const digits = String(value).slice(sign.length).padStart(places + 1, '0');
+  const digits = String(value)
+    .slice(sign.length)
+    .padStart(places + 1, '0');
   const number = places ? `${grouped(digits.slice(0, -places))}.${digits.slice(-places)}` : grouped(digits);
   return sign + (currency === 'CNY' ? '¥' : `${currency}\u00a0`) + number;
 }
 
 /** Reads "1,200.50". It refuses "12,50" and excess decimals instead of guessing. */
 export function parseMoney(written: string, currency = 'CNY'): Money | undefined {
-  const [, whole, fraction = ''] = /^(\d+|\d{1,3}(?:,\d{3})+)(?:\.(\d+))?$/.exec(written.normalize('NFKC').trim()) ?? [];
+  const [, whole, fraction = ''] =
+    /^(\d+|\d{1,3}(?:,\d{3})+)(?:\.(\d+))?$/.exec(written.normalize('NFKC').trim()) ?? [];
   const places = exponent(currency);
   if (!whole || fraction.length > places) return undefined;
   return { currency, amount: BigInt(whole.replaceAll(',', '') + fraction.padEnd(places, '0')).toString() };
@@ -59,7 +62,12 @@ export const date = (ms?: Whole) => moment(ms, (local) => longDate.value.format(
 export const dateTime = (ms?: Whole) => moment(ms, (local) => local.toISOString().slice(0, 19).replace('T', ' '));
 export const isoDay = (ms: Whole) => dateTime(ms).slice(0, 10);
 
-const UNITS = [[86_400_000, '天', 'day'], [3_600_000, '小时', 'hour'], [60_000, '分钟', 'minute'], [1000, '秒', 'second']] as const;
+const UNITS = [
+  [86_400_000, '天', 'day'],
+  [3_600_000, '小时', 'hour'],
+  [60_000, '分钟', 'minute'],
+  [1000, '秒', 'second'],
+] as const;
 
 /** Exact to the second, because people sign terms. */
 export function duration(ms: Whole = 0): string {

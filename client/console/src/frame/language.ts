@@ -20,10 +20,19 @@ export const visible = (written: string) => written.replace(/\p{Bidi_Control}/gu
 export const text = (both?: Text | null) => visible(t(both?.zh ?? '', both?.en ?? '') || both?.zh || both?.en || '');
 
 const ENUM_PREFIX = /^(ASSET|LISTING|DRAFT|STEP|PROPOSAL|TENDER|OBJECTION|AGREEMENT)_/;
-const ENGLISH = new Map(Object.entries({
-  eq: 'equals', neq: 'is not', gt: 'more than', gteq: 'at least', lt: 'less than', lteq: 'at most',
-  basis_points: 'Share', owners_basis_points: "Owners' share", acceptance_ms_max: 'Longest time to accept',
-}));
+const ENGLISH = new Map(
+  Object.entries({
+    eq: 'equals',
+    neq: 'is not',
+    gt: 'more than',
+    gteq: 'at least',
+    lt: 'less than',
+    lteq: 'at most',
+    basis_points: 'Share',
+    owners_basis_points: "Owners' share",
+    acceptance_ms_max: 'Longest time to accept',
+  }),
+);
 
 /** The name of a field, an operation or an enumeration's value, for people. */
 export function word(name = ''): string {
@@ -31,10 +40,18 @@ export function word(name = ''): string {
   if (language.value === 'zh') {
     if (name.endsWith('basis_points')) return name.startsWith('owners') ? '所有权人分成' : '比例';
     const forms = [name, stem, stem.toUpperCase().replaceAll('-', '_')];
-    return forms.map((form) => words.get(form)).find(Boolean)?.replace('（毫秒）', '') ?? name;
+    return (
+      forms
+        .map((form) => words.get(form))
+        .find(Boolean)
+        ?.replace('（毫秒）', '') ?? name
+    );
   }
   if (/\d/.test(name)) return name;
-  const spaced = stem.replace(/([a-z])([A-Z])/g, '$1 $2').replace(/[_-]/g, ' ').toLowerCase();
+  const spaced = stem
+    .replace(/([a-z])([A-Z])/g, '$1 $2')
+    .replace(/[_-]/g, ' ')
+    .toLowerCase();
   return ENGLISH.get(name) ?? spaced.charAt(0).toUpperCase() + spaced.slice(1);
 }
 
@@ -44,5 +61,7 @@ export const explain = (code: string) => text(codes.get(code)) || code;
 /** What to tell the reader about anything thrown. */
 export function errorText(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
-  return 'code' in error && codes.has(String(error.code)) && error.name !== 'Problem' ? explain(String(error.code)) : error.message;
+  return 'code' in error && codes.has(String(error.code)) && error.name !== 'Problem'
+    ? explain(String(error.code))
+    : error.message;
 }

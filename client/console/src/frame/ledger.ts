@@ -10,17 +10,36 @@ const RETRY_MS = 500;
 /** A refusal by the node, or with status 0 its silence. */
 export class Problem extends Error {
   override name = 'Problem';
-  constructor(readonly status: number, readonly code: string, message: string) {
+  constructor(
+    readonly status: number,
+    readonly code: string,
+    message: string,
+  ) {
     super(message);
   }
 }
 
-async function request(method: string, target: string, body?: string, deadline = Date.now() + TIMEOUT_MS): Promise<Response> {
+async function request(
+  method: string,
+  target: string,
+  body?: string,
+  deadline = Date.now() + TIMEOUT_MS,
+): Promise<Response> {
   const headers = new Headers({ 'Accept-Language': language.value });
   if (body) headers.set('Content-Type', 'application/json');
   if (credentials.value) headers.set('Authorization', await credentials.value.authorise(method, target, body ?? ''));
-  const answer = await fetch(target, { method, headers, body, cache: 'no-store', signal: AbortSignal.timeout(TIMEOUT_MS) }).catch(() => {
-    throw new Problem(0, 'UNREACHABLE', t('节点没有应答，请检查连接后重试。', 'The node does not answer. Check your connection and try again.'));
+  const answer = await fetch(target, {
+    method,
+    headers,
+    body,
+    cache: 'no-store',
+    signal: AbortSignal.timeout(TIMEOUT_MS),
+  }).catch(() => {
+    throw new Problem(
+      0,
+      'UNREACHABLE',
+      t('节点没有应答，请检查连接后重试。', 'The node does not answer. Check your connection and try again.'),
+    );
   });
   if (answer.ok) return answer;
   const { code = `HTTP ${answer.status}`, detail } = await answer.json().catch(() => ({}));
@@ -34,8 +53,10 @@ async function request(method: string, target: string, body?: string, deadline =
 
 export const getResponse = (path: string, query?: Query) => request('GET', path + queryText(query));
 export const get = async <T>(path: string, query?: Query): Promise<T> => (await getResponse(path, query)).json();
-export const getBytes = async (path: string, query?: Query) => new Uint8Array(await (await getResponse(path, query)).arrayBuffer());
-export const post = async <T>(path: string, json: unknown): Promise<T> => (await request('POST', path, JSON.stringify(json))).json();
+export const getBytes = async (path: string, query?: Query) =>
+  new Uint8Array(await (await getResponse(path, query)).arrayBuffer());
+export const post = async <T>(path: string, json: unknown): Promise<T> =>
+  (await request('POST', path, JSON.stringify(json))).json();
 
 /** Follows the cursor until the list `member` ends or has at least `max` items. */
 export async function getAll<T>(path: string, member: string, query?: Query, max = 2000): Promise<T[]> {

@@ -29,6 +29,10 @@ export function useLoad<T>(read: () => Promise<T>, { live = false } = {}): Load<
 
   watchEffect(() => void run(false));
   watch(revision, load.reload);
-  if (live) watch(() => status.value?.height, () => load.loading || load.reload());
+  if (live)
+    watch(
+      () => status.value?.height,
+      () => load.loading || load.reload(),
+    );
   return load;
 }

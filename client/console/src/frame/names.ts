@@ -24,13 +24,18 @@ function lookUp<T>(list: string, id: string, pick: (answer: T) => Text): string 
     const lane = asked.add(path).size % LANES;
     lanes[lane] = lanes[lane].then(async () => {
       const reader = me.value;
-      const name = await get<T>(path).then(pick).catch(() => undefined);
+      const name = await get<T>(path)
+        .then(pick)
+        .catch(() => undefined);
       if (reader === me.value) known.set(path, name);
     });
   }
   return text(known.get(path)) || id;
 }
 
-export const partyName = (id = '') => lookUp<{ organisation: { name: Text } }>('organisations', id, (found) => found.organisation.name);
-export const assetTitle = (code = '') => lookUp<{ dataset: { dataset: { title: Text } } }>('assets', code, (found) => found.dataset.dataset.title);
-export const sectorName = (code = '') => text(genesis.value?.sectors.find((sector) => sector.code === code)?.name) || code;
+export const partyName = (id = '') =>
+  lookUp<{ organisation: { name: Text } }>('organisations', id, (found) => found.organisation.name);
+export const assetTitle = (code = '') =>
+  lookUp<{ dataset: { dataset: { title: Text } } }>('assets', code, (found) => found.dataset.dataset.title);
+export const sectorName = (code = '') =>
+  text(genesis.value?.sectors.find((sector) => sector.code === code)?.name) || code;

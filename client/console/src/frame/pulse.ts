@@ -8,12 +8,16 @@ const reports = shallowRef<Report[]>([]);
 /** The nodes that `sanquan console` forwards to. A node that serves the console speaks for itself alone. */
 export const forwarded = shallowRef<string[]>();
 export const lost = ref(false);
-export const nodes = computed(() => reports.value.map((report) => ({ ...report, verdict: judge(report, reports.value) })));
+export const nodes = computed(() =>
+  reports.value.map((report) => ({ ...report, verdict: judge(report, reports.value) })),
+);
 
 /** An anonymous read, of one node if it is named. Without a name, it leaves the forwarder time to fail over. */
 export function ask(path: string, node?: string): Promise<Response | undefined> {
   const signal = AbortSignal.timeout(node ? PERIOD_MS : 4 * PERIOD_MS);
-  return fetch(path, { headers: node ? { 'X-Sanquan-Node': node } : {}, cache: 'no-store', signal }).catch(() => undefined);
+  return fetch(path, { headers: node ? { 'X-Sanquan-Node': node } : {}, cache: 'no-store', signal }).catch(
+    () => undefined,
+  );
 }
 
 async function read<T>(path: string, node?: string): Promise<T | undefined> {
@@ -32,7 +36,10 @@ async function poll() {
   status.value = own ?? status.value;
   lost.value = !own;
   const names = forwarded.value ?? (status.value ? [status.value.name] : []);
-  const report = async (name: string) => ({ name, status: forwarded.value ? await read<NodeStatus>('/v1/status', name) : own });
+  const report = async (name: string) => ({
+    name,
+    status: forwarded.value ? await read<NodeStatus>('/v1/status', name) : own,
+  });
   reports.value = await Promise.all(names.map(report));
 }
 
@@ -41,6 +48,7 @@ export async function followLedger(): Promise<never> {
   for (;;) {
     await poll();
     await new Promise((resume) => setTimeout(resume, PERIOD_MS));
-    if (document.hidden) await new Promise((resume) => document.addEventListener('visibilitychange', resume, { once: true }));
+    if (document.hidden)
+      await new Promise((resume) => document.addEventListener('visibilitychange', resume, { once: true }));
   }
 }

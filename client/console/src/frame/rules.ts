@@ -17,12 +17,14 @@ const asked = new Set<string>();
 export async function loadRules(table: string): Promise<Rule[]> {
   asked.add(table);
   const { rows } = await get<{ rows: Rule[] }>(`/v1/rules/${encodeURIComponent(table)}`).catch((error) =>
-    error instanceof Problem && error.status === 404 ? { rows: [] } : Promise.reject(error));
+    error instanceof Problem && error.status === 404 ? { rows: [] } : Promise.reject(error),
+  );
   tables.set(table, rows);
   return rows;
 }
 
-export const loadRowsInForce = async (table: string) => (await loadRules(table)).filter(({ status }) => status === 'in-force').map(({ row }) => row);
+export const loadRowsInForce = async (table: string) =>
+  (await loadRules(table)).filter(({ status }) => status === 'in-force').map(({ row }) => row);
 
 /** Answers with nothing at first, and updates its callers when the table arrives. */
 export function findRow(table: string, key: string): decoded.RuleRow | undefined {
@@ -34,10 +36,15 @@ export const rowTitle = (table: string, key: string) => text(findRow(table, key)
 
 function actorName(actor: string): string {
   const [name, argument] = actor.split(/(?<=:)/);
-  const shown = () => (name === 'provider:' ? word(argument).toLowerCase() : `“${/^(holder|named):/.test(name) ? rowTitle('form', argument) : word(argument)}”`);
+  const shown = () =>
+    name === 'provider:'
+      ? word(argument).toLowerCase()
+      : `“${/^(holder|named):/.test(name) ? rowTitle('form', argument) : word(argument)}”`;
   return text(actors.get(name)).replace(/ \{\} (?=\p{Script=Han})|\{\}/u, shown) || visible(actor);
 }
 
 /** Says who a form means by words such as "office+holder:monitoring-delegation". */
 export const actorsText = (any: string[] = []) =>
-  new Intl.ListFormat(locale(), { type: 'disjunction' }).format(any.map((all) => all.split('+').map(actorName).join(t('，且为', ' that is also '))));
+  new Intl.ListFormat(locale(), { type: 'disjunction' }).format(
+    any.map((all) => all.split('+').map(actorName).join(t('，且为', ' that is also '))),
+  );

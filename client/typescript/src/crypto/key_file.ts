@@ -13,7 +13,11 @@ const ITERATIONS_MAX = 2_000_000;
 const NOT_A_KEY = "this is not a key file; create one with `sanquan key new`";
 // The object identifiers of PBES2, PBKDF2, HMAC-SHA-256 and AES-256-CBC.
 const ENCRYPTION = "2a864886f70d01050d 2a864886f70d01050c 2a864886f70d0209 60864801650304012a";
-const CURVES: Record<string, KeyAlgorithm> = { "2b6570": "ED25519", "2a8648ce3d030107": "ECDSA_P256", "2a811ccf5501822d": "SM2" };
+const CURVES: Record<string, KeyAlgorithm> = {
+  "2b6570": "ED25519",
+  "2a8648ce3d030107": "ECDSA_P256",
+  "2a811ccf5501822d": "SM2",
+};
 
 /** The contents of consecutive DER elements. */
 function elements(der: Uint8Array): Uint8Array[] {
@@ -31,7 +35,13 @@ function parseEncrypted(der: Uint8Array) {
   const [[derivation, settings], [cipher, iv]] = elements(parameters).map(elements);
   const [salt, count, ...rest] = elements(settings);
   const [mac] = elements(rest[rest.length - 1]);
-  return { ciphertext, salt, iv, iterations: parseInt(toHex(count), 16), method: [scheme, derivation, mac, cipher].map(toHex).join(" ") };
+  return {
+    ciphertext,
+    salt,
+    iv,
+    iterations: parseInt(toHex(count), 16),
+    method: [scheme, derivation, mac, cipher].map(toHex).join(" "),
+  };
 }
 
 function parsePlain(der: Uint8Array) {
@@ -47,14 +57,23 @@ async function stretch(passphrase: string, salt: Uint8Array, iterations: number)
   const subtle = globalThis.crypto?.subtle;
   if (!subtle) return pbkdf2Async(sha256, passphrase, salt, { c: iterations, dkLen: 32 });
   const key = await subtle.importKey("raw", new Uint8Array(utf8(passphrase)), "PBKDF2", false, ["deriveBits"]);
-  return new Uint8Array(await subtle.deriveBits({ name: "PBKDF2", hash: "SHA-256", salt: new Uint8Array(salt), iterations }, key, 256));
+  return new Uint8Array(
+    await subtle.deriveBits({ name: "PBKDF2", hash: "SHA-256", salt: new Uint8Array(salt), iterations }, key, 256),
+  );
 }
 
 async function decrypt(der: Uint8Array, passphrase: string) {
   const file = attempt(() => parseEncrypted(der));
-  check(file?.method === ENCRYPTION, "KEY_INVALID",
-    "the key file is damaged or uses another cipher; convert it with `openssl pkcs8 -topk8 -v2 aes-256-cbc`");
-  check(file.iterations >= 1 && file.iterations <= ITERATIONS_MAX, "KEY_INVALID", "PBKDF2 iterations must lie between 1 and 2,000,000");
+  check(
+    file?.method === ENCRYPTION,
+    "KEY_INVALID",
+    "the key file is damaged or uses another cipher; convert it with `openssl pkcs8 -topk8 -v2 aes-256-cbc`",
+  );
+  check(
+    file.iterations >= 1 && file.iterations <= ITERATIONS_MAX,
+    "KEY_INVALID",
+    "PBKDF2 iterations must lie between 1 and 2,000,000",
+  );
   const key = await stretch(passphrase, file.salt, file.iterations);
   const plain = attempt(() => parsePlain(cbc(key, file.iv.slice()).decrypt(file.ciphertext.slice())));
   check(plain, "BAD_PASSPHRASE", "the passphrase does not open this key");

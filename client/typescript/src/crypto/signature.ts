@@ -14,7 +14,10 @@ export type KeyAlgorithm = "ED25519" | "SM2" | "ECDSA_P256";
 export type PublicKey = { algorithm: KeyAlgorithm; key: string };
 
 const TAGS = { ED25519: "01", SM2: "02", ECDSA_P256: "03" };
-const SPKI_PREFIXES = { ED25519: "302a300506032b6570032100", ECDSA_P256: "3059301306072a8648ce3d020106082a8648ce3d030107034200" };
+const SPKI_PREFIXES = {
+  ED25519: "302a300506032b6570032100",
+  ECDSA_P256: "3059301306072a8648ce3d020106082a8648ce3d030107034200",
+};
 const SM2_ORDER = 0xfffffffeffffffffffffffffffffffff7203df6b21c6052b53bbf40939d54123n;
 const SIGNATURE_BYTES_MAX = 72;
 const { Point } = ed25519;
@@ -23,8 +26,11 @@ const BASE = Point.fromAffine(Point.BASE.toAffine());
 
 /** Checks the algorithm and the length; KEY_INVALID. */
 export function checkKey(key: decoded.PublicKey | undefined): PublicKey {
-  check(key && key.algorithm in TAGS && key.key.length === (key.algorithm === "ED25519" ? 64 : 130), "KEY_INVALID",
-    "a public key has an unknown algorithm or the wrong length");
+  check(
+    key && key.algorithm in TAGS && key.key.length === (key.algorithm === "ED25519" ? 64 : 130),
+    "KEY_INVALID",
+    "a public key has an unknown algorithm or the wrong length",
+  );
   return key as PublicKey;
 }
 
@@ -44,16 +50,23 @@ export function tlsPin({ algorithm, key }: PublicKey): string {
 
 /** Whether the ledger would register the key: a point of prime order, in its one encoding. */
 export function isAdmissible({ algorithm, key }: PublicKey): boolean {
-  return Boolean(attempt(() => {
-    if (algorithm !== "ED25519") return key.startsWith("04") && (algorithm === "SM2" ? sm2.verifyPublicKey(key) : p256.Point.fromHex(key));
-    const point = Point.fromHex(key);
-    return !point.isSmallOrder() && point.isTorsionFree();
-  }));
+  return Boolean(
+    attempt(() => {
+      if (algorithm !== "ED25519")
+        return key.startsWith("04") && (algorithm === "SM2" ? sm2.verifyPublicKey(key) : p256.Point.fromHex(key));
+      const point = Point.fromHex(key);
+      return !point.isSmallOrder() && point.isTorsionFree();
+    }),
+  );
 }
 
 // The library's own check multiplies by the cofactor, so it accepts signatures that nodes refuse.
 function verifyEd25519(key: string, message: Uint8Array, signature: Uint8Array): boolean {
-  const [point, commitment, s] = [Point.fromHex(key), signature.subarray(0, 32), bytesToNumberLE(signature.subarray(32))];
+  const [point, commitment, s] = [
+    Point.fromHex(key),
+    signature.subarray(0, 32),
+    bytesToNumberLE(signature.subarray(32)),
+  ];
   if (signature.length !== 64 || s >= Point.Fn.ORDER || point.isSmallOrder()) return false;
   const challenge = bytesToNumberLE(sha512(join(commitment, key, message))) % Point.Fn.ORDER;
   const expected = BASE.multiplyUnsafe(s).subtract(point.multiplyUnsafe(challenge));
@@ -63,14 +76,22 @@ function verifyEd25519(key: string, message: Uint8Array, signature: Uint8Array):
 function verifyDer({ algorithm, key }: PublicKey, message: Uint8Array, signature: Uint8Array): boolean {
   const { r, s } = DER.toSig(signature);
   if (DER.hexFromSig({ r, s }) !== toHex(signature)) return false;
-  if (algorithm === "ECDSA_P256") return p256.verify(signature, sha256(message), raw(key), { format: "der", lowS: false });
+  if (algorithm === "ECDSA_P256")
+    return p256.verify(signature, sha256(message), raw(key), { format: "der", lowS: false });
   const pair = [r, s].map((number) => number.toString(16).padStart(64, "0")).join("");
-  return [r, s].every((number) => number > 0n && number < SM2_ORDER) && sm2.doVerifySignature(message, pair, key, { hash: true });
+  return (
+    [r, s].every((number) => number > 0n && number < SM2_ORDER) &&
+    sm2.doVerifySignature(message, pair, key, { hash: true })
+  );
 }
 
 /** Whether a node would accept this signature. */
 export function verifySignature(key: PublicKey, message: Uint8Array, signature: Bytes): boolean {
   const bytes = raw(signature);
   if (bytes.length > SIGNATURE_BYTES_MAX) return false;
-  return attempt(() => (key.algorithm === "ED25519" ? verifyEd25519(key.key, message, bytes) : verifyDer(key, message, bytes))) ?? false;
+  return (
+    attempt(() =>
+      key.algorithm === "ED25519" ? verifyEd25519(key.key, message, bytes) : verifyDer(key, message, bytes),
+    ) ?? false
+  );
 }

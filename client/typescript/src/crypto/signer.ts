@@ -34,7 +34,9 @@ const SCHEMES: Record<KeyAlgorithm, (secret: Uint8Array) => { key: string; sign:
 
 /** The signer for a secret of 32 bytes; KEY_INVALID. */
 export function importKey(algorithm: KeyAlgorithm, secret: Uint8Array): Signer {
-  const { key, sign } = withCode("KEY_INVALID", `this is not a secret key for ${algorithm}`, () => SCHEMES[algorithm](Uint8Array.from(secret)));
+  const { key, sign } = withCode("KEY_INVALID", `this is not a secret key for ${algorithm}`, () =>
+    SCHEMES[algorithm](Uint8Array.from(secret)),
+  );
   return { id: keyId({ algorithm, key }), publicKey: { algorithm, key }, sign };
 }
 
@@ -52,13 +54,23 @@ export async function walletKey(wallet: Signer, organisation: string): Promise<S
 }
 
 /** A public key with its proof of possession, for `register_organisation`, `claim_organisation` and `add_key`. */
-export async function keyRegistration(chain: Chain, organisation: string, signer: Signer): Promise<wire.KeyRegistration> {
+export async function keyRegistration(
+  chain: Chain,
+  organisation: string,
+  signer: Signer,
+): Promise<wire.KeyRegistration> {
   const message = domainMessage("key-possession", chain, utf8(`${organisation}\0`), encodeKey(signer.publicKey));
   return { key: signer.publicKey, possession: toHex(await signer.sign(message)) };
 }
 
 /** The Authorization header of a request, valid for a minute. `target` is the path and query exactly as sent. */
-export async function authorization(chain: Chain, signer: Signer, method: string, target: string, body?: Uint8Array): Promise<string> {
+export async function authorization(
+  chain: Chain,
+  signer: Signer,
+  method: string,
+  target: string,
+  body?: Uint8Array,
+): Promise<string> {
   const now = Date.now();
   const text = [method, target, now, hexDigest("sha256", body ?? "")].join("\n");
   const signature = await signer.sign(domainMessage("api-request", chain, utf8(text)));

@@ -13,4 +13,6 @@ export type Outcome = Schemas["Outcome"];
 export type Problem = Schemas["Problem"];
 export type Tables = Schemas["Tables"];
 export type Row = Schemas["Table"]["rows"][number];
-export type LedgerEvent = { type: "block"; data: Schemas["BlockEvent"] } | { type: "alarm"; data: Schemas["AlarmEvent"] };
+export type LedgerEvent =
+  | { type: "block"; data: Schemas["BlockEvent"] }
+  | { type: "alarm"; data: Schemas["AlarmEvent"] };

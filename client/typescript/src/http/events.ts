@@ -25,13 +25,22 @@ async function* parseEvents(stream: AsyncIterable<Uint8Array>): AsyncGenerator<L
   }
 }
 
-export async function* follow(nodes: Nodes, call: Call, after: bigint, onRetry?: (error: Error) => void): AsyncGenerator<LedgerEvent> {
+export async function* follow(
+  nodes: Nodes,
+  call: Call,
+  after: bigint,
+  onRetry?: (error: Error) => void,
+): AsyncGenerator<LedgerEvent> {
   const pruned = new Set<string>();
   for (let node = nodes.current, failures = 0; !call.signal?.aborted; node = nodes.leave(node)) {
     try {
       for await (const event of parseEvents(nodes.stream(node, { ...call, query: { after }, idleMs: IDLE_MS }))) {
         if (event.type === "block") {
-          check(event.data.height === String(after + 1n), "BAD_ANSWER", `${node} skipped or repeated a block after ${after}`);
+          check(
+            event.data.height === String(after + 1n),
+            "BAD_ANSWER",
+            `${node} skipped or repeated a block after ${after}`,
+          );
           after++;
           failures = 0;
           pruned.clear();
@@ -40,7 +49,8 @@ export async function* follow(nodes: Nodes, call: Call, after: bigint, onRetry?:
       }
     } catch (error) {
       if (call.signal?.aborted) return;
-      if (!isTransient(error) || (error.code === "HISTORY_PRUNED" && pruned.add(node).size === nodes.addresses.length)) throw error;
+      if (!isTransient(error) || (error.code === "HISTORY_PRUNED" && pruned.add(node).size === nodes.addresses.length))
+        throw error;
       onRetry?.(error);
     }
     await backOff(failures++);

@@ -25,7 +25,9 @@ const CONNECTIONS_MAX = 32;
 /** Whether another node, or a later attempt, may succeed. */
 export function isTransient(error: unknown): error is SanquanError {
   if (!(error instanceof SanquanError)) return false;
-  return error.status ? error.status === 429 || error.status >= 500 : ["UNREACHABLE", "TIMEOUT", "WRONG_SERVER", "BAD_ANSWER"].includes(error.code);
+  return error.status
+    ? error.status === 429 || error.status >= 500
+    : ["UNREACHABLE", "TIMEOUT", "WRONG_SERVER", "BAD_ANSWER"].includes(error.code);
 }
 
 /** Waits longer after each failure, up to two seconds. Jitter keeps clients from returning all at once. */
@@ -54,7 +56,8 @@ async function collect(stream: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
 
 function refusal(status: number, body: Uint8Array): SanquanError {
   const problem = attempt(() => parseJson<Problem>(body));
-  if (typeof problem?.code !== "string") return new SanquanError("BAD_ANSWER", `the server answered HTTP ${status}`, { status });
+  if (typeof problem?.code !== "string")
+    return new SanquanError("BAD_ANSWER", `the server answered HTTP ${status}`, { status });
   return new SanquanError(problem.code, [problem.title, problem.detail].filter(Boolean).join(" "), { status, problem });
 }
 
@@ -62,7 +65,9 @@ function refusal(status: number, body: Uint8Array): SanquanError {
 function targetOf({ path, query = {} }: Call, node: string): string {
   check(/^\/(?![/\\])/.test(path), "BAD_REQUEST", "a path begins with one slash, as in /v1/status");
   const url = new URL(path, node);
-  const pairs = Object.entries(query).flatMap(([name, value]) => (value === undefined ? [] : `${name}=${encodeURIComponent(String(value))}`));
+  const pairs = Object.entries(query).flatMap(([name, value]) =>
+    value === undefined ? [] : `${name}=${encodeURIComponent(String(value))}`,
+  );
   url.search = [url.search.slice(1), ...pairs].filter(Boolean).join("&");
   return url.pathname + url.search;
 }
@@ -82,9 +87,15 @@ export class Nodes {
   private calls = 0;
   private readonly waiting: (() => void)[] = [];
 
-  constructor(addresses: string[], private readonly fetcher: Fetch = (url, init) => fetch(url, init)) {
-    check(addresses.length > 0 && addresses.every((address) => attempt(() => /^https?:$/.test(new URL(address).protocol))), "BAD_PROFILE",
-      "list at least one node, each as https://HOST:PORT");
+  constructor(
+    addresses: string[],
+    private readonly fetcher: Fetch = (url, init) => fetch(url, init),
+  ) {
+    check(
+      addresses.length > 0 && addresses.every((address) => attempt(() => /^https?:$/.test(new URL(address).protocol))),
+      "BAD_PROFILE",
+      "list at least one node, each as https://HOST:PORT",
+    );
     this.addresses = [...new Set(addresses.map((address) => address.replace(/\/$/, "")))];
     this.current = this.addresses[0];
   }
@@ -102,16 +113,24 @@ export class Nodes {
     const abort = () => controller.abort();
     const watch = <T>(step: Promise<T>): Promise<T> => {
       const timer = setTimeout(abort, call.idleMs ?? 30_000);
-      return step.finally(() => clearTimeout(timer)).catch((cause) => {
-        if (cause instanceof SanquanError) throw cause;
-        throw new SanquanError(controller.signal.aborted ? "TIMEOUT" : "UNREACHABLE", `${node} does not answer; run \`sanquan doctor\``, { cause });
-      });
+      return step
+        .finally(() => clearTimeout(timer))
+        .catch((cause) => {
+          if (cause instanceof SanquanError) throw cause;
+          throw new SanquanError(
+            controller.signal.aborted ? "TIMEOUT" : "UNREACHABLE",
+            `${node} does not answer; run \`sanquan doctor\``,
+            { cause },
+          );
+        });
     };
     call.signal?.throwIfAborted();
     call.signal?.addEventListener("abort", abort);
     try {
       const body = call.body as BodyInit | undefined;
-      const response = await watch(this.fetcher(node + target, { method, headers, body, redirect: "error", signal: controller.signal }));
+      const response = await watch(
+        this.fetcher(node + target, { method, headers, body, redirect: "error", signal: controller.signal }),
+      );
       if (!response.ok) throw refusal(response.status, await collect(chunksOf(response, watch)));
       yield* chunksOf(response, watch);
     } finally {
@@ -140,7 +159,8 @@ export class Nodes {
           return await this.exchange(node, call);
         } catch (error) {
           // A node that lags may not know a record or a key yet. A payer who believed its "no such transaction" would pay twice.
-          if (!(error instanceof SanquanError && (error.status === 404 || error.status === 401 || isTransient(error)))) throw error;
+          if (!(error instanceof SanquanError && (error.status === 404 || error.status === 401 || isTransient(error))))
+            throw error;
           errors.push(error);
         }
       }

@@ -16,12 +16,18 @@ const ATTEMPT_MS = 10_000;
 
 function parseOutcome(answer: Uint8Array, id: string): Outcome {
   const outcome = parseJson<Outcome>(answer);
-  const stated = outcome.stage === "admitted" || (STAGES.includes(outcome.stage) && typeof outcome.accepted === "boolean");
+  const stated =
+    outcome.stage === "admitted" || (STAGES.includes(outcome.stage) && typeof outcome.accepted === "boolean");
   check(outcome.id === id && stated, "BAD_ANSWER", "the answer does not state this transaction's outcome");
   return outcome;
 }
 
-export async function submit(nodes: Nodes, signed: (call: Call) => Call, transaction: Transaction, options: SubmitOptions): Promise<Outcome> {
+export async function submit(
+  nodes: Nodes,
+  signed: (call: Call) => Call,
+  transaction: Transaction,
+  options: SubmitOptions,
+): Promise<Outcome> {
   const { wait = "sealed", timeoutMs = 60_000 } = options;
   const [id, body, deadline] = [transaction.id, transaction.toBytes(), Date.now() + timeoutMs];
   let final: Outcome | undefined;
@@ -45,9 +51,14 @@ export async function submit(nodes: Nodes, signed: (call: Call) => Call, transac
   if (final) return final;
   if (!mayHaveArrived) throw cause instanceof SanquanError ? Object.assign(cause, { transactionId: id }) : cause;
   // A late refusal, such as EXPIRED, says nothing about an earlier attempt whose answer was lost.
-  const found = await nodes.ask(signed({ path: `/v1/transactions/${id}`, idleMs: 2000 }))
-    .then((answer) => parseOutcome(answer, id)).catch(() => undefined);
+  const found = await nodes
+    .ask(signed({ path: `/v1/transactions/${id}`, idleMs: 2000 }))
+    .then((answer) => parseOutcome(answer, id))
+    .catch(() => undefined);
   if (found && (found.stage !== "admitted" || wait === "admitted")) return found;
-  throw new SanquanError("TIMEOUT", `the outcome is unknown; read /v1/transactions/${id} before you build this transaction again`,
-    { transactionId: id, cause });
+  throw new SanquanError(
+    "TIMEOUT",
+    `the outcome is unknown; read /v1/transactions/${id} before you build this transaction again`,
+    { transactionId: id, cause },
+  );
 }

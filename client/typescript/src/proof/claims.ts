@@ -32,10 +32,17 @@ const HIDDEN = /[\p{Cc}\p{Co}\p{DI}\p{NChar}\u2800\ufff0-\ufffd\u{13430}-\u{1345
 function verifyReceipt({ hash }: Chain, block: Header, root: string, claim: ReceiptClaim): Claim {
   const { siblings = [], sides: encodedSides = "" } = claim.path ?? {};
   const sides = fromHex(encodedSides);
-  check(siblings.length <= 64 && sides.length === siblings.length && siblings.every((one, i) => one.length === 64 && sides[i] <= 1),
-    INVALID, "the receipt's path is malformed");
-  const top = siblings.reduce((node, sibling, i) => hexDigest(hash, "01", sides[i] ? sibling + node : node + sibling),
-    hexDigest(hash, "00", claim.receipt));
+  check(
+    siblings.length <= 64 &&
+      sides.length === siblings.length &&
+      siblings.every((one, i) => one.length === 64 && sides[i] <= 1),
+    INVALID,
+    "the receipt's path is malformed",
+  );
+  const top = siblings.reduce(
+    (node, sibling, i) => hexDigest(hash, "01", sides[i] ? sibling + node : node + sibling),
+    hexDigest(hash, "00", claim.receipt),
+  );
   check(top === root, INVALID, "the receipt is not in the block");
   const receipt = decode("Receipt", claim.receipt);
   check(receipt.height === block.height, INVALID, "the receipt names another block");
@@ -46,8 +53,16 @@ function verifyCheckpoint(chain: Chain, block: Header, claim: CheckpointClaim): 
   check(claim.audits.length <= 64, "TOO_LONG", "a checkpoint has at most 64 audit signatures");
   const message = domainMessage("checkpoint", chain, numberToBytesBE(BigInt(block.height), 8), block.digest);
   const audits = claim.audits.map(({ node, key, signature }) => {
-    check(node && utf8(node).length <= 64 && !HIDDEN.test(node), "BAD_TEXT", "an audit node's name has 1 to 64 bytes of visible text");
-    check(verifySignature(checkKey(key), message, signature), INVALID, `the signature of audit node ${node} does not verify`);
+    check(
+      node && utf8(node).length <= 64 && !HIDDEN.test(node),
+      "BAD_TEXT",
+      "an audit node's name has 1 to 64 bytes of visible text",
+    );
+    check(
+      verifySignature(checkKey(key), message, signature),
+      INVALID,
+      `the signature of audit node ${node} does not verify`,
+    );
     return { node, tls_pin: tlsPin(checkKey(key)) };
   });
   check(isAscending(audits.map(({ node }) => toHex(utf8(node)))), INVALID, "audit nodes are repeated or out of order");

@@ -21,15 +21,23 @@ function takeHead(reader: ByteReader) {
   const kind = reader.byte();
   const [height, since, previous] = [reader.bigEndian(8), reader.bigEndian(8), reader.bigEndian(8)];
   const [key, nextKey] = [toHex(reader.take(reader.byte())), toHex(reader.take(reader.byte()))];
-  const consistent = kind === VALUE
-    ? since <= height && (!nextKey || nextKey > key)
-    : kind === TOMBSTONE && since === height && key && !nextKey && previous !== NO_POSITION;
+  const consistent =
+    kind === VALUE
+      ? since <= height && (!nextKey || nextKey > key)
+      : kind === TOMBSTONE && since === height && key && !nextKey && previous !== NO_POSITION;
   check(consistent, "BAD_ENCODING", "a state entry contradicts itself");
   return { kind, height, since, previous, key, nextKey, bytes: start.subarray(0, start.length - reader.rest.length) };
 }
 
 /** Hashes from leaf `index` up to the root of a tree whose last leaf is `last`. */
-function climb(reader: ByteReader, hash: HashName, tag: string, node: Uint8Array, index: bigint, last: bigint): Uint8Array {
+function climb(
+  reader: ByteReader,
+  hash: HashName,
+  tag: string,
+  node: Uint8Array,
+  index: bigint,
+  last: bigint,
+): Uint8Array {
   for (; last > 0n; last >>= 1n, index >>= 1n) {
     const sibling = reader.take(32);
     node = index & 1n ? digest(hash, tag, sibling, node) : digest(hash, tag, node, sibling);
@@ -54,8 +62,11 @@ function verifyEntry(reader: ByteReader, { hash, root, counters, entries }: Stat
 
 function checkStateKey(hex: string): string {
   const key = fromHex(hex);
-  check(key.length > 0 && key.length <= 255 && key.every((byte) => byte > 0x20 && byte < 0x7f), "BAD_TEXT",
-    "a state key has 1 to 255 visible ASCII characters");
+  check(
+    key.length > 0 && key.length <= 255 && key.every((byte) => byte > 0x20 && byte < 0x7f),
+    "BAD_TEXT",
+    "a state key has 1 to 255 visible ASCII characters",
+  );
   return fromUtf8(key);
 }
 
@@ -76,10 +87,27 @@ export function verifyState(hash: HashName, root: string, height: string, claim:
   check(followers <= 1 && reader.rest.length === 0, "BAD_ENCODING", "stray bytes follow the state proof");
 
   check(entry.kind === VALUE, INVALID, "the entry is a deletion");
-  check(held ? entry.key === claim.key : entry.key < claim.key && (!entry.nextKey || claim.key < entry.nextKey), INVALID,
-    "the proof is about another key");
-  check(past ? entry.height <= at && at <= BigInt(height) : at === 0n, INVALID, "the proof does not cover the claimed height");
-  check(follower ? follower.previous === entry.position && follower.key === entry.key && follower.height > at : entry.current, INVALID,
-    "the entry was no longer current");
-  return { kind, key, ...(past && { at: claim.at }), ...(held && { since: String(entry.since), value: decodeRecord(key, entry.content) }) };
+  check(
+    held ? entry.key === claim.key : entry.key < claim.key && (!entry.nextKey || claim.key < entry.nextKey),
+    INVALID,
+    "the proof is about another key",
+  );
+  check(
+    past ? entry.height <= at && at <= BigInt(height) : at === 0n,
+    INVALID,
+    "the proof does not cover the claimed height",
+  );
+  check(
+    follower
+      ? follower.previous === entry.position && follower.key === entry.key && follower.height > at
+      : entry.current,
+    INVALID,
+    "the entry was no longer current",
+  );
+  return {
+    kind,
+    key,
+    ...(past && { at: claim.at }),
+    ...(held && { since: String(entry.since), value: decodeRecord(key, entry.content) }),
+  };
 }

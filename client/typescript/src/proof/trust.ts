@@ -42,23 +42,35 @@ export function networkName({ head }: TrustFile): NetworkName {
 export function claimedSet({ chain, head, changes }: TrustFile, epoch: number): ValidatorSet {
   check(epoch <= changes.length, "CERTIFICATE_INVALID", `the trust file does not reach epoch ${epoch}`);
   const { validators, leading_group } = head;
-  return decodeValidatorSet(chain, epoch === 0 ? encode("ValidatorSet", { validators, leading_group }) : changes[epoch - 1].validator_set);
+  return decodeValidatorSet(
+    chain,
+    epoch === 0 ? encode("ValidatorSet", { validators, leading_group }) : changes[epoch - 1].validator_set,
+  );
 }
 
 /** The trusted set `start` and its successors. Earlier changes are ignored, because their keys may be stolen by now. */
-export function verifyChanges({ chain, changes }: TrustFile, start: ValidatorSet): { sets: ValidatorSet[]; restarts: number } {
+export function verifyChanges(
+  { chain, changes }: TrustFile,
+  start: ValidatorSet,
+): { sets: ValidatorSet[]; restarts: number } {
   const later = changes.slice(Number(start.epoch));
   const sets = [start];
   for (const change of later) {
     const before = sets[sets.length - 1];
     const header = decodeHeader(chain, change.header);
-    check(header.epoch === before.epoch && header.validator_set === before.digest && endsEpoch(header), "BLOCK_INVALID",
-      "a set change does not follow from the previous set");
+    check(
+      header.epoch === before.epoch && header.validator_set === before.digest && endsEpoch(header),
+      "BLOCK_INVALID",
+      "a set change does not follow from the previous set",
+    );
     if (change.restart) verifyRestart(chain, before, header, change.restart);
     else verifyFinal(chain, before, header, change.certificate);
     const next = decodeValidatorSet(chain, change.validator_set);
-    check(follows(next.epoch, before.epoch) && header.next_validator_set === next.digest, "BLOCK_INVALID",
-      "a set change shows a different set than its block names");
+    check(
+      follows(next.epoch, before.epoch) && header.next_validator_set === next.digest,
+      "BLOCK_INVALID",
+      "a set change shows a different set than its block names",
+    );
     sets.push(next);
   }
   // A restart that builds on the last block of an epoch ends two epochs, and counts once.

@@ -45,17 +45,28 @@ function verifyAnchor(file: TrustFile, trusted: Trusted): { name: string; set: V
     checkGenesis(file, trusted);
     return { name: `genesis ${trusted}`, set: claimedSet(file, 0) };
   }
-  check(/^[1-9]\d*:[0-9a-f]{64}$/.test(trusted?.anchor), "BAD_REQUEST",
-    "give the genesis digest, or an anchor as `sanquan prove checkpoint` prints it");
+  check(
+    /^[1-9]\d*:[0-9a-f]{64}$/.test(trusted?.anchor),
+    "BAD_REQUEST",
+    "give the genesis digest, or an anchor as `sanquan prove checkpoint` prints it",
+  );
   const { checkpoint, headers, trust } = decodeVoucher(trusted.checkpoint);
   check(checkpoint && headers.length > 0, "PROOF_INVALID", "the anchor's file is not a checkpoint");
   // The trusted digest covers the header, which names both the chain and the validator set.
   const block = decodeHeader(file.chain, headers[0]);
-  check(`${block.height}:${block.digest}` === trusted.anchor, "PROOF_INVALID", "the checkpoint is not the anchor's block");
+  check(
+    `${block.height}:${block.digest}` === trusted.anchor,
+    "PROOF_INVALID",
+    "the checkpoint is not the anchor's block",
+  );
   const base = decodeTrustFile(trust);
   checkGenesis(base, file.chain.id);
   const set = claimedSet(base, Number(block.epoch));
-  check(set.epoch === block.epoch && set.digest === block.validator_set, "PROOF_INVALID", "the checkpoint shows the wrong validators");
+  check(
+    set.epoch === block.epoch && set.digest === block.validator_set,
+    "PROOF_INVALID",
+    "the checkpoint shows the wrong validators",
+  );
   return { name: trusted.anchor, set, block };
 }
 
@@ -68,13 +79,20 @@ export function verifyVoucher(bytes: Uint8Array, trusted: Trusted): VerifiedVouc
   const claim = verifyClaim(file.chain, headers, voucher);
 
   const anchor = verifyAnchor(file, trusted);
-  check(headers.every(({ height, digest }) => height !== anchor.block?.height || digest === anchor.block.digest), "PROOF_INVALID",
-    "the voucher shows another block at the anchor's height");
+  check(
+    headers.every(({ height, digest }) => height !== anchor.block?.height || digest === anchor.block.digest),
+    "PROOF_INVALID",
+    "the voucher shows another block at the anchor's height",
+  );
   const { sets, restarts } = verifyChanges(file, anchor.set);
   const changes = sets.findIndex(({ epoch }) => epoch === last.epoch);
-  check(changes >= 0, "CERTIFICATE_INVALID", BigInt(last.epoch) < BigInt(anchor.set.epoch)
-    ? "the voucher is older than the anchor's epoch; verify it from the genesis digest"
-    : `the trust file does not reach epoch ${last.epoch}`);
+  check(
+    changes >= 0,
+    "CERTIFICATE_INVALID",
+    BigInt(last.epoch) < BigInt(anchor.set.epoch)
+      ? "the voucher is older than the anchor's epoch; verify it from the genesis digest"
+      : `the trust file does not reach epoch ${last.epoch}`,
+  );
   const signers = verifyFinal(file.chain, sets[changes], last, voucher.certificate);
   return {
     ...networkName(file),
@@ -97,7 +115,11 @@ export function verifyVoucher(bytes: Uint8Array, trusted: Trusted): VerifiedVouc
 /** Verifies a voucher, a checkpoint or a trust file, as `sanquan verify` does. */
 export function verifyFile(bytes: Uint8Array, trusted: Trusted): VerifiedVoucher | VerifiedTrust {
   if (!attempt(() => decodeTrustFile(bytes))) return verifyVoucher(bytes, trusted);
-  check(typeof trusted === "string", "BAD_REQUEST", "a trust file starts at genesis; give the genesis digest instead of an anchor");
+  check(
+    typeof trusted === "string",
+    "BAD_REQUEST",
+    "a trust file starts at genesis; give the genesis digest instead of an anchor",
+  );
   return verifyTrust(bytes, trusted);
 }
 

@@ -12,5 +12,7 @@ const proven = inject(PROVEN_NAMES, undefined);
 
 <template>
   <bdi v-if="proven" :title="code">{{ text(proven(`dataset/${code}`)) || code }}</bdi>
-  <a v-else-if="code" :href="link('asset', code)" :title="code"><bdi>{{ assetTitle(code) }}</bdi></a>
+  <a v-else-if="code" :href="link('asset', code)" :title="code"
+    ><bdi>{{ assetTitle(code) }}</bdi></a
+  >
 </template>

@@ -20,19 +20,51 @@ const unit = computed(() => {
   <dl class="field-list">
     <div v-for="[name, value] in rows" :key="name">
       <dt>{{ word(name) }}</dt>
-      <dd v-if="name === 'values' && typeof form === 'string' && Array.isArray(value)"><StatementValues :form="form" :values="value" /></dd>
+      <dd v-if="name === 'values' && typeof form === 'string' && Array.isArray(value)">
+        <StatementValues :form="form" :values="value" />
+      </dd>
       <dd v-else><FieldValue :name="name" :value="value" :currency="unit" /></dd>
     </div>
   </dl>
 </template>
 
 <style>
-.field-list { margin: 0; font-size: 14px; overflow-wrap: anywhere; }
-.field-list > div { display: flex; flex-wrap: wrap; gap: 0 12px; padding: 3px 0; }
-.field-list dt { width: min(10em, 24vw); color: var(--muted); }
-.field-list dd { flex: 1 1 11em; min-width: 0; margin: 0; }
-.field-list dd:has(dl) { flex-basis: 24em; }
-.field-list .field-list { display: flex; flex-wrap: wrap; gap: 0 18px; margin-bottom: 4px; padding: 2px 10px; border-left: 2px solid var(--line); }
-.field-list .field-list > div { gap: 0 6px; }
-.field-list .field-list :is(dt, dd) { flex: initial; width: auto; }
+.field-list {
+  margin: 0;
+  font-size: 14px;
+  overflow-wrap: anywhere;
+}
+.field-list > div {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 12px;
+  padding: 3px 0;
+}
+.field-list dt {
+  width: min(10em, 24vw);
+  color: var(--muted);
+}
+.field-list dd {
+  flex: 1 1 11em;
+  min-width: 0;
+  margin: 0;
+}
+.field-list dd:has(dl) {
+  flex-basis: 24em;
+}
+.field-list .field-list {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 18px;
+  margin-bottom: 4px;
+  padding: 2px 10px;
+  border-left: 2px solid var(--line);
+}
+.field-list .field-list > div {
+  gap: 0 6px;
+}
+.field-list .field-list :is(dt, dd) {
+  flex: initial;
+  width: auto;
+}
 </style>

@@ -17,13 +17,24 @@ const named = (table: string) => !proven || proven(`${table}/${props.value}`);
 
 <template>
   <template v-if="Array.isArray(value)">
-    <div v-for="(item, index) in value" :key="index"><FieldValue :name="name" :value="item" :currency="currency" /></div>
+    <div v-for="(item, index) in value" :key="index">
+      <FieldValue :name="name" :value="item" :currency="currency" />
+    </div>
   </template>
   <FieldList v-else-if="shown === undefined" :fields="value as object" :currency="currency" />
-  <span v-else-if="isParty(name, value) && named('organisation')"><PartyName :id="String(value)" /> <small class="muted">{{ value }}</small></span>
-  <span v-else-if="isAsset(name, value) && named('dataset')"><AssetName :code="String(value)" /> <small class="muted">{{ value }}</small></span>
-  <span v-else-if="isRow()">{{ rowTitle(name, String(value)) }} <small class="muted">{{ value }}</small></span>
+  <span v-else-if="isParty(name, value) && named('organisation')"
+    ><PartyName :id="String(value)" /> <small class="muted">{{ value }}</small></span
+  >
+  <span v-else-if="isAsset(name, value) && named('dataset')"
+    ><AssetName :code="String(value)" /> <small class="muted">{{ value }}</small></span
+  >
+  <span v-else-if="isRow()"
+    >{{ rowTitle(name, String(value)) }} <small class="muted">{{ value }}</small></span
+  >
   <SubjectName v-else-if="!proven && name === 'subject' && /^[a-z]+\//.test(shown)" :subject="shown" />
-  <SubjectName v-else-if="!proven && /^(statement|answers?|successor|decision)$/.test(name) && shown.startsWith('ST-')" :subject="`statement/${shown}`" />
+  <SubjectName
+    v-else-if="!proven && /^(statement|answers?|successor|decision)$/.test(name) && shown.startsWith('ST-')"
+    :subject="`statement/${shown}`"
+  />
   <bdi v-else :class="{ mono: /^[0-9a-f]{24,}$/.test(shown) }">{{ shown }}</bdi>
 </template>

@@ -8,7 +8,11 @@ import type { Fact } from '../signing/transact';
 
 const { wouldPass } = defineProps<{ wouldPass: Fact[] }>();
 const valuesOf = (wanted: string) => wouldPass.filter(({ name }) => name === wanted).map(({ value = '' }) => value);
-const forms = computed(() => valuesOf('form').flatMap((names) => names.split(/[, ]+/)).filter((name) => findRow('form', name)));
+const forms = computed(() =>
+  valuesOf('form')
+    .flatMap((names) => names.split(/[, ]+/))
+    .filter((name) => findRow('form', name)),
+);
 </script>
 
 <template>

@@ -15,7 +15,9 @@ defineProps<{ of: Load<unknown> }>();
   <NoticeBar v-else-if="of.error" kind="bad">
     <div class="page-head">
       <span>{{ errorText(of.error) }}</span>
-      <button class="button" type="button" :disabled="of.loading" @click="of.reload()">{{ t('重试', 'Try again') }}</button>
+      <button class="button" type="button" :disabled="of.loading" @click="of.reload()">
+        {{ t('重试', 'Try again') }}
+      </button>
     </div>
   </NoticeBar>
   <slot v-if="of.data !== undefined" />

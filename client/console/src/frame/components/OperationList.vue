@@ -18,5 +18,9 @@ defineProps<{ operations: readonly (object | null)[] }>();
 </template>
 
 <style scoped>
-section { padding: 12px 14px; border-radius: 8px; background: var(--wash); }
+section {
+  padding: 12px 14px;
+  border-radius: 8px;
+  background: var(--wash);
+}
 </style>

@@ -12,5 +12,7 @@ const proven = inject(PROVEN_NAMES, undefined);
 
 <template>
   <bdi v-if="proven" :title="id">{{ text(proven(`organisation/${id}`)) || id }}</bdi>
-  <a v-else-if="id" :href="link('record', `organisation/${id}`)" :title="id"><bdi>{{ partyName(id) }}</bdi></a>
+  <a v-else-if="id" :href="link('record', `organisation/${id}`)" :title="id"
+    ><bdi>{{ partyName(id) }}</bdi></a
+  >
 </template>

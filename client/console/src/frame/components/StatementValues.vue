@@ -11,7 +11,12 @@ import SubjectName from './SubjectName.vue';
 
 const { form, values } = defineProps<{ form: string; values: Fact[] }>();
 const rows = computed(() =>
-  values.map(({ name = '', value = '' }) => ({ ...findRow('form', form)?.form?.fields.find((field) => field.name === name), name, value })));
+  values.map(({ name = '', value = '' }) => ({
+    ...findRow('form', form)?.form?.fields.find((field) => field.name === name),
+    name,
+    value,
+  })),
+);
 
 function valueText({ type, list = '', value }: (typeof rows.value)[number]): string {
   if (type === 'FIELD_MONEY' && /^\d+ [A-Z]{3}$/.test(value)) return money(value.slice(0, -4), value.slice(-3));

@@ -14,5 +14,7 @@ const id = computed(() => subject.slice(kind.value.length + 1));
 <template>
   <FieldValue v-if="kind === 'asset' || kind === 'organisation'" :name="kind" :value="id" />
   <span v-else-if="subject === 'network'">{{ t('全网', 'The whole network') }}</span>
-  <a v-else :href="link('record', subject)"><bdi>{{ visible(`${kind === 'sector' ? sectorName(id) : word(kind)} ${id}`) }}</bdi></a>
+  <a v-else :href="link('record', subject)"
+    ><bdi>{{ visible(`${kind === 'sector' ? sectorName(id) : word(kind)} ${id}`) }}</bdi></a
+  >
 </template>

@@ -10,11 +10,23 @@ import { language, t } from '../language';
       <option value="beijing">{{ t('北京时间', 'Beijing time') }}</option>
       <option value="browser">{{ t('本机时间', 'Local time') }}</option>
     </select>
-    <button :lang="t('en', 'zh-CN')" @click="language = language === 'zh' ? 'en' : 'zh'">{{ t('English', '中文') }}</button>
+    <button :lang="t('en', 'zh-CN')" @click="language = language === 'zh' ? 'en' : 'zh'">
+      {{ t('English', '中文') }}
+    </button>
   </div>
 </template>
 
 <style scoped>
-select, button { min-height: 34px; border: 0; background: none; color: inherit; font-size: 14px; cursor: pointer; }
-option { color: var(--ink); }
+select,
+button {
+  min-height: 34px;
+  border: 0;
+  background: none;
+  color: inherit;
+  font-size: 14px;
+  cursor: pointer;
+}
+option {
+  color: var(--ink);
+}
 </style>

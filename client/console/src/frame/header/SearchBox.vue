@@ -8,12 +8,26 @@ const words = ref('');
 
 <template>
   <form role="search" @submit.prevent="go('search', words)">
-    <input v-model.trim="words" class="input" type="search" required maxlength="200" :aria-label="t('搜索', 'Search')"
-           :placeholder="t('搜索名称、标题或任意编号', 'Search a name, a title or any id')" />
+    <input
+      v-model.trim="words"
+      class="input"
+      type="search"
+      required
+      maxlength="200"
+      :aria-label="t('搜索', 'Search')"
+      :placeholder="t('搜索名称、标题或任意编号', 'Search a name, a title or any id')"
+    />
   </form>
 </template>
 
 <style scoped>
-form { flex: 0 1 380px; }
-@media (max-width: 700px) { form { order: 1; flex-basis: 100%; } }
+form {
+  flex: 0 1 380px;
+}
+@media (max-width: 700px) {
+  form {
+    order: 1;
+    flex-basis: 100%;
+  }
+}
 </style>

@@ -19,7 +19,12 @@ export const registration = (id: string) => get<Registration>(`/v1/organisations
 export async function readKeyFile(file: File): Promise<string> {
   const pem = file.size > KEY_FILE_BYTES_MAX ? '' : await file.text();
   if (pem.includes('PRIVATE KEY-----')) return pem;
-  throw new Error(t('这不是密钥文件。请选择 sanquan key new 生成的 .pem 文件。', 'This is not a key file. Choose the .pem file that sanquan key new made.'));
+  throw new Error(
+    t(
+      '这不是密钥文件。请选择 sanquan key new 生成的 .pem 文件。',
+      'This is not a key file. Choose the .pem file that sanquan key new made.',
+    ),
+  );
 }
 
 function enter(id: string, { roles }: Registration, key?: Credentials) {
@@ -31,14 +36,33 @@ function enter(id: string, { roles }: Registration, key?: Credentials) {
 export async function signIn(pem: string, passphrase: string, named: string): Promise<void> {
   if (!pem) return enter(named, await registration(named));
   const opened = await openKeyFile(pem, passphrase).catch((cause) => {
-    throw new Error(t('无法打开密钥文件：口令不对，或文件已损坏。', 'The key file does not open. The passphrase is wrong, or the file is damaged.'), { cause });
+    throw new Error(
+      t(
+        '无法打开密钥文件：口令不对，或文件已损坏。',
+        'The key file does not open. The passphrase is wrong, or the file is damaged.',
+      ),
+      { cause },
+    );
   });
-  const unknown = new Error(t('该密钥未在本账本登记，或已被吊销。请联系为您登记的主管部门。', 'This key is not registered on this ledger, or was revoked. Ask the authority that registered you.'));
+  const unknown = new Error(
+    t(
+      '该密钥未在本账本登记，或已被吊销。请联系为您登记的主管部门。',
+      'This key is not registered on this ledger, or was revoked. Ask the authority that registered you.',
+    ),
+  );
   const client = await connect();
-  const id = named || (await client.organisationOf(opened).catch((error) => Promise.reject(error.code === 'UNREACHABLE' ? error : unknown)));
+  const id =
+    named ||
+    (await client
+      .organisationOf(opened)
+      .catch((error) => Promise.reject(error.code === 'UNREACHABLE' ? error : unknown)));
   const entry = await registration(id);
   const isListed = (key: Signer) => entry.keys.some(({ key_id }) => key_id === key.id);
   const signer = isListed(opened) ? opened : await walletKey(opened, id);
   if (!isListed(signer)) throw unknown;
-  enter(id, entry, { signer, authorise: (method, target, body) => authorization(client.chain, signer, method, target, new TextEncoder().encode(body)) });
+  enter(id, entry, {
+    signer,
+    authorise: (method, target, body) =>
+      authorization(client.chain, signer, method, target, new TextEncoder().encode(body)),
+  });
 }

@@ -23,20 +23,29 @@ export class Signing {
   constructor(private readonly request: SigningRequest) {}
 
   /** The key in this browser, if the transaction has a use for it. */
-  readonly signer = computed(() => (this.parties.value.some(({ id }) => id === me.value?.id) ? credentials.value?.signer : undefined));
+  readonly signer = computed(() =>
+    this.parties.value.some(({ id }) => id === me.value?.id) ? credentials.value?.signer : undefined,
+  );
 
   /** Who has yet to sign once the reader has. The node checks the signatures themselves. */
   readonly missing = computed(() => {
     const present = [this.signer.value?.id, ...(this.transaction.value?.signatures ?? []).map(({ key_id }) => key_id)];
     const signatures = ({ keys }: Registration) => keys.filter(({ key_id }) => present.includes(key_id)).length;
-    return this.parties.value.filter((party) => signatures(party) < (party.organisation.threshold || 1)).map(({ id }) => id);
+    return this.parties.value
+      .filter((party) => signatures(party) < (party.organisation.threshold || 1))
+      .map(({ id }) => id);
   });
 
   async build(): Promise<void> {
     if (!this.request.document) return;
     const { as, also, mode, operations } = this.request.document;
     const client = await this.connected();
-    const built = await client.build(operations as Operation[], { sender: as, cosigners: also, mode, validUntilMs: Date.now() + VALIDITY_MS });
+    const built = await client.build(operations as Operation[], {
+      sender: as,
+      cosigners: also,
+      mode,
+      validUntilMs: Date.now() + VALIDITY_MS,
+    });
     await this.show(built);
     if (!this.signer.value || this.missing.value.length) return;
     const trial = await client.as(as, this.signer.value).dryRun(built);
@@ -44,10 +53,16 @@ export class Signing {
   }
 
   async open(file: File): Promise<void> {
-    if (file.size > FILE_BYTES_MAX) throw new Error(t('文件过大，不是签名文件。', 'This file is too large to be a transaction.'));
+    if (file.size > FILE_BYTES_MAX)
+      throw new Error(t('文件过大，不是签名文件。', 'This file is too large to be a transaction.'));
     const opened = Transaction.fromText((await this.connected()).chain, await file.text());
     if (this.transaction.value && meaning(opened) !== meaning(this.transaction.value)) {
-      throw new Error(t('该文件的内容与上面显示的不同，未予采用。', 'This file differs from what is shown above, so it was not used.'));
+      throw new Error(
+        t(
+          '该文件的内容与上面显示的不同，未予采用。',
+          'This file differs from what is shown above, so it was not used.',
+        ),
+      );
     }
     await this.show(opened);
   }
@@ -74,7 +89,9 @@ export class Signing {
   private async show(transaction: Transaction): Promise<void> {
     const { sender = '', cosigners = [], operations = [] } = transaction.content;
     if (credentials.value) this.background.value = await loadBackground(operations);
-    this.parties.value = await Promise.all([sender, ...cosigners].map(async (id) => ({ ...(await registration(id)), id })));
+    this.parties.value = await Promise.all(
+      [sender, ...cosigners].map(async (id) => ({ ...(await registration(id)), id })),
+    );
     this.transaction.value = transaction;
   }
 

@@ -37,7 +37,10 @@ export function openDialogue(document?: SigningRequest['document']): Promise<Rec
 }
 
 /** Shows, signs and sends the operations, all or none. The receipt comes back only if the ledger accepts them. */
-export async function transact(operations: object[], { cosigners = [] as string[] } = {}): Promise<Receipt | undefined> {
+export async function transact(
+  operations: object[],
+  { cosigners = [] as string[] } = {},
+): Promise<Receipt | undefined> {
   const as = me.value?.id;
   if (!as) return void askSignIn();
   const also = [...new Set(cosigners)].filter((id) => id !== as).sort();

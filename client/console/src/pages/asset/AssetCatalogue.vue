@@ -15,7 +15,9 @@ const FILTERS: Record<string, [zh: string, en: string, show: (value: string) => 
   catalogue: ['所属目录', 'Catalogue', visible],
 };
 
-const filter = computed(() => Object.fromEntries(Object.entries(route.query).filter(([name]) => name === 'q' || Object.hasOwn(FILTERS, name))));
+const filter = computed(() =>
+  Object.fromEntries(Object.entries(route.query).filter(([name]) => name === 'q' || Object.hasOwn(FILTERS, name))),
+);
 const list = ref<InstanceType<typeof AssetList>>();
 const counts = computed(() => list.value?.load.data?.answer);
 const valuesOf = (name: string) => counts.value?.facets?.[name]?.filter(({ value }) => value) ?? [];
@@ -28,29 +30,54 @@ watchEffect(() => (words.value = route.query.q ?? ''));
   <div class="page-head">
     <h1>{{ t('资产目录', 'Catalogue') }}</h1>
     <form class="row" @submit.prevent="go('asset', '', { ...filter, q: words })">
-      <input v-model.trim="words" class="input" :aria-label="t('搜索目录', 'Search the catalogue')" :placeholder="t('名称、关键词或描述', 'Title, keyword or description')" />
+      <input
+        v-model.trim="words"
+        class="input"
+        :aria-label="t('搜索目录', 'Search the catalogue')"
+        :placeholder="t('名称、关键词或描述', 'Title, keyword or description')"
+      />
       <button class="button primary">{{ t('查找', 'Find') }}</button>
     </form>
   </div>
   <div class="row catalogue">
     <section class="card found">
       <p class="row">
-        <strong v-if="counts?.total" role="status">{{ t(`共 ${count(counts.total)} 项`, `${count(counts.total)} found`) }}</strong>
-        <a v-for="(value, name) in filter" :key="name" class="badge" :href="narrowed(String(name), '')" :title="t('取消此条件', 'Remove this filter')">
+        <strong v-if="counts?.total" role="status">{{
+          t(`共 ${count(counts.total)} 项`, `${count(counts.total)} found`)
+        }}</strong>
+        <a
+          v-for="(value, name) in filter"
+          :key="name"
+          class="badge"
+          :href="narrowed(String(name), '')"
+          :title="t('取消此条件', 'Remove this filter')"
+        >
           {{ (FILTERS[name]?.[2] ?? visible)(value) }} ✕
         </a>
       </p>
-      <p v-if="!me" class="muted">{{ t('此处仅列出公开资产，登录后可查看全部。', 'These are the public assets. Sign in to see all.') }}</p>
+      <p v-if="!me" class="muted">
+        {{ t('此处仅列出公开资产，登录后可查看全部。', 'These are the public assets. Sign in to see all.') }}
+      </p>
       <AssetList ref="list" :filter="{ ...filter, facets: true }" />
     </section>
     <aside v-if="counts?.total" class="card stack" :aria-label="t('筛选', 'Filters')">
       <template v-for="([zh, en, show], name) in FILTERS" :key="name">
         <section v-if="valuesOf(name).length">
           <h3>{{ t(zh, en) }}</h3>
-          <a v-for="one in valuesOf(name).slice(0, unfolded === name ? undefined : VALUES_SHOWN)" :key="one.value" :href="narrowed(name, one.value)">
+          <a
+            v-for="one in valuesOf(name).slice(0, unfolded === name ? undefined : VALUES_SHOWN)"
+            :key="one.value"
+            :href="narrowed(name, one.value)"
+          >
             <span>{{ show(one.value) }}</span> <span class="num muted">{{ count(one.count) }}</span>
           </a>
-          <button v-if="unfolded !== name && valuesOf(name).length > VALUES_SHOWN" class="button" @click="unfolded = name">{{ t('更多', 'More') }}</button>
+          <button
+            v-if="unfolded !== name && valuesOf(name).length > VALUES_SHOWN"
+            class="button"
+            @click="unfolded = name"
+          >
+            {{ t('更多', 'More') }}
+          </button>
         </section>
       </template>
     </aside>
@@ -58,12 +85,36 @@ watchEffect(() => (words.value = route.query.q ?? ''));
 </template>
 
 <style scoped>
-form { flex: 0 1 440px; }
-.input { flex: 1; }
-.catalogue { align-items: start; gap: 16px; }
-.found { flex: 100 1 560px; }
-.badge { white-space: normal; text-decoration: none; }
-aside { flex: 1 1 290px; font-size: 14px; }
-aside a { display: flex; justify-content: space-between; gap: 12px; padding-block: 2px; text-decoration: none; overflow-wrap: anywhere; }
-aside a:hover { background: var(--wash); }
+form {
+  flex: 0 1 440px;
+}
+.input {
+  flex: 1;
+}
+.catalogue {
+  align-items: start;
+  gap: 16px;
+}
+.found {
+  flex: 100 1 560px;
+}
+.badge {
+  white-space: normal;
+  text-decoration: none;
+}
+aside {
+  flex: 1 1 290px;
+  font-size: 14px;
+}
+aside a {
+  display: flex;
+  justify-content: space-between;
+  gap: 12px;
+  padding-block: 2px;
+  text-decoration: none;
+  overflow-wrap: anywhere;
+}
+aside a:hover {
+  background: var(--wash);
+}
 </style>

@@ -8,7 +8,12 @@ import type { AssetsPage } from './answers';
 import { toneOf } from './tone';
 
 const props = defineProps<{ filter: Query }>();
-const assets = usePages('/v1/assets', () => props.filter, (answer: AssetsPage) => answer.assets, 20);
+const assets = usePages(
+  '/v1/assets',
+  () => props.filter,
+  (answer: AssetsPage) => answer.assets,
+  20,
+);
 defineExpose({ load: assets.load });
 </script>
 
@@ -25,7 +30,10 @@ defineExpose({ load: assets.load });
         </thead>
         <tbody>
           <tr v-for="{ code, title, asset, effective_status, gone } in assets.items" :key="code">
-            <td><a :href="link('asset', code)">{{ text(title) || code }}</a><div class="mono muted">{{ code }}</div></td>
+            <td>
+              <a :href="link('asset', code)">{{ text(title) || code }}</a>
+              <div class="mono muted">{{ code }}</div>
+            </td>
             <td><OwnerList :owners="asset.owners" /></td>
             <td>
               <span class="badge" :class="toneOf(effective_status)">{{ word(effective_status) }}</span>

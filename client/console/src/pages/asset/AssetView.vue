@@ -2,7 +2,22 @@
 // One asset: its state now, its provenance, who may use it and what happened to it.
 import { ElButton } from 'element-plus';
 import { computed, watch } from 'vue';
-import { FieldList, LoadState, NoticeBar, askSignIn, date, get, link, me, revision, sectorName, t, text, useLoad, word } from '../../frame';
+import {
+  FieldList,
+  LoadState,
+  NoticeBar,
+  askSignIn,
+  date,
+  get,
+  link,
+  me,
+  revision,
+  sectorName,
+  t,
+  text,
+  useLoad,
+  word,
+} from '../../frame';
 import StatementList from '../policy/StatementList.vue';
 import FreezeButton from './FreezeButton.vue';
 import OwnerList from './OwnerList.vue';
@@ -24,7 +39,10 @@ const licence = computed(() => shown.value?.details?.license_name || shown.value
 const title = computed(() => text(shown.value?.dataset.dataset?.title ?? {}) || props.code);
 
 // Only the state is read at every block. When it changes, the other parts must not contradict it.
-watch(() => shown.value?.effective_status, (_, before) => before && revision.value++);
+watch(
+  () => shown.value?.effective_status,
+  (_, before) => before && revision.value++,
+);
 </script>
 
 <template>
@@ -38,24 +56,58 @@ watch(() => shown.value?.effective_status, (_, before) => before && revision.val
   <LoadState :of="loaded">
     <div v-if="shown" class="stack">
       <StopNotice :shown="shown" />
-      <NoticeBar v-if="shown.gone" kind="warn">{{ t('来源目录已不再收录该数据集，其权利与历史记录仍然保留。', 'This dataset is gone from its catalogue. Its rights and history remain.') }}</NoticeBar>
+      <NoticeBar v-if="shown.gone" kind="warn">{{
+        t(
+          '来源目录已不再收录该数据集，其权利与历史记录仍然保留。',
+          'This dataset is gone from its catalogue. Its rights and history remain.',
+        )
+      }}</NoticeBar>
       <section class="card">
         <p v-if="text(shown.details?.description)" class="description">{{ text(shown.details?.description) }}</p>
         <dl class="summary">
-          <div><dt>{{ t('当前状态', 'State now') }}</dt><dd><span class="badge" :class="toneOf(shown.effective_status)">{{ word(shown.effective_status) }}</span></dd></div>
-          <div><dt>{{ t('所有权人', 'Owners') }}</dt><dd><OwnerList :owners="shown.asset.owners" /></dd></div>
-          <div><dt>{{ t('资产编码', 'Asset code') }}</dt><dd>{{ code }}</dd></div>
-          <div><dt>{{ t('行业', 'Sector') }}</dt><dd>{{ sectorName(shown.sector) }}</dd></div>
-          <div><dt>{{ t('分级', 'Level') }}</dt><dd>{{ word(shown.asset.level) }}</dd></div>
-          <div><dt>{{ t('阶段', 'Stage') }}</dt><dd>{{ word(shown.asset.stage) }}</dd></div>
-          <div v-if="licence"><dt>{{ t('许可协议', 'Licence') }}</dt><dd>{{ licence }}</dd></div>
-          <div v-if="shown.channel"><dt>{{ t('流通渠道', 'Channel') }}</dt><dd>{{ word(shown.channel) }}</dd></div>
+          <div>
+            <dt>{{ t('当前状态', 'State now') }}</dt>
+            <dd>
+              <span class="badge" :class="toneOf(shown.effective_status)">{{ word(shown.effective_status) }}</span>
+            </dd>
+          </div>
+          <div>
+            <dt>{{ t('所有权人', 'Owners') }}</dt>
+            <dd><OwnerList :owners="shown.asset.owners" /></dd>
+          </div>
+          <div>
+            <dt>{{ t('资产编码', 'Asset code') }}</dt>
+            <dd>{{ code }}</dd>
+          </div>
+          <div>
+            <dt>{{ t('行业', 'Sector') }}</dt>
+            <dd>{{ sectorName(shown.sector) }}</dd>
+          </div>
+          <div>
+            <dt>{{ t('分级', 'Level') }}</dt>
+            <dd>{{ word(shown.asset.level) }}</dd>
+          </div>
+          <div>
+            <dt>{{ t('阶段', 'Stage') }}</dt>
+            <dd>{{ word(shown.asset.stage) }}</dd>
+          </div>
+          <div v-if="licence">
+            <dt>{{ t('许可协议', 'Licence') }}</dt>
+            <dd>{{ licence }}</dd>
+          </div>
+          <div v-if="shown.channel">
+            <dt>{{ t('流通渠道', 'Channel') }}</dt>
+            <dd>{{ word(shown.channel) }}</dd>
+          </div>
           <div v-if="Number(shown.asset.certificate_until_ms)">
-            <dt>{{ t('证书有效期至', 'Certified until') }}</dt><dd>{{ date(shown.asset.certificate_until_ms) }}</dd>
+            <dt>{{ t('证书有效期至', 'Certified until') }}</dt>
+            <dd>{{ date(shown.asset.certificate_until_ms) }}</dd>
           </div>
         </dl>
         <p class="row no-print">
-          <a v-if="toneOf(shown.effective_status) === 'good'" :href="link('desk', 'buy', { asset: code })">{{ t('购买许可', 'Buy a licence') }}</a>
+          <a v-if="toneOf(shown.effective_status) === 'good'" :href="link('desk', 'buy', { asset: code })">{{
+            t('购买许可', 'Buy a licence')
+          }}</a>
           <a :href="link('market', '', { day: 'all', asset: code })">{{ t('全部交易', 'All trades') }}</a>
           <a v-if="me" :href="link('register', code)">{{ t('挂牌进度', 'Steps to a listing') }}</a>
         </p>
@@ -67,7 +119,9 @@ watch(() => shown.value?.effective_status, (_, before) => before && revision.val
       </section>
       <section class="card">
         <h2>{{ t('来源与去向', 'Provenance') }}</h2>
-        <LoadState :of="provenance"><ProvenancePicture v-if="provenance.data" :provenance="provenance.data" /></LoadState>
+        <LoadState :of="provenance"
+          ><ProvenancePicture v-if="provenance.data" :provenance="provenance.data"
+        /></LoadState>
       </section>
       <RightsAt v-if="me" :code="code" />
       <section v-else class="card page-head">
@@ -82,8 +136,24 @@ watch(() => shown.value?.effective_status, (_, before) => before && revision.val
 </template>
 
 <style scoped>
-.summary { display: flex; flex-wrap: wrap; gap: 12px 36px; margin: 0 0 12px; }
-.description { max-height: 12em; margin: 0 0 16px; overflow-y: auto; white-space: pre-line; }
-dt { color: var(--muted); font-size: 13px; }
-dd { margin: 0; overflow-wrap: anywhere; }
+.summary {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 12px 36px;
+  margin: 0 0 12px;
+}
+.description {
+  max-height: 12em;
+  margin: 0 0 16px;
+  overflow-y: auto;
+  white-space: pre-line;
+}
+dt {
+  color: var(--muted);
+  font-size: 13px;
+}
+dd {
+  margin: 0;
+  overflow-wrap: anywhere;
+}
 </style>

@@ -31,11 +31,23 @@ defineProps<{ box: Box }>();
         </thead>
         <tbody>
           <tr v-for="trade in box.trades" :key="trade.id">
-            <td><a :href="link('market', '', { day: 'all', asset: box.entry.code, row: trade.id })">{{ dateTime(trade.time_ms) }}</a></td>
+            <td>
+              <a :href="link('market', '', { day: 'all', asset: box.entry.code, row: trade.id })">{{
+                dateTime(trade.time_ms)
+              }}</a>
+            </td>
             <td>{{ kindName(trade.kind) }}</td>
-            <td><PartyName v-if="trade.buyer" :id="trade.buyer" /><template v-else>{{ t('未公开', 'Undisclosed') }}</template></td>
+            <td>
+              <PartyName v-if="trade.buyer" :id="trade.buyer" /><template v-else>{{
+                t('未公开', 'Undisclosed')
+              }}</template>
+            </td>
             <td class="num">{{ trade.price ? money(trade.price) : '–' }}</td>
-            <td><div v-for="part in trade.paid" :key="part.organisation"><PartyName :id="part.organisation" /> {{ money(part.money) }}</div></td>
+            <td>
+              <div v-for="part in trade.paid" :key="part.organisation">
+                <PartyName :id="part.organisation" /> {{ money(part.money) }}
+              </div>
+            </td>
           </tr>
         </tbody>
       </table>
@@ -44,5 +56,7 @@ defineProps<{ box: Box }>();
 </template>
 
 <style scoped>
-section { margin-top: 16px; }
+section {
+  margin-top: 16px;
+}
 </style>

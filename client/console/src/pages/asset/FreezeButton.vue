@@ -10,8 +10,12 @@ import type { Asset } from './answers';
 const HOUR_MS = 3_600_000;
 const props = defineProps<{ shown: Asset }>();
 const mayFreeze = computed(() =>
-  ['informatisation-authority', 'secrecy-authority', 'cyber-security-authority', `sector-authority/${props.shown.sector}`]
-    .some((role) => me.value?.roles.includes(role)),
+  [
+    'informatisation-authority',
+    'secrecy-authority',
+    'cyber-security-authority',
+    `sector-authority/${props.shown.sector}`,
+  ].some((role) => me.value?.roles.includes(role)),
 );
 const isFrozen = computed(() => props.shown.freeze !== undefined);
 const label = computed(() => (isFrozen.value ? t('解除冻结', 'Lift the freeze') : t('冻结', 'Freeze')));
@@ -35,9 +39,20 @@ async function send(): Promise<void> {
     <form @submit.prevent="send">
       <label>{{ t('理由', 'Reason') }}<ElInput v-model="reason" required /></label>
       <template v-if="!isFrozen">
-        <label>{{ t('文书编号（账本只记录其指纹）', 'Case number (the ledger keeps only its fingerprint)') }}<ElInput v-model="evidence" required /></label>
-        <label>{{ t('冻结时长（小时）', 'Length in hours') }}<ElInput v-model="hours" type="number" min="0.1" max="8760" step="any" required /></label>
-        <span class="muted">{{ t('领导小组未按期追认的，冻结将提前失效。', 'The freeze ends early unless the leading group ratifies it in time.') }}</span>
+        <label
+          >{{ t('文书编号（账本只记录其指纹）', 'Case number (the ledger keeps only its fingerprint)')
+          }}<ElInput v-model="evidence" required
+        /></label>
+        <label
+          >{{ t('冻结时长（小时）', 'Length in hours')
+          }}<ElInput v-model="hours" type="number" min="0.1" max="8760" step="any" required
+        /></label>
+        <span class="muted">{{
+          t(
+            '领导小组未按期追认的，冻结将提前失效。',
+            'The freeze ends early unless the leading group ratifies it in time.',
+          )
+        }}</span>
       </template>
       <ElButton type="primary" native-type="submit">{{ t('下一步', 'Continue') }}</ElButton>
     </form>
@@ -45,5 +60,8 @@ async function send(): Promise<void> {
 </template>
 
 <style scoped>
-form { display: grid; gap: 14px; }
+form {
+  display: grid;
+  gap: 14px;
+}
 </style>

@@ -8,6 +8,8 @@ defineProps<{ owners: Share[] }>();
 
 <template>
   <span v-for="(share, index) in owners" :key="share.organisation">
-    {{ index ? t('、', ', ') : '' }}<PartyName :id="share.organisation" />{{ owners.length > 1 ? ` ${percent(share.basis_points)}` : '' }}
+    {{ index ? t('、', ', ') : '' }}<PartyName :id="share.organisation" />{{
+      owners.length > 1 ? ` ${percent(share.basis_points)}` : ''
+    }}
   </span>
 </template>

@@ -15,11 +15,15 @@ const scale = ref(1);
 const chosenId = ref('');
 const chosen = computed(() => picture.value.boxes.find((box) => box.id === chosenId.value));
 const chosenPath = computed(() =>
-  picture.value.arrows.filter(({ inner, outer }) => inner === chosen.value || outer === chosen.value).map(pathOf).join(' '),
+  picture.value.arrows
+    .filter(({ inner, outer }) => inner === chosen.value || outer === chosen.value)
+    .map(pathOf)
+    .join(' '),
 );
-const isPartial = computed(() =>
-  props.provenance.descendants_left_off === true ||
-  picture.value.boxes.some(({ entry }) => entry.sources_left_off === true || entry.trades_left_off === true),
+const isPartial = computed(
+  () =>
+    props.provenance.descendants_left_off === true ||
+    picture.value.boxes.some(({ entry }) => entry.sources_left_off === true || entry.trades_left_off === true),
 );
 const px = (length: number): string => `${String(length)}px`;
 
@@ -35,14 +39,21 @@ function captionOf({ role, entry, trades }: Box): string {
   return entry.effective_status ? `${roles[role]} · ${word(entry.effective_status)}` : roles[role];
 }
 
-const drawn = computed(() => picture.value.boxes.map((box) => ({
-  box,
-  name: nameOf(box),
-  caption: captionOf(box),
-  label: box.role === 'buyer' ? totals(box.trades).map((sum) => money(sum)).join(' + ') || t('付款', 'payment') : t('授权', 'grant'),
-  classes: [box.role, { stopped: box.role !== 'buyer' && toneOf(box.entry.effective_status) === 'bad' }],
-  place: { left: px(box.x), top: px(box.y), width: px(BOX.width), height: px(BOX.height) },
-})));
+const drawn = computed(() =>
+  picture.value.boxes.map((box) => ({
+    box,
+    name: nameOf(box),
+    caption: captionOf(box),
+    label:
+      box.role === 'buyer'
+        ? totals(box.trades)
+            .map((sum) => money(sum))
+            .join(' + ') || t('付款', 'payment')
+        : t('授权', 'grant'),
+    classes: [box.role, { stopped: box.role !== 'buyer' && toneOf(box.entry.effective_status) === 'bad' }],
+    place: { left: px(box.x), top: px(box.y), width: px(BOX.width), height: px(BOX.height) },
+  })),
+);
 
 async function centre(x: number, y: number, wanted: number): Promise<void> {
   scale.value = Math.min(1.5, Math.max(0.2, wanted));
@@ -66,7 +77,8 @@ async function reset(): Promise<void> {
 }
 
 function drag(event: PointerEvent): void {
-  if (event.pointerType === 'mouse' && event.buttons === 1) viewport.value?.scrollBy(-event.movementX, -event.movementY);
+  if (event.pointerType === 'mouse' && event.buttons === 1)
+    viewport.value?.scrollBy(-event.movementX, -event.movementY);
 }
 
 // The boxes are one stop for the Tab key; otherwise hundreds of them would stand before the rest of the page.
@@ -81,7 +93,12 @@ onMounted(reset);
 <template>
   <div class="row legend">
     <span class="muted">
-      {{ t('实线为授权，虚线为付款。点击方框或用方向键查看详情。', 'Solid arrows are grants, and dashed ones are payments. Click a box or use the arrow keys for details.') }}
+      {{
+        t(
+          '实线为授权，虚线为付款。点击方框或用方向键查看详情。',
+          'Solid arrows are grants, and dashed ones are payments. Click a box or use the arrow keys for details.',
+        )
+      }}
     </span>
     <span class="no-print">
       <ElButton :aria-label="t('缩小', 'Zoom out')" @click="zoom(0.8)">−</ElButton>
@@ -92,27 +109,46 @@ onMounted(reset);
   <div ref="viewport" class="viewport" role="group" :aria-label="t('溯源图', 'Provenance picture')" @pointermove="drag">
     <div class="extent" :style="{ width: px(picture.width * scale), height: px(picture.height * scale) }">
       <div
-        class="drawing" :style="{ transform: `scale(${scale})` }"
+        class="drawing"
+        :style="{ transform: `scale(${scale})` }"
         @keydown.down.right.prevent="step($event, 'nextElementSibling')"
         @keydown.up.left.prevent="step($event, 'previousElementSibling')"
       >
         <svg :width="picture.width" :height="picture.height" aria-hidden="true">
-          <marker id="head" viewBox="0 0 10 10" refX="10" refY="5" markerWidth="6" markerHeight="6" orient="auto-start-reverse">
+          <marker
+            id="head"
+            viewBox="0 0 10 10"
+            refX="10"
+            refY="5"
+            markerWidth="6"
+            markerHeight="6"
+            orient="auto-start-reverse"
+          >
             <polygon points="0,0 10,5 0,10" />
           </marker>
           <path class="chosen" :d="chosenPath" />
           <g v-memo="[picture]">
             <path
-              v-for="(arrow, index) in picture.arrows" :key="index" :class="arrow.outer.role" :d="pathOf(arrow)"
+              v-for="(arrow, index) in picture.arrows"
+              :key="index"
+              :class="arrow.outer.role"
+              :d="pathOf(arrow)"
               v-bind="{ [arrow.outer.role === 'product' ? 'marker-end' : 'marker-start']: 'url(#head)' }"
             />
           </g>
         </svg>
         <button
-          v-for="{ box, name, caption, label, classes, place } in drawn" :key="box.id"
-          type="button" class="box" :class="classes" :style="place" :title="`${name}\n${box.buyer ?? box.id}`"
-          :tabindex="box === (chosen ?? picture.boxes[0]) ? 0 : -1" :aria-pressed="box === chosen"
-          @focus="chosenId = box.id" @click="chosenId = box.id"
+          v-for="{ box, name, caption, label, classes, place } in drawn"
+          :key="box.id"
+          type="button"
+          class="box"
+          :class="classes"
+          :style="place"
+          :title="`${name}\n${box.buyer ?? box.id}`"
+          :tabindex="box === (chosen ?? picture.boxes[0]) ? 0 : -1"
+          :aria-pressed="box === chosen"
+          @focus="chosenId = box.id"
+          @click="chosenId = box.id"
         >
           <small>{{ caption }}</small>
           <strong>{{ name }}</strong>
@@ -122,30 +158,117 @@ onMounted(reset);
     </div>
   </div>
   <p v-if="isPartial" class="muted">
-    {{ t('图中省略了部分资产或较早的交易，金额仅含所示交易。打开外侧的资产可继续追溯。', 'The picture leaves out some assets or older trades, and its sums cover only the trades shown. Open an outer asset to continue.') }}
+    {{
+      t(
+        '图中省略了部分资产或较早的交易，金额仅含所示交易。打开外侧的资产可继续追溯。',
+        'The picture leaves out some assets or older trades, and its sums cover only the trades shown. Open an outer asset to continue.',
+      )
+    }}
   </p>
-  <p v-if="!me" class="muted">{{ t('登录后可查看您有权知悉的买方和付款。', 'Sign in to see the buyers and payments that concern you.') }}</p>
+  <p v-if="!me" class="muted">
+    {{ t('登录后可查看您有权知悉的买方和付款。', 'Sign in to see the buyers and payments that concern you.') }}
+  </p>
   <BoxDetails v-if="chosen" :box="chosen" />
 </template>
 
 <style scoped>
-.legend { justify-content: space-between; margin-bottom: 12px; }
-.viewport { max-height: min(65vh, 540px); overflow: auto; border: 1px solid var(--line); border-radius: 8px; background: var(--wash); cursor: grab; user-select: none; will-change: scroll-position; }
-.extent { margin: auto; overflow: clip; }
-.drawing { position: relative; transform-origin: 0 0; }
-path { fill: none; stroke: var(--muted); stroke-width: 1.4; }
-path.buyer { stroke-dasharray: 5 4; }
-path.chosen { stroke: var(--brand); stroke-width: 7; stroke-opacity: 0.25; }
-polygon { fill: var(--muted); }
-.box { position: absolute; padding: 0 12px; border: 1px solid var(--muted); border-radius: 8px; background: #fff; color: var(--ink); font: inherit; font-size: 14px; line-height: 1.4; text-align: left; cursor: pointer; }
-.box > * { display: block; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
-.box small { font-size: 12px; }
-.box.buyer { padding: 0 20px; border-radius: 29px; }
-.box.stopped { border: 2px solid var(--bad); color: var(--bad); }
-.box.subject { border: 0; background: var(--brand); color: #fff; }
-.box.subject.stopped { background: var(--bad); }
-.box[aria-pressed='true'] { outline: 2px solid var(--brand); outline-offset: 2px; }
-.label { position: absolute; top: 8px; right: calc(100% + 14px); max-width: 125px; background: var(--wash); color: var(--muted); font-size: 12px; }
-.source .label { right: auto; left: calc(100% + 14px); }
-.buyer .label { top: 20px; right: calc(100% + 6px); color: var(--ink); font-weight: 600; }
+.legend {
+  justify-content: space-between;
+  margin-bottom: 12px;
+}
+.viewport {
+  max-height: min(65vh, 540px);
+  overflow: auto;
+  border: 1px solid var(--line);
+  border-radius: 8px;
+  background: var(--wash);
+  cursor: grab;
+  user-select: none;
+  will-change: scroll-position;
+}
+.extent {
+  margin: auto;
+  overflow: clip;
+}
+.drawing {
+  position: relative;
+  transform-origin: 0 0;
+}
+path {
+  fill: none;
+  stroke: var(--muted);
+  stroke-width: 1.4;
+}
+path.buyer {
+  stroke-dasharray: 5 4;
+}
+path.chosen {
+  stroke: var(--brand);
+  stroke-width: 7;
+  stroke-opacity: 0.25;
+}
+polygon {
+  fill: var(--muted);
+}
+.box {
+  position: absolute;
+  padding: 0 12px;
+  border: 1px solid var(--muted);
+  border-radius: 8px;
+  background: #fff;
+  color: var(--ink);
+  font: inherit;
+  font-size: 14px;
+  line-height: 1.4;
+  text-align: left;
+  cursor: pointer;
+}
+.box > * {
+  display: block;
+  overflow: hidden;
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
+.box small {
+  font-size: 12px;
+}
+.box.buyer {
+  padding: 0 20px;
+  border-radius: 29px;
+}
+.box.stopped {
+  border: 2px solid var(--bad);
+  color: var(--bad);
+}
+.box.subject {
+  border: 0;
+  background: var(--brand);
+  color: #fff;
+}
+.box.subject.stopped {
+  background: var(--bad);
+}
+.box[aria-pressed='true'] {
+  outline: 2px solid var(--brand);
+  outline-offset: 2px;
+}
+.label {
+  position: absolute;
+  top: 8px;
+  right: calc(100% + 14px);
+  max-width: 125px;
+  background: var(--wash);
+  color: var(--muted);
+  font-size: 12px;
+}
+.source .label {
+  right: auto;
+  left: calc(100% + 14px);
+}
+.buyer .label {
+  top: 20px;
+  right: calc(100% + 6px);
+  color: var(--ink);
+  font-weight: 600;
+}
 </style>

@@ -14,11 +14,18 @@ interface Revision {
 }
 
 const props = defineProps<{ path: string }>();
-const revisions = usePages(props.path, () => ({}), (answer: { revisions: Revision[] }) => answer.revisions, 10);
+const revisions = usePages(
+  props.path,
+  () => ({}),
+  (answer: { revisions: Revision[] }) => answer.revisions,
+  10,
+);
 
 // A dataset's `description` is the digest of its published record, and the usual word for `issued` speaks of money.
-const nameOf = (field: string) => ({ description: 'digest', issued: t('发布日期', 'issued') })[field] ?? field.replace('details.', '');
-const renamed = (earlier: object) => Object.fromEntries(Object.entries(earlier).map(([field, value]) => [nameOf(field), value]));
+const nameOf = (field: string) =>
+  ({ description: 'digest', issued: t('发布日期', 'issued') })[field] ?? field.replace('details.', '');
+const renamed = (earlier: object) =>
+  Object.fromEntries(Object.entries(earlier).map(([field, value]) => [nameOf(field), value]));
 </script>
 
 <template>
@@ -32,7 +39,10 @@ const renamed = (earlier: object) => Object.fromEntries(Object.entries(earlier).
           <PartyName v-if="revised_by" :id="revised_by" />
           <span v-for="field in fields" :key="field" class="badge">{{ word(nameOf(field)) }}</span>
         </div>
-        <FieldList v-if="earlier" :fields="{ reason, earlier: Object.keys(earlier).length ? renamed(earlier) : undefined }" />
+        <FieldList
+          v-if="earlier"
+          :fields="{ reason, earlier: Object.keys(earlier).length ? renamed(earlier) : undefined }"
+        />
       </article>
     </PagedList>
   </section>

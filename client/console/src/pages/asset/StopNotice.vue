@@ -9,19 +9,32 @@ defineProps<{ shown: Asset }>();
 
 <template>
   <NoticeBar
-    v-if="shown.effective_status === 'ASSET_FROZEN'" kind="bad"
+    v-if="shown.effective_status === 'ASSET_FROZEN'"
+    kind="bad"
     :title="t('该资产已冻结，暂不能交易或使用。', 'This asset is frozen. It cannot be traded or used.')"
   >
     <template v-if="shown.freeze">
       <PartyName :id="shown.freeze.by" />
       {{ t(`将其冻结至 ${dateTime(shown.freeze.until_ms)}。`, `froze it until ${dateTime(shown.freeze.until_ms)}.`) }}
-      {{ shown.freeze.ratified ? t('领导小组已追认。', 'The leading group has ratified this.') : t('领导小组尚未追认。', 'The leading group has not ratified this yet.') }}
-      <div>{{ t('理由：', 'Reason: ') }}<bdi>{{ shown.freeze.reason }}</bdi></div>
+      {{
+        shown.freeze.ratified
+          ? t('领导小组已追认。', 'The leading group has ratified this.')
+          : t('领导小组尚未追认。', 'The leading group has not ratified this yet.')
+      }}
+      <div>
+        {{ t('理由：', 'Reason: ') }}<bdi>{{ shown.freeze.reason }}</bdi>
+      </div>
     </template>
   </NoticeBar>
   <NoticeBar
-    v-else-if="toneOf(shown.effective_status) === 'bad'" kind="bad"
-    :title="t(`该资产目前不能交易：${word(shown.effective_status)}。`, `This asset cannot be traded now (${word(shown.effective_status)}).`)"
+    v-else-if="toneOf(shown.effective_status) === 'bad'"
+    kind="bad"
+    :title="
+      t(
+        `该资产目前不能交易：${word(shown.effective_status)}。`,
+        `This asset cannot be traded now (${word(shown.effective_status)}).`,
+      )
+    "
   >
     {{ shown.blocked_by ? explain(shown.blocked_by) : '' }}
   </NoticeBar>

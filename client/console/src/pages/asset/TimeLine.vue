@@ -9,31 +9,47 @@ import { isDone, sentenceOf } from './sentences';
 
 const props = defineProps<{ path: string; trades: Trade[] }>();
 const withRefusals = ref(false);
-const history = usePages(props.path, () => ({ only: withRefusals.value ? '' : 'done' }), (answer: { entries: HistoryEntry[] }) => answer.entries, 40);
-const events = computed(() => history.items.map((entry) => {
-  const id = [entry.height, entry.index, entry.operation, 0].join('.');
-  const sentence = sentenceOf(entry, props.trades.find((trade) => trade.id === id));
-  return { id, entry, sentence, reason: entry.details?.[entry.kind]?.reason };
-}));
+const history = usePages(
+  props.path,
+  () => ({ only: withRefusals.value ? '' : 'done' }),
+  (answer: { entries: HistoryEntry[] }) => answer.entries,
+  40,
+);
+const events = computed(() =>
+  history.items.map((entry) => {
+    const id = [entry.height, entry.index, entry.operation, 0].join('.');
+    const sentence = sentenceOf(
+      entry,
+      props.trades.find((trade) => trade.id === id),
+    );
+    return { id, entry, sentence, reason: entry.details?.[entry.kind]?.reason };
+  }),
+);
 </script>
 
 <template>
   <section class="card" :aria-label="t('时间线', 'Time line')">
     <div class="page-head">
       <h2>{{ t('时间线', 'Time line') }}</h2>
-      <label class="no-print"><input v-model="withRefusals" type="checkbox"> {{ t('包含被拒绝的操作', 'Include refusals') }}</label>
+      <label class="no-print"
+        ><input v-model="withRefusals" type="checkbox" /> {{ t('包含被拒绝的操作', 'Include refusals') }}</label
+      >
     </div>
     <PagedList :of="history" :empty="t('本节点没有该资产的历史记录。', 'This node holds no history of the asset.')">
       <ol>
         <li v-for="{ id, entry, sentence, reason } in events" :key="id" :class="{ refused: !isDone(entry) }">
-          <a class="when" :href="link('record', `transaction/${entry.transaction_id}`)">{{ dateTime(entry.time_ms) }}</a>
+          <a class="when" :href="link('record', `transaction/${entry.transaction_id}`)">{{
+            dateTime(entry.time_ms)
+          }}</a>
           <div class="what">
             <template v-for="(part, index) in sentence" :key="index">
               <bdi v-if="typeof part === 'string'">{{ part }}</bdi>
               <PartyName v-else :id="part.party" />
             </template>
             <div v-if="entry.code !== 'OK'" class="muted">{{ explain(entry.code) }}</div>
-            <div v-else-if="reason" class="muted">{{ t('理由：', 'Reason: ') }}<bdi>{{ reason }}</bdi></div>
+            <div v-else-if="reason" class="muted">
+              {{ t('理由：', 'Reason: ') }}<bdi>{{ reason }}</bdi>
+            </div>
           </div>
         </li>
       </ol>
@@ -42,10 +58,41 @@ const events = computed(() => history.items.map((entry) => {
 </template>
 
 <style scoped>
-ol { margin: 8px 0 0 5px; padding: 0; border-left: 2px solid var(--line); list-style: none; }
-li { position: relative; display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 20px; padding: 6px 0 6px 18px; }
-li::before { content: ''; position: absolute; top: 13px; left: -6px; width: 10px; height: 10px; border-radius: 50%; background: var(--brand); }
-li.refused::before { border-radius: 0; background: var(--bad); }
-.when { color: var(--muted); font-size: 13px; font-variant-numeric: tabular-nums; }
-.what { flex: 1 1 320px; overflow-wrap: anywhere; }
+ol {
+  margin: 8px 0 0 5px;
+  padding: 0;
+  border-left: 2px solid var(--line);
+  list-style: none;
+}
+li {
+  position: relative;
+  display: flex;
+  flex-wrap: wrap;
+  align-items: baseline;
+  gap: 0 20px;
+  padding: 6px 0 6px 18px;
+}
+li::before {
+  content: '';
+  position: absolute;
+  top: 13px;
+  left: -6px;
+  width: 10px;
+  height: 10px;
+  border-radius: 50%;
+  background: var(--brand);
+}
+li.refused::before {
+  border-radius: 0;
+  background: var(--bad);
+}
+.when {
+  color: var(--muted);
+  font-size: 13px;
+  font-variant-numeric: tabular-nums;
+}
+.what {
+  flex: 1 1 320px;
+  overflow-wrap: anywhere;
+}
 </style>

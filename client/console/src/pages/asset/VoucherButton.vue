@@ -11,7 +11,10 @@ async function save(): Promise<void> {
   if (transaction) return downloadProof(`${transaction.slice(0, 16)}.voucher`, `/v1/proofs/receipt/${transaction}`);
   // Only the next block certifies a height, so the newest one is asked for as the present state.
   const isPast = at && at !== (await get<{ height: string }>('/v1/status')).height;
-  await downloadProof(`${record.replaceAll('/', '_')}.voucher`, '/v1/proofs/state', { key: record, at: isPast ? at : '' });
+  await downloadProof(`${record.replaceAll('/', '_')}.voucher`, '/v1/proofs/state', {
+    key: record,
+    at: isPast ? at : '',
+  });
 }
 </script>
 

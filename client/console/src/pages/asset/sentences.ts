@@ -22,7 +22,10 @@ const SENTENCES: Record<string, [string, string]> = {
   'change_asset_status RESUME': ['恢复了该资产', 'restored the asset'],
   'change_asset_status CANCEL': ['注销了该资产', 'cancelled the asset'],
   'change_asset_status REFUSE': ['驳回了登记', 'refused the registration'],
-  grant_right: ['作出授权[：{holder}取得{right}，有效期至 {valid_until_ms}]', 'granted a right[ of {right} to {holder} until {valid_until_ms}]'],
+  grant_right: [
+    '作出授权[：{holder}取得{right}，有效期至 {valid_until_ms}]',
+    'granted a right[ of {right} to {holder} until {valid_until_ms}]',
+  ],
   revoke_right: ['撤销了一项授权', 'revoked a grant'],
   record_use: ['使用了数据[，支付 {paid}]', 'used the data[ and paid {paid}]'],
   license_asset: ['开始经营该资产', 'began to operate the asset'],
@@ -55,10 +58,16 @@ const SENTENCES: Record<string, [string, string]> = {
   'resolve_complaint true': ['裁定投诉成立并退款', 'upheld a complaint and refunded the buyer'],
   'resolve_complaint false': ['驳回了投诉', 'dismissed a complaint'],
   cancel_order: ['取消了订单', 'cancelled an order'],
-  settle_order: ['结算了订单[：{buyer}支付 {price}，取得使用许可]', 'settled an order[: {buyer} paid {price} for a licence]'],
+  settle_order: [
+    '结算了订单[：{buyer}支付 {price}，取得使用许可]',
+    'settled an order[: {buyer} paid {price} for a licence]',
+  ],
   record_application: ['登记了应用成果[“{title}”]', 'recorded an application of the data[, “{title}”]'],
   issue_voucher: ['出具了交易凭证', 'issued a trade voucher'],
-  trade_ownership: ['办理了所有权转让[：{seller}以 {price} 转让给{buyer}]', 'recorded a sale of the asset[ from {seller} to {buyer} for {price}]'],
+  trade_ownership: [
+    '办理了所有权转让[：{seller}以 {price} 转让给{buyer}]',
+    'recorded a sale of the asset[ from {seller} to {buyer} for {price}]',
+  ],
   transfer_shares: ['转让了部分份额', 'transferred shares'],
   set_channel: ['设定了流通渠道', 'set the asset’s channel'],
   propose_agreement: ['发出了协议要约', 'proposed an agreement'],
@@ -107,7 +116,13 @@ export function sentenceOf(entry: HistoryEntry, trade?: Trade): Part[] {
   const terms = entry.details?.[entry.kind] ?? {};
   const output = terms.output as { dataset?: { title?: Text } } | undefined;
   const fields = { buyer: trade?.buyer, price: trade?.price, title: output?.dataset?.title, ...terms };
-  const verdict = (terms.change ?? terms.message ?? terms.stage ?? terms.passed ?? terms.upheld ?? terms.refund ?? false) as string | boolean;
+  const verdict = (terms.change ??
+    terms.message ??
+    terms.stage ??
+    terms.passed ??
+    terms.upheld ??
+    terms.refund ??
+    false) as string | boolean;
   const exact = entry.details && SENTENCES[`${entry.kind} ${String(verdict)}`];
   const [zh, en] = exact ?? SENTENCES[entry.kind] ?? [`执行了“${name}”`, `carried out “${name}”`];
   return [actor, ...fill(t(`${zh}[。]`, ` ${en}[.]`), fields)];

@@ -10,7 +10,9 @@ import { loadList, myId, type Asset } from './records';
 const assets = useLoad(() => loadList<Asset>('/v1/assets', 'assets', { owner: myId() }));
 const filter = ref('');
 const shown = computed(() =>
-  (assets.data ?? []).filter(({ code, title }) => [code, title?.zh, title?.en].join(' ').toLowerCase().includes(filter.value.trim().toLowerCase())),
+  (assets.data ?? []).filter(({ code, title }) =>
+    [code, title?.zh, title?.en].join(' ').toLowerCase().includes(filter.value.trim().toLowerCase()),
+  ),
 );
 const myShare = ({ asset }: Asset) => asset.owners.find((owner) => owner.organisation === myId())?.basis_points ?? 0;
 </script>
@@ -21,7 +23,12 @@ const myShare = ({ asset }: Asset) => asset.owners.find((owner) => owner.organis
       <label>{{ t('名称或编码', 'Title or code') }} <input v-model="filter" class="desk-input" /></label>
       <a :href="link('register')">{{ t('登记新数据', 'Register a dataset') }}</a>
     </div>
-    <ItemList v-slot="{ item }" :items="shown" :loaded="assets.data?.length" :empty="t('未找到贵方的数据资产。', 'No assets of yours were found.')">
+    <ItemList
+      v-slot="{ item }"
+      :items="shown"
+      :loaded="assets.data?.length"
+      :empty="t('未找到贵方的数据资产。', 'No assets of yours were found.')"
+    >
       <div>
         <h2>
           <a :href="link('asset', item.code)">{{ item.title ? text(item.title) : item.code }}</a>
@@ -31,7 +38,9 @@ const myShare = ({ asset }: Asset) => asset.owners.find((owner) => owner.organis
           <span class="mono">{{ item.code }}</span>
           <span>{{ t('阶段：', 'Stage: ') }}{{ word(item.asset.stage) }}</span>
           <span>{{ t('我方份额', 'You own') }} {{ percent(myShare(item)) }}</span>
-          <span v-if="item.asset.certificate">{{ t('证书有效期至', 'Certified until') }} {{ date(item.asset.certificate_until_ms) }}</span>
+          <span v-if="item.asset.certificate"
+            >{{ t('证书有效期至', 'Certified until') }} {{ date(item.asset.certificate_until_ms) }}</span
+          >
         </p>
         <p v-if="item.blocked_by">{{ explain(item.blocked_by) }}</p>
       </div>

@@ -23,7 +23,9 @@ const tabs = computed(() => [
   { id: 'statement', title: t('对账单', 'Statement'), view: StatementTab },
 ]);
 const current = computed(() => tabs.value.find((tab) => tab.id === route.id) ?? tabs.value[0]);
-const balances = useLoad(async () => (me.value ? (await get<{ balances: Record<string, string> }>(`/v1/balances/${me.value.id}`)).balances : undefined));
+const balances = useLoad(async () =>
+  me.value ? (await get<{ balances: Record<string, string> }>(`/v1/balances/${me.value.id}`)).balances : undefined,
+);
 const refreshes = ref(0);
 
 function refresh() {
@@ -39,13 +41,21 @@ function refresh() {
       <div v-if="me" class="row">
         <template v-if="balances.data">
           <span class="muted">{{ t('可用余额', 'Available') }}</span>
-          <strong v-for="(amount, currency) in { CNY: '0', ...balances.data }" :key="currency" class="desk-price">{{ money(amount, currency) }}</strong>
+          <strong v-for="(amount, currency) in { CNY: '0', ...balances.data }" :key="currency" class="desk-price">{{
+            money(amount, currency)
+          }}</strong>
         </template>
         <ElButton class="no-print" @click="refresh">{{ t('刷新', 'Refresh') }}</ElButton>
       </div>
     </div>
     <nav class="desk-tabs no-print" :aria-label="t('工作台栏目', 'Desk sections')">
-      <a v-for="tab in tabs" :key="tab.id" :href="link('desk', tab.id)" :aria-current="tab === current ? 'page' : undefined">{{ tab.title }}</a>
+      <a
+        v-for="tab in tabs"
+        :key="tab.id"
+        :href="link('desk', tab.id)"
+        :aria-current="tab === current ? 'page' : undefined"
+        >{{ tab.title }}</a
+      >
     </nav>
     <div v-if="me || current.id === 'buy'"><component :is="current.view" :key="refreshes" /></div>
     <SignInPrompt v-else />

@@ -17,9 +17,16 @@ const shown = ref(STEP);
   </ul>
   <p v-else class="card desk-empty">{{ empty }}</p>
   <p v-if="items.length > shown">
-    <ElButton @click="shown += STEP">{{ t(`显示更多（共 ${count(items.length)} 项）`, `Show more (${count(items.length)} in all)`) }}</ElButton>
+    <ElButton @click="shown += STEP">{{
+      t(`显示更多（共 ${count(items.length)} 项）`, `Show more (${count(items.length)} in all)`)
+    }}</ElButton>
   </p>
   <p v-if="loaded >= RECORDS_MAX" class="muted">
-    {{ t(`仅读取了前 ${count(loaded)} 条记录，其余请按编号搜索。`, `Only the first ${count(loaded)} records were read. Search for others by their id.`) }}
+    {{
+      t(
+        `仅读取了前 ${count(loaded)} 条记录，其余请按编号搜索。`,
+        `Only the first ${count(loaded)} records were read. Search for others by their id.`,
+      )
+    }}
   </p>
 </template>

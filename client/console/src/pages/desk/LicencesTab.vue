@@ -16,7 +16,12 @@ const licences = useLoad(async () => {
   const assets = new Set<string>();
   let cursor: string | undefined;
   do {
-    const page: Tables<{ asset: string }> = await get('/v1/journal', { party: myId(), kind: 'grant,settlement', order: 'desc', cursor });
+    const page: Tables<{ asset: string }> = await get('/v1/journal', {
+      party: myId(),
+      kind: 'grant,settlement',
+      order: 'desc',
+      cursor,
+    });
     for (const row of page.tables[0].rows) assets.add(row.asset);
     cursor = page.next_cursor;
   } while (cursor && assets.size <= most);
@@ -26,7 +31,8 @@ const licences = useLoad(async () => {
 });
 
 const isHeld = ({ grant }: Grant) => grant.holder === myId();
-const mayRevoke = ({ grant }: Grant) => (grant.grantor === myId() || grant.holder !== myId()) && !grant.order && grant.revoked_ms === '0';
+const mayRevoke = ({ grant }: Grant) =>
+  (grant.grantor === myId() || grant.holder !== myId()) && !grant.order && grant.revoked_ms === '0';
 const groups = computed(() => {
   const grants = licences.data?.grants ?? [];
   return [
@@ -52,18 +58,26 @@ const groups = computed(() => {
             <span>{{ t('授权方', 'From') }} <PartyName :id="item.grant.grantor" /></span>
             <span>{{ t('被授权方', 'To') }} <PartyName :id="item.grant.holder" /></span>
             <span>{{ t('期限至', 'Until') }} {{ date(item.effective_until_ms ?? item.grant.valid_until_ms) }}</span>
-            <span v-if="item.owners_basis_points">{{ t('所有权人分成', "Owners' share") }} {{ percent(item.owners_basis_points) }}</span>
+            <span v-if="item.owners_basis_points"
+              >{{ t('所有权人分成', "Owners' share") }} {{ percent(item.owners_basis_points) }}</span
+            >
           </p>
           <p v-if="item.state !== 'OK'">{{ explain(item.state) }}</p>
         </div>
         <ActionButtons :actions="mayRevoke(item) ? [revoke(item)] : []">
-          <a v-if="item.state === 'OK' && item.grant.actions.includes('LIST')" :href="link('register', item.grant.asset)">{{ t('挂牌进度', 'Steps to a listing') }}</a>
+          <a
+            v-if="item.state === 'OK' && item.grant.actions.includes('LIST')"
+            :href="link('register', item.grant.asset)"
+            >{{ t('挂牌进度', 'Steps to a listing') }}</a
+          >
           <a :href="link('record', `grant/${item.id}`)">{{ t('详情', 'Details') }}</a>
         </ActionButtons>
       </ItemList>
     </section>
     <p v-if="licences.data?.hasMore">
-      <ElButton :loading="licences.loading" @click="assetsMax += STEP">{{ t('加载更早的授权', 'Load older licences') }}</ElButton>
+      <ElButton :loading="licences.loading" @click="assetsMax += STEP">{{
+        t('加载更早的授权', 'Load older licences')
+      }}</ElButton>
     </p>
   </LoadState>
 </template>

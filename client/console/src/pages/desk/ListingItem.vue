@@ -13,7 +13,9 @@ defineProps<{ listing: Listing }>();
   <div>
     <h2>
       <AssetName :code="listing.terms.asset" />
-      <span class="badge" :class="{ good: listing.effective_status === 'LISTED' }">{{ word(listing.effective_status) }}</span>
+      <span class="badge" :class="{ good: listing.effective_status === 'LISTED' }">{{
+        word(listing.effective_status)
+      }}</span>
       <span v-if="listing.terms.exclusive" class="badge warn">{{ t('独占', 'Exclusive') }}</span>
     </h2>
     <p class="desk-facts">

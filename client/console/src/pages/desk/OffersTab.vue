@@ -25,9 +25,15 @@ const offers = useLoad(async () => {
 <template>
   <LoadState :of="offers">
     <h2 class="desk-heading">{{ t('磋商', 'Negotiations') }}</h2>
-    <ItemList v-slot="{ item }" :items="offers.data?.negotiations ?? []" :empty="t('暂无进行中的磋商。', 'You have no open negotiations.')">
+    <ItemList
+      v-slot="{ item }"
+      :items="offers.data?.negotiations ?? []"
+      :empty="t('暂无进行中的磋商。', 'You have no open negotiations.')"
+    >
       <div>
-        <h2><AssetName v-if="item.terms" :code="item.terms.asset" /><span class="badge">{{ word(item.state) }}</span></h2>
+        <h2>
+          <AssetName v-if="item.terms" :code="item.terms.asset" /><span class="badge">{{ word(item.state) }}</span>
+        </h2>
         <p class="desk-facts">
           <span>{{ t('买方', 'Buyer') }} <PartyName :id="item.consumer" /></span>
           <span>{{ t('卖方', 'Seller') }} <PartyName :id="item.provider" /></span>

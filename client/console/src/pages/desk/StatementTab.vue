@@ -8,12 +8,22 @@ import { usePages } from '../market/pages';
 import { inDays } from './forms/form';
 import type { Tables } from './records';
 
-type Line = { kind: string } & Partial<Record<'time' | 'counterparty' | 'asset' | 'reference' | 'currency' | 'debit' | 'credit' | 'balance' | 'transaction', string>>;
+type Line = { kind: string } & Partial<
+  Record<
+    'time' | 'counterparty' | 'asset' | 'reference' | 'currency' | 'debit' | 'credit' | 'balance' | 'transaction',
+    string
+  >
+>;
 
 const from = ref(isoDay(inDays(-30)));
 const to = ref(isoDay(Date.now()));
 const query = computed(() => ({ from: from.value || undefined, to: to.value || undefined, zone: zone.value }));
-const lines = usePages('/v1/statement', () => query.value, (answer: Tables<Line>) => answer.tables[0].rows, 50);
+const lines = usePages(
+  '/v1/statement',
+  () => query.value,
+  (answer: Tables<Line>) => answer.tables[0].rows,
+  50,
+);
 const kinds = computed<Record<string, string>>(() => ({
   opening: t('期初余额', 'Opening balance'),
   closing: t('期末余额', 'Closing balance'),
@@ -32,7 +42,9 @@ const kinds = computed<Record<string, string>>(() => ({
     <div class="desk-filters">
       <label>{{ t('自', 'From') }} <input v-model.lazy="from" class="desk-input" type="date" :max="to" /></label>
       <label>{{ t('至', 'To') }} <input v-model.lazy="to" class="desk-input" type="date" :min="from" /></label>
-      <ExportButton name="statement" path="/v1/statement" :query="query">{{ t('导出 CSV', 'Export CSV') }}</ExportButton>
+      <ExportButton name="statement" path="/v1/statement" :query="query">{{
+        t('导出 CSV', 'Export CSV')
+      }}</ExportButton>
     </div>
     <PagedList :of="lines" :empty="t('此期间没有收支。', 'No money moved in this period.')">
       <div class="scroll" tabindex="0" role="region" :aria-label="t('对账单', 'Statement')">
@@ -52,7 +64,9 @@ const kinds = computed<Record<string, string>>(() => ({
           <tbody>
             <tr v-for="(line, index) in lines.items" :key="index" :class="{ total: !line.transaction }">
               <td>
-                <a v-if="line.transaction" :href="link('record', `transaction/${line.transaction}`)">{{ kinds[line.kind] ?? word(line.kind) }}</a>
+                <a v-if="line.transaction" :href="link('record', `transaction/${line.transaction}`)">{{
+                  kinds[line.kind] ?? word(line.kind)
+                }}</a>
                 <template v-else>{{ kinds[line.kind] }}</template>
               </td>
               <td class="num">{{ money(line.debit, line.currency) }}</td>
@@ -72,7 +86,14 @@ const kinds = computed<Record<string, string>>(() => ({
 </template>
 
 <style scoped>
-td:not(.name) { white-space: nowrap; }
-.name { min-width: 12em; }
-.total { background: var(--wash); font-weight: 600; }
+td:not(.name) {
+  white-space: nowrap;
+}
+.name {
+  min-width: 12em;
+}
+.total {
+  background: var(--wash);
+  font-weight: 600;
+}
 </style>

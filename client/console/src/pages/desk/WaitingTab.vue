@@ -6,7 +6,10 @@ import ItemList from './ItemList.vue';
 import { taskActions, taskLink, taskSentence, type Task } from './tasks';
 
 const waiting = useLoad(async () => {
-  const { tables } = await get<{ tables: [{ rows: Task[] }, { rows: { items: string }[] }] }>('/v1/waiting', { lang: language.value, top: '200' });
+  const { tables } = await get<{ tables: [{ rows: Task[] }, { rows: { items: string }[] }] }>('/v1/waiting', {
+    lang: language.value,
+    top: '200',
+  });
   const [{ rows: tasks }, { rows: kinds }] = tables;
   return { tasks, more: kinds.reduce((sum, kind) => sum + Number(kind.items), 0) - tasks.length };
 });
@@ -14,7 +17,11 @@ const waiting = useLoad(async () => {
 
 <template>
   <LoadState :of="waiting">
-    <ItemList v-slot="{ item: task }" :items="waiting.data?.tasks ?? []" :empty="t('暂无待办事项。', 'Nothing is waiting for you.')">
+    <ItemList
+      v-slot="{ item: task }"
+      :items="waiting.data?.tasks ?? []"
+      :empty="t('暂无待办事项。', 'Nothing is waiting for you.')"
+    >
       <div>
         <h2 v-if="task.asset"><AssetName :code="task.asset" /></h2>
         <p>{{ taskSentence(task) }}</p>
@@ -26,12 +33,19 @@ const waiting = useLoad(async () => {
       </div>
       <strong v-if="task.amount" class="desk-price">{{ money(task.amount, task.currency) }}</strong>
       <ActionButtons :actions="taskActions(task)">
-        <a v-if="taskLink(task)" :href="taskLink(task)">{{ task.kind === 'negotiate' ? t('前往答复', 'Answer') : t('详情', 'Details') }}</a>
+        <a v-if="taskLink(task)" :href="taskLink(task)">{{
+          task.kind === 'negotiate' ? t('前往答复', 'Answer') : t('详情', 'Details')
+        }}</a>
         <code v-else-if="task.kind === 'key-ends'">{{ task.command }}</code>
       </ActionButtons>
     </ItemList>
     <p v-if="waiting.data?.more" class="muted">
-      {{ t(`另有 ${count(waiting.data.more)} 项，办完以上事项后显示。`, `Another ${count(waiting.data.more)} appear as you finish these.`) }}
+      {{
+        t(
+          `另有 ${count(waiting.data.more)} 项，办完以上事项后显示。`,
+          `Another ${count(waiting.data.more)} appear as you finish these.`,
+        )
+      }}
     </p>
   </LoadState>
 </template>

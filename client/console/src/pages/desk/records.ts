@@ -40,7 +40,8 @@ export const myId = () => me.value?.id ?? '';
 export const loadList = <T>(path: string, member: string, query: Record<string, string> = {}) =>
   getAll<T>(path, member, query, RECORDS_MAX);
 
-export const loadRecords = <T>(prefix: string) => loadList<{ key: string; record: T }>('/v1/records', 'records', { key: prefix });
+export const loadRecords = <T>(prefix: string) =>
+  loadList<{ key: string; record: T }>('/v1/records', 'records', { key: prefix });
 
 export async function loadRecord<T>(key: string): Promise<T> {
   return (await get<{ records: [{ record: T }] }>('/v1/records', { key })).records[0].record;
@@ -48,7 +49,8 @@ export async function loadRecord<T>(key: string): Promise<T> {
 
 export const loadOrder = async (id: string) => (await get<{ order: Order }>(`/v1/market/orders/${id}`)).order;
 export const loadListing = async (id: string) => (await get<{ listing: Listing }>(`/v1/market/listings/${id}`)).listing;
-export const loadGrants = (asset: string) => getAll<Grant>('/v1/rights', 'grants', { asset, limit: undefined }, RECORDS_MAX);
+export const loadGrants = (asset: string) =>
+  getAll<Grant>('/v1/rights', 'grants', { asset, limit: undefined }, RECORDS_MAX);
 
 /** The newest come first. */
 export async function loadListings(query: Record<string, string> = {}): Promise<Listing[]> {

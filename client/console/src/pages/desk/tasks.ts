@@ -52,13 +52,15 @@ export function taskActions({ kind, subject, command }: Task): Action[] {
 }
 
 /** The node's sentence, without its advice about command-line flags. */
-export const taskSentence = (task: Task) => (task.sentence_zh ?? task.sentence).replace(/[;；][^;；]* --.*$/, t('。', '.'));
+export const taskSentence = (task: Task) =>
+  (task.sentence_zh ?? task.sentence).replace(/[;；][^;；]* --.*$/, t('。', '.'));
 
 export function taskLink({ kind, subject, command }: Task): string | undefined {
   if (kind === 'negotiate' || kind === 'listing-ends') return link('desk', 'offers');
   if (kind === 'grant-ends') return link('desk', 'licences');
   if (subject.startsWith('ST-')) return link('record', `statement/${subject}`);
-  const table = / --(?:of )?(order|listing|tender)[ /]/.exec(command)?.[1] ?? /^sanquan (agreement) /.exec(command)?.[1];
+  const table =
+    / --(?:of )?(order|listing|tender)[ /]/.exec(command)?.[1] ?? /^sanquan (agreement) /.exec(command)?.[1];
   const key = table ? `${table}/${subject}` : /record show (\S+)/.exec(command)?.[1];
   return key && link('record', key);
 }

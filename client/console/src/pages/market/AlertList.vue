@@ -38,7 +38,10 @@ const alerts = usePages(PATH, query, (sheet: Sheet) => rowsOf<Alert>(sheet, 'ale
     <PagedList :of="alerts" :empty="t('没有符合条件的预警。', 'No alerts match.')">
       <ul :key="alerts.items[0]?.id">
         <li v-for="alert in alerts.items" :key="alert.id">
-          <div><span class="badge warn">{{ t(alert.rule_zh, alert.rule.replaceAll('-', ' ')) }}</span> <small class="muted">{{ dateTime(alert.time) }}</small></div>
+          <div>
+            <span class="badge warn">{{ t(alert.rule_zh, alert.rule.replaceAll('-', ' ')) }}</span>
+            <small class="muted">{{ dateTime(alert.time) }}</small>
+          </div>
           <strong>{{ t(alert.sentence_zh, alert.sentence) }}</strong>
           <div v-if="alert.asset"><AssetName :code="alert.asset" /></div>
           <div>
@@ -48,10 +51,14 @@ const alerts = usePages(PATH, query, (sheet: Sheet) => rowsOf<Alert>(sheet, 'ale
           </div>
           <div v-if="alert.currency && alert.amount">
             {{ money(alert.amount, alert.currency) }}
-            <span v-if="alert.compared" class="muted">{{ t('对比', 'against') }} {{ money(alert.compared, alert.currency) }}</span>
+            <span v-if="alert.compared" class="muted"
+              >{{ t('对比', 'against') }} {{ money(alert.compared, alert.currency) }}</span
+            >
           </div>
           <div class="row">
-            <a v-for="(row, index) in alert.rows" :key="row" :href="linkTo({ row })">{{ t('交易', 'Trade') }} {{ index + 1 }}</a>
+            <a v-for="(row, index) in alert.rows" :key="row" :href="linkTo({ row })"
+              >{{ t('交易', 'Trade') }} {{ index + 1 }}</a
+            >
           </div>
         </li>
       </ul>
@@ -60,10 +67,26 @@ const alerts = usePages(PATH, query, (sheet: Sheet) => rowsOf<Alert>(sheet, 'ale
 </template>
 
 <style scoped>
-ul { margin: 8px 0 0; padding: 0; list-style: none; }
-li { display: grid; gap: 3px; padding: 12px 0; border-top: 1px solid var(--line); font-size: 14px; overflow-wrap: anywhere; }
-li .row { gap: 0 12px; }
+ul {
+  margin: 8px 0 0;
+  padding: 0;
+  list-style: none;
+}
+li {
+  display: grid;
+  gap: 3px;
+  padding: 12px 0;
+  border-top: 1px solid var(--line);
+  font-size: 14px;
+  overflow-wrap: anywhere;
+}
+li .row {
+  gap: 0 12px;
+}
 @media screen {
-  ul { max-height: min(680px, 80vh); overflow-y: auto; }
+  ul {
+    max-height: min(680px, 80vh);
+    overflow-y: auto;
+  }
 }
 </style>

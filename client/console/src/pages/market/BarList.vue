@@ -15,7 +15,9 @@ export interface Bar {
 const SHOWN_AT_FIRST = 5;
 const props = defineProps<{ title: string; bars: Bar[] }>();
 const showsAll = ref(false);
-const shown = computed(() => [...props.bars].sort((a, b) => b.size - a.size).slice(0, showsAll.value ? undefined : SHOWN_AT_FIRST));
+const shown = computed(() =>
+  [...props.bars].sort((a, b) => b.size - a.size).slice(0, showsAll.value ? undefined : SHOWN_AT_FIRST),
+);
 </script>
 
 <template>
@@ -34,9 +36,34 @@ const shown = computed(() => [...props.bars].sort((a, b) => b.size - a.size).sli
 </template>
 
 <style scoped>
-a { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: 3px 12px; margin-bottom: 10px; color: var(--ink); font-size: 14px; line-height: 1.4; text-decoration: none; }
-a:hover .name { text-decoration: underline; }
-.name { color: var(--brand); overflow-wrap: anywhere; }
-.track { grid-column: 1 / -1; border-radius: 3px; background: var(--wash); }
-.track span { display: block; min-width: 3px; height: 6px; border-radius: 3px; background: var(--brand); print-color-adjust: exact; }
+a {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) auto;
+  gap: 3px 12px;
+  margin-bottom: 10px;
+  color: var(--ink);
+  font-size: 14px;
+  line-height: 1.4;
+  text-decoration: none;
+}
+a:hover .name {
+  text-decoration: underline;
+}
+.name {
+  color: var(--brand);
+  overflow-wrap: anywhere;
+}
+.track {
+  grid-column: 1 / -1;
+  border-radius: 3px;
+  background: var(--wash);
+}
+.track span {
+  display: block;
+  min-width: 3px;
+  height: 6px;
+  border-radius: 3px;
+  background: var(--brand);
+  print-color-adjust: exact;
+}
 </style>

@@ -11,7 +11,9 @@ import SectorChoice from './SectorChoice.vue';
 import TradeList from './TradeList.vue';
 import { day, show, view } from './view';
 
-const isSupervisor = computed(() => me.value?.roles.some((role) => /^(auditor|informatisation-authority|sector-authority)\b/.test(role)));
+const isSupervisor = computed(() =>
+  me.value?.roles.some((role) => /^(auditor|informatisation-authority|sector-authority)\b/.test(role)),
+);
 // The figures hold still while somebody reads them, and an open page costs the node no reports.
 const refreshes = ref(0);
 
@@ -27,10 +29,21 @@ function pick(event: Event): void {
     <div class="row">
       <SectorChoice :sector="view.sector" @choose="show({ sector: $event })" />
       <template v-if="me">
-        <input type="date" class="button" min="2000-01-01" :value="day()" :aria-label="t('日期', 'Day')" @change="pick">
+        <input
+          type="date"
+          class="button"
+          min="2000-01-01"
+          :value="day()"
+          :aria-label="t('日期', 'Day')"
+          @change="pick"
+        />
         <span class="no-print">
-          <ElButton :type="view.day ? 'default' : 'primary'" :aria-pressed="!view.day" @click="show({ day: '' })">{{ t('今天', 'Today') }}</ElButton>
-          <ElButton :type="day() ? 'default' : 'primary'" :aria-pressed="!day()" @click="show({ day: 'all' })">{{ t('全部日期', 'All time') }}</ElButton>
+          <ElButton :type="view.day ? 'default' : 'primary'" :aria-pressed="!view.day" @click="show({ day: '' })">{{
+            t('今天', 'Today')
+          }}</ElButton>
+          <ElButton :type="day() ? 'default' : 'primary'" :aria-pressed="!day()" @click="show({ day: 'all' })">{{
+            t('全部日期', 'All time')
+          }}</ElButton>
           <ElButton @click="refreshes++">{{ t('刷新', 'Refresh') }}</ElButton>
         </span>
       </template>
@@ -44,7 +57,12 @@ function pick(event: Event): void {
     <TradeList :key="`trades ${refreshes}`" />
   </template>
   <div v-else class="card page-head">
-    <span>{{ t('公开资产及其挂牌无需登录即可查看。成交数据仅对交易各方和监管部门可见。', 'Everybody can see public assets and their offers. Trades are shown only to their parties and to supervisors.') }}</span>
+    <span>{{
+      t(
+        '公开资产及其挂牌无需登录即可查看。成交数据仅对交易各方和监管部门可见。',
+        'Everybody can see public assets and their offers. Trades are shown only to their parties and to supervisors.',
+      )
+    }}</span>
     <ElButton type="primary" @click="askSignIn()">{{ t('登录查看成交', 'Sign in to see trades') }}</ElButton>
   </div>
   <OfferList :key="`offers ${refreshes}`" />
@@ -55,9 +73,17 @@ function pick(event: Event): void {
 </template>
 
 <style scoped>
-.supervised { display: grid; grid-template-columns: minmax(0, 1fr); gap: 16px; }
-.supervised > * { margin: 0; }
+.supervised {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: 16px;
+}
+.supervised > * {
+  margin: 0;
+}
 @media (min-width: 1000px) {
-  .supervised { grid-template-columns: minmax(0, 1fr) 340px; }
+  .supervised {
+    grid-template-columns: minmax(0, 1fr) 340px;
+  }
 }
 </style>

@@ -10,7 +10,9 @@ defineProps<{ of: Turnable; empty: string }>();
 <template>
   <LoadState :of="of.load">
     <slot v-if="of.items.length" />
-    <p v-else-if="of.load.data?.next" class="muted">{{ t('暂未找到，请翻页继续查找。', 'Nothing yet. Go to the next page to keep searching.') }}</p>
+    <p v-else-if="of.load.data?.next" class="muted">
+      {{ t('暂未找到，请翻页继续查找。', 'Nothing yet. Go to the next page to keep searching.') }}
+    </p>
     <p v-else class="muted">{{ of.cursors.length ? t('没有更多记录。', 'There is nothing more.') : empty }}</p>
     <div v-if="of.cursors.length || of.load.data?.next" class="row turner no-print">
       <ElButton :disabled="!of.cursors.length" @click="of.turn(false)">{{ t('上一页', 'Previous') }}</ElButton>
@@ -21,5 +23,8 @@ defineProps<{ of: Turnable; empty: string }>();
 </template>
 
 <style scoped>
-.turner { justify-content: flex-end; margin-top: 12px; }
+.turner {
+  justify-content: flex-end;
+  margin-top: 12px;
+}
 </style>

@@ -11,12 +11,19 @@ const sectors = useLoad(async () => {
 </script>
 
 <template>
-  <select class="input" :value="sector" :aria-label="t('行业', 'Sector')" @change="$emit('choose', ($event.target as HTMLSelectElement).value)">
+  <select
+    class="input"
+    :value="sector"
+    :aria-label="t('行业', 'Sector')"
+    @change="$emit('choose', ($event.target as HTMLSelectElement).value)"
+  >
     <option value="">{{ t('全部行业', 'All sectors') }}</option>
     <option v-for="{ code, name } in sectors.data" :key="code" :value="code">{{ text(name) }}</option>
   </select>
 </template>
 
 <style scoped>
-select { width: 11em; }
+select {
+  width: 11em;
+}
 </style>

@@ -2,7 +2,21 @@
 // One trade or refusal: its parties, where the money went, and its voucher.
 import { ElDialog } from 'element-plus';
 import { computed } from 'vue';
-import { AssetName, LoadState, NoticeBar, PartyName, type Query, dateTime, explain, get, link, money, t, useLoad, word } from '../../frame';
+import {
+  AssetName,
+  LoadState,
+  NoticeBar,
+  PartyName,
+  type Query,
+  dateTime,
+  explain,
+  get,
+  link,
+  money,
+  t,
+  useLoad,
+  word,
+} from '../../frame';
 import VoucherButton from '../asset/VoucherButton.vue';
 import { type JournalRow, type Sheet, amountOf, kindName, rowsOf } from './sheet';
 
@@ -31,29 +45,53 @@ const parties = computed(() => [
 </script>
 
 <template>
-  <ElDialog model-value append-to-body width="min(620px, 94vw)" :title="t(`流水 ${id}`, `Journal row ${id}`)" @close="$emit('close')">
+  <ElDialog
+    model-value
+    append-to-body
+    width="min(620px, 94vw)"
+    :title="t(`流水 ${id}`, `Journal row ${id}`)"
+    @close="$emit('close')"
+  >
     <LoadState :of="found">
       <template v-if="row">
-        <NoticeBar v-if="row.kind === 'refusal'" kind="bad" :title="t('被拒绝：', 'Refused: ') + word(row.operation)">{{ explain(row.code) }}</NoticeBar>
+        <NoticeBar v-if="row.kind === 'refusal'" kind="bad" :title="t('被拒绝：', 'Refused: ') + word(row.operation)">{{
+          explain(row.code)
+        }}</NoticeBar>
         <h2 v-else>{{ kindName(row.kind) }} · {{ amountOf(row) }}</h2>
         <table class="table">
           <tbody>
-            <tr><th>{{ t('时间', 'Time') }}</th><td>{{ dateTime(row.time) }}</td></tr>
-            <tr v-if="row.asset && row.sector"><th>{{ t('资产', 'Asset') }}</th><td><AssetName :code="row.asset" /></td></tr>
+            <tr>
+              <th>{{ t('时间', 'Time') }}</th>
+              <td>{{ dateTime(row.time) }}</td>
+            </tr>
+            <tr v-if="row.asset && row.sector">
+              <th>{{ t('资产', 'Asset') }}</th>
+              <td><AssetName :code="row.asset" /></td>
+            </tr>
             <template v-for="{ role, party } in parties" :key="role">
-              <tr v-if="party"><th>{{ role }}</th><td><PartyName :id="party" /></td></tr>
+              <tr v-if="party">
+                <th>{{ role }}</th>
+                <td><PartyName :id="party" /></td>
+              </tr>
             </template>
-            <tr v-if="row.reference"><th>{{ t('业务编号', 'Reference') }}</th><td>{{ row.reference }}</td></tr>
+            <tr v-if="row.reference">
+              <th>{{ t('业务编号', 'Reference') }}</th>
+              <td>{{ row.reference }}</td>
+            </tr>
             <tr v-for="{ party, amount } in row.movements" :key="party">
               <th>{{ amount.startsWith('-') ? t('付款', 'Paid') : t('收款', 'Received') }}</th>
               <td>{{ money(amount.replace('-', ''), row.currency) }} · <PartyName :id="party" /></td>
             </tr>
           </tbody>
         </table>
-        <p v-if="row.hidden" class="muted">{{ t('部分内容仅对其他相关方可见。', 'Some details are shown only to other parties.') }}</p>
+        <p v-if="row.hidden" class="muted">
+          {{ t('部分内容仅对其他相关方可见。', 'Some details are shown only to other parties.') }}
+        </p>
         <div class="row actions">
           <VoucherButton :transaction="row.transaction">{{ t('下载凭证', 'Download voucher') }}</VoucherButton>
-          <a v-if="row.kind === 'settlement' && row.subject" :href="link('record', `order/${row.subject}`)">{{ t('查看订单', 'See the order') }}</a>
+          <a v-if="row.kind === 'settlement' && row.subject" :href="link('record', `order/${row.subject}`)">{{
+            t('查看订单', 'See the order')
+          }}</a>
           <a :href="link('record', `transaction/${row.transaction}`)">{{ t('查看提交', 'See the transaction') }}</a>
         </div>
       </template>
@@ -63,6 +101,10 @@ const parties = computed(() => [
 </template>
 
 <style scoped>
-td { overflow-wrap: anywhere; }
-.actions { margin-top: 16px; }
+td {
+  overflow-wrap: anywhere;
+}
+.actions {
+  margin-top: 16px;
+}
 </style>

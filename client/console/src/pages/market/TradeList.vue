@@ -12,16 +12,40 @@ import { linkTo, scope, show, view } from './view';
 
 const isRefusals = computed(() => view.kind === 'refusal' || view.code !== '');
 const title = computed(() => (isRefusals.value ? t('被拒绝的操作', 'Refused operations') : t('成交明细', 'Trades')));
-const query = () => ({ ...scope(), kind: isRefusals.value ? 'refusal' : 'trade', party: view.party, asset: view.asset, code: view.code });
+const query = () => ({
+  ...scope(),
+  kind: isRefusals.value ? 'refusal' : 'trade',
+  party: view.party,
+  asset: view.asset,
+  code: view.code,
+});
 const order = ref('asc');
-const rows = usePages('/v1/journal', () => ({ ...query(), order: order.value }), (sheet: Sheet) => rowsOf<JournalRow>(sheet, 'journal'), 15);
+const rows = usePages(
+  '/v1/journal',
+  () => ({ ...query(), order: order.value }),
+  (sheet: Sheet) => rowsOf<JournalRow>(sheet, 'journal'),
+  15,
+);
 const parties = computed(() => (isRefusals.value ? (['sender'] as const) : (['seller', 'buyer'] as const)));
-const filters = computed(() => ([['party', partyName], ['asset', assetTitle], ['code', explain]] as const)
-  .filter(([name]) => view[name]).map(([name, describe]) => ({ name, label: describe(view[name]) })));
+const filters = computed(() =>
+  (
+    [
+      ['party', partyName],
+      ['asset', assetTitle],
+      ['code', explain],
+    ] as const
+  )
+    .filter(([name]) => view[name])
+    .map(([name, describe]) => ({ name, label: describe(view[name]) })),
+);
 
 // The bar that sets a filter may be a screen above this list.
 const section = ref<HTMLElement>();
-watch(() => view.party + view.code, (filter) => filter && section.value?.scrollIntoView(), { flush: 'post' });
+watch(
+  () => view.party + view.code,
+  (filter) => filter && section.value?.scrollIntoView(),
+  { flush: 'post' },
+);
 </script>
 
 <template>
@@ -32,13 +56,19 @@ watch(() => view.party + view.code, (filter) => filter && section.value?.scrollI
         <ElButton @click="show({ kind: isRefusals ? '' : 'refusal', code: '' })">
           {{ isRefusals ? t('查看成交', 'Show trades') : t('查看被拒绝的操作', 'Show refusals') }}
         </ElButton>
-        <ExportButton :name="isRefusals ? 'refusals' : 'trades'" path="/v1/journal" :query="query()">{{ t('导出', 'Export') }}</ExportButton>
+        <ExportButton :name="isRefusals ? 'refusals' : 'trades'" path="/v1/journal" :query="query()">{{
+          t('导出', 'Export')
+        }}</ExportButton>
       </div>
     </div>
     <p v-for="{ name, label } in filters" :key="name">
-      {{ t('仅显示：', 'Only: ') }}<strong>{{ label }}</strong> · <a :href="linkTo({ [name]: '' })">{{ t('取消筛选', 'Remove filter') }}</a>
+      {{ t('仅显示：', 'Only: ') }}<strong>{{ label }}</strong> ·
+      <a :href="linkTo({ [name]: '' })">{{ t('取消筛选', 'Remove filter') }}</a>
     </p>
-    <PagedList :of="rows" :empty="t('没有符合条件的记录，可换个日期或查看全部日期。', 'Nothing matches. Try another day, or all time.')">
+    <PagedList
+      :of="rows"
+      :empty="t('没有符合条件的记录，可换个日期或查看全部日期。', 'Nothing matches. Try another day, or all time.')"
+    >
       <div class="scroll">
         <table class="table">
           <thead>
@@ -58,8 +88,14 @@ watch(() => view.party + view.code, (filter) => filter && section.value?.scrollI
           </thead>
           <tbody>
             <tr v-for="row in rows.items" :key="row.id">
-              <td class="whole"><a :href="linkTo({ row: row.id })">{{ dateTime(row.time) }}</a></td>
-              <td><AssetName v-if="row.asset && row.sector" :code="row.asset" /><template v-else>{{ row.asset ?? '–' }}</template></td>
+              <td class="whole">
+                <a :href="linkTo({ row: row.id })">{{ dateTime(row.time) }}</a>
+              </td>
+              <td>
+                <AssetName v-if="row.asset && row.sector" :code="row.asset" /><template v-else>{{
+                  row.asset ?? '–'
+                }}</template>
+              </td>
               <td v-for="column in parties" :key="column">
                 <PartyName v-if="row[column]" :id="row[column]" /><template v-else>{{ blank(row, column) }}</template>
               </td>
@@ -71,13 +107,23 @@ watch(() => view.party + view.code, (filter) => filter && section.value?.scrollI
         </table>
       </div>
     </PagedList>
-    <TradeDetails v-if="view.row" :id="view.row" :key="view.row" :known="rows.items.find((row) => row.id === view.row)" @close="show({ row: '' })" />
+    <TradeDetails
+      v-if="view.row"
+      :id="view.row"
+      :key="view.row"
+      :known="rows.items.find((row) => row.id === view.row)"
+      @close="show({ row: '' })"
+    />
   </section>
 </template>
 
 <style scoped>
-.whole { white-space: nowrap; }
+.whole {
+  white-space: nowrap;
+}
 @media screen {
-  table { min-width: 860px; }
+  table {
+    min-width: 860px;
+  }
 }
 </style>

@@ -14,9 +14,18 @@ export interface Turnable {
 }
 
 /** Returns to the first screen whenever `query` changes. */
-export function usePages<Answer, Item>(path: string, query: () => Query, itemsOf: (answer: Answer) => Item[], size: number) {
+export function usePages<Answer, Item>(
+  path: string,
+  query: () => Query,
+  itemsOf: (answer: Answer) => Item[],
+  size: number,
+) {
   const cursors = ref<string[]>([]);
-  watch(() => JSON.stringify(query()), () => (cursors.value = []), { flush: 'sync' });
+  watch(
+    () => JSON.stringify(query()),
+    () => (cursors.value = []),
+    { flush: 'sync' },
+  );
   const load = useLoad(async () => {
     const asked = query();
     const items: Item[] = [];
@@ -31,7 +40,8 @@ export function usePages<Answer, Item>(path: string, query: () => Query, itemsOf
     return { items, next, answer };
   });
   const turn = (forwards: boolean): void => {
-    if (!load.loading) cursors.value = forwards ? [...cursors.value, load.data?.next ?? ''] : cursors.value.slice(0, -1);
+    if (!load.loading)
+      cursors.value = forwards ? [...cursors.value, load.data?.next ?? ''] : cursors.value.slice(0, -1);
   };
   return reactive({ load, cursors, turn, items: computed(() => (load.data?.items ?? []) as Item[]) });
 }

@@ -6,11 +6,19 @@ import { t } from '../../frame';
 
 const { digest } = defineProps<{ digest: string }>();
 const code = computed(() => encode(digest, { ecc: 'M', border: 4 }));
-const path = computed(() => code.value.data.flatMap((row, y) => row.map((dark, x) => (dark ? `M${x} ${y}h1v1h-1z` : ''))).join(''));
+const path = computed(() =>
+  code.value.data.flatMap((row, y) => row.map((dark, x) => (dark ? `M${x} ${y}h1v1h-1z` : ''))).join(''),
+);
 </script>
 
 <template>
-  <svg role="img" :aria-label="t('创世摘要的二维码', 'QR code of the genesis digest')" :width="code.size * 4" :viewBox="`0 0 ${code.size} ${code.size}`" shape-rendering="crispEdges">
+  <svg
+    role="img"
+    :aria-label="t('创世摘要的二维码', 'QR code of the genesis digest')"
+    :width="code.size * 4"
+    :viewBox="`0 0 ${code.size} ${code.size}`"
+    shape-rendering="crispEdges"
+  >
     <path :d="path" />
   </svg>
 </template>

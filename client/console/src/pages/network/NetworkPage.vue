@@ -10,50 +10,113 @@ import { conditionOf, describe, loadEvidence, loadRegister } from './health';
 const register = useLoad(loadRegister, { live: true });
 const evidence = reactive(new Map<string, number | undefined>());
 // Nodes ration their metrics, so a refusal keeps the last count.
-const countEvidence = () => nodes.value.forEach(async ({ name }) => evidence.set(name, (await loadEvidence(name)) ?? evidence.get(name)));
+const countEvidence = () =>
+  nodes.value.forEach(async ({ name }) => evidence.set(name, (await loadEvidence(name)) ?? evidence.get(name)));
 watch([() => register.data, () => nodes.value.length], countEvidence);
 
-const rows = computed(() => (register.data?.members ?? []).map((member) => {
-  const report = nodes.value.find(({ name }) => name === member.name);
-  const condition = conditionOf(report);
-  return { ...member, ...describe(condition), condition, status: report?.status };
-}));
+const rows = computed(() =>
+  (register.data?.members ?? []).map((member) => {
+    const report = nodes.value.find(({ name }) => name === member.name);
+    const condition = conditionOf(report);
+    return { ...member, ...describe(condition), condition, status: report?.status };
+  }),
+);
 const validators = computed(() => rows.value.filter((row) => row.validator_now));
 const quorum = computed(() => quorumOf(validators.value.length));
 const voting = computed(() => validators.value.filter(({ condition }) => condition === 'agrees').length);
-const margin = computed(() => (validators.value.some(({ condition }) => condition === 'unseen') ? undefined : voting.value - quorum.value));
+const margin = computed(() =>
+  validators.value.some(({ condition }) => condition === 'unseen') ? undefined : voting.value - quorum.value,
+);
 const troubled = computed(() => rows.value.filter(({ advice }) => advice));
-const witnesses = computed(() => [...evidence].filter(([, proofs]) => proofs).map(([name]) => name).join(', '));
-const stalled = computed(() => nodes.value.some((node) => node.status) &&
-  nodes.value.every((node) => Date.now() - Number(node.status?.time_ms ?? 0) > 60_000 + 3 * Number(genesis.value?.heartbeat_ms)));
+const witnesses = computed(() =>
+  [...evidence]
+    .filter(([, proofs]) => proofs)
+    .map(([name]) => name)
+    .join(', '),
+);
+const stalled = computed(
+  () =>
+    nodes.value.some((node) => node.status) &&
+    nodes.value.every(
+      (node) => Date.now() - Number(node.status?.time_ms ?? 0) > 60_000 + 3 * Number(genesis.value?.heartbeat_ms),
+    ),
+);
 </script>
 
 <template>
   <h1>{{ t('网络', 'Network') }}</h1>
   <LoadState :of="register">
     <NoticeBar v-if="stalled" kind="bad" :title="t('账本未按时出块', 'Blocks are overdue')">
-      {{ t('请先核对本机时钟，再请运维人员运行 sanquan doctor。', 'Check this device’s clock, then ask an operator to run sanquan doctor.') }}
+      {{
+        t(
+          '请先核对本机时钟，再请运维人员运行 sanquan doctor。',
+          'Check this device’s clock, then ask an operator to run sanquan doctor.',
+        )
+      }}
     </NoticeBar>
     <NoticeBar v-if="margin === undefined" :title="t('此处只能看到部分节点', 'Only some nodes can be seen from here')">
-      {{ t('如需比对所有节点，请用列有全部节点的配置运行 sanquan console。', 'To compare them all, run sanquan console with a profile that lists every node.') }}
+      {{
+        t(
+          '如需比对所有节点，请用列有全部节点的配置运行 sanquan console。',
+          'To compare them all, run sanquan console with a profile that lists every node.',
+        )
+      }}
     </NoticeBar>
-    <NoticeBar v-else-if="margin < 0" kind="bad" :title="t('正常应答的验证节点不足法定人数', 'Too few validators answer for a quorum')">
-      {{ t('没有法定人数，账本无法确认新的提交。已确认的记录不受影响。', 'Without a quorum, the ledger confirms nothing new. What is final stays final.') }}
+    <NoticeBar
+      v-else-if="margin < 0"
+      kind="bad"
+      :title="t('正常应答的验证节点不足法定人数', 'Too few validators answer for a quorum')"
+    >
+      {{
+        t(
+          '没有法定人数，账本无法确认新的提交。已确认的记录不受影响。',
+          'Without a quorum, the ledger confirms nothing new. What is final stays final.',
+        )
+      }}
     </NoticeBar>
-    <NoticeBar v-else-if="margin === 0" kind="warn" :title="t('再有一个验证节点故障，账本就会停止', 'The ledger stops if one more validator fails')" />
-    <NoticeBar v-else-if="!troubled.length && !witnesses && !stalled" kind="good" :title="t('网络运行正常，无需处理', 'The network is healthy, and there is nothing to do')" />
-    <NoticeBar v-if="witnesses" kind="bad" :title="t('有验证节点签署了相互矛盾的消息', 'A validator signed conflicting messages')">
-      {{ t(`请保全 ${witnesses} 日志中的 evidence 事件，并交给领导小组。`, `Preserve the “evidence” events in the logs of ${witnesses}, and give them to the leading group.`) }}
+    <NoticeBar
+      v-else-if="margin === 0"
+      kind="warn"
+      :title="t('再有一个验证节点故障，账本就会停止', 'The ledger stops if one more validator fails')"
+    />
+    <NoticeBar
+      v-else-if="!troubled.length && !witnesses && !stalled"
+      kind="good"
+      :title="t('网络运行正常，无需处理', 'The network is healthy, and there is nothing to do')"
+    />
+    <NoticeBar
+      v-if="witnesses"
+      kind="bad"
+      :title="t('有验证节点签署了相互矛盾的消息', 'A validator signed conflicting messages')"
+    >
+      {{
+        t(
+          `请保全 ${witnesses} 日志中的 evidence 事件，并交给领导小组。`,
+          `Preserve the “evidence” events in the logs of ${witnesses}, and give them to the leading group.`,
+        )
+      }}
     </NoticeBar>
     <NoticeBar v-for="row in troubled" :key="row.name" :kind="row.tone" :title="`${row.name} · ${row.label}`">
       {{ row.advice }}
       <div class="mono">{{ row.status?.halted || row.status?.divergence || row.status?.abstaining }}</div>
     </NoticeBar>
     <div class="stats">
-      <div class="stat"><span>{{ t('验证节点', 'Validators') }}</span><strong>{{ validators.length }}</strong></div>
-      <div class="stat"><span>{{ t('法定人数', 'Quorum') }}</span><strong>{{ quorum }}</strong></div>
-      <div class="stat"><span>{{ t('还可容忍的故障数', 'More that may fail') }}</span><strong data-test="margin">{{ margin === undefined ? t('未知', 'Unknown') : Math.max(margin, 0) }}</strong></div>
-      <div class="stat"><span>{{ t('规则版本', 'Rules version') }}</span><strong>{{ status?.rules ?? 1 }}</strong></div>
+      <div class="stat">
+        <span>{{ t('验证节点', 'Validators') }}</span
+        ><strong>{{ validators.length }}</strong>
+      </div>
+      <div class="stat">
+        <span>{{ t('法定人数', 'Quorum') }}</span
+        ><strong>{{ quorum }}</strong>
+      </div>
+      <div class="stat">
+        <span>{{ t('还可容忍的故障数', 'More that may fail') }}</span
+        ><strong data-test="margin">{{ margin === undefined ? t('未知', 'Unknown') : Math.max(margin, 0) }}</strong>
+      </div>
+      <div class="stat">
+        <span>{{ t('规则版本', 'Rules version') }}</span
+        ><strong>{{ status?.rules ?? 1 }}</strong>
+      </div>
     </div>
     <section class="card">
       <h2>{{ t('节点', 'Nodes') }}</h2>
@@ -61,15 +124,22 @@ const stalled = computed(() => nodes.value.some((node) => node.status) &&
         <table class="table nodes">
           <thead>
             <tr>
-              <th>{{ t('名称', 'Name') }}</th><th>{{ t('状态', 'State') }}</th><th>{{ t('运营机构', 'Run by') }}</th><th>{{ t('角色', 'Role') }}</th>
-              <th class="num">{{ t('高度', 'Height') }}</th><th>{{ t('状态根', 'State root') }}</th>
-              <th class="num">{{ t('已连节点', 'Peers') }}</th><th class="num">{{ t('所见作恶证据', 'Evidence seen') }}</th>
+              <th>{{ t('名称', 'Name') }}</th>
+              <th>{{ t('状态', 'State') }}</th>
+              <th>{{ t('运营机构', 'Run by') }}</th>
+              <th>{{ t('角色', 'Role') }}</th>
+              <th class="num">{{ t('高度', 'Height') }}</th>
+              <th>{{ t('状态根', 'State root') }}</th>
+              <th class="num">{{ t('已连节点', 'Peers') }}</th>
+              <th class="num">{{ t('所见作恶证据', 'Evidence seen') }}</th>
             </tr>
           </thead>
           <tbody>
             <tr v-for="row in rows" :key="row.name">
               <td :title="row.status?.build">{{ row.name }}</td>
-              <td><span class="badge" :class="row.tone">{{ row.label }}</span></td>
+              <td>
+                <span class="badge" :class="row.tone">{{ row.label }}</span>
+              </td>
               <td><PartyName :id="row.node.organisation" /></td>
               <td>{{ row.validator_now ? t('验证节点', 'Validator') : t('审计节点', 'Audit node') }}</td>
               <td class="num">{{ count(row.status?.height ?? '–') }}</td>
@@ -85,7 +155,13 @@ const stalled = computed(() => nodes.value.some((node) => node.status) &&
       <section class="card stack">
         <h2>{{ t('历届验证节点（纪元）', 'Epochs') }}</h2>
         <div v-for="epoch in register.data?.epochs" :key="epoch.number">
-          <b>{{ t(`纪元 ${epoch.number}，自高度 ${count(epoch.first_height)} 起`, `Epoch ${epoch.number}, from height ${count(epoch.first_height)}`) }}</b> ·
+          <b>{{
+            t(
+              `纪元 ${epoch.number}，自高度 ${count(epoch.first_height)} 起`,
+              `Epoch ${epoch.number}, from height ${count(epoch.first_height)}`,
+            )
+          }}</b>
+          ·
           <a v-if="epoch.decided_by" :href="link('search', epoch.decided_by)">{{ epoch.decided_by }}</a>
           <span v-else>{{ t('创世时确定', 'set at genesis') }}</span>
           <p class="muted">{{ epoch.validators.map(({ name }) => name).join(', ') }}</p>
@@ -94,7 +170,14 @@ const stalled = computed(() => nodes.value.some((node) => node.status) &&
       <section v-if="status" class="card">
         <h2>{{ t('创世摘要', 'Genesis digest') }}</h2>
         <p class="mono">{{ status.chain_id }}</p>
-        <p class="muted">{{ t(`网络“${genesis?.network}”创建于 ${dateTime(genesis?.time_ms)}。任何人凭此摘要即可验证其凭证。`, `The network “${genesis?.network}” began at ${dateTime(genesis?.time_ms)}. This digest is all that anyone needs to verify its vouchers.`) }}</p>
+        <p class="muted">
+          {{
+            t(
+              `网络“${genesis?.network}”创建于 ${dateTime(genesis?.time_ms)}。任何人凭此摘要即可验证其凭证。`,
+              `The network “${genesis?.network}” began at ${dateTime(genesis?.time_ms)}. This digest is all that anyone needs to verify its vouchers.`,
+            )
+          }}
+        </p>
         <DigestCode :digest="status.chain_id" />
       </section>
     </div>
@@ -102,5 +185,7 @@ const stalled = computed(() => nodes.value.some((node) => node.status) &&
 </template>
 
 <style scoped>
-.nodes { white-space: nowrap; }
+.nodes {
+  white-space: nowrap;
+}
 </style>

@@ -2,7 +2,20 @@
 <script setup lang="ts">
 import { subjects } from 'virtual:vocabulary';
 import { computed, ref } from 'vue';
-import { actorsText, language, link, LoadState, me, NoticeBar, route, SignInPrompt, SubjectName, t, text, useLoad } from '../../frame';
+import {
+  actorsText,
+  language,
+  link,
+  LoadState,
+  me,
+  NoticeBar,
+  route,
+  SignInPrompt,
+  SubjectName,
+  t,
+  text,
+  useLoad,
+} from '../../frame';
 import ActionForm from '../desk/forms/ActionForm.vue';
 import { makeReference } from '../desk/forms/form';
 import { isReview, isSubject, loadForm, loadQuestions, signersText } from './statement';
@@ -50,21 +63,46 @@ function finish(outcome: typeof sent.value) {
             </div>
             <div>
               <dt>{{ t('签署方', 'Who may sign') }}</dt>
-              <dd>{{ signersText(row.form) }}{{ row.form.unrelated ? t('（须与对象无利害关系）', ' (with no interest in the subject)') : '' }}</dd>
+              <dd>
+                {{ signersText(row.form)
+                }}{{ row.form.unrelated ? t('（须与对象无利害关系）', ' (with no interest in the subject)') : '' }}
+              </dd>
             </div>
-            <div v-if="row.form.answer"><dt>{{ t('答复方', 'Who must answer') }}</dt><dd>{{ actorsText(row.form.answer.by) }}</dd></div>
-            <div v-if="row.form.answer?.stand_ins.length"><dt>{{ t('逾期代办方', 'Who stands in') }}</dt><dd>{{ actorsText(row.form.answer.stand_ins) }}</dd></div>
-            <div v-if="row.form.readers.length"><dt>{{ t('其他可查看方', 'Also visible to') }}</dt><dd>{{ actorsText(row.form.readers) }}</dd></div>
+            <div v-if="row.form.answer">
+              <dt>{{ t('答复方', 'Who must answer') }}</dt>
+              <dd>{{ actorsText(row.form.answer.by) }}</dd>
+            </div>
+            <div v-if="row.form.answer?.stand_ins.length">
+              <dt>{{ t('逾期代办方', 'Who stands in') }}</dt>
+              <dd>{{ actorsText(row.form.answer.stand_ins) }}</dd>
+            </div>
+            <div v-if="row.form.readers.length">
+              <dt>{{ t('其他可查看方', 'Also visible to') }}</dt>
+              <dd>{{ actorsText(row.form.readers) }}</dd>
+            </div>
           </dl>
-          <p v-if="row.form.ends_on_change" class="muted">{{ t('数据内容变更后，声明即失效。', 'The statement lapses when the data changes.') }}</p>
-          <p v-if="row.form.irrevocable" class="muted">{{ t('签署后不能撤回。', 'You cannot withdraw it once it is signed.') }}</p>
+          <p v-if="row.form.ends_on_change" class="muted">
+            {{ t('数据内容变更后，声明即失效。', 'The statement lapses when the data changes.') }}
+          </p>
+          <p v-if="row.form.irrevocable" class="muted">
+            {{ t('签署后不能撤回。', 'You cannot withdraw it once it is signed.') }}
+          </p>
         </section>
         <SignInPrompt v-if="!me" />
         <NoticeBar v-else-if="sent" :kind="sent.isDraft ? 'info' : 'good'">
           <div class="page-head">
             <span>
-              {{ sent.isDraft ? t('共同签署方签署后生效。', 'It takes effect once the other party signs.') : t('声明已记入账本。', 'The statement is on the ledger.') }}
-              <a v-if="!isReview(row.form)" class="mono" :href="link('record', `${sent.isDraft ? 'draft' : 'statement'}/${sent.subject}`)">{{ sent.subject }}</a>
+              {{
+                sent.isDraft
+                  ? t('共同签署方签署后生效。', 'It takes effect once the other party signs.')
+                  : t('声明已记入账本。', 'The statement is on the ledger.')
+              }}
+              <a
+                v-if="!isReview(row.form)"
+                class="mono"
+                :href="link('record', `${sent.isDraft ? 'draft' : 'statement'}/${sent.subject}`)"
+                >{{ sent.subject }}</a
+              >
             </span>
             <button class="button" @click="sent = undefined">{{ t('再填一份', 'Make another') }}</button>
           </div>
@@ -77,5 +115,8 @@ function finish(outcome: typeof sent.value) {
 </template>
 
 <style scoped>
-.form-view { max-width: 860px; margin-inline: auto; }
+.form-view {
+  max-width: 860px;
+  margin-inline: auto;
+}
 </style>

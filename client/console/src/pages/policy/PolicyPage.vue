@@ -19,7 +19,9 @@ import RequirementList from './RequirementList.vue';
     <PolicyTargets />
     <nav class="desk-tabs no-print" :aria-label="t('规则类别', 'Kinds of rule')">
       <a :href="link('policy')" :aria-current="route.query.tab ? undefined : 'page'">{{ t('表单', 'Forms') }}</a>
-      <a :href="link('policy', '', { tab: 'requirements' })" :aria-current="route.query.tab ? 'page' : undefined">{{ t('要求', 'Requirements') }}</a>
+      <a :href="link('policy', '', { tab: 'requirements' })" :aria-current="route.query.tab ? 'page' : undefined">{{
+        t('要求', 'Requirements')
+      }}</a>
     </nav>
     <RequirementList v-if="route.query.tab" />
     <FormList v-else />

@@ -18,21 +18,46 @@ const report = useLoad(() => get<Sheet>('/v1/reports/targets', { lang: language.
 <template>
   <LoadState :of="report">
     <div class="stats">
-      <div v-for="row in rowsOf<Target>(report.data, 'targets')" :key="row.measure" class="stat" :data-test="row.measure">
+      <div
+        v-for="row in rowsOf<Target>(report.data, 'targets')"
+        :key="row.measure"
+        class="stat"
+        :data-test="row.measure"
+      >
         <span>{{ row.name_zh ?? row.name }}</span>
-        <strong>{{ row.reached }} <small v-if="row.target" class="muted">/ {{ count(row.target) }}</small></strong>
+        <strong
+          >{{ row.reached }} <small v-if="row.target" class="muted">/ {{ count(row.target) }}</small></strong
+        >
         <div v-if="row.target" class="row">
-          <progress :value="parseFloat(row.reached ?? '0')" :max="parseFloat(row.target)" :aria-label="row.name_zh ?? row.name" />
-          <span class="badge" :class="row.met === 'yes' ? 'good' : 'warn'">{{ row.met === 'yes' ? t('已达标', 'Met') : t('未达标', 'Not met') }}</span>
+          <progress
+            :value="parseFloat(row.reached ?? '0')"
+            :max="parseFloat(row.target)"
+            :aria-label="row.name_zh ?? row.name"
+          />
+          <span class="badge" :class="row.met === 'yes' ? 'good' : 'warn'">{{
+            row.met === 'yes' ? t('已达标', 'Met') : t('未达标', 'Not met')
+          }}</span>
         </div>
       </div>
     </div>
-    <p class="muted">{{ t('截至高度', 'As of height') }} {{ count(report.data?.height) }} · {{ dateTime(report.data?.time_ms) }}</p>
+    <p class="muted">
+      {{ t('截至高度', 'As of height') }} {{ count(report.data?.height) }} · {{ dateTime(report.data?.time_ms) }}
+    </p>
   </LoadState>
 </template>
 
 <style scoped>
-.stat { display: grid; grid-template-rows: 1fr auto auto; }
-small { font-size: 15px; font-weight: 400; }
-progress { flex: 1; width: 3em; accent-color: var(--brand); }
+.stat {
+  display: grid;
+  grid-template-rows: 1fr auto auto;
+}
+small {
+  font-size: 15px;
+  font-weight: 400;
+}
+progress {
+  flex: 1;
+  width: 3em;
+  accent-color: var(--brand);
+}
 </style>

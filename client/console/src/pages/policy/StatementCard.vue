@@ -30,12 +30,22 @@ const actions = computed(() => {
   const isMine = item.statement.signer === me.value.id;
   const awaitsDecision = item.status === 'ANSWERED' && !item.statement.decision;
   const answers = forms
-    .filter(({ form }) => form.answers.includes(terms.value.form) && (isLive || (awaitsDecision && form.effect === 'ANSWER_DECIDES')))
-    .filter(({ form }) => isMine || !form.signers.length || form.signers.some((actor) => !actor.split('+').includes('asker')))
+    .filter(
+      ({ form }) =>
+        form.answers.includes(terms.value.form) && (isLive || (awaitsDecision && form.effect === 'ANSWER_DECIDES')),
+    )
+    .filter(
+      ({ form }) => isMine || !form.signers.length || form.signers.some((actor) => !actor.split('+').includes('asker')),
+    )
     .map(({ key }) => ({ ...attest(key, { answers: item.id }), primary: false }));
   const own = forms.find(({ key }) => key === terms.value.form)?.form;
   const mayEnd = isLive && (isMine ? !own?.irrevocable : own?.enders.length);
-  return mayEnd ? [...answers, action(t('终止', 'End it'), () => withReason((reason) => ({ end_statement: { statement: item.id, reason } })))] : answers;
+  return mayEnd
+    ? [
+        ...answers,
+        action(t('终止', 'End it'), () => withReason((reason) => ({ end_statement: { statement: item.id, reason } }))),
+      ]
+    : answers;
 });
 </script>
 
@@ -50,9 +60,13 @@ const actions = computed(() => {
     <p class="desk-facts">
       <span><PartyName :id="item.statement.signer" /> · {{ date(item.statement.made_ms) }}</span>
       <span v-for="id in terms.addressees" :key="id">{{ t('致', 'To') }} <PartyName :id="id" /></span>
-      <span v-if="Number(terms.valid_until_ms)">{{ t('有效期至', 'Valid until') }} {{ date(terms.valid_until_ms) }}</span>
+      <span v-if="Number(terms.valid_until_ms)"
+        >{{ t('有效期至', 'Valid until') }} {{ date(terms.valid_until_ms) }}</span
+      >
       <span v-if="Number(terms.due_ms)">{{ t('答复截止', 'Answer by') }} {{ dateTime(terms.due_ms) }}</span>
-      <span v-if="item.statement.end_reason">{{ t('终止理由：', 'Ended because: ') }}{{ visible(item.statement.end_reason) }}</span>
+      <span v-if="item.statement.end_reason"
+        >{{ t('终止理由：', 'Ended because: ') }}{{ visible(item.statement.end_reason) }}</span
+      >
     </p>
     <StatementValues :form="terms.form" :values="terms.values" />
   </div>

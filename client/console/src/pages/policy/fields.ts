@@ -14,7 +14,11 @@ function readMoney(answer: string) {
 
 export async function loadChoices(list: string): Promise<Field['choices']> {
   if (TYPED_LISTS.includes(list)) return undefined;
-  if (list === 'sector') return (await loadRecords<{ name: Text }>('sector/')).map(({ key, record }) => ({ value: key.split('/')[1], label: text(record.name) }));
+  if (list === 'sector')
+    return (await loadRecords<{ name: Text }>('sector/')).map(({ key, record }) => ({
+      value: key.split('/')[1],
+      label: text(record.name),
+    }));
   return (await loadRowsInForce(list)).map(({ key, title }) => ({ value: key, label: text(title) || key }));
 }
 
@@ -23,29 +27,53 @@ function numberInput({ least, most }: decoded.FormField): Partial<Field> {
   const hint = high
     ? t(`请输入 ${low} 至 ${high} 的整数。`, `Enter a whole number from ${low} to ${high}.`)
     : t(`请输入不小于 ${low} 的整数。`, `Enter a whole number, ${low} or more.`);
-  return { kind: 'number', hint, check: (answer) => !(/^\d+$/.test(answer) && BigInt(answer) >= low && (!high || BigInt(answer) <= high)) && hint };
+  return {
+    kind: 'number',
+    hint,
+    check: (answer) => !(/^\d+$/.test(answer) && BigInt(answer) >= low && (!high || BigInt(answer) <= high)) && hint,
+  };
 }
 
 async function loadInput(field: decoded.FormField): Promise<Partial<Field>> {
-  const checked = (isValid: (answer: string) => unknown, hint: string) => ({ hint, check: (answer: string) => !isValid(answer) && hint });
+  const checked = (isValid: (answer: string) => unknown, hint: string) => ({
+    hint,
+    check: (answer: string) => !isValid(answer) && hint,
+  });
   switch (field.type) {
     case 'FIELD_NUMBER':
       return numberInput(field);
     case 'FIELD_MONEY':
-      return checked(readMoney, t('以元为单位，如 1,250.00；外币如 80.00 USD。', 'Enter yuan, such as 1,250.00, or add a currency: 80.00 USD.'));
+      return checked(
+        readMoney,
+        t('以元为单位，如 1,250.00；外币如 80.00 USD。', 'Enter yuan, such as 1,250.00, or add a currency: 80.00 USD.'),
+      );
     case 'FIELD_DATE':
       return { kind: 'date', hint: field.past ? t('不得晚于今天。', 'It cannot be later than today.') : '' };
     case 'FIELD_FLAG':
-      return { choices: [{ value: 'yes', label: t('是', 'Yes') }, { value: 'no', label: t('否', 'No') }] };
+      return {
+        choices: [
+          { value: 'yes', label: t('是', 'Yes') },
+          { value: 'no', label: t('否', 'No') },
+        ],
+      };
     case 'FIELD_CODE':
       return { choices: await loadChoices(field.list) };
     case 'FIELD_DIGEST':
-      return checked((answer) => /^[0-9a-f]{64}$/i.test(answer), t('请输入 64 位十六进制指纹，可用 sanquan commitment make 生成。', 'Enter 64 hexadecimal digits, as from “sanquan commitment make”.'));
+      return checked(
+        (answer) => /^[0-9a-f]{64}$/i.test(answer),
+        t(
+          '请输入 64 位十六进制指纹，可用 sanquan commitment make 生成。',
+          'Enter 64 hexadecimal digits, as from “sanquan commitment make”.',
+        ),
+      );
     case 'FIELD_ORGANISATION':
       return { kind: 'party', hint: actorsText(field.actors) };
     case 'FIELD_RECORD': {
       const example = `${field.kinds[0] ?? 'statement'}/…`;
-      return checked((answer) => answer.includes('/'), t(`请输入记录的类别和编号，如 ${example}`, `Enter the record’s kind and id, such as ${example}`));
+      return checked(
+        (answer) => answer.includes('/'),
+        t(`请输入记录的类别和编号，如 ${example}`, `Enter the record’s kind and id, such as ${example}`),
+      );
     }
     default:
       return {};
@@ -56,7 +84,13 @@ async function loadInput(field: decoded.FormField): Promise<Partial<Field>> {
 export const inputName = ({ name }: decoded.FormField) => `value.${name}`;
 
 export async function loadField(field: decoded.FormField): Promise<Field> {
-  return { name: inputName(field), label: text(field.title) || field.name, optional: field.optional, many: field.many, ...(await loadInput(field)) };
+  return {
+    name: inputName(field),
+    label: text(field.title) || field.name,
+    optional: field.optional,
+    many: field.many,
+    ...(await loadInput(field)),
+  };
 }
 
 export function ledgerValue({ type }: decoded.FormField, answer: string): string {

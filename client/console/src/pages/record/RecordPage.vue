@@ -1,7 +1,22 @@
 <!-- Any record of the state, a transaction or a block, with its voucher. -->
 <script setup lang="ts">
 import { subjects } from 'virtual:vocabulary';
-import { downloadProof, FieldList, get, link, LoadState, NoticeBar, OperationList, partyName, route, sectorName, t, useAttempt, useLoad, word } from '../../frame';
+import {
+  downloadProof,
+  FieldList,
+  get,
+  link,
+  LoadState,
+  NoticeBar,
+  OperationList,
+  partyName,
+  route,
+  sectorName,
+  t,
+  useAttempt,
+  useLoad,
+  word,
+} from '../../frame';
 import ResultList from '../../frame/components/ResultList.vue';
 import type { Receipt } from '../../frame/signing/transact';
 import StatementList from '../policy/StatementList.vue';
@@ -15,14 +30,33 @@ const record = useLoad<{ fields?: object; receipt?: Receipt; operations?: object
   if (table === 'transaction') {
     type Outcome = { height?: string; receipt?: Receipt; transaction?: { sender?: string; operations?: object[] } };
     const { height, receipt, transaction } = await get<Outcome>(`/v1/transactions/${escaped}`);
-    return { fields: { height: height ?? t('尚未入账', 'Not in a block yet'), sender: transaction?.sender }, receipt, operations: transaction?.operations };
+    return {
+      fields: { height: height ?? t('尚未入账', 'Not in a block yet'), sender: transaction?.sender },
+      receipt,
+      operations: transaction?.operations,
+    };
   }
   if (table === 'block') return { fields: (await get<{ header: object }>(`/v1/headers/${escaped}`)).header };
   if (table === 'organisation') {
-    const { organisation, roles } = await get<{ organisation: object; roles: { role: string }[] }>(`/v1/organisations/${escaped}`);
-    return { fields: { ...organisation, roles: roles.map(({ role }) => role.split('/').filter(Boolean).map((part) => sectorName(word(part))).join(' · ')) } };
+    const { organisation, roles } = await get<{ organisation: object; roles: { role: string }[] }>(
+      `/v1/organisations/${escaped}`,
+    );
+    return {
+      fields: {
+        ...organisation,
+        roles: roles.map(({ role }) =>
+          role
+            .split('/')
+            .filter(Boolean)
+            .map((part) => sectorName(word(part)))
+            .join(' · '),
+        ),
+      },
+    };
   }
-  const found = (await get<{ records: { key: string; record: object }[] }>('/v1/records', { key })).records.find((one) => one.key === key);
+  const found = (await get<{ records: { key: string; record: object }[] }>('/v1/records', { key })).records.find(
+    (one) => one.key === key,
+  );
   if (!found) throw new Error(t('账本中没有这条记录。', 'The ledger has no such record.'));
   return { fields: found.record };
 });
@@ -31,7 +65,9 @@ const { busy, failure, attempt } = useAttempt();
 function prove() {
   const name = `${key.replaceAll('/', '-')}.sanquan`;
   if (table === 'transaction') return downloadProof(name, `/v1/proofs/receipt/${escaped}`);
-  return table === 'block' ? downloadProof(name, '/v1/proofs/checkpoint', { at: id }) : downloadProof(name, '/v1/proofs/state', { key });
+  return table === 'block'
+    ? downloadProof(name, '/v1/proofs/checkpoint', { at: id })
+    : downloadProof(name, '/v1/proofs/state', { key });
 }
 </script>
 
@@ -46,7 +82,9 @@ function prove() {
         <a :href="link('asset', '', { owner: id })">{{ t('名下资产', 'Its assets') }}</a>
         <a :href="link('market', '', { party: id, day: 'all' })">{{ t('相关交易', 'Its trades') }}</a>
       </template>
-      <button class="button" :disabled="busy" @click="attempt(prove)">{{ t('下载凭证', 'Download the voucher') }}</button>
+      <button class="button" :disabled="busy" @click="attempt(prove)">
+        {{ t('下载凭证', 'Download the voucher') }}
+      </button>
     </div>
   </div>
   <NoticeBar v-if="failure" kind="bad">{{ failure }}</NoticeBar>

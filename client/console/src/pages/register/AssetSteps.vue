@@ -22,20 +22,29 @@ const obstacle = computed(() => {
     <section v-if="progress.data" class="card">
       <h2><AssetName :code="code" /></h2>
       <p class="mono muted">{{ code }}</p>
-      <NoticeBar v-if="obstacle" kind="bad" :title="t('该资产目前不能挂牌', 'This asset cannot be listed now')">{{ obstacle }}</NoticeBar>
+      <NoticeBar v-if="obstacle" kind="bad" :title="t('该资产目前不能挂牌', 'This asset cannot be listed now')">{{
+        obstacle
+      }}</NoticeBar>
       <NoticeBar v-else-if="!next" kind="good" :title="t('全部步骤已完成', 'Every step is done')">
         <ActionButtons :actions="listActions(progress.data)">
           <a :href="link('desk', 'buy', { asset: code })">{{ t('查看挂牌', 'See the listing') }}</a>
         </ActionButtons>
       </NoticeBar>
       <ol>
-        <li v-for="(step, index) in steps" :key="index" :class="{ done: step.isDone }" :aria-current="step === next ? 'step' : undefined">
+        <li
+          v-for="(step, index) in steps"
+          :key="index"
+          :class="{ done: step.isDone }"
+          :aria-current="step === next ? 'step' : undefined"
+        >
           <span v-if="step.isDone" class="mark" role="img" :aria-label="t('已完成', 'Done')">✓</span>
           <span v-else class="mark" aria-hidden="true">{{ index + 1 }}</span>
           <div class="row">
             <strong>{{ step.title }}</strong>
             <span class="muted">{{ step.actor }}</span>
-            <span v-if="step === next" class="badge warn">{{ step.actions.length ? t('请贵方办理', 'Your turn') : t('等待办理', 'Waiting') }}</span>
+            <span v-if="step === next" class="badge warn">{{
+              step.actions.length ? t('请贵方办理', 'Your turn') : t('等待办理', 'Waiting')
+            }}</span>
           </div>
           <template v-if="step === next">
             <p>{{ step.advice }}</p>
@@ -48,12 +57,45 @@ const obstacle = computed(() => {
 </template>
 
 <style scoped>
-ol { margin: 20px 0 0 14px; padding: 0; list-style: none; }
-li { position: relative; padding: 2px 0 22px 28px; border-left: 2px solid var(--line); }
-li.done { border-color: var(--good); }
-li:last-child { padding-bottom: 0; border-color: transparent; }
-li p { margin: 6px 0 10px; }
-.mark { position: absolute; top: 0; left: -15px; display: grid; place-content: center; width: 28px; height: 28px; border: 2px solid var(--line); border-radius: 50%; background: #fff; }
-.done .mark { border-color: var(--good); color: var(--good); }
-[aria-current] .mark { border-color: var(--brand); background: var(--brand); color: #fff; }
+ol {
+  margin: 20px 0 0 14px;
+  padding: 0;
+  list-style: none;
+}
+li {
+  position: relative;
+  padding: 2px 0 22px 28px;
+  border-left: 2px solid var(--line);
+}
+li.done {
+  border-color: var(--good);
+}
+li:last-child {
+  padding-bottom: 0;
+  border-color: transparent;
+}
+li p {
+  margin: 6px 0 10px;
+}
+.mark {
+  position: absolute;
+  top: 0;
+  left: -15px;
+  display: grid;
+  place-content: center;
+  width: 28px;
+  height: 28px;
+  border: 2px solid var(--line);
+  border-radius: 50%;
+  background: #fff;
+}
+.done .mark {
+  border-color: var(--good);
+  color: var(--good);
+}
+[aria-current] .mark {
+  border-color: var(--brand);
+  background: var(--brand);
+  color: #fff;
+}
 </style>

@@ -18,7 +18,11 @@ let suggested: Answers = {};
 /** Fills in what the file reveals, and keeps what the user typed. */
 function suggest(file: File, answers: Answers) {
   const previous = suggested;
-  suggested = { title: file.name.replace(/\.\w+$/, ''), identifier: file.name, media_type: file.type || 'application/octet-stream' };
+  suggested = {
+    title: file.name.replace(/\.\w+$/, ''),
+    identifier: file.name,
+    media_type: file.type || 'application/octet-stream',
+  };
   for (const [name, value] of Object.entries(suggested)) {
     if (!answers[name] || answers[name] === previous[name]) answers[name] = value;
   }
@@ -34,17 +38,32 @@ function suggest(file: File, answers: Answers) {
     <SignInPrompt v-if="!me" />
     <AssetSteps v-else-if="route.id" :code="route.id" />
     <NoticeBar v-else-if="draft" kind="info" :title="t('等待其他所有权人签署', 'The other owners still have to sign')">
-      {{ t('全部签署后，该数据将出现在“我的数据”中。', 'The dataset appears under My data once they have all signed.') }}
+      {{
+        t('全部签署后，该数据将出现在“我的数据”中。', 'The dataset appears under My data once they have all signed.')
+      }}
       <a class="mono" :href="link('record', `draft/${draft}`)">{{ draft }}</a>
     </NoticeBar>
     <LoadState v-else :of="registrant">
       <div class="row">
-        <button class="button" :class="{ primary: !isSheet }" :aria-pressed="!isSheet" @click="go('register')">{{ t('单项登记', 'One dataset') }}</button>
-        <button class="button" :class="{ primary: isSheet }" :aria-pressed="isSheet" @click="go('register', '', { from: 'sheet' })">{{ t('表格批量登记', 'A spreadsheet') }}</button>
+        <button class="button" :class="{ primary: !isSheet }" :aria-pressed="!isSheet" @click="go('register')">
+          {{ t('单项登记', 'One dataset') }}
+        </button>
+        <button
+          class="button"
+          :class="{ primary: isSheet }"
+          :aria-pressed="isSheet"
+          @click="go('register', '', { from: 'sheet' })"
+        >
+          {{ t('表格批量登记', 'A spreadsheet') }}
+        </button>
       </div>
       <SheetImport v-if="registrant.data && isSheet" :registrant="registrant.data" />
       <section v-else-if="registrant.data" class="card">
-        <ActionForm :form="registrationForm(registrant.data)" @file="suggest" @sent="$event.isDraft ? (draft = $event.subject) : go('register', $event.subject)" />
+        <ActionForm
+          :form="registrationForm(registrant.data)"
+          @file="suggest"
+          @sent="$event.isDraft ? (draft = $event.subject) : go('register', $event.subject)"
+        />
       </section>
     </LoadState>
     <ActionDialog />
@@ -52,5 +71,9 @@ function suggest(file: File, answers: Answers) {
 </template>
 
 <style scoped>
-.register { width: 100%; max-width: 860px; margin-inline: auto; }
+.register {
+  width: 100%;
+  max-width: 860px;
+  margin-inline: auto;
+}
 </style>

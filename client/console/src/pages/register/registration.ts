@@ -20,14 +20,24 @@ const fieldsFor = ({ name, sectors }: Registrant): Field[] => [
   { name: 'content', kind: 'file', label: t('数据文件', 'Data file') },
   { name: 'title', label: t('数据名称', 'Title') },
   { name: 'translation', label: t('英文名称', 'Chinese title'), optional: true },
-  { name: 'sector', label: t('所属行业', 'Sector'), choices: sectors.map(({ key, record }) => ({ value: key.split('/')[1], label: text(record.name) })) },
+  {
+    name: 'sector',
+    label: t('所属行业', 'Sector'),
+    choices: sectors.map(({ key, record }) => ({ value: key.split('/')[1], label: text(record.name) })),
+  },
   {
     name: 'source_class',
     label: t('数据来源', 'Kind of data'),
     choices: choicesOf('ENTERPRISE_DATA', 'PUBLIC_DATA', 'PERSONAL_DATA'),
     hint: t('个人数据须脱敏后才能出售。', 'Personal data must be desensitised before it is sold.'),
   },
-  { ...levelField('GENERAL'), hint: t('重要数据须经安全审查，核心数据不得交易。', 'Important data needs a security review. Core data cannot be traded.') },
+  {
+    ...levelField('GENERAL'),
+    hint: t(
+      '重要数据须经安全审查，核心数据不得交易。',
+      'Important data needs a security review. Core data cannot be traded.',
+    ),
+  },
   {
     name: 'access',
     label: t('开放程度', 'Access'),
@@ -35,7 +45,11 @@ const fieldsFor = ({ name, sectors }: Registrant): Field[] => [
     hint: t('公开数据的登记信息无须登录即可查看。', 'Anybody can read the entry of a public dataset.'),
   },
   { name: 'catalogue', label: t('所属目录', 'Catalogue'), initial: myId().toLowerCase() },
-  { name: 'identifier', label: t('目录内编号', 'Identifier'), hint: t('同一目录内不得重复。', 'It must be unique in the catalogue.') },
+  {
+    name: 'identifier',
+    label: t('目录内编号', 'Identifier'),
+    hint: t('同一目录内不得重复。', 'It must be unique in the catalogue.'),
+  },
   { name: 'publisher', label: t('发布单位', 'Publisher'), initial: text(name) },
   { name: 'media_type', label: t('媒体类型', 'Media type'), hint: t('例如 text/csv。', 'For example, text/csv.') },
 ];
@@ -48,7 +62,22 @@ export const registrationForm = (registrant: Registrant): Form => ({
     const owners = shares
       .map(({ organisation, percent }) => ({ organisation, basis_points: basisPoints(percent) }))
       .sort((a, b) => (a.organisation < b.organisation ? -1 : 1));
-    const asset = { owners, sector, source_class, level, content, region: registrant.region, responsible_officer: shares[0].organisation };
-    return [{ register_asset: { dataset: { ...dataset, title: bilingual(title, translation) }, ...asset } as wire.RegisterAsset }];
+    const asset = {
+      owners,
+      sector,
+      source_class,
+      level,
+      content,
+      region: registrant.region,
+      responsible_officer: shares[0].organisation,
+    };
+    return [
+      {
+        register_asset: {
+          dataset: { ...dataset, title: bilingual(title, translation) },
+          ...asset,
+        } as wire.RegisterAsset,
+      },
+    ];
   },
 });

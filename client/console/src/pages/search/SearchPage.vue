@@ -25,13 +25,19 @@ attempt(find);
       {{ me ? '' : t('登录后还可搜索非公开的资产。', 'Sign in to include assets that are not public.') }}
       <a :href="link('asset', '', { q: words })">{{ t('在资产目录中筛选', 'Filter in the catalogue') }}</a>
     </p>
-    <p v-if="/^\d+$/.test(words) && Number(words) <= Number(status?.height)"><a :href="link('record', `block/${words}`)">{{ t('区块', 'Block') }} {{ words }}</a></p>
+    <p v-if="/^\d+$/.test(words) && Number(words) <= Number(status?.height)">
+      <a :href="link('record', `block/${words}`)">{{ t('区块', 'Block') }} {{ words }}</a>
+    </p>
     <div v-for="hit in search.hits" :key="hit.kind + hit.id" class="row">
       <span class="badge">{{ word(hit.kind) }}</span>
-      <a :href="hit.href"><bdi>{{ text(hit.name) || hit.id }}</bdi></a>
+      <a :href="hit.href"
+        ><bdi>{{ text(hit.name) || hit.id }}</bdi></a
+      >
       <span v-if="hit.name" class="mono muted">{{ hit.id }}</span>
     </div>
     <NoticeBar v-if="failure" kind="bad">{{ failure }}</NoticeBar>
-    <button v-if="search.registers.length" class="button" :disabled="busy" @click="attempt(find)">{{ t('继续搜索', 'Search further') }}</button>
+    <button v-if="search.registers.length" class="button" :disabled="busy" @click="attempt(find)">
+      {{ t('继续搜索', 'Search further') }}
+    </button>
   </section>
 </template>

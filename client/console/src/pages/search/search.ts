@@ -17,8 +17,19 @@ interface Page {
 }
 
 const TABLES: Record<string, string> = {
-  A: 'application', AG: 'agreement', D: 'draft', F: 'franchise', G: 'grant', GP: 'proposal', L: 'listing',
-  M: 'mandate', N: 'negotiation', O: 'order', ST: 'statement', T: 'tender', V: 'voucher',
+  A: 'application',
+  AG: 'agreement',
+  D: 'draft',
+  F: 'franchise',
+  G: 'grant',
+  GP: 'proposal',
+  L: 'listing',
+  M: 'mandate',
+  N: 'negotiation',
+  O: 'order',
+  ST: 'statement',
+  T: 'tender',
+  V: 'voucher',
 };
 const PAGES_PER_STEP = 20;
 const HITS_PER_STEP = 50;
@@ -28,14 +39,26 @@ export async function addressOf(words: string): Promise<string | undefined> {
   const [upper, lower] = [words.toUpperCase(), words.toLowerCase()];
   const [, prefix = '', digits] = /^([A-Z]+)-([0-9A-F]{24})$/.exec(upper) ?? [];
   if (TABLES[prefix]) return link('record', `${TABLES[prefix]}/${prefix}-${digits.toLowerCase()}`);
-  const exists = (path: string) => get(path).then(() => true, (error) => (error instanceof Problem && [400, 404].includes(error.status) ? false : Promise.reject(error)));
+  const exists = (path: string) =>
+    get(path).then(
+      () => true,
+      (error) => (error instanceof Problem && [400, 404].includes(error.status) ? false : Promise.reject(error)),
+    );
   const code = upper.replace(/^C-(DEMO-)?/, '');
   if (ASSET_CODE.test(code) && (await exists(`/v1/assets/${code}`))) return link('asset', code);
-  if (/^[0-9a-f]{64}$/.test(lower) && (await exists(`/v1/transactions/${lower}`))) return link('record', `transaction/${lower}`);
+  if (/^[0-9a-f]{64}$/.test(lower) && (await exists(`/v1/transactions/${lower}`)))
+    return link('record', `transaction/${lower}`);
 }
 
 const entries = ({ organisations = [], assets = [], nodes = [] }: Page): Hit[] => [
-  ...organisations.map(({ id, organisation }): Hit => ({ kind: 'organisation', id, name: organisation.name, href: link('record', `organisation/${id}`) })),
+  ...organisations.map(
+    ({ id, organisation }): Hit => ({
+      kind: 'organisation',
+      id,
+      name: organisation.name,
+      href: link('record', `organisation/${id}`),
+    }),
+  ),
   ...assets.map(({ code, title }): Hit => ({ kind: 'asset', id: code, name: title, href: link('asset', code) })),
   ...nodes.map(({ name }): Hit => ({ kind: 'node', id: name, href: link('network') })),
 ];
@@ -51,14 +74,22 @@ export class Search {
   matches({ kind, id, name }: Hit): boolean {
     const plain = (written: string) => written.normalize('NFKC').toLowerCase();
     const known = plain([id, name?.zh, name?.en].join(' '));
-    return kind === 'asset' || plain(this.words).split(/\s+/).every((part) => known.includes(part));
+    return (
+      kind === 'asset' ||
+      plain(this.words)
+        .split(/\s+/)
+        .every((part) => known.includes(part))
+    );
   }
 
   async step(): Promise<void> {
     const enough = this.hits.length + HITS_PER_STEP;
     const wanted = { [/^[0-9a-f]{64}$/.test(this.words) ? 'content' : 'q']: this.words, limit: HITS_PER_STEP };
     for (let pages = 0; pages < PAGES_PER_STEP && this.registers.length && this.hits.length < enough; pages++) {
-      const page = await get<Page>(`/v1/${this.registers[0]}`, { ...(this.registers[0] === 'assets' ? wanted : { limit: 500 }), cursor: this.cursor });
+      const page = await get<Page>(`/v1/${this.registers[0]}`, {
+        ...(this.registers[0] === 'assets' ? wanted : { limit: 500 }),
+        cursor: this.cursor,
+      });
       const read = entries(page);
       this.hits.push(...read.filter((hit) => this.matches(hit)));
       this.cursor = page.next_cursor;

@@ -18,11 +18,18 @@ async function decode(file: File): Promise<string | undefined> {
   return findCode(canvas.getImageData(0, 0, width, height).data, width, height)?.data;
 }
 
-const scan = (file: File) => attempt(async () => {
-  const found = await decode(file).catch(() => undefined);
-  if (!found) throw new Error(t('未能识别二维码。请靠近重拍，或手动输入摘要。', 'No QR code was found. Take a closer picture, or type the digest.'));
-  emit('read', found);
-});
+const scan = (file: File) =>
+  attempt(async () => {
+    const found = await decode(file).catch(() => undefined);
+    if (!found)
+      throw new Error(
+        t(
+          '未能识别二维码。请靠近重拍，或手动输入摘要。',
+          'No QR code was found. Take a closer picture, or type the digest.',
+        ),
+      );
+    emit('read', found);
+  });
 </script>
 
 <template>

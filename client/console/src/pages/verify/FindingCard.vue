@@ -13,39 +13,92 @@ const { finding, records } = defineProps<{ finding: Finding; records: Records }>
 const proof = computed(() => finding.proofs.at(0));
 const headline = computed(() => {
   if (proof.value && 'fact' in proof.value) return sentence(records, proof.value.fact);
-  if (proof.value) return t('此信任文件列出了自创世以来的验证节点，不证明任何交易。', 'This trust file lists validators from genesis on. It proves no trade.');
+  if (proof.value)
+    return t(
+      '此信任文件列出了自创世以来的验证节点，不证明任何交易。',
+      'This trust file lists validators from genesis on. It proves no trade.',
+    );
   return finding.error?.code === 'WRONG_CHAIN'
-    ? t('此文件不属于您信任的账本。请核对下方的创世摘要。', 'This file does not belong to the ledger that you trust. Check the genesis digest below.')
-    : t('此文件不是凭证，或已损坏、被改动。请勿采信，并向对方索取原件。', 'This file is damaged, altered or not a voucher. Do not rely on it, and ask the sender for the original.');
+    ? t(
+        '此文件不属于您信任的账本。请核对下方的创世摘要。',
+        'This file does not belong to the ledger that you trust. Check the genesis digest below.',
+      )
+    : t(
+        '此文件不是凭证，或已损坏、被改动。请勿采信，并向对方索取原件。',
+        'This file is damaged, altered or not a voucher. Do not rely on it, and ask the sender for the original.',
+      );
 });
 </script>
 
 <template>
   <article class="card stack">
-    <NoticeBar :kind="proof ? 'good' : 'bad'" :title="proof ? t('验证通过', 'Verified') : t('验证未通过', 'Not verified')">
+    <NoticeBar
+      :kind="proof ? 'good' : 'bad'"
+      :title="proof ? t('验证通过', 'Verified') : t('验证未通过', 'Not verified')"
+    >
       <p class="sentence">{{ headline }}</p>
-      <p v-if="finding.cover">{{ t('封面上的文字未经验证，请以此处为准。', 'The text on the cover sheet is not proven. Rely on what you read here.') }}</p>
-      <p class="mono muted">{{ t('文件：', 'File: ') }}{{ [visible(finding.name), finding.error?.code].filter(Boolean).join(' · ') }}</p>
+      <p v-if="finding.cover">
+        {{
+          t(
+            '封面上的文字未经验证，请以此处为准。',
+            'The text on the cover sheet is not proven. Rely on what you read here.',
+          )
+        }}
+      </p>
+      <p class="mono muted">
+        {{ t('文件：', 'File: ') }}{{ [visible(finding.name), finding.error?.code].filter(Boolean).join(' · ') }}
+      </p>
     </NoticeBar>
-    <NoticeBar v-if="proof?.profile === 'demo'" kind="warn">{{ t('此文件来自演示链：期限以秒计，而非工作日。', 'This comes from a demo chain, whose periods are seconds instead of working days.') }}</NoticeBar>
+    <NoticeBar v-if="proof?.profile === 'demo'" kind="warn">{{
+      t(
+        '此文件来自演示链：期限以秒计，而非工作日。',
+        'This comes from a demo chain, whose periods are seconds instead of working days.',
+      )
+    }}</NoticeBar>
     <div v-if="proof && 'fact' in proof" class="grid">
       <section class="stack">
         <h2>{{ t('所证内容', 'What is proven') }}</h2>
-        <FieldList :fields="{ record: proof.fact.key, transaction_id: proof.fact.receipt?.transaction_id, height: proof.fact.at ?? proof.fact.height, anchor: proof.fact.anchor }" />
+        <FieldList
+          :fields="{
+            record: proof.fact.key,
+            transaction_id: proof.fact.receipt?.transaction_id,
+            height: proof.fact.at ?? proof.fact.height,
+            anchor: proof.fact.anchor,
+          }"
+        />
         <ResultList v-if="proof.fact.receipt" :receipt="receiptOf(proof.fact)" />
-        <FieldList v-else-if="proof.fact.value" :fields="typeof proof.fact.value === 'object' ? proof.fact.value : { value: proof.fact.value }" />
+        <FieldList
+          v-else-if="proof.fact.value"
+          :fields="typeof proof.fact.value === 'object' ? proof.fact.value : { value: proof.fact.value }"
+        />
       </section>
       <ProofBasis :voucher="proof" />
     </div>
     <template v-else-if="proof">
       <FieldList v-for="(set, index) in proof.sets" :key="index" :fields="set" />
-      <p>{{ t('前提：历届验证节点中，密钥被盗者均未达法定人数；每次重启账本时，领导小组过半数成员诚实。', 'This holds if fewer than a quorum of each set’s keys were stolen, and most of the leading group was honest at any restart.') }}</p>
+      <p>
+        {{
+          t(
+            '前提：历届验证节点中，密钥被盗者均未达法定人数；每次重启账本时，领导小组过半数成员诚实。',
+            'This holds if fewer than a quorum of each set’s keys were stolen, and most of the leading group was honest at any restart.',
+          )
+        }}
+      </p>
     </template>
   </article>
 </template>
 
 <style scoped>
-.sentence { font-size: clamp(17px, 2.2vw, 23px); font-weight: 600; line-height: 1.5; overflow-wrap: anywhere; }
-.grid { gap: 20px 40px; }
-dl + dl { margin-top: 0; }
+.sentence {
+  font-size: clamp(17px, 2.2vw, 23px);
+  font-weight: 600;
+  line-height: 1.5;
+  overflow-wrap: anywhere;
+}
+.grid {
+  gap: 20px 40px;
+}
+dl + dl {
+  margin-top: 0;
+}
 </style>

@@ -18,8 +18,17 @@ async function save() {
 
 <template>
   <VoucherCheck :digest="status?.chain_id" :origin="t('由应答节点提供', 'as the answering node gives it')">
-    <button class="button" :disabled="busy || !status" @click="attempt(save)">{{ t('下载离线验证器', 'Download the offline verifier') }}</button>
-    <p class="muted">{{ t('只有一个文件，已内置本账本的创世摘要，无需联网即可使用。', 'It is one file with this ledger’s digest built in, and it needs no connection.') }}</p>
+    <button class="button" :disabled="busy || !status" @click="attempt(save)">
+      {{ t('下载离线验证器', 'Download the offline verifier') }}
+    </button>
+    <p class="muted">
+      {{
+        t(
+          '只有一个文件，已内置本账本的创世摘要，无需联网即可使用。',
+          'It is one file with this ledger’s digest built in, and it needs no connection.',
+        )
+      }}
+    </p>
     <p v-if="checksum" class="mono">SHA-256 {{ checksum }}</p>
     <NoticeBar v-if="failure" kind="bad">{{ failure }}</NoticeBar>
   </VoucherCheck>

@@ -21,7 +21,8 @@ export interface Finding {
 }
 
 export async function readBounded(file: File): Promise<Uint8Array> {
-  if (file.size > FILE_BYTES_MAX) throw Object.assign(new Error(t('文件过大。', 'The file is too large.')), { code: 'TOO_LONG' });
+  if (file.size > FILE_BYTES_MAX)
+    throw Object.assign(new Error(t('文件过大。', 'The file is too large.')), { code: 'TOO_LONG' });
   return new Uint8Array(await file.arrayBuffer());
 }
 

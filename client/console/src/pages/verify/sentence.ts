@@ -16,54 +16,105 @@ const party = (records: Records, id?: string) => named(records, 'organisation', 
 const title = (records: Records, code?: string) => named(records, 'dataset', code);
 
 function trade(records: Records, order: wire.OrderRecord, settledMs?: string): string {
-  const [buyer, seller, asset, price] = [party(records, order.buyer), party(records, order.seller), title(records, order.asset), money(order.price)];
+  const [buyer, seller, asset, price] = [
+    party(records, order.buyer),
+    party(records, order.seller),
+    title(records, order.asset),
+    money(order.price),
+  ];
   const day = date(settledMs ?? order.placed_ms);
   return settledMs
-    ? t(`${day}，${buyer}以 ${price} 向${seller}购得${asset}的使用许可。`, `${buyer} bought a licence for ${asset} from ${seller} for ${price} on ${day}.`)
-    : t(`${day}，${buyer}以 ${price} 向${seller}订购${asset}的使用许可。`, `${buyer} ordered a licence for ${asset} from ${seller} for ${price} on ${day}.`);
+    ? t(
+        `${day}，${buyer}以 ${price} 向${seller}购得${asset}的使用许可。`,
+        `${buyer} bought a licence for ${asset} from ${seller} for ${price} on ${day}.`,
+      )
+    : t(
+        `${day}，${buyer}以 ${price} 向${seller}订购${asset}的使用许可。`,
+        `${buyer} ordered a licence for ${asset} from ${seller} for ${price} on ${day}.`,
+      );
 }
 
 function grant(records: Records, given: wire.GrantRecord): string {
-  const [holder, asset, right] = [party(records, given.holder), title(records, given.asset), word(given.right).toLowerCase()];
+  const [holder, asset, right] = [
+    party(records, given.holder),
+    title(records, given.asset),
+    word(given.right).toLowerCase(),
+  ];
   const [from, until] = [date(given.valid_from_ms), date(given.valid_until_ms)];
   const end = Number(given.revoked_ms)
     ? t(`该授权已于${date(given.revoked_ms)}撤销。`, `It was revoked on ${date(given.revoked_ms)}.`)
     : t('本凭证不证明该授权至今仍可行使。', 'This does not prove that it can still be used.');
-  return t(`${holder}获得${asset}的${right}，期限为${from}至${until}。`, `${holder} was granted the ${right} right to ${asset} from ${from} to ${until}. `) + end;
+  return (
+    t(
+      `${holder}获得${asset}的${right}，期限为${from}至${until}。`,
+      `${holder} was granted the ${right} right to ${asset} from ${from} to ${until}. `,
+    ) + end
+  );
 }
 
 function statement(records: Records, { signer, terms = {}, made_ms, ended_ms }: wire.StatementRecord): string {
-  const [who, form, subject, day] = [party(records, signer), visible(terms.form ?? ''), visible(terms.subject ?? ''), date(made_ms)];
+  const [who, form, subject, day] = [
+    party(records, signer),
+    visible(terms.form ?? ''),
+    visible(terms.subject ?? ''),
+    date(made_ms),
+  ];
   return [
-    t(`${day}，${who}就 ${subject} 作出“${form}”声明。`, `${who} made the statement “${form}” about ${subject} on ${day}.`),
+    t(
+      `${day}，${who}就 ${subject} 作出“${form}”声明。`,
+      `${who} made the statement “${form}” about ${subject} on ${day}.`,
+    ),
     terms.negative && t('结论为不通过。', 'Its result is negative.'),
-    Number(terms.valid_until_ms) && t(`期限至${date(terms.valid_until_ms)}。`, `Its term runs to ${date(terms.valid_until_ms)}.`),
+    Number(terms.valid_until_ms) &&
+      t(`期限至${date(terms.valid_until_ms)}。`, `Its term runs to ${date(terms.valid_until_ms)}.`),
     Number(ended_ms)
       ? t(`该声明已于${date(ended_ms)}终止或被取代。`, `It was ended or replaced on ${date(ended_ms)}.`)
       : t('本凭证不证明该声明至今仍然有效。', 'This does not prove that it is still in force.'),
-  ].filter(Boolean).join(t('', ' '));
+  ]
+    .filter(Boolean)
+    .join(t('', ' '));
 }
 
 function stateSentence(records: Records, { key = '', value, at, height, time_ms, kind }: Fact): string {
   const [table, id, holder, ...rest] = key.split('/');
   const held = kind.startsWith('held');
   // A claim about the past proves that height, but not its date.
-  const when = at ? t(`截至高度 ${at}，`, `As of height ${at}, `) : t(`截至高度 ${height}（${date(time_ms)}），`, `As of height ${height} (${date(time_ms)}), `);
+  const when = at
+    ? t(`截至高度 ${at}，`, `As of height ${at}, `)
+    : t(`截至高度 ${height}（${date(time_ms)}），`, `As of height ${height} (${date(time_ms)}), `);
   // SECURITY: a misspelt key is always absent, and must not read as a statement about the real holder or asset.
   if (table === 'right' && ASSET_CODE.test(id) && PARTY_ID.test(holder) && rest.length === 0) {
     const [who, asset] = [party(records, holder), title(records, id)];
-    return when + (held
-      ? t(`${who}曾获得${asset}的授权。授权是否仍然有效，须另行证明。`, `${who} had been granted a right to ${asset}. Whether it was still in force needs further vouchers.`)
-      : t(`${who}从未获得${asset}的授权。本凭证不涉及所有权。`, `${who} had never been granted a right to ${asset}. This says nothing about ownership.`));
+    return (
+      when +
+      (held
+        ? t(
+            `${who}曾获得${asset}的授权。授权是否仍然有效，须另行证明。`,
+            `${who} had been granted a right to ${asset}. Whether it was still in force needs further vouchers.`,
+          )
+        : t(
+            `${who}从未获得${asset}的授权。本凭证不涉及所有权。`,
+            `${who} had never been granted a right to ${asset}. This says nothing about ownership.`,
+          ))
+    );
   }
-  if (!held) return when + t(`账本中没有记录 ${JSON.stringify(visible(key))}。`, `the ledger had no record ${JSON.stringify(visible(key))}.`);
+  if (!held)
+    return (
+      when +
+      t(`账本中没有记录 ${JSON.stringify(visible(key))}。`, `the ledger had no record ${JSON.stringify(visible(key))}.`)
+    );
   const order = value as wire.OrderRecord;
   switch (typeof value === 'object' && !holder && table) {
     case 'voucher':
       return trade(records, order, order.settled_ms);
     case 'order':
       if (order.status === 'SETTLED') return trade(records, order, order.settled_ms);
-      return trade(records, order) + t('', ' ') + when + t(`订单未成交，状态为“${word(order.status)}”。`, `the order stood as “${word(order.status)}”, not as settled.`);
+      return (
+        trade(records, order) +
+        t('', ' ') +
+        when +
+        t(`订单未成交，状态为“${word(order.status)}”。`, `the order stood as “${word(order.status)}”, not as settled.`)
+      );
     case 'grant':
       return grant(records, value as wire.GrantRecord);
     case 'statement':
@@ -71,7 +122,13 @@ function stateSentence(records: Records, { key = '', value, at, height, time_ms,
     case 'asset': {
       const { owners = [], status } = value as wire.AssetRecord;
       const names = owners.map(({ organisation }) => party(records, organisation)).join(t('、', ' and '));
-      return when + t(`${title(records, id)}登记在${names}名下，登记状态为“${word(status)}”。`, `${title(records, id)} was registered to ${names}, with the status “${word(status)}”.`);
+      return (
+        when +
+        t(
+          `${title(records, id)}登记在${names}名下，登记状态为“${word(status)}”。`,
+          `${title(records, id)} was registered to ${names}, with the status “${word(status)}”.`,
+        )
+      );
     }
     default:
       return when + t(`账本存有记录 ${visible(key)}。`, `the ledger held the record ${visible(key)}.`);
@@ -82,23 +139,44 @@ function receiptSentence(records: Records, fact: Fact): string {
   const { code, results } = receiptOf(fact);
   const day = date(fact.time_ms);
   const done = code === 'OK' ? results.filter((result) => result.code === 'OK').length : 0;
-  if (done === 0) return t(`${day}，账本拒绝了这次提交，其中的操作均未生效。`, `The ledger refused this transaction on ${day}, and none of it took effect.`);
-  if (results.length > 1) return t(`${day}，这次提交的 ${results.length} 项操作中有 ${done} 项生效。`, `On ${day}, ${done} of the ${results.length} operations of this transaction took effect.`);
+  if (done === 0)
+    return t(
+      `${day}，账本拒绝了这次提交，其中的操作均未生效。`,
+      `The ledger refused this transaction on ${day}, and none of it took effect.`,
+    );
+  if (results.length > 1)
+    return t(
+      `${day}，这次提交的 ${results.length} 项操作中有 ${done} 项生效。`,
+      `On ${day}, ${done} of the ${results.length} operations of this transaction took effect.`,
+    );
   const { rule = '', subject, facts = [] } = results[0];
   const said = Object.fromEntries(facts.map(({ name, value }) => [name, value]));
   if (rule === 'market.trade_ownership') {
-    const [buyer, asset, price] = [party(records, said.owner), title(records, subject), money(said.price, said.currency)];
-    return t(`${day}，${buyer}以 ${price} 购得${asset}的所有权。`, `${buyer} bought the ownership of ${asset} for ${price} on ${day}.`);
+    const [buyer, asset, price] = [
+      party(records, said.owner),
+      title(records, subject),
+      money(said.price, said.currency),
+    ];
+    return t(
+      `${day}，${buyer}以 ${price} 购得${asset}的所有权。`,
+      `${buyer} bought the ownership of ${asset} for ${price} on ${day}.`,
+    );
   }
   if (rule.startsWith('market.') && said.status === 'SETTLED') {
     const order = records.get(`order/${subject}`);
-    return order ? trade(records, order, fact.time_ms) : t(`订单 ${subject} 已于${day}结算。`, `Order ${subject} was settled on ${day}.`);
+    return order
+      ? trade(records, order, fact.time_ms)
+      : t(`订单 ${subject} 已于${day}结算。`, `Order ${subject} was settled on ${day}.`);
   }
   const operation = word(rule.split('.').pop());
   return t(`${day}，账本执行了“${operation}”。`, `The ledger carried out “${operation}” on ${day}.`);
 }
 
 export function sentence(records: Records, fact: Fact): string {
-  if (fact.kind === 'checkpoint') return t(`高度 ${fact.height} 的区块已最终确认，可作为信任锚点。`, `Block ${fact.height} is final, and can serve as an anchor for other vouchers.`);
+  if (fact.kind === 'checkpoint')
+    return t(
+      `高度 ${fact.height} 的区块已最终确认，可作为信任锚点。`,
+      `Block ${fact.height} is final, and can serve as an anchor for other vouchers.`,
+    );
   return fact.kind === 'receipt' ? receiptSentence(records, fact) : stateSentence(records, fact);
 }

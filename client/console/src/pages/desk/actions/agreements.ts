@@ -4,9 +4,15 @@ import { t } from '../../../frame';
 import { action, just, primary, withReason, type Form } from '../forms/form';
 import { loadRecord } from '../records';
 
-const underTerms = (agreement: string, form: Form) => async () => ({ record: await loadRecord<object>(`agreement/${agreement}`), ...form });
+const underTerms = (agreement: string, form: Form) => async () => ({
+  record: await loadRecord<object>(`agreement/${agreement}`),
+  ...form,
+});
 const changing = (agreement: string, change: wire.ChangeAgreement['change'], accused?: string) =>
-  underTerms(agreement, withReason((reason) => ({ change_agreement: { agreement, change, accused, reason } })));
+  underTerms(
+    agreement,
+    withReason((reason) => ({ change_agreement: { agreement, change, accused, reason } })),
+  );
 
 export const answerAgreement = (agreement: string) => [
   primary(t('签署协议', 'Sign the agreement'), underTerms(agreement, just({ sign_agreement: { agreement } }))),

@@ -12,10 +12,14 @@ const proposePrice = (currency: string, message: wire.Negotiate): Form => ({
 });
 
 export const approve = (listing: string) =>
-  primary(t('审核通过', 'Approve'), async () => ({ record: (await loadListing(listing)).terms, ...just({ change_listing: { listing, change: 'APPROVE' } }) }));
+  primary(t('审核通过', 'Approve'), async () => ({
+    record: (await loadListing(listing)).terms,
+    ...just({ change_listing: { listing, change: 'APPROVE' } }),
+  }));
 
 function sellerActions({ id: listing, status }: Listing): Action[] {
-  const change = (label: string, to: wire.ChangeListing['change']) => action(label, () => just({ change_listing: { listing, change: to } }));
+  const change = (label: string, to: wire.ChangeListing['change']) =>
+    action(label, () => just({ change_listing: { listing, change: to } }));
   const delist = change(t('摘牌', 'Delist'), 'DELIST');
   if (status === 'LISTED') return [change(t('暂停', 'Pause'), 'PAUSE'), delist];
   if (status === 'PAUSED') return [change(t('恢复', 'Resume'), 'UNPAUSE'), delist];
@@ -29,7 +33,12 @@ export function listingActions(listing: Listing): Action[] {
   if (listing.effective_status !== 'LISTED') return [];
   const order = primary(t('下单', 'Order'), () => orderForm(listing));
   if (!price) return [order];
-  return [order, action(t('议价', 'Propose a price'), () => proposePrice(price.currency, { listing: listing.id, message: 'REQUEST', reference: makeReference() }))];
+  return [
+    order,
+    action(t('议价', 'Propose a price'), () =>
+      proposePrice(price.currency, { listing: listing.id, message: 'REQUEST', reference: makeReference() }),
+    ),
+  ];
 }
 
 export function negotiationActions(negotiation: Negotiation): Action[] {
@@ -37,15 +46,26 @@ export function negotiationActions(negotiation: Negotiation): Action[] {
   const isBuyer = negotiation.consumer === myId();
   if (state === 'TERMINATED' || negotiation.used) return [];
   if (state === 'FINALIZED') {
-    return isBuyer ? [primary(t('按议定价下单', 'Order at this price'), async () => orderForm(await loadListing(listing), negotiation))] : [];
+    return isBuyer
+      ? [
+          primary(t('按议定价下单', 'Order at this price'), async () =>
+            orderForm(await loadListing(listing), negotiation),
+          ),
+        ]
+      : [];
   }
   const about = { negotiation: id, listing };
-  const say = (label: string, message: wire.Negotiate['message']) => primary(label, () => just({ negotiate: { ...about, message } }));
+  const say = (label: string, message: wire.Negotiate['message']) =>
+    primary(label, () => just({ negotiate: { ...about, message } }));
   const agree = say(t('同意此价', 'Agree'), isBuyer ? 'ACCEPT' : 'AGREE');
-  const counter = action(t('还价', 'Counter'), () => proposePrice(price.currency, { ...about, message: isBuyer ? 'REQUEST' : 'OFFER' }));
+  const counter = action(t('还价', 'Counter'), () =>
+    proposePrice(price.currency, { ...about, message: isBuyer ? 'REQUEST' : 'OFFER' }),
+  );
   const turns: Record<string, Action[]> = isBuyer
     ? { OFFERED: [agree, counter], AGREED: [say(t('确认协议', 'Confirm'), 'VERIFY')] }
     : { REQUESTED: [agree, counter], ACCEPTED: [agree], VERIFIED: [say(t('完成磋商', 'Conclude'), 'CONCLUDE')] };
-  const end = action(t('终止磋商', 'Break off'), () => withReason((reason) => ({ negotiate: { ...about, message: 'TERMINATE', reason } })));
+  const end = action(t('终止磋商', 'Break off'), () =>
+    withReason((reason) => ({ negotiate: { ...about, message: 'TERMINATE', reason } })),
+  );
   return [...(turns[state] ?? []), end];
 }

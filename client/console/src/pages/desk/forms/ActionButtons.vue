@@ -18,7 +18,13 @@ async function start({ label, open }: Action) {
 
 <template>
   <div class="desk-actions no-print">
-    <ElButton v-for="one in actions" :key="one.label" :type="one.primary ? 'primary' : 'default'" :aria-busy="busy" @click="attempt(() => start(one))">
+    <ElButton
+      v-for="one in actions"
+      :key="one.label"
+      :type="one.primary ? 'primary' : 'default'"
+      :aria-busy="busy"
+      @click="attempt(() => start(one))"
+    >
       {{ one.label }}
     </ElButton>
     <slot />

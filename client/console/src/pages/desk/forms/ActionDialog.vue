@@ -10,7 +10,16 @@ onUnmounted(close);
 </script>
 
 <template>
-  <ElDialog v-if="opened" model-value :title="opened.title" width="min(680px, 94vw)" top="6vh" :close-on-click-modal="false" append-to-body @close="close">
+  <ElDialog
+    v-if="opened"
+    model-value
+    :title="opened.title"
+    width="min(680px, 94vw)"
+    top="6vh"
+    :close-on-click-modal="false"
+    append-to-body
+    @close="close"
+  >
     <ActionForm :form="opened.form" @sent="close" />
   </ElDialog>
 </template>

@@ -13,13 +13,21 @@ const { form } = defineProps<{ form: Form }>();
 const emit = defineEmits<{ sent: [{ subject: string; isDraft: boolean }]; file: [File, Answers] }>();
 const id = useId();
 const root = ref<HTMLFormElement>();
-const answers = reactive<Answers>(Object.fromEntries((form.fields ?? []).map((field) => [field.name, field.initial ?? ''])));
+const answers = reactive<Answers>(
+  Object.fromEntries((form.fields ?? []).map((field) => [field.name, field.initial ?? ''])),
+);
 const shares = ref((form.shares?.initial ?? []).map((share) => ({ ...share })));
 const added = reactive<{ to: string; name: string }[]>([]);
 const fields = computed(() =>
-  (form.fields ?? []).flatMap((field) => [field, ...added.filter(({ to }) => to === field.name).map(({ name }) => ({ ...field, name, optional: true, many: false }))]));
+  (form.fields ?? []).flatMap((field) => [
+    field,
+    ...added.filter(({ to }) => to === field.name).map(({ name }) => ({ ...field, name, optional: true, many: false })),
+  ]),
+);
 const wasTried = ref(false);
-const others = computed(() => [...new Set(form.signers?.(answers, shares.value))].filter((party) => party && party !== myId()).map(partyName));
+const others = computed(() =>
+  [...new Set(form.signers?.(answers, shares.value))].filter((party) => party && party !== myId()).map(partyName),
+);
 
 function addAnother({ name: to }: Field) {
   const name = `${to}#${added.length}`;
@@ -36,7 +44,10 @@ function mistakeIn(field: Field) {
 const sharesMistake = computed(() => {
   if (!form.shares || !wasTried.value) return false;
   if (shares.value.some((share) => !share.organisation || !(basisPoints(share.percent) > 0))) {
-    return t('每行须填写机构和大于 0 的比例，最多两位小数。', 'Each row needs an organisation and a share above 0, with at most two decimals.');
+    return t(
+      '每行须填写机构和大于 0 的比例，最多两位小数。',
+      'Each row needs an organisation and a share above 0, with at most two decimals.',
+    );
   }
   const total = shares.value.reduce((sum, share) => sum + basisPoints(share.percent), 0) / 100;
   return total !== 100 && t(`比例合计须为 100%，现为 ${total}%。`, `The shares must add up to 100%, not ${total}%.`);
@@ -55,7 +66,11 @@ async function submit() {
     root.value?.querySelector('.desk-mistake')?.parentElement?.querySelector<HTMLElement>('input, select')?.focus();
     return;
   }
-  const sent = await send(form, Object.fromEntries(Object.entries(answers).map(([name, answer]) => [name, answer.trim()])), shares.value);
+  const sent = await send(
+    form,
+    Object.fromEntries(Object.entries(answers).map(([name, answer]) => [name, answer.trim()])),
+    shares.value,
+  );
   if (sent) emit('sent', sent);
 }
 </script>
@@ -69,17 +84,31 @@ async function submit() {
       <label class="desk-label" :for="id + field.name">
         {{ field.label }}<span v-if="field.optional" class="muted">{{ t('（选填）', ' (optional)') }}</span>
       </label>
-      <FileDigest v-if="field.kind === 'file'" v-model="answers[field.name]" :aria-label="field.label" @file="emit('file', $event, answers)" />
+      <FileDigest
+        v-if="field.kind === 'file'"
+        v-model="answers[field.name]"
+        :aria-label="field.label"
+        @file="emit('file', $event, answers)"
+      />
       <PartyInput v-else-if="field.kind === 'party'" v-model="answers[field.name]" v-bind="attributes(field)" />
       <select v-else-if="field.choices" v-model="answers[field.name]" class="desk-input" v-bind="attributes(field)">
         <option value="" :disabled="!field.optional">{{ t('请选择', 'Choose') }}</option>
         <option v-for="choice in field.choices" :key="choice.value" :value="choice.value">{{ choice.label }}</option>
       </select>
       <ElInput v-else-if="field.kind === 'date'" v-model="answers[field.name]" type="date" v-bind="attributes(field)" />
-      <ElInput v-else v-model="answers[field.name]" :inputmode="field.kind === 'number' ? 'decimal' : 'text'" v-bind="attributes(field)" />
-      <p v-if="mistakeIn(field)" :id="`${id}${field.name}-hint`" class="desk-mistake" role="alert">{{ mistakeIn(field) }}</p>
+      <ElInput
+        v-else
+        v-model="answers[field.name]"
+        :inputmode="field.kind === 'number' ? 'decimal' : 'text'"
+        v-bind="attributes(field)"
+      />
+      <p v-if="mistakeIn(field)" :id="`${id}${field.name}-hint`" class="desk-mistake" role="alert">
+        {{ mistakeIn(field) }}
+      </p>
       <p v-else :id="`${id}${field.name}-hint`" class="desk-hint">{{ field.hint }}</p>
-      <ElButton v-if="field.many" link type="primary" @click="addAnother(field)">{{ t('再添加一项', 'Add another') }}</ElButton>
+      <ElButton v-if="field.many" link type="primary" @click="addAnother(field)">{{
+        t('再添加一项', 'Add another')
+      }}</ElButton>
     </div>
     <fieldset v-if="form.shares" class="wide">
       <legend class="desk-label">{{ form.shares.label }}</legend>
@@ -87,8 +116,15 @@ async function submit() {
       <p v-if="sharesMistake" class="desk-mistake" role="alert">{{ sharesMistake }}</p>
     </fieldset>
     <p v-if="others.length" class="wide">
-      {{ t(`还须${others.join('、')}在其工作台签署后生效。`, `This takes effect once it is also signed by ${others.join(', ')}. It will wait on their desk.`) }}
+      {{
+        t(
+          `还须${others.join('、')}在其工作台签署后生效。`,
+          `This takes effect once it is also signed by ${others.join(', ')}. It will wait on their desk.`,
+        )
+      }}
     </p>
-    <div class="wide"><ElButton type="primary" native-type="submit">{{ t('下一步', 'Continue') }}</ElButton></div>
+    <div class="wide">
+      <ElButton type="primary" native-type="submit">{{ t('下一步', 'Continue') }}</ElButton>
+    </div>
   </form>
 </template>

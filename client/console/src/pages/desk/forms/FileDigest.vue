@@ -21,7 +21,10 @@ async function hash(file: File) {
   let start = 0;
   do {
     hashedBytes.value = start;
-    const piece = await file.slice(start, start + PIECE_BYTES).arrayBuffer().catch(() => undefined);
+    const piece = await file
+      .slice(start, start + PIECE_BYTES)
+      .arrayBuffer()
+      .catch(() => undefined);
     if (chosen.value !== file) return;
     isUnreadable.value = !piece;
     if (!piece) return;
@@ -38,10 +41,21 @@ onUnmounted(() => (chosen.value = undefined));
   <div role="group">
     <FileDrop :label="chosen?.name ?? t('选择文件', 'Choose a file')" @file="hash" />
     <p class="desk-hint" role="status">
-      <template v-if="isUnreadable">{{ t('无法读取该文件，请重新选择。', 'This file cannot be read. Choose it again.') }}</template>
-      <template v-else-if="digest">{{ t('指纹', 'Fingerprint') }} (SHA-256) <span class="mono">{{ digest }}</span></template>
-      <progress v-else-if="chosen" :value="hashedBytes" :max="chosen.size" :aria-label="t('正在计算指纹', 'Computing the fingerprint')" />
-      <template v-else>{{ t('文件不会上传，账本只记录其指纹。', 'The file is not uploaded. The ledger records only its fingerprint.') }}</template>
+      <template v-if="isUnreadable">{{
+        t('无法读取该文件，请重新选择。', 'This file cannot be read. Choose it again.')
+      }}</template>
+      <template v-else-if="digest"
+        >{{ t('指纹', 'Fingerprint') }} (SHA-256) <span class="mono">{{ digest }}</span></template
+      >
+      <progress
+        v-else-if="chosen"
+        :value="hashedBytes"
+        :max="chosen.size"
+        :aria-label="t('正在计算指纹', 'Computing the fingerprint')"
+      />
+      <template v-else>{{
+        t('文件不会上传，账本只记录其指纹。', 'The file is not uploaded. The ledger records only its fingerprint.')
+      }}</template>
     </p>
   </div>
 </template>

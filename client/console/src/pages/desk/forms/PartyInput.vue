@@ -9,10 +9,14 @@ const MATCHES_MAX = 30;
 const party = defineModel<string>({ required: true });
 const typed = ref('');
 const isUsed = ref(false);
-const parties = useLoad(async () => (isUsed.value ? loadList<{ id: string; organisation: { name: Text } }>('/v1/organisations', 'organisations') : []));
+const parties = useLoad(async () =>
+  isUsed.value ? loadList<{ id: string; organisation: { name: Text } }>('/v1/organisations', 'organisations') : [],
+);
 const matches = computed(() =>
   (parties.data ?? [])
-    .filter(({ id, organisation: { name } }) => `${id} ${name.zh} ${name.en}`.toLowerCase().includes(typed.value.toLowerCase()))
+    .filter(({ id, organisation: { name } }) =>
+      `${id} ${name.zh} ${name.en}`.toLowerCase().includes(typed.value.toLowerCase()),
+    )
     .slice(0, MATCHES_MAX),
 );
 </script>
@@ -28,7 +32,12 @@ const matches = computed(() =>
     @focus="isUsed = true"
   >
     <template #label>{{ partyName(party) }}</template>
-    <ElOption v-for="match in matches" :key="match.id" :value="match.id" :label="`${text(match.organisation.name)} (${match.id})`" />
+    <ElOption
+      v-for="match in matches"
+      :key="match.id"
+      :value="match.id"
+      :label="`${text(match.organisation.name)} (${match.id})`"
+    />
     <ElOption v-if="typed && !matches.length" :value="typed" />
   </ElSelect>
 </template>

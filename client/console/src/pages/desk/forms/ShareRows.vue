@@ -15,8 +15,14 @@ const shares = defineModel<Share[]>({ required: true });
       <option v-for="part in parts" :key="part" :value="part">{{ word(part) }}</option>
     </select>
     <PartyInput v-model="share.organisation" :aria-label="t('机构', 'Organisation')" />
-    <ElInput v-model="share.percent" inputmode="decimal" :aria-label="t('百分比', 'Per cent')"><template #suffix>%</template></ElInput>
-    <ElButton v-if="shares.length > 1" text @click="shares = shares.filter((other) => other !== share)">{{ t('移除', 'Remove') }}</ElButton>
+    <ElInput v-model="share.percent" inputmode="decimal" :aria-label="t('百分比', 'Per cent')"
+      ><template #suffix>%</template></ElInput
+    >
+    <ElButton v-if="shares.length > 1" text @click="shares = shares.filter((other) => other !== share)">{{
+      t('移除', 'Remove')
+    }}</ElButton>
   </div>
-  <ElButton @click="shares = [...shares, { part: 'OWNER', organisation: '', percent: '' }]">{{ t('添加机构', 'Add an organisation') }}</ElButton>
+  <ElButton @click="shares = [...shares, { part: 'OWNER', organisation: '', percent: '' }]">{{
+    t('添加机构', 'Add an organisation')
+  }}</ElButton>
 </template>

@@ -59,8 +59,12 @@ export const primary = (label: string, open: Action['open']): Action => ({ label
 export const just = (operation: wire.Operation): Form => ({ operations: () => [operation] });
 export const daysMs = (days: string | number) => Math.round(Number(days) * DAY_MS);
 export const inDays = (days: string | number) => String(Date.now() + daysMs(days));
-export const basisPoints = (percent: string) => (/^\d{1,3}(\.\d{1,2})?$/.test(percent.trim()) ? Math.round(Number(percent) * 100) : NaN);
-export const answersTo = (answers: Answers, name: string) => Object.keys(answers).filter((key) => key.split('#')[0] === name && answers[key]).map((key) => answers[key]);
+export const basisPoints = (percent: string) =>
+  /^\d{1,3}(\.\d{1,2})?$/.test(percent.trim()) ? Math.round(Number(percent) * 100) : NaN;
+export const answersTo = (answers: Answers, name: string) =>
+  Object.keys(answers)
+    .filter((key) => key.split('#')[0] === name && answers[key])
+    .map((key) => answers[key]);
 export const choicesOf = (...values: string[]) => values.map((value) => ({ value, label: word(value) }));
 
 /** Make one when a form opens: the ledger refuses a repeated reference, so sending the form twice never pays twice. */
@@ -71,12 +75,20 @@ export const evidenceField = (): Field => ({ name: 'evidence', kind: 'file', lab
 
 export function daysField(name: string, label: string, initial: number, most = 3650): Field {
   const check = (answer: string) =>
-    !(Number(answer) > 0 && Number(answer) <= most) && t(`请输入大于 0、不超过 ${most} 的天数。`, `Enter a number of days above 0 and up to ${most}.`);
-  return { name, label: label + t('（天）', ' (days)'), kind: 'number', initial: String(Math.min(initial, most)), check };
+    !(Number(answer) > 0 && Number(answer) <= most) &&
+    t(`请输入大于 0、不超过 ${most} 的天数。`, `Enter a number of days above 0 and up to ${most}.`);
+  return {
+    name,
+    label: label + t('（天）', ' (days)'),
+    kind: 'number',
+    initial: String(Math.min(initial, most)),
+    check,
+  };
 }
 
 export function priceField(currency: string, label = t('价格', 'Price')): Field {
-  const check = (answer: string) => !parseMoney(answer, currency) && t('请输入金额，例如 1,250.00。', 'Enter an amount such as 1,250.00.');
+  const check = (answer: string) =>
+    !parseMoney(answer, currency) && t('请输入金额，例如 1,250.00。', 'Enter an amount such as 1,250.00.');
   const unit = currency === 'CNY' ? t('（元）', ' (yuan)') : ` (${currency})`;
   return { name: 'price', label: label + unit, kind: 'number', check };
 }
@@ -91,7 +103,9 @@ export async function send(form: Form, answers: Answers = {}, shares: Share[] = 
   const signers = [...new Set(form.signers?.(answers, shares))].filter((id) => id !== myId()).sort();
   const isDraft = signers.length > 0;
   const receipt = await transact(
-    isDraft ? [{ submit_draft: { reference: makeReference(), signers, operations, expires_ms: inDays(DRAFT_DAYS) } }] : operations,
+    isDraft
+      ? [{ submit_draft: { reference: makeReference(), signers, operations, expires_ms: inDays(DRAFT_DAYS) } }]
+      : operations,
   );
   if (receipt && form.tab) go('desk', form.tab);
   return receipt && { subject: receipt.results[0].subject ?? '', isDraft };

@@ -9,23 +9,31 @@ import { ENCODINGS, readSheets, type Sheet } from './file';
 import SheetPlan from './SheetPlan.vue';
 
 defineProps<{ registrant: Registrant }>();
-const organisations = useLoad(() => getAll<{ id: string; organisation: { name: Text } }>('/v1/organisations', 'organisations'));
+const organisations = useLoad(() =>
+  getAll<{ id: string; organisation: { name: Text } }>('/v1/organisations', 'organisations'),
+);
 const opened = shallowRef<{ file: File; sheets: Sheet[]; encoding?: string }>();
 const chosen = ref(0);
 const table = computed(() => opened.value && tableOf(opened.value.sheets[chosen.value].rows));
 const { busy, failure, attempt } = useAttempt();
 
-const open = (file: File, encoding?: string) => attempt(async () => {
-  const read = await readSheets(file, encoding);
-  if (chosen.value >= read.sheets.length) chosen.value = 0;
-  opened.value = { file, ...read };
-});
+const open = (file: File, encoding?: string) =>
+  attempt(async () => {
+    const read = await readSheets(file, encoding);
+    if (chosen.value >= read.sheets.length) chosen.value = 0;
+    opened.value = { file, ...read };
+  });
 const saveTemplate = () => download('datasets.csv', `\ufeff${FIELDS.map(fieldLabel).join(',')}\r\n`, 'text/csv');
 </script>
 
 <template>
   <NoticeBar v-if="!credentials" :title="t('请用密钥文件登录', 'Sign in with your key file')">
-    {{ t('批量登记需要在浏览器中签名。如密钥另行保管，请使用 sanquan import catalogue。', 'A spreadsheet is signed in the browser. If your key is kept elsewhere, use sanquan import catalogue.') }}
+    {{
+      t(
+        '批量登记需要在浏览器中签名。如密钥另行保管，请使用 sanquan import catalogue。',
+        'A spreadsheet is signed in the browser. If your key is kept elsewhere, use sanquan import catalogue.',
+      )
+    }}
   </NoticeBar>
   <div v-else class="stack">
     <section class="card stack">
@@ -34,23 +42,41 @@ const saveTemplate = () => download('datasets.csv', `\ufeff${FIELDS.map(fieldLab
       <p v-if="busy" class="muted" role="status">{{ t('正在读取…', 'Reading…') }}</p>
       <div v-if="opened" class="page-head">
         <strong>{{ opened.file.name }}</strong>
-        <label v-if="opened.encoding" class="row">{{ t('文字编码', 'Encoding') }}
-          <select class="button" :value="opened.encoding" @change="open(opened.file, ($event.target as HTMLSelectElement).value)">
+        <label v-if="opened.encoding" class="row"
+          >{{ t('文字编码', 'Encoding') }}
+          <select
+            class="button"
+            :value="opened.encoding"
+            @change="open(opened.file, ($event.target as HTMLSelectElement).value)"
+          >
             <option v-for="name in ENCODINGS" :key="name" :value="name">{{ name.toUpperCase() }}</option>
           </select>
         </label>
-        <label v-else class="row">{{ t('工作表', 'Worksheet') }}
-          <select v-model="chosen" class="button"><option v-for="({ name }, index) in opened.sheets" :key="index" :value="index">{{ name }}</option></select>
+        <label v-else class="row"
+          >{{ t('工作表', 'Worksheet') }}
+          <select v-model="chosen" class="button">
+            <option v-for="({ name }, index) in opened.sheets" :key="index" :value="index">{{ name }}</option>
+          </select>
         </label>
       </div>
       <div v-else class="page-head">
-        <span class="muted">{{ t('每行一个数据集，可沿用现有表头。签名前不会登记任何内容。', 'List one dataset per row, under your own headings. Nothing is registered until you sign.') }}</span>
+        <span class="muted">{{
+          t(
+            '每行一个数据集，可沿用现有表头。签名前不会登记任何内容。',
+            'List one dataset per row, under your own headings. Nothing is registered until you sign.',
+          )
+        }}</span>
         <button class="button" @click="saveTemplate">{{ t('下载模板', 'Download a template') }}</button>
       </div>
     </section>
     <LoadState v-if="table" :of="organisations">
       <!-- A corrected file with the same headings keeps the reader's choices. -->
-      <SheetPlan :key="table.headings.join()" :table="table" :registrant="registrant" :organisations="organisations.data ?? []" />
+      <SheetPlan
+        :key="table.headings.join()"
+        :table="table"
+        :registrant="registrant"
+        :organisations="organisations.data ?? []"
+      />
     </LoadState>
   </div>
 </template>

@@ -51,14 +51,25 @@ export async function* advance(entries: Entry[], goal: 'ready' | 'registered'): 
   const batches = batchesOf(entries.filter(({ state }) => state === (goal === 'ready' ? 'unchecked' : 'ready')));
   for (const [done, batch] of batches.entries()) {
     yield done / batches.length;
-    const built = await client.build(batch.map(({ operation }) => operation), { mode: 'INDEPENDENT' });
-    const answer = goal === 'ready' ? await patiently(() => client.dryRun(built)) : await client.submit(await built.sign(signer), { wait: 'sealed' });
+    const built = await client.build(
+      batch.map(({ operation }) => operation),
+      { mode: 'INDEPENDENT' },
+    );
+    const answer =
+      goal === 'ready'
+        ? await patiently(() => client.dryRun(built))
+        : await client.submit(await built.sign(signer), { wait: 'sealed' });
     const { code, results } = answer.receipt as Receipt;
     if (results?.length !== batch.length) throw new Error(explain(code));
     batch.forEach((entry, index) => record(entry, results[index], goal));
     // Each batch is tried alone, so a quota shows only now. Going on would fill the ledger with refusals.
     if (goal === 'registered' && done + 1 < batches.length && batch.some(({ state }) => state === 'refused')) {
-      throw new Error(t('账本拒绝了部分已通过检查的行，其余各行未提交。', 'The ledger refused rows that had passed the check, so the rest were not sent.'));
+      throw new Error(
+        t(
+          '账本拒绝了部分已通过检查的行，其余各行未提交。',
+          'The ledger refused rows that had passed the check, so the rest were not sent.',
+        ),
+      );
     }
   }
 }

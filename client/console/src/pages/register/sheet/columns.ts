@@ -39,20 +39,34 @@ export interface Table {
 export const FIELDS = Object.keys(LABELS) as FieldName[];
 export const fieldLabel = (field: FieldName) => t(...(LABELS[field] as [string, string]));
 /** Capitals, blanks and punctuation do not matter when words are compared. */
-export const folded = (written = '') => written.normalize('NFKC').toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
+export const folded = (written = '') =>
+  written
+    .normalize('NFKC')
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}]/gu, '');
 
 export function guessColumns(headings: string[]): Columns {
   const [whole, bare] = [headings.map(folded), headings.map((heading) => folded(heading.split(/[([（]/)[0]))];
-  const position = (field: FieldName) => [...(importHeadings.get(field) ?? []), ...LABELS[field], field].map(folded)
-    .flatMap((name) => [whole.indexOf(name), bare.indexOf(name)]).find((index) => index >= 0) ?? -1;
+  const position = (field: FieldName) =>
+    [...(importHeadings.get(field) ?? []), ...LABELS[field], field]
+      .map(folded)
+      .flatMap((name) => [whole.indexOf(name), bare.indexOf(name)])
+      .find((index) => index >= 0) ?? -1;
   return Object.fromEntries(FIELDS.map((field) => [field, position(field)])) as Columns;
 }
 
 /** Skips a caption above the headings. Rows keep the numbers that a spreadsheet program shows. */
 export function tableOf(grid: string[][]): Table {
-  const rows = grid.map((cells, index) => ({ number: index + 1, cells: cells.map((cell) => cell.trim()) })).filter(({ cells }) => cells.some(Boolean));
-  const scores = rows.slice(0, CAPTION_ROWS_MAX).map(({ cells }) =>
-    Object.values(guessColumns(cells)).filter((index) => index >= 0).length + Math.min(2, cells.filter(Boolean).length));
+  const rows = grid
+    .map((cells, index) => ({ number: index + 1, cells: cells.map((cell) => cell.trim()) }))
+    .filter(({ cells }) => cells.some(Boolean));
+  const scores = rows
+    .slice(0, CAPTION_ROWS_MAX)
+    .map(
+      ({ cells }) =>
+        Object.values(guessColumns(cells)).filter((index) => index >= 0).length +
+        Math.min(2, cells.filter(Boolean).length),
+    );
   const top = scores.indexOf(Math.max(...scores));
   return { headings: rows[top]?.cells ?? [], rows: rows.slice(top + 1) };
 }

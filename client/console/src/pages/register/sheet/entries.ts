@@ -33,29 +33,43 @@ const ROW_CHARACTERS_MAX = 40_000; // More than the rules take, and far less tha
 const sha256 = (written: string) => toHex(digest('sha256', new TextEncoder().encode(written)));
 
 const oneLine = (cell = '') => cell.replace(/\s+/g, ' ').normalize('NFC');
-const pathOf = (cells: string[], { columns }: Plan, ...fields: FieldName[]) => fields.map((field) => oneLine(cells[columns[field]])).filter(Boolean);
+const pathOf = (cells: string[], { columns }: Plan, ...fields: FieldName[]) =>
+  fields.map((field) => oneLine(cells[columns[field]])).filter(Boolean);
 
 /** The whole path, because two cities may each have a bureau of the same name. */
-export const publisherOf = (cells: string[], plan: Plan) => pathOf(cells, plan, 'parent', 'publisher').join(' / ') || plan.defaults.publisher || '';
+export const publisherOf = (cells: string[], plan: Plan) =>
+  pathOf(cells, plan, 'parent', 'publisher').join(' / ') || plan.defaults.publisher || '';
 
 /** RFC 8785 for an object of strings. A JavaScript object would put numeric headings first. */
 function canonical(headings: string[], cells: string[]): string {
   const record = new Map(headings.map((heading, index) => [heading, cells[index]] as const).filter(([, cell]) => cell));
-  return `{${[...record.keys()].sort().map((heading) => `${JSON.stringify(heading)}:${JSON.stringify(record.get(heading))}`).join(',')}}`;
+  return `{${[...record.keys()]
+    .sort()
+    .map((heading) => `${JSON.stringify(heading)}:${JSON.stringify(record.get(heading))}`)
+    .join(',')}}`;
 }
 
 class RowReader {
   readonly notes: Entry['notes'] = [];
   isUsable = true;
 
-  constructor(readonly cells: string[], readonly plan: Plan) {}
+  constructor(
+    readonly cells: string[],
+    readonly plan: Plan,
+  ) {}
 
   line(field: FieldName): string {
     return oneLine(this.cells[this.plan.columns[field]]) || this.plan.defaults[field] || '';
   }
 
   list(field: FieldName): string[] {
-    return [...new Set(this.line(field).split(/ ?[,;，；、|] ?/).filter(Boolean))];
+    return [
+      ...new Set(
+        this.line(field)
+          .split(/ ?[,;，；、|] ?/)
+          .filter(Boolean),
+      ),
+    ];
   }
 
   leaveOut(zh: string, en: string, field?: FieldName): void {
@@ -66,7 +80,12 @@ class RowReader {
   optional(field: FieldName, read: (cell: string) => string | undefined): string | undefined {
     const cell = this.line(field);
     const value = read(cell);
-    if (cell && value === undefined) this.notes.push({ field, zh: `无法识别“${cell}”，此项留空。`, en: `“${cell}” is not understood, so the field stays empty.` });
+    if (cell && value === undefined)
+      this.notes.push({
+        field,
+        zh: `无法识别“${cell}”，此项留空。`,
+        en: `“${cell}” is not understood, so the field stays empty.`,
+      });
     return value;
   }
 
@@ -74,8 +93,14 @@ class RowReader {
   required(field: FieldName, read = (cell: string): string | undefined => cell): string | undefined {
     const cell = this.line(field);
     const value = read(cell);
-    if (!cell) this.leaveOut('未填写。请补全表格，或调整第 1 步。', 'It is missing. Fill it in, or change step 1.', field);
-    else if (!value) this.leaveOut(`无法识别“${cell}”，请改用上方列出的选项。`, `“${cell}” is not understood. Use one of the choices above.`, field);
+    if (!cell)
+      this.leaveOut('未填写。请补全表格，或调整第 1 步。', 'It is missing. Fill it in, or change step 1.', field);
+    else if (!value)
+      this.leaveOut(
+        `无法识别“${cell}”，请改用上方列出的选项。`,
+        `“${cell}” is not understood. Use one of the choices above.`,
+        field,
+      );
     return value;
   }
 }
@@ -84,11 +109,16 @@ function datasetOf(row: RowReader, headings: string[]): wire.Dataset {
   const [title = '', publisher] = [row.required('title'), row.line('publisher')];
   return {
     catalogue: row.plan.catalogue,
-    identifier: row.plan.columns.identifier < 0 ? pathOf(row.cells, row.plan, 'parent', 'publisher', 'title').join('/') : row.required('identifier'),
+    identifier:
+      row.plan.columns.identifier < 0
+        ? pathOf(row.cells, row.plan, 'parent', 'publisher', 'title').join('/')
+        : row.required('identifier'),
     title: bilingual(title, row.line('title_en')),
     description: sha256(canonical(headings, row.cells)),
     publisher,
-    access: row.required('access', (cell) => readAccess(cell, headings[row.plan.columns.access])) as wire.Dataset['access'],
+    access: row.required('access', (cell) =>
+      readAccess(cell, headings[row.plan.columns.access]),
+    ) as wire.Dataset['access'],
     license: row.line('licence'),
     media_type: readMediaType(row.line('format')) ?? 'application/octet-stream',
     accrual_periodicity: row.optional('period', readPeriod),
@@ -126,16 +156,26 @@ export function entriesOf({ headings, rows }: Table, plan: Plan): Entry[] {
       region: plan.region,
       sector: row.required('sector', plan.readSector),
       level: row.required('level', readLevel),
-      source_class: row.line('source_class') || !plan.hasDetails ? row.required('source_class', readSourceClass) : undefined,
+      source_class:
+        row.line('source_class') || !plan.hasDetails ? row.required('source_class', readSourceClass) : undefined,
     });
     const first = firstRows.get(dataset.identifier);
     if (first && dataset.identifier) row.leaveOut(`与第 ${first} 行重复。`, `It repeats row ${first}.`, 'identifier');
     else firstRows.set(dataset.identifier, number);
     if (!owner) row.leaveOut('请在上方指定所有权人。', 'Choose its owner above.');
-    if (cells.length > headings.length && (!isPadded || cells.slice(headings.length).some(Boolean))) row.leaveOut('单元格比表头多，请检查是否多了逗号。', 'It has more cells than headings. Look for a stray comma.');
+    if (cells.length > headings.length && (!isPadded || cells.slice(headings.length).some(Boolean)))
+      row.leaveOut('单元格比表头多，请检查是否多了逗号。', 'It has more cells than headings. Look for a stray comma.');
     if (written.length > ROW_CHARACTERS_MAX) row.leaveOut('内容过长，请精简。', 'It is too long. Shorten it.');
-    if (written.includes('\ufffd')) row.notes.push({ zh: '含有乱码，请检查文字编码。', en: 'It has a broken character. Check the encoding.' });
+    if (written.includes('\ufffd'))
+      row.notes.push({ zh: '含有乱码，请检查文字编码。', en: 'It has a broken character. Check the encoding.' });
     const operation = { register_asset: JSON.parse(written) };
-    return { number, title: row.line('title'), owner, state: row.isUsable ? 'unchecked' : 'left-out', notes: row.notes, operation };
+    return {
+      number,
+      title: row.line('title'),
+      owner,
+      state: row.isUsable ? 'unchecked' : 'left-out',
+      notes: row.notes,
+      operation,
+    };
   });
 }

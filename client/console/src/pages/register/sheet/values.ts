@@ -5,30 +5,50 @@ import { folded } from './columns';
 
 /** A reader of the values, each of which may also be written in one of its other spellings. */
 export function oneOf(spellings: Iterable<[value: string, others: string[]]>) {
-  const known = new Map([...spellings].flatMap(([value, others]) => [value, ...others].map((one) => [folded(one), value])));
+  const known = new Map(
+    [...spellings].flatMap(([value, others]) => [value, ...others].map((one) => [folded(one), value])),
+  );
   known.delete('');
   return (cell: string) => known.get(folded(cell));
 }
 
 const namedAccess = oneOf(accessLevels);
-const answeredAccess = oneOf([['PUBLIC', ['是']], ['NON_PUBLIC', ['否']]]);
+const answeredAccess = oneOf([
+  ['PUBLIC', ['是']],
+  ['NON_PUBLIC', ['否']],
+]);
 /** Under any other heading, such as 是否涉密, "yes" may mean the opposite. */
 export const readAccess = (cell: string, heading = '') =>
   namedAccess(cell) ?? (accessQuestions.includes(heading) ? answeredAccess(cell) : undefined);
-export const readLevel = oneOf([['GENERAL', ['一般', '一般数据']], ['IMPORTANT', ['重要', '重要数据']], ['CORE', ['核心', '核心数据']]]);
-export const readSourceClass = oneOf([['PUBLIC_DATA', ['public', '公共数据']], ['ENTERPRISE_DATA', ['enterprise', '企业数据']], ['PERSONAL_DATA', ['personal', '个人数据']]]);
+export const readLevel = oneOf([
+  ['GENERAL', ['一般', '一般数据']],
+  ['IMPORTANT', ['重要', '重要数据']],
+  ['CORE', ['核心', '核心数据']],
+]);
+export const readSourceClass = oneOf([
+  ['PUBLIC_DATA', ['public', '公共数据']],
+  ['ENTERPRISE_DATA', ['enterprise', '企业数据']],
+  ['PERSONAL_DATA', ['personal', '个人数据']],
+]);
 
 const namedPeriod = oneOf(periods);
 export const readPeriod = (cell: string) => (/^R\/P(T?\d+(\.\d+)?[YMWDHS])+$/.test(cell) ? cell : namedPeriod(cell));
 
 const namedType = oneOf(mediaTypes);
-export const readMediaType = (cell: string) => (/^(application|audio|image|model|text|video)\/[\w.+-]+$/i.test(cell) ? cell.toLowerCase() : namedType(cell));
+export const readMediaType = (cell: string) =>
+  /^(application|audio|image|model|text|video)\/[\w.+-]+$/i.test(cell) ? cell.toLowerCase() : namedType(cell);
 
 /** The year must come first, because 1/2/2024 means different days in different countries. */
 export function readDate(cell: string): string | undefined {
-  const found = /^(\d{4})(\d\d)(\d\d)$/.exec(cell) ?? /^(\d{4})(?:[-/.年](\d\d?)(?:[-/.月](\d\d?))?)?[年月日]?(?:[ T]\d\d?:.*)?$/.exec(cell);
+  const found =
+    /^(\d{4})(\d\d)(\d\d)$/.exec(cell) ??
+    /^(\d{4})(?:[-/.年](\d\d?)(?:[-/.月](\d\d?))?)?[年月日]?(?:[ T]\d\d?:.*)?$/.exec(cell);
   if (!found) return undefined;
-  const written = found.slice(1).filter(Boolean).map((part) => part.padStart(2, '0')).join('-');
+  const written = found
+    .slice(1)
+    .filter(Boolean)
+    .map((part) => part.padStart(2, '0'))
+    .join('-');
   return new Date(written).toJSON()?.startsWith(written) ? written : undefined;
 }
 
