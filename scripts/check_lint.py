@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """Gate: new files pass clang-tidy, ruff and ESLint. New files other than tests also pass mypy and tsc.
+Prettier decides the layout of the console and the TypeScript client.
 
 A file is new unless scripts/lint/exempt.txt lists it.
 """
@@ -21,6 +22,7 @@ EXEMPT = "scripts/lint/exempt.txt"
 PYTHON = (".py", ".pyi")
 JAVASCRIPT = (".js", ".mjs", ".cjs", ".ts", ".mts", ".cts", ".vue")
 UNTYPED = re.compile(r"(^|/)tests/|eslint\.config\.cjs$")
+FORMATTED = ("client/console/", "client/typescript/")
 
 Tool = Callable[[argparse.Namespace, list[str]], list[str]]
 
@@ -50,6 +52,12 @@ def eslint(options: argparse.Namespace, names: list[str]) -> list[str]:
     modules = node_modules()
     return complaints([f"{modules}/.bin/eslint", "--config", f"{HERE}/eslint.config.cjs", "--max-warnings=0", *names],
                       options.root, NODE_PATH=str(modules))
+
+
+def prettier(options: argparse.Namespace, names: list[str]) -> list[str]:
+    findings = complaints([f"{node_modules()}/.bin/prettier", "--config", f"{HERE}/prettier.json", "--no-editorconfig",
+                           "--log-level=warn", "--write" if options.fix else "--check", *names], options.root)
+    return [f"{finding}\nRun scripts/check_lint.py --only prettier --fix" for finding in findings]
 
 
 def package_types(package: Path, files: list[Path]) -> list[str]:
@@ -83,14 +91,22 @@ TOOLS: dict[str, tuple[Tool, tuple[str, ...]]] = {
     "ruff": (ruff, PYTHON),
     "mypy": (mypy, PYTHON),
     "eslint": (eslint, JAVASCRIPT),
+    "prettier": (prettier, JAVASCRIPT),
     "tsc": (tsc, JAVASCRIPT),
     "clang-tidy": (clang_tidy, CPP),
 }
 
 
+def applies(tool: Tool, name: str) -> bool:
+    if tool is prettier:
+        return name.startswith(FORMATTED)
+    return not (tool in (mypy, tsc) and UNTYPED.search(name))
+
+
 def add_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("paths", nargs="*", type=Path, help="files or folders (default: the whole tree)")
     parser.add_argument("--only", choices=[*TOOLS, "exempt"], help="run one tool, or only check the list of exempt files")
+    parser.add_argument("--fix", action="store_true", help="let Prettier rewrite the files that it would refuse")
     parser.add_argument("--build", default=os.environ.get("SANQUAN_BUILD_DIR", "build/ci"),
                         help="a gcc or clang build, for its flags and generated headers (default: %(default)s)")
 
@@ -116,7 +132,7 @@ def main() -> None:
         counts.append(f"{len(exempt)} exempt files")
     for label, (tool, suffixes) in TOOLS.items():
         if options.only in (None, label):
-            names = sorted(name for name in new if name.endswith(suffixes) and not (tool in (mypy, tsc) and UNTYPED.search(name)))
+            names = sorted(name for name in new if name.endswith(suffixes) and applies(tool, name))
             problems += tool(options, names) if names else []
             counts.append(f"{len(names)} files for {label}")
     finish("lint", problems, ", ".join(counts))

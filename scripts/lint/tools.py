@@ -50,8 +50,8 @@ def python_programs() -> Path:
 
 
 def node_modules() -> Path:
-    """The folder that holds the packages of ESLint and TypeScript."""
-    return install("ESLint and TypeScript", ["package.json", "package-lock.json"], [
+    """The folder that holds the packages of ESLint, Prettier and TypeScript."""
+    return install("ESLint, Prettier and TypeScript", ["package.json", "package-lock.json"], [
         ["npm", "ci", "--include=dev", "--ignore-scripts", "--no-audit", "--no-fund"],
     ]) / "node_modules"
 

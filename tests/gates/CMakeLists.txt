@@ -17,6 +17,8 @@ sanquan_gate(python ${Python3_EXECUTABLE} scripts/check_python.py)
 sanquan_gate(codes ${Python3_EXECUTABLE} scripts/make_codes_doc.py --check)
 sanquan_gate(schemas ${Python3_EXECUTABLE} scripts/make_api_schemas.py --check)
 sanquan_gate(parameters ${Python3_EXECUTABLE} scripts/make_parameters_doc.py --check)
+sanquan_gate(weights ${Python3_EXECUTABLE} scripts/make_weights_doc.py --check)
+sanquan_gate(forms ${Python3_EXECUTABLE} scripts/make_forms_doc.py --check)
 sanquan_gate(policy ${Python3_EXECUTABLE} scripts/make_policy_doc.py --check)
 sanquan_gate(codes_tested ${Python3_EXECUTABLE} scripts/check_codes.py)
 sanquan_gate(policy_rules ${Python3_EXECUTABLE} scripts/check_policy_rules.py)
@@ -30,7 +32,7 @@ if(TARGET sanquan_consensus AND TARGET sanquan_contracts AND NOT CMAKE_CXX_FLAGS
                $<TARGET_FILE:sanquan_reports>)
 endif()
 
-foreach(tool exempt ruff mypy eslint tsc clang-tidy)
+foreach(tool exempt ruff mypy eslint prettier tsc clang-tidy)
   add_test(NAME gate_lint_${tool} COMMAND ${Python3_EXECUTABLE} -B ${PROJECT_SOURCE_DIR}/scripts/check_lint.py
                                           --only ${tool} --build ${PROJECT_BINARY_DIR})
   set_tests_properties(gate_lint_${tool} PROPERTIES LABELS "gate;lint" TIMEOUT 600)

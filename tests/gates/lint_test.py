@@ -64,6 +64,16 @@ class Lint(unittest.TestCase):
         self.write("client/BadPage.vue", '<template><p v-html="title" /></template>\n')
         self.lint("eslint", finds=["tests/a.js", "no-undef", "client/b.ts", "no-explicit-any", "vue/no-v-html"])
 
+    def test_prettier_refuses_and_fixes(self):
+        for name in ("client/typescript/a.ts", "client/console/b.mjs", "client/console/old.js", "tests/free.js"):
+            self.write(name, "export const x   = 1\n")
+        self.write("client/console/BadPage.vue", "<template><p   /></template>\n")
+        self.write("scripts/lint/exempt.txt", "client/console/old.js\n")
+        output = self.lint("prettier", finds=["client/typescript/a.ts", "client/console/b.mjs", "BadPage.vue", "--fix"])
+        self.assertNotRegex(output, "old.js|free.js")
+        self.lint("prettier", "--fix")
+        self.lint("prettier")
+
     def test_tsc(self):
         self.write("client/a.js", "document.title = 1;\n")
         self.write("client/b.ts", "export const f = (x) => x;\n")
