@@ -1,7 +1,6 @@
 """Backups, snapshots after several epochs, and the loss of all validators. The commands are read from docs/operating."""
 
 import os
-import pathlib
 import re
 import shutil
 import subprocess
@@ -9,14 +8,10 @@ from unittest import mock
 
 from clock_cases import skewed
 from epoch_cases import decide, operate, report_ready
+from manual import block, blocks
 from network import Network, expect, heights_of, on_ledger, wait_for
 
-PAGES = pathlib.Path(__file__).resolve().parents[2] / "docs" / "operating"
-
-
-def blocks_of(page, heading):
-    section = (PAGES / page).read_text().split(f"\n## {heading}\n")[1].split("\n## ")[0]
-    return section.split("```")[1::2]
+PAGE = "operating/recover.md"
 
 
 def shell(network, commands, node, code=0):
@@ -47,8 +42,8 @@ def refuses_bad_backups(network, restore, node):
 
 def backup_restore(bin_dir):
     """A backup taken under load brings a validator back, which abstains before it votes again."""
-    backup, verify = blocks_of("back-up.md", "Back up a node")
-    [restore] = blocks_of("back-up.md", "Restore a node")
+    backup, verify = blocks(PAGE, "Back up a node")
+    restore = block(PAGE, "Restore a node")
     with Network(bin_dir) as network:
         lost, *others = network.validators
         network.start()
@@ -94,7 +89,7 @@ def begin_epoch(network, epoch):
 def start_from_snapshot(network, node):
     network.agreed(network.height())
     shutil.rmtree(node.data)
-    shell(network, blocks_of("recover.md", "A validator lost its disk")[0], node)
+    shell(network, block(PAGE, "A validator lost its disk"), node)
     node.append("[catch_up]\nsnapshot_blocks = 20\n")
     node.start()
     wait_for(f"{node.name} installs a snapshot", lambda: "snapshot_installed" in node.log())
@@ -110,6 +105,7 @@ def expect_voucher(network, node):
 
 def snapshot_after_epochs(bin_dir):
     """Two epochs and a vote key later, a node starts from a snapshot, votes, proves, and serves the next snapshot."""
+    backup, _ = blocks(PAGE, "Back up a node")
     with Network(bin_dir, kind="demo") as network:
         late, rekeyed, third, fourth = network.validators
         network.start()
@@ -142,28 +138,29 @@ def snapshot_after_epochs(bin_dir):
             third.stop()
             start_from_snapshot(network, fourth)
             network.agreed(network.height())
-        said = shell(network, blocks_of("back-up.md", "Back up a node")[0], late)
+        said = shell(network, backup, late)
         expect(f"its backup does not pass for an archive: {said}", "lacks the history" in said)
 
 
 def all_validators_lost(bin_dir):
     """The ledger goes on from an audit node alone, here restored from a validator's backup. Snapshots cross the restart."""
-    new_key, order, start = blocks_of("recover.md", "All validators are lost")
+    backup, _ = blocks(PAGE, "Back up a node")
+    new_key, order, sign, start = blocks(PAGE, "Restart a halted ledger")
     with Network(bin_dir, kind="demo") as network:
         [audit], first = network.audits, network.validators[0]
         network.start()
         told = network.submit(10, connections=1, node=first)
-        shell(network, blocks_of("back-up.md", "Back up a node")[0], first)
+        shell(network, backup, first)
         for node in network.nodes:
             node.kill()
             shutil.rmtree(node.data)
-        shell(network, blocks_of("back-up.md", "Restore a node")[0], audit)
+        shell(network, block(PAGE, "Restore a node"), audit)
         for node in network.validators:
-            shell(network, new_key, node)
+            shell(network, new_key.replace("ORGANISATION", node.name) + block(PAGE, "All validators are lost"), node)
         for store in ("state", "blocks"):  # one that did not get the backup fetches the ledger
             shutil.rmtree(first.data / store)
-        flag = "--vote-key NAME=NAME.json"
-        shell(network, order.replace(flag, " ".join(flag.replace("NAME", node.name) for node in network.validators)), audit)
+        flag = "--vote-key OTHER=OTHER.json"
+        shell(network, order.replace(flag, " ".join(flag.replace("OTHER", node.name) for node in network.validators)) + sign, audit)
         *_, option, file = start.split()
         for node in network.nodes:
             node.start(flags=[option, str(network.root / file)])

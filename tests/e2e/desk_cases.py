@@ -10,18 +10,17 @@ import shlex
 import subprocess
 import tempfile
 
+from manual import blocks
 from network import Network, expect
 
-GUIDES = pathlib.Path(__file__).resolve().parents[2] / "docs/guides"
 SHOWS = "# shows: "
 MARK = "--- next command ---"
 
 
 def follow_guide(bin_dir, name):
-    """Runs all blocks in one shell. A line `# shows: TEXT` must hold for the command above it."""
-    blocks = re.findall(r"^```\w*\n(.*?)^```$", (GUIDES / name).read_text(encoding="utf-8"), re.MULTILINE | re.DOTALL)
+    """Runs all `sh` blocks in one shell. A line `# shows: TEXT` must hold for the command above it."""
     script, promised = [], []
-    for line in re.split(r"(?<!\\)\n", "".join(blocks)):
+    for line in re.split(r"(?<!\\)\n", "".join(blocks(f"guides/{name}"))):
         if line.startswith(SHOWS):
             script[-1] = f"echo '{MARK}'\n{script[-1]}\necho '{MARK}'"
             promised.append(line.removeprefix(SHOWS))

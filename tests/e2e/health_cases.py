@@ -12,8 +12,8 @@ import urllib.request
 
 from clock_cases import skewed
 from epoch_cases import decide, operate, report_ready
+from manual import blocks, section
 from network import Network, Node, expect, wait_for
-from plan_cases import blocks
 from ports import free_ports
 
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
@@ -180,9 +180,9 @@ def check_scrape(network, port):
 def monitoring(bin_dir):
     """The guide's commands work, the alerts fire when they should, and a real Prometheus fills every panel."""
     subprocess.run(["promtool", "test", "rules", SOURCE / "tests/e2e/alert_rules.yml"], check=True)
-    incidents = (SOURCE / "docs/operating/incidents.md").read_text()
+    incidents = section("operating/monitor.md", "Incidents")
     for alert in re.findall(r"alert: (\w+)", (MONITORING / "alerts.yml").read_text()):
-        expect(f"incidents.md explains {alert}", alert in incidents)
+        expect(f"the table of incidents explains {alert}", alert in incidents)
     with Network(bin_dir, kind="demo") as network:
         network.start()
         network.submit(3)
@@ -191,7 +191,8 @@ def monitoring(bin_dir):
         says(network, "status", "survives 1 failure", code=0)
         (network.directory / "mine").symlink_to(network.root)
         (network.directory / "network-config").symlink_to(MONITORING.parent)
-        done = subprocess.run(["bash", "-exc", "".join(blocks("monitor.md"))], cwd=network.directory, text=True, capture_output=True,
+        commands = "".join(blocks("operating/monitor.md"))
+        done = subprocess.run(["bash", "-exc", commands], cwd=network.directory, text=True, capture_output=True,
                               env={**os.environ, "PATH": f"{network.bin_dir.resolve()}:{os.environ['PATH']}", "no_proxy": "*"},
                               check=False, timeout=120)
         expect(done.stdout + done.stderr, done.returncode == 0)

@@ -6,10 +6,12 @@ import re
 import shutil
 import tomllib
 
+from manual import blocks
 from network import expect, wait_for
-from plan_cases import blocks, terminal
+from plan_cases import terminal
 from ports import free_ports
 
+PAGE = "operating/keys.md"
 VALIDATORS = ["sector-authority", "platform-company", "data-exchange", "informatisation-authority"]
 
 
@@ -33,8 +35,9 @@ def pins(folder):
 
 def approve(run, proposing):
     proposal = re.search(r"GP-[\w-]+", run(proposing))[0]
+    _, _, vote = blocks(PAGE, "Start a new epoch")
     for member in ("leading-group-1", "leading-group-2"):
-        run(blocks("keys.md")[8].replace("PROPOSAL", proposal).replace("MEMBER", member))
+        run(vote.replace("PROPOSAL", proposal).replace("MEMBER", member))
 
 
 def exchange_status(run):
@@ -42,7 +45,7 @@ def exchange_status(run):
 
 
 def start_epoch(root, run):
-    ready, propose = blocks("keys.md")[6:8]
+    ready, propose, _ = blocks(PAGE, "Start a new epoch")
     for name in VALIDATORS:
         run(ready.replace("NODE", name).replace("ORGANISATION", name))
     approve(run, propose)
@@ -59,7 +62,7 @@ def expect_exchange_votes(run):
 
 def member_keeps_its_key(bin_dir):
     """The authority registers and claims by the public part, and never gets the private key."""
-    create, register = blocks("keys.md")[:2]
+    create, register = blocks(PAGE, "Register a member")
     with running_network(bin_dir) as (root, run):
         run(register.replace("--key-file key.json", "--keys-of X-WEATHER"), refused="--key-file")
         run(create, "other")
@@ -92,7 +95,8 @@ def member_keeps_its_key(bin_dir):
 
 def node_keys_rotate(bin_dir):
     """Both keys of a node change, and profiles follow the register only on the word of enough validators."""
-    rotate, revoke, new_vote_key, switch = blocks("keys.md")[2:6]
+    rotate, revoke = blocks(PAGE, "Replace a TLS key")
+    new_vote_key, switch = blocks(PAGE, "Replace a vote key")
     with running_network(bin_dir) as (root, run):
         before = pins(root / "mine")
         old = before["data-exchange"]
@@ -131,7 +135,7 @@ def machine_lost(bin_dir):
     with running_network(bin_dir) as (root, run):
         ports = dict(zip(("20000", "20001"), map(str, free_ports(2)), strict=True))
         restore, recover, refresh = (re.sub("2000[01]", lambda port: ports[port[0]], block).replace("new.example.org", "127.0.0.1")
-                                     for block in blocks("lost-machine.md"))
+                                     for block in blocks("operating/recover.md", "Replace a lost machine"))
         run("sanquan node new-key --name data-exchange --as data-exchange")
         run(recover, refused="exists")
         run("sanquan network stop --dir mine --only data-exchange; rm -r mine/nodes/data-exchange\n"

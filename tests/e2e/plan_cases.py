@@ -12,10 +12,11 @@ import subprocess
 import tempfile
 import tomllib
 
+from manual import block, blocks
 from network import expect
 from ports import free_ports
 
-GUIDES = pathlib.Path(__file__).resolve().parents[2] / "docs" / "operating"
+PAGE = "operating/create-a-network.md"
 CHINA = datetime.timezone(datetime.timedelta(hours=8))
 MISTAKES = [  # a piece of the example, what replaces it, and the remedy
     ('name = "example"', 'name = "My Net"', "a-z"),
@@ -42,10 +43,6 @@ MISTAKES = [  # a piece of the example, what replaces it, and the remedy
 ]
 
 
-def blocks(page, language="sh"):
-    return re.findall(rf"```{language}\n(.*?)```", (GUIDES / page).read_text(), re.DOTALL)
-
-
 @contextlib.contextmanager
 def terminal(bin_dir):
     """A folder, and a function that runs shell commands below it."""
@@ -69,8 +66,8 @@ def terminal(bin_dir):
 
 def plan_on_one_machine(bin_dir):
     """The printed plan and the example both work, and a wrong plan is refused with line and remedy."""
-    example = blocks("plan.md", "toml")[0]
-    write, rehearse = blocks("plan.md")
+    example = block(PAGE, "Write the plan", "toml")
+    write, rehearse = blocks(PAGE, "Write the plan")
     with terminal(bin_dir) as (root, run):
         run(write + "sanquan network create --plan plan.toml --dir printed")
         genesis = (root / "printed/genesis.bin").read_bytes()
@@ -87,12 +84,12 @@ def plan_on_one_machine(bin_dir):
             run(f"sanquan network create --dir no --base-port {taken.getsockname()[1]}", refused="is in use")
         run(rehearse)
         expect("--only answers", "east-1 is running" in run("sanquan network start --dir trial --only east-1"))
-        run(blocks("create-a-network.md")[0])
+        run(block(PAGE, "On one machine"))
 
 
 def found(root, run, text):
-    """Every founder follows several-machines.md in a folder of its own."""
-    keys, assemble, join, signatures, start = blocks("several-machines.md")
+    """Every founder follows the manual in a folder of its own."""
+    keys, assemble, join, signatures, start = blocks(PAGE, "On several machines")
     plan = tomllib.loads(text)
     nodes = {one["alias"]: [node["name"] for node in plan["nodes"] if node["organisation"] == one["alias"]]
              for one in plan["organisations"]}
@@ -128,7 +125,7 @@ def plan_on_several_machines(bin_dir):
         return monday + datetime.timedelta(days=offset)
 
     ports = iter(free_ports(10))
-    text = re.sub(r"[\w-]+\.example\.org", "127.0.0.1", blocks("plan.md", "toml")[0])
+    text = re.sub(r"[\w-]+\.example\.org", "127.0.0.1", block(PAGE, "Write the plan", "toml"))
     text = re.sub(r"_port = \d+", lambda _: f"_port = {next(ports)}", text)
     text = re.sub("holidays = .*\nworkdays = .*", f'holidays = ["{today}..{day(-1)}"]\nworkdays = ["{day(5)}"]', text)
     with terminal(bin_dir) as (root, run):
