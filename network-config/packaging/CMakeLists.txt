@@ -7,6 +7,8 @@ foreach(file README.md README.zh.md SECURITY.md consensus/SPEC.md contracts/vers
   get_filename_component(folder ${documents}/${file} DIRECTORY)
   install(FILES ${PROJECT_SOURCE_DIR}/${file} DESTINATION ${folder} COMPONENT programs)
 endforeach()
+install(CODE "execute_process(COMMAND python3 \"${CMAKE_CURRENT_SOURCE_DIR}/mend_links.py\" \"${PROJECT_SOURCE_DIR}\"
+              \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/${documents}\" COMMAND_ERROR_IS_FATAL ANY)" COMPONENT programs)
 install(FILES completion.bash DESTINATION share/bash-completion/completions RENAME sanquan COMPONENT programs)
 install(FILES ../node.example.toml DESTINATION share/doc/sanquan-node/examples COMPONENT node)
 # Only the package gets the unit, which needs the package's user and /usr/bin.

@@ -9,8 +9,14 @@ import sys
 import tempfile
 from pathlib import Path
 
+from links import broken_links, local_links
+
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "e2e"))
+from manual import block, blocks
+
 HERE = Path(__file__).resolve().parent
 SOURCE = HERE.parents[1]
+INSTALL = "operating/install.md"
 SKIPPED = 77
 PAYMENT = "sanquan --profile mine org issue-money --as settlement-bank --to data-exchange --money 1.00:CNY --reference"
 
@@ -21,14 +27,18 @@ def run(*command, **options):
     return done.stdout
 
 
-def blocks(page):
-    return re.findall(r"```sh\n(.*?)```", (SOURCE / "docs" / page).read_text(), re.DOTALL)
-
-
 def pack(build, folder, *options):
     run("cpack", "--config", build / "CPackConfig.cmake", "-B", folder, *options, cwd=folder.parent)
     shutil.rmtree(folder / "_CPack_Packages")
     return {path.name.partition("_")[0]: path for path in folder.glob("*deb")}
+
+
+def check_manual(manual):
+    broken = broken_links(manual)
+    assert not broken, "these links of the packaged manual lead nowhere:\n" + "\n".join(broken)
+    kept = {(page.relative_to(manual), target) for page, target in local_links(manual)}
+    for page, target in local_links(SOURCE / "docs"):
+        assert ".md" not in target or (page.relative_to(SOURCE), target) in kept, f"{page} has lost its link to {target}"
 
 
 def unpacked(build, work):
@@ -44,6 +54,7 @@ def unpacked(build, work):
         assert ".symtab" not in run("readelf", "--sections", usr / "bin" / name), f"{name} is not stripped"
         for page in set(re.findall(rb"(?:docs|network-config)/[\w/-]+\.(?:md|yaml)", (usr / "bin" / name).read_bytes())):
             assert (usr / "share/doc/sanquan" / page.decode()).exists(), f"{name} points to {page}, which is not installed"
+    check_manual(usr / "share/doc/sanquan")
     assert rb"\-\-validators" in gzip.decompress((usr / "share/man/man1/sanquan-network.1.gz").read_bytes())
     assert (usr / "lib/systemd/system/sanquan-node@.service").exists()
     assert (usr / "share/sanquan/console").exists() == (build / "share/sanquan/console").exists()
@@ -59,8 +70,8 @@ def administer(root):
     """Follows the manual from installation to removal. The processes end with their namespace."""
     shutil.copy(HERE / "systemctl.sh", root / "systemctl")
     (root / "etc/apt/apt.conf.d/lean").write_text('APT::Install-Recommends "false";\n')
-    install, list_libraries, _ = blocks("operating/install.md")
-    hand_over, reload = blocks("operating/run-a-node.md")
+    install, list_libraries = blocks(INSTALL, "Install the packages")
+    hand_over, reload = block(INSTALL, "Run a node as a service"), block(INSTALL, "Change settings")
     script = f"""systemctl() {{ /systemctl "$@"; }}
         apt-get update; apt-get install -y jq
         cd /first; {install} {list_libraries}
@@ -73,7 +84,7 @@ def administer(root):
         for name in $(ls mine/nodes); do {hand_over} done
         {reload}
         until sanquan --profile mine status; do sleep 1; done
-        cd /second; {"".join(blocks("operating/upgrade.md"))}
+        cd /second; {"".join(blocks(INSTALL, "Upgrade a node"))}
         grep reloaded /var/log/NAME.log
         test "$(dpkg-query -W -f '${{Version}}' sanquan-node | cut -d+ -f1)" = 99
         cd /root; {PAYMENT} after
@@ -117,7 +128,7 @@ def moved(_build, work):
     os.environ.pop("SANQUAN_BUILD_DIR", None)  # ./check sets it, and the demo would build nothing
     first = work / "first"
     (first / "scripts/demo").mkdir(parents=True)
-    for name in ("demo", "CMakePresets.json", "scripts/forget_moved_build.sh", "scripts/elapsed.sh"):
+    for name in ("demo", "CMakePresets.json", "scripts/forget_moved_build.sh", "scripts/build.sh"):
         shutil.copy(SOURCE / name, first / name)
     (first / "scripts/install_deps.sh").symlink_to("/bin/true")
     (first / "scripts/demo/main.py").write_text("import os; os.remove('build/ci/sanquan.built')")
@@ -134,7 +145,7 @@ def reproduced(_build, work):
     checksums = []
     for checkout in (work / "one", work / "another/folder"):
         run("git", "clone", SOURCE, checkout)
-        run("bash", "-ec", blocks("operating/install.md")[-1], cwd=checkout)
+        run("bash", "-ec", block(INSTALL, "Build the packages"), cwd=checkout)
         checksums.append(sorted(path.read_text() for path in checkout.glob("build/package/packages/*.deb.sha256")))
     assert checksums[0] and checksums[0] == checksums[1], checksums
 
