@@ -34,7 +34,7 @@ ARGUMENTS = {
     "counts": ("view",),
 }
 DEFINITIONS = {
-    "operation": ("contracts/operations.def", r"^SANQUAN_OPERATION\(\w+,\s*(\w+)"),
+    "operation": ("ledger/model/operations.def", r"^SANQUAN_OPERATION\(\w+,\s*(\w+)"),
     "form": ("contracts/forms.def", r'^SANQUAN_FORM\("([\w-]+)"'),
     "requirement": ("contracts/requirements.def", r'^SANQUAN_REQUIREMENT\("([\w-]+)"'),
     "code": ("ledger/base/codes/*.def", r'^SANQUAN_CODE\(\w+,\s*\d+,\s*"(\w+)"'),
@@ -47,7 +47,7 @@ We read it as {rows} rows, of which {working} work in full. The guidance states 
 thresholds are this project's choices.
 
 Each row links to a test that plays it through the command line on a running network. WORKS means that this test, which is
-part of `./check`, performs the operations, provokes the refusals and reads the views that the row lists. PARTIAL says what is
+part of `./check --all`, performs the operations, provokes the refusals and reads the views that the row lists. PARTIAL says what is
 missing. To watch one row, or to create a network with the same rules:
 
 ```sh
@@ -56,8 +56,8 @@ sanquan network create --dir net --kind demo --policy yunnan --strict
 ```
 
 The ledger checks who signed what, and when. It cannot know whether a report, a count or a deletion is true.
-[Statements](STATEMENTS.md) explains forms, [Rule rows](RULE_ROWS.md) explains requirements, and [Codes](CODES.md) explains
-refusals. `scripts/make_policy_doc.py` generates this page from the tests.
+[Forms and requirements](FORMS.md) explains the rules that a vote can change, and [Codes](CODES.md) explains the refusals.
+`scripts/make_policy_doc.py` generates this page from the tests.
 
 | row | section | rule | who | operations, forms and requirements | refusals | where you see it | test |
 |---|---|---|---|---|---|---|---|

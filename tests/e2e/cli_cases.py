@@ -377,9 +377,13 @@ def start_script(bin_dir):
 
 
 def quick_start(bin_dir):
-    """The commands of README.md for a network of one's own run as they stand there."""
-    blocks = re.findall(r"^```\n(.*?)^```$", README.read_text(encoding="utf-8"), re.MULTILINE | re.DOTALL)
-    [commands] = [block for block in blocks if "sanquan network create" in block]
+    """The commands of both READMEs for a network of one's own run as they stand there, and print what the READMEs show."""
+    def shown_in(page):
+        blocks = re.findall(r"^```(\w*)\n(.*?)^```$", page.read_text(encoding="utf-8"), re.MULTILINE | re.DOTALL)
+        [commands] = [block for _, block in blocks if "sanquan network create" in block]
+        return commands, [line.partition("…")[0].strip() for kind, block in blocks if kind == "text" for line in block.splitlines()]
+    commands, output = shown_in(README)
+    expect("the Chinese README shows the same", shown_in(README.with_name("README.zh.md")) == (commands, output))
     environment = {**os.environ, "PATH": f"{pathlib.Path(bin_dir).resolve()}:{os.environ['PATH']}"}
     with tempfile.TemporaryDirectory(prefix="sanquan-e2e-") as folder:
         def bash(script):
@@ -389,6 +393,8 @@ def quick_start(bin_dir):
         if done.returncode != 0:
             bash("sanquan network stop --dir net")
         expect(f"exit {done.returncode}\n{done.stdout}{done.stderr}", done.returncode == 0)
+        missing = [line for line in output if line not in done.stdout]
+        expect(f"the README shows {missing}, but the commands print\n{done.stdout}", output and not missing)
 
 
 CASES = [printed_examples, start_script, quick_start]
