@@ -3,7 +3,7 @@
 every file under docs/ (and SPEC.md, SECURITY.md, CONTRIBUTING.md).
 
 Judged: repository paths and file names, `function()`, `Type::member`, `CamelCase`, `kConstant`, `snake_case`,
-`SCREAMING_CODE`, `--flags` (alone or in a command of ours), relative links; and paths in comments of sources. Every folder at the top, and
+`SCREAMING_CODE`, `--flags` (alone or in a command of ours), relative links and their #anchors; and paths in comments of sources. Every folder at the top, and
 every one in it that holds code, has a README. Foreign words stand in scripts/docs_words.json.
 docs/openapi.yaml: its paths are those of the gateway's routers, its references lead somewhere, and the codes, enumerators,
 members, parameters and files that it names exist.
@@ -14,6 +14,7 @@ import os
 import posixpath
 import re
 
+from doc_anchors import check_anchors
 from gate_lib import finish, line_of, parse_root, read, tree_files
 
 SOURCES = (".h", ".cc", ".def", ".proto", ".sql", ".py", ".sh", ".cmake", "CMakeLists.txt", "CMakePresets.json", ".json",
@@ -255,6 +256,7 @@ def main():
                  if name.endswith(".md") and not name.startswith(EXEMPT)]
     for name in documents:
         check_document(root, name, tree, words, problems)
+    problems += check_anchors(root, documents)
     check_references(root, tree, problems)
     check_api(root, tree, words, problems)
     for folder in folders_with_readme(tree):

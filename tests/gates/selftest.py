@@ -18,7 +18,7 @@ sys.path.insert(0, str(ROOT / "scripts"))
 from gate_lib import tree_files  # noqa: E402
 
 TEXT = (".h", ".cc", ".def", ".proto", ".py", ".sh", ".json", ".md", ".txt", ".cmake", ".toml", ".yaml", ".clang-format",
-        ".ts", ".mjs", ".cjs", ".vue", ".css", ".html", ".java", ".xml", ".png", ".table")
+        ".ts", ".mjs", ".cjs", ".vue", ".css", ".html", ".java", ".xml", ".png", ".svg", ".table")
 NOT_COPIED = ("tests/fuzz/corpus/",)
 
 # Text that the bans would see in this file itself is put together at run time.
@@ -226,6 +226,20 @@ GATES = {
         ("unknown shape", planted("contracts/core/parameters.def", "\nSANQUAN_PARAMETER(kPlanted)\n", True), ["does not have the expected shape"]),
         ("hand edit", planted("docs/PARAMETERS.md", "| x |\n", True), ["docs/PARAMETERS.md", "differs"]),
     ]),
+    "weights": (["python3", "scripts/make_weights_doc.py", "--check"], [
+        ("new operation", planted("ledger/model/operations.def",
+                                  'SANQUAN_OPERATION(P, planted, "p", 2, kAsset, 7, kNoSurcharge, kFree, kNoRule, kNoGate)\n', True),
+         ["docs/guides/integrate.md", "differ"]),
+        ("unknown shape", planted("ledger/model/operations.def", "SANQUAN_OPERATION(Planted)\n", True), ["does not have the expected shape"]),
+        ("counter without words", planted("ledger/model/weight.cc", ""), ["the counter per_key needs a comment"]),
+        ("no markers", planted("docs/guides/integrate.md", "# Integrate\n"), ["docs/guides/integrate.md", "markers"]),
+    ]),
+    "forms": (["python3", "scripts/make_forms_doc.py", "--check"], [
+        ("new operation", planted("ledger/model/operations.def", "SANQUAN_OPERATION(Planted, planted, kBid)\n", True),
+         ["docs/FORMS.md", "differs"]),
+        ("gate without an operation", planted("ledger/model/operations.def", ""), ["no operation meets the gate bid"]),
+        ("table that is gone", planted("docs/FORMS.md", "# Forms\n"), ["docs/FORMS.md", "needs exactly one table"]),
+    ]),
     "policy": (["python3", "scripts/make_policy_doc.py", "--check"], [
         ("missing row", planted("tests/e2e/policy/lists.py", ""), ["row 20 has no story"]),
         ("unknown names", planted("tests/e2e/policy/planted.py", '@row(1, "9", "x")\ndef planted(walk):\n'
@@ -275,6 +289,9 @@ GATES = {
         ("gone code", planted("docs/PLANTED.md", "Answers `PLANTED_GONE_CODE`.\n"), ["docs/PLANTED.md:1", "PLANTED_GONE_CODE"]),
         ("gone document in a comment", planted("node/planted.h", "// See docs/PLANTED_GONE.md.\n"), ["node/planted.h:1", "PLANTED_GONE.md"]),
         ("gone link", planted("docs/PLANTED.md", "[there](gone.md)\n"), ["docs/PLANTED.md:1", "gone.md"]),
+        ("gone heading", planted("docs/PLANTED.md", "\n[there](README.md#planted)\n"), ["docs/PLANTED.md:2", "docs/README.md has no heading #planted"]),
+        ("comment taken for a heading", planted("docs/PLANTED.md", "```\n# planted\n```\n[above](#planted)\n"),
+         ["docs/PLANTED.md:4", "has no heading #planted"]),
         ("inner folder without README", lambda garden: garden.remove("node/catchup/README.md"), ["node/catchup", "README"]),
         ("new folder without README", planted("client/novel/planted.cc", "\n"), ["client/novel", "README"]),
         ("folder without README", lambda garden: garden.remove("ledger/base/README.md"), ["ledger/base", "README"]),
