@@ -1,6 +1,7 @@
 add_compile_options(${SANQUAN_INLINING})
 
 add_subdirectory(base)
+add_subdirectory(display)
 add_subdirectory(crypto)
 add_subdirectory(codec)
 add_subdirectory(model)
@@ -8,5 +9,4 @@ add_subdirectory(proof)
 if(SANQUAN_PROGRAMS)
   add_subdirectory(state)
   add_subdirectory(store)
-  add_subdirectory(display)
 endif()

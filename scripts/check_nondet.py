@@ -11,7 +11,7 @@ import re
 
 from gate_lib import code_only, finish, line_of, parse_root, read, tree_files
 
-DETERMINISTIC = ("consensus/", "contracts/", "node/reports/", "ledger/base/", "ledger/codec/", "ledger/model/", "ledger/state/")
+DETERMINISTIC = ("consensus/", "contracts/", "node/reports/", "ledger/base/", "ledger/codec/", "ledger/display/", "ledger/model/", "ledger/state/")
 EVERYWHERE = ("ledger/", "consensus/", "contracts/", "node/", "client/", "tests/")
 CPP = (".h", ".cc")
 TEXT = (".h", ".cc", ".proto", ".def", ".py", ".sh", ".cmake", "CMakeLists.txt", ".md", ".yaml")

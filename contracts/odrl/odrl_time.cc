@@ -1,6 +1,6 @@
 #include "contracts/odrl/odrl_time.h"
 
-#include <array>
+#include "ledger/base/calendar.h"
 
 namespace sanquan::contracts {
 
@@ -34,24 +34,6 @@ struct Reader {
     }
     void need(char expected) { ok = take(expected) && ok; }
 };
-
-bool is_leap(std::int64_t year) { return (year % 4 == 0 && year % 100 != 0) || year % 400 == 0; }
-
-std::int64_t days_in_month(std::int64_t year, std::int64_t month) {
-    constexpr std::array<std::int64_t, 12> kDays = {31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
-    return month == 2 && is_leap(year) ? 29 : kDays[static_cast<std::size_t>(month - 1)];
-}
-
-// Days from 1970-01-01 to a date of the Gregorian calendar.
-std::int64_t days_since_epoch(std::int64_t year, std::int64_t month, std::int64_t day) {
-    const std::int64_t before = year - 1;
-    constexpr std::int64_t kDaysTo1970 = 719'162;
-    std::int64_t days = before * 365 + before / 4 - before / 100 + before / 400 - kDaysTo1970;
-    for (std::int64_t m = 1; m < month; ++m) {
-        days += days_in_month(year, m);
-    }
-    return days + day - 1;
-}
 
 // Milliseconds after the decimal point; one to three digits.
 std::int64_t read_fraction(Reader& reader) {

@@ -1,1 +1,16 @@
-sanquan_library(console_files SOURCES console_files.cc DEPENDS sanquan_base)
+file(GLOB word_files CONFIGURE_DEPENDS words/*.tsv)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${word_files})
+foreach(file ${word_files})
+  get_filename_component(name ${file} NAME_WE)
+  file(READ ${file} text)
+  string(APPEND WORD_FILES "{\"${name}\", R\"words(${text})words\"},\n")
+endforeach()
+configure_file(embedded_words.cc.in ${CMAKE_CURRENT_BINARY_DIR}/embedded_words.cc @ONLY)
+
+sanquan_library(
+  display
+  SOURCES csv_writer.cc time_text.cc word_tables.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_words.cc
+  DEPENDS sanquan_base)
+if(SANQUAN_PROGRAMS)
+  sanquan_library(console_files SOURCES console_files.cc DEPENDS sanquan_base)
+endif()

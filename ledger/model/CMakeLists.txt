@@ -13,4 +13,6 @@ sanquan_library(
           transaction.cc
           weight.cc
           wire_keys.cc
-  DEPENDS sanquan_codec sanquan_crypto)
+  ALONE social_credit_code.cc
+  DEPENDS sanquan_codec sanquan_crypto sanquan_display
+  HEADERS hot)

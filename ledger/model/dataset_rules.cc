@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <optional>
 
+#include "ledger/base/calendar.h"
+
 namespace sanquan {
 namespace {
 
@@ -26,13 +28,6 @@ std::optional<int> take_date_part(std::string_view& text, std::string_view lead,
     }
     text.remove_prefix(lead.size() + digits);
     return number;
-}
-
-int last_day_of(int year, int month) {
-    if (month == 2) {
-        return year % 4 == 0 && (year % 100 != 0 || year % 400 == 0) ? 29 : 28;
-    }
-    return month == 4 || month == 6 || month == 9 || month == 11 ? 30 : 31;
 }
 
 bool is_time_with_zone(std::string_view text) {
@@ -64,7 +59,7 @@ bool is_dataset_date(std::string_view text) {
         return false;
     }
     const auto month = take_date_part(text, "-", 2, 1, 12);
-    const bool has_day = month && take_date_part(text, "-", 2, 1, last_day_of(*year, *month));
+    const bool has_day = month && take_date_part(text, "-", 2, 1, days_in_month(*year, *month));
     return text.empty() || (has_day && is_time_with_zone(text));
 }
 

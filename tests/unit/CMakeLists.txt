@@ -1,4 +1,5 @@
 add_subdirectory(base)
+add_subdirectory(display)
 add_subdirectory(state)
 add_subdirectory(consensus)
 add_subdirectory(codec)

@@ -1,29 +1,20 @@
-// Looks up the Chinese words of words.def for record_text.h.
+// Looks up the Chinese words of ledger/display/words/records.tsv for record_text.h.
 #include <algorithm>
 #include <cctype>
-#include <map>
 #include <string>
 #include <string_view>
-#include <utility>
 
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
+#include "ledger/display/word_tables.h"
 #include "ledger/model/fact_names.h"
 
 namespace sanquan::cli {
 namespace {
 
-constexpr std::pair<std::string_view, std::string_view> kChineseWords[] = {
-#define SANQUAN_WORD(english, chinese) {english, chinese},
-#include "client/cli/shell/words.def"
-#undef SANQUAN_WORD
-};
-
 std::string_view listed_word(std::string_view english) {
-    static const std::map<std::string_view, std::string_view> words(std::begin(kChineseWords),
-                                                                    std::end(kChineseWords));
-    const auto found = words.find(english);
-    return found == words.end() ? std::string_view() : found->second;
+    static const WordList kWords("records");
+    return kWords.find(english);
 }
 
 }  // namespace

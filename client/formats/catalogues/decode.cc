@@ -12,6 +12,7 @@
 #include "client/formats/catalogues/text.h"
 #include "client/formats/sheets/sheet.h"
 #include "ledger/base/text.h"
+#include "ledger/display/csv_writer.h"
 
 namespace sanquan::cli::forms {
 namespace {
@@ -52,7 +53,7 @@ std::string marked_encoding(std::string_view bytes) {
     if (bytes.size() >= 4 && (bytes[0] == 0) != (bytes[1] == 0)) {
         return bytes[0] == 0 ? "UTF-16BE" : "UTF-16LE";
     }
-    return bytes.starts_with(kSheetByteOrderMark) ? "UTF-8" : "";
+    return bytes.starts_with(kCsvByteOrderMark) ? "UTF-8" : "";
 }
 
 std::string declared_encoding(std::string_view bytes) {
@@ -148,8 +149,8 @@ std::optional<DecodedText> decode_text(std::string bytes, std::string encoding) 
     } else {
         decoded = mend_utf8(bytes);
     }
-    if (decoded.text.starts_with(kSheetByteOrderMark)) {
-        decoded.text.erase(0, kSheetByteOrderMark.size());
+    if (decoded.text.starts_with(kCsvByteOrderMark)) {
+        decoded.text.erase(0, kCsvByteOrderMark.size());
     }
     return decoded;
 }

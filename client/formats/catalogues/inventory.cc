@@ -1,14 +1,15 @@
 // Inventories whose headings say what each value is: CSV, Excel, and a bare JSON list.
 #include <algorithm>
-#include <array>
 #include <map>
 #include <set>
 #include <utility>
+#include <vector>
 
 #include "client/formats/catalogues/describe.h"
 #include "client/formats/catalogues/forms.h"
 #include "client/formats/sheets/cell_values.h"
 #include "client/formats/sheets/columns.h"
+#include "ledger/display/word_tables.h"
 
 namespace sanquan::cli::forms {
 namespace {
@@ -17,67 +18,42 @@ constexpr std::size_t kHeadingsMax = 1'000;
 constexpr std::size_t kRowsAboveHeaderMax = 100;
 
 struct InventoryField {
-    const char* name;
-    const char* term;
-    const char* headings;  // besides the two above; the earlier one wins
+    std::string name;
+    std::string term;
+    std::string headings;  // besides the two above; the earlier one wins
 };
 
-// 序号 and "No." are no identifiers: they change when a row is inserted.
-constexpr auto kInventoryFields = std::to_array<InventoryField>({
-    {"identifier", "identifier",
-     "dataset-id 标识符 数据集标识 数据集编号 资源编号 资源代码 信息资源代码 目录编码 資料集識別碼 "
-     "資料集編號 id 编号 編號 identificador"},
-    {"title", "title",
-     "dataset-title dataset-name 数据集名称 数据资源名称 信息资源名称 资源名称 目录名称 数据名称 "
-     "資料集名稱 标题 標題 name dataset 名称 名稱 título titel"},
-    {"title_en", "title_en", "english-title 英文名称 英文标题 英文名稱"},
-    {"publisher", "publisher",
-     "提供单位 提供部门 发布机构 发布单位 数据提供方 信息资源提供方 提供方 来源部门 資料集提供機關 "
-     "提供機關 organisation organization agency department owner 所属单位 单位 部门 "
-     "órgano-publicador"},
-    {"parent", "parent",
-     "subOrganizationOf parent-organisation parent-organization 上级单位 上级机构 上級機關"},
-    {"description", "description",
-     "abstract summary 数据集描述 资源描述 资源摘要 信息资源摘要 資料集說明 資料集描述 描述 摘要 "
-     "简介 说明 descripción"},
-    {"licence", "license",
-     "licence-url license-url 许可 许可协议 许可证 授权协议 授权方式 授權方式 授權說明網址 "
-     "licencia"},
-    {"access", "accessLevel",
-     "accessRights 开放类型 开放属性 开放方式 访问级别 是否向社会开放 是否开放 是否公开 共享类型 "
-     "共享属性 使用對象"},
-    {"period", "accrualPeriodicity",
-     "update-frequency frequency periodicity 更新周期 更新频率 更新頻率"},
-    {"issued", "issued",
-     "published release-date date-published created 发布日期 发布时间 發布日期 上架日期"},
-    {"modified", "modified",
-     "updated last-updated last-modified 更新日期 更新时间 修改日期 更新時間"},
-    {"keywords", "keyword", "tags 关键词 关键字 标签 關鍵字 etiquetas"},
-    {"theme", "theme",
-     "category subject topic sector 主题 主题分类 所属领域 领域 行业 行业分类 資料分類 服務分類 "
-     "分类"},
-    {"page", "landingPage", "資料集連結網址 url link website 网址 链接 網址"},
-    {"download", "downloadURL", "download-link 下载地址 下载链接 数据地址 資料下載網址"},
-    {"format", "format", "file-format media-type 格式 数据格式 资源格式 文件格式 檔案格式"},
-    {"language", "language", "语言 语种 資料集語系 idiomas"},
-    {"spatial", "spatial", "geographic-coverage 空间范围 地域范围 資料集空間範圍"},
-    {"temporal", "temporal", "temporal-coverage 时间范围 資料集時間範圍"},
-});
+const std::vector<InventoryField>& known_fields() {
+    static const auto kFields = [] {
+        std::vector<InventoryField> fields;
+        for (const WordRow& row : word_rows("inventory_headings")) {
+            fields.push_back({std::string(row[0]), std::string(row[1]), std::string(row[2])});
+        }
+        return fields;
+    }();
+    return kFields;
+}
 
-// For each of kInventoryFields, its heading or "".
-using Matches = std::array<std::string, kInventoryFields.size()>;
+// Under any other heading, such as 是否涉密, "yes" may mean the opposite.
+bool asks_whether_public(const std::string& heading) {
+    static const auto kQuestions = word_rows("access_questions");
+    return std::ranges::any_of(kQuestions,
+                               [&](const WordRow& row) { return is_among(heading, {row[0]}); });
+}
+
+// For each of known_fields(), its heading or "".
+using Matches = std::vector<std::string>;
 
 Result<std::vector<SheetField>> inventory_fields(const Reading& reading) {
     std::vector<SheetField> fields;
-    fields.reserve(kInventoryFields.size());
-    for (const InventoryField& field : kInventoryFields) {
-        fields.push_back(
-            {field.name, std::string_view(field.name) == "title",
-             split(std::string(field.term) + " " + field.name + " " + field.headings, {" "})});
+    fields.reserve(known_fields().size());
+    for (const InventoryField& field : known_fields()) {
+        fields.push_back({field.name, field.name == "title",
+                          split(field.term + " " + field.name + " " + field.headings, {" "})});
     }
     std::vector<std::string> choices = reading.options.columns;
     for (std::string& choice : choices) {
-        for (const InventoryField& field : kInventoryFields) {
+        for (const InventoryField& field : known_fields()) {
             if (const std::size_t sign = choice.find('=');
                 fold(choice.substr(0, sign)) == fold(field.term)) {
                 choice.replace(0, sign, field.name);
@@ -97,7 +73,7 @@ Matches match_headings(const std::vector<SheetField>& fields,
             by_key.emplace(fold(plain.substr(0, plain.find_first_of(note))), heading);
         }
     }
-    Matches matches;
+    Matches matches(fields.size());
     for (std::size_t i = 0; i < matches.size(); ++i) {
         for (const std::string& wanted : fields[i].headings) {
             if (const auto found = by_key.find(fold(wanted));
@@ -141,11 +117,10 @@ json::value inventory_terms(const json::value& row, const Matches& matches,
     json::object terms{{"distribution", term(row, {"distribution"})},
                        {"accessURL", term(row, {"accessURL"})}};
     for (std::size_t i = 0; i < matches.size(); ++i) {
-        terms[kInventoryFields[i].term] =
+        terms[known_fields()[i].term] =
             matches[i].empty() ? json::value() : term(row, {matches[i]});
-        // Under any other heading, such as 是否涉密, "yes" may mean the opposite.
-        if (is_among(matches[i], {"是否向社会开放", "是否开放", "是否公开"})) {
-            json::value& answer = terms[kInventoryFields[i].term];
+        if (asks_whether_public(matches[i])) {
+            json::value& answer = terms[known_fields()[i].term];
             if (const std::string word = label_of(answer); is_among(word, {"是", "否"})) {
                 answer = word == "是" ? "public" : "non-public";
             }

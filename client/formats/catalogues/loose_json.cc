@@ -8,6 +8,7 @@
 
 #include "client/formats/catalogues/decode.h"
 #include "client/formats/catalogues/text.h"
+#include "ledger/base/number.h"
 
 namespace sanquan::cli::forms {
 namespace {
@@ -31,12 +32,10 @@ std::size_t closing_quote(std::string_view text, std::size_t open) {
 }
 
 std::optional<char32_t> escaped_unit(std::string_view text) {
-    unsigned unit = 0;
-    if (text.size() < 6 || !text.starts_with("\\u") ||
-        std::from_chars(&text[2], &text[2] + 4, unit, 16).ptr != &text[2] + 4) {
+    if (text.size() < 6 || !text.starts_with("\\u")) {
         return std::nullopt;
     }
-    return unit;
+    return parse_whole<unsigned>(text.substr(2, 4), 16);
 }
 
 template <typename Number>

@@ -1,4 +1,4 @@
-// Reads and writes the CSV of sheet.h.
+// Reads the CSV of sheet.h.
 #include <algorithm>
 #include <map>
 #include <optional>
@@ -91,23 +91,6 @@ Result<Sheet> read_csv(std::string_view text, SheetLanguage say) {
     const bool is_declared = text.starts_with("sep=") && text.size() > 4;
     SANQUAN_TRY(split_rows(text, is_declared ? text[4] : separator_of(text), sheet, say));
     return sheet;
-}
-
-std::string csv_row(const std::vector<std::string>& cells) {
-    std::string line;
-    for (const std::string& cell : cells) {
-        const char* quote = cell.find_first_of(",;\"\t\r\n") == std::string::npos ? "" : "\"";
-        line.append(&cell == cells.data() ? "" : ",").append(quote);
-        if (const auto sign = cell.find_first_of("=+-@\t\r");
-            sign != std::string::npos && sign == cell.find_first_not_of(" \n")) {
-            line += '\'';
-        }
-        for (const char c : cell) {
-            line.append(c == '"' ? 2 : 1, c);
-        }
-        line += quote;
-    }
-    return line + "\r\n";
 }
 
 }  // namespace sanquan::cli

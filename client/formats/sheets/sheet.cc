@@ -9,6 +9,7 @@
 
 #include "client/formats/sheets/cell_values.h"
 #include "ledger/base/text.h"
+#include "ledger/display/csv_writer.h"
 
 namespace sanquan::cli {
 namespace {
@@ -17,7 +18,7 @@ std::string encoding_of(std::string_view bytes) {
     if (bytes.starts_with("\xFF\xFE") || bytes.starts_with("\xFE\xFF")) {
         return "UTF-16";
     }
-    return bytes.starts_with(kSheetByteOrderMark) || check_utf8(bytes) ? "UTF-8" : "GB18030";
+    return bytes.starts_with(kCsvByteOrderMark) || check_utf8(bytes) ? "UTF-8" : "GB18030";
 }
 
 Result<std::string> to_utf8(std::string bytes, const std::string& encoding, SheetLanguage say) {
@@ -44,7 +45,7 @@ Result<std::string> to_utf8(std::string bytes, const std::string& encoding, Shee
                                             say("; save it as CSV UTF-8, or give --encoding",
                                                 "；请另存为 CSV UTF-8，或指定 --encoding"));
     }
-    return text.erase(0, text.starts_with(kSheetByteOrderMark) ? kSheetByteOrderMark.size() : 0);
+    return text.erase(0, text.starts_with(kCsvByteOrderMark) ? kCsvByteOrderMark.size() : 0);
 }
 
 }  // namespace

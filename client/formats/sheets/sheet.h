@@ -53,10 +53,4 @@ Result<Sheet> read_csv(std::string_view text, SheetLanguage say);
 // An Office Open XML workbook (ECMA-376). A formula yields its stored result.
 Result<std::vector<Sheet>> read_workbook(std::string_view bytes, SheetLanguage say);
 
-// Excel needs this at the start of a CSV file to recognise UTF-8.
-constexpr std::string_view kSheetByteOrderMark = "\xEF\xBB\xBF";
-
-// One line of CSV. A cell that begins like a formula gets an apostrophe, so that it stays text.
-std::string csv_row(const std::vector<std::string>& cells);
-
 }  // namespace sanquan::cli

@@ -1,11 +1,12 @@
 #include "node/gateway/views/period.h"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 #include <utility>
 
+#include "ledger/base/number.h"
 #include "ledger/base/rfc3339.h"
+#include "ledger/display/time_text.h"
 #include "ledger/model/block.h"
 
 namespace sanquan::node {
@@ -18,10 +19,8 @@ struct Instants {
 };
 
 std::optional<Height> height_in(const std::string& text) {
-    Height height;
-    const char* end = text.data() + text.size();
-    const auto [stop, error] = std::from_chars(text.data(), end, height.value);
-    return error == std::errc() && stop == end ? std::optional(height) : std::nullopt;
+    const auto number = parse_whole<std::uint64_t>(text);
+    return number ? std::optional(Height{*number}) : std::nullopt;
 }
 
 // A query turns a "+" that was not escaped into a space.
@@ -38,19 +37,13 @@ Result<Instants> instants_in(const std::string& text, std::int32_t zone_minutes)
         const std::int64_t first = (*midnight - zone_minutes * 60) * 1'000;
         return Instants{first, first + 86'399'999};
     }
-    const auto seconds = parse_rfc3339(with_plus(text));
-    if (!seconds) {
+    const auto instant = parse_rfc3339_ms(with_plus(text));
+    if (!instant) {
         return fail(Code::kBadRequest,
                     "expected a height, a date such as 2026-12-01, or a time such as "
                     "2026-12-01T09:30:00+08:00");
     }
-    std::int64_t instant = *seconds * 1'000;
-    if (std::size_t at = text.find('.'); at != std::string::npos) {
-        for (int unit = 100; unit > 0 && text[at + 1] >= '0' && text[at + 1] <= '9'; unit /= 10) {
-            instant += (text[++at] - '0') * unit;
-        }
-    }
-    return Instants{instant, instant};
+    return Instants{*instant, *instant};
 }
 
 TimeMs time_at(std::int64_t instant) {
@@ -115,12 +108,11 @@ Result<Height> height_at(const LedgerService& ledger, TimeMs time) {
 }
 
 Result<std::int32_t> zone_of(const Call& call) {
-    const auto seconds =
-        parse_rfc3339("1970-01-01T00:00:00" + with_plus(call.parameter("zone").value_or("+08:00")));
-    if (!seconds) {
+    const auto zone = parse_zone_offset(with_plus(call.parameter("zone").value_or("+08:00")));
+    if (!zone) {
         return fail(Code::kBadRequest, "zone must be Z or an offset such as +08:00");
     }
-    return static_cast<std::int32_t>(-*seconds / 60);
+    return zone->minutes_east;
 }
 
 Result<Height> last_height_of(const LedgerService& ledger, const std::string& text,

@@ -1,26 +1,14 @@
 // Writes a sheet as CSV (RFC 4180) that Excel and WPS open without an import dialogue.
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
-#include "ledger/base/rfc3339.h"
+#include "ledger/base/number.h"
+#include "ledger/display/csv_writer.h"
+#include "ledger/display/time_text.h"
 #include "node/gateway/views/table_text.h"
 
 namespace sanquan::node {
 namespace {
-
-// SECURITY: a spreadsheet would run such a text as a formula. It would also round a long number, or drop its leading zero.
-bool needs_apostrophe(std::string_view text) {
-    constexpr std::size_t kShownDigits = 11;
-    if (std::ranges::all_of(text, [](char c) { return c >= '0' && c <= '9'; })) {
-        return text.size() > kShownDigits || (text.size() > 1 && text.front() == '0');
-    }
-    text.remove_prefix(std::min(text.size(), text.find_first_not_of(' ')));
-    static constexpr std::string_view kStarts[] = {"=",  "+",  "-",  "@",  "\t", "\r",
-                                                   "\n", "＝", "＋", "－", "＠"};
-    return std::ranges::any_of(kStarts,
-                               [&](std::string_view start) { return text.starts_with(start); });
-}
 
 std::string in_major_units(std::string_view minor_units, std::uint32_t exponent) {
     const bool is_negative = minor_units.starts_with('-');
@@ -36,17 +24,8 @@ std::string in_major_units(std::string_view minor_units, std::uint32_t exponent)
 
 // "2026-12-01 09:30:00"
 std::string clock_in_zone(std::string_view milliseconds, std::int32_t zone_minutes) {
-    constexpr std::uint64_t kLastSecond = 253'402'214'400;  // 9999-12-31; a term may end later
-    std::uint64_t time = 0;
-    if (std::from_chars(milliseconds.data(), milliseconds.data() + milliseconds.size(), time).ec !=
-        std::errc()) {
-        return {};
-    }
-    std::string text = format_rfc3339(
-        static_cast<std::int64_t>(std::min(time / 1'000, kLastSecond)) + zone_minutes * 60);
-    text.pop_back();
-    std::ranges::replace(text, 'T', ' ');
-    return text;
+    const auto time = parse_whole<std::uint64_t>(milliseconds);
+    return time ? clamped_clock_text({*time}, {zone_minutes}) : std::string();
 }
 
 class CsvSheet {
@@ -90,20 +69,8 @@ class CsvSheet {
     void put_plain(std::string_view text) { out_.append(text).push_back(','); }
 
     void put_text(std::string_view text) {
-        const bool is_guarded = needs_apostrophe(text);
-        if (!is_guarded && std::ranges::none_of(text, [](char c) {
-                return c == ',' || c == '"' || c == ';' || static_cast<unsigned char>(c) < ' ';
-            })) {
-            put_plain(text);
-            return;
-        }
-        out_.append(is_guarded ? "\"'" : "\"");
-        for (const char c : text) {
-            // SECURITY: CSV is also printed on terminals, which obey control characters.
-            const bool is_control = static_cast<unsigned char>(c) < ' ' && c != '\n';
-            out_.append(c == '"' ? 2 : 1, is_control ? ' ' : c);
-        }
-        put_plain("\"");
+        append_csv_cell(out_, text, CsvDigits::kText);
+        out_.push_back(',');
     }
 
     void end_line() {
@@ -118,14 +85,13 @@ class CsvSheet {
             end_line();
         };
         const BlockStamp& stamp = sheet_.period.to;
-        out_.append("\xEF\xBB\xBF");
+        out_.append(kCsvByteOrderMark);
         line("report", "报表", sheet_.name);
         line("from_height", "起始高度", std::to_string(sheet_.period.from.value));
         line("height", "截止高度", std::to_string(stamp.height.value));
         line("state_root", "状态根", stamp.root.hex());
         line("header_digest", "区块头摘要", stamp.digest.hex());
-        line("zone", "时区",
-             std::string("UTC").append(zone_offset_text(sheet_.period.zone_minutes)));
+        line("zone", "时区", std::string("UTC").append(zone_text({sheet_.period.zone_minutes})));
     }
 
     void put_headings(const journal::Table& table) {

@@ -109,6 +109,7 @@ TEST_CASE("damage never yields text that the ledger refuses", "[harvest]") {
     std::mt19937 random(1);
     const std::string signs = "\"\\{}[]<>,:;&\n \xE4\x92\x01";
     for (const auto& form : kTidesInEveryForm) {
+        int survivors = 0;
         for (int round = 0; round < 100; ++round) {
             std::string text = form.second;
             text[random() % text.size()] = signs[random() % signs.size()];
@@ -119,8 +120,11 @@ TEST_CASE("damage never yields text that the ledger refuses", "[harvest]") {
                                                     check_name(record.dataset.publisher()))));
                 CHECK(check_free_text(record.dataset.title().en()));
                 CHECK(find_malformed(record.dataset, record.details).empty());
+                survivors += record.left_out.empty() ? 1 : 0;
             }
         }
+        INFO(form.first);
+        CHECK(survivors >= 10);  // without records, the checks above say nothing
     }
 }
 

@@ -1,22 +1,22 @@
-#include "client/cli/shell/time_text.h"
+#include "ledger/display/time_text.h"
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cstdlib>
-#include <ctime>
 #include <limits>
 #include <optional>
 #include <utility>
 
+#include "ledger/base/number.h"
 #include "ledger/base/rfc3339.h"
 
-namespace sanquan::cli {
+namespace sanquan {
 namespace {
 
 constexpr std::uint64_t kMsPerDay = 86'400'000;
-// A day before the year 10000, so that the date has four digits in every zone.
-constexpr std::uint64_t kCalendarEndMs = 253'402'300'800'000 - kMsPerDay;
+constexpr std::uint64_t kYear10000Ms = 253'402'300'800'000;
+// A day earlier, so that the date has four digits in every zone.
+constexpr std::uint64_t kCalendarEndMs = kYear10000Ms - kMsPerDay;
 constexpr std::size_t kDateLength = 10;
 constexpr std::size_t kMinutesLength = 16;
 constexpr std::size_t kSecondsLength = 19;
@@ -46,20 +46,14 @@ std::optional<TimeMs> calendar_time(std::string text, Zone zone, DayEdge edge) {
     } else if (text.size() > kSecondsLength && text[kSecondsLength] == ' ') {
         text.erase(kSecondsLength, 1);  // as time_text writes it
     }
-    auto seconds = parse_rfc3339(text);
-    if (!seconds) {
-        seconds = parse_rfc3339(text.append(zone_text(zone)));
+    auto time = parse_rfc3339_ms(text);
+    if (!time) {
+        time = parse_rfc3339_ms(text.append(zone_text(zone)));
     }
-    if (!seconds || *seconds < 0) {
+    if (!time || *time < 0) {
         return std::nullopt;
     }
-    TimeMs time{static_cast<std::uint64_t>(*seconds) * 1'000};
-    std::uint64_t weight = text[kSecondsLength] == '.' ? 100 : 0;
-    for (std::size_t i = kSecondsLength + 1; weight > 0 && text[i] >= '0' && text[i] <= '9'; ++i) {
-        time.value += weight * static_cast<std::uint64_t>(text[i] - '0');
-        weight /= 10;
-    }
-    return time;
+    return TimeMs{static_cast<std::uint64_t>(*time)};
 }
 
 std::optional<TimeMs> relative_time(std::string_view text, TimeMs now) {
@@ -72,20 +66,17 @@ std::optional<TimeMs> relative_time(std::string_view text, TimeMs now) {
     return TimeMs{ahead ? now.value + *distance : now.value - *distance};
 }
 
+void append_units(std::string& text, std::uint64_t count, const TimeUnit& unit, bool chinese) {
+    text.append(text.empty() ? "" : " ").append(std::to_string(count));
+    text.append(" ").append(chinese ? unit.chinese : unit.english);
+}
+
 }  // namespace
 
-Result<Zone> parse_zone(std::string_view text) {
-    if (text == "local") {
-        const std::time_t now = std::time(nullptr);
-        std::tm parts{};
-        ::localtime_r(&now, &parts);
-        return Zone{static_cast<int>(parts.tm_gmtoff / 60)};
-    }
-    const auto midnight =
-        parse_rfc3339(std::string("1970-01-01T00:00:00").append(text == "UTC" ? "Z" : text));
+std::optional<Zone> parse_zone_offset(std::string_view text) {
+    const auto midnight = parse_rfc3339(std::string("1970-01-01T00:00:00").append(text));
     if (!midnight || text.starts_with('.')) {
-        return fail(Code::kBadRequest,
-                    std::string(text) + " is not a zone; write +08:00, UTC or local");
+        return std::nullopt;
     }
     return Zone{static_cast<int>(-*midnight / 60)};
 }
@@ -96,19 +87,19 @@ std::string zone_text(Zone zone) {
 }
 
 std::string clock_text(TimeMs time, Zone zone) {
-    if (time.value >= kCalendarEndMs) {
-        return ">9999-12-30";
-    }
-    std::string text =
-        format_rfc3339(static_cast<std::int64_t>(time.value / 1'000) + zone.minutes_east * 60);
+    return time.value >= kCalendarEndMs ? ">9999-12-30" : clamped_clock_text(time, zone);
+}
+
+std::string clamped_clock_text(TimeMs time, Zone zone) {
+    const auto seconds = static_cast<std::int64_t>(std::min(time.value, kCalendarEndMs) / 1'000);
+    std::string text = format_rfc3339(seconds + zone.minutes_east * 60);
     text[kDateLength] = ' ';
     text.pop_back();
     return text;
 }
 
 std::string date_text(TimeMs time, Zone zone) {
-    const std::string text = clock_text(time, zone);
-    return text.substr(0, text.find(' '));
+    return rfc3339_text(time, zone).substr(0, kDateLength);
 }
 
 std::string time_text(TimeMs time, Zone zone) {
@@ -124,45 +115,69 @@ std::optional<std::string> local_time_text(std::string_view rfc3339, Zone zone) 
 }
 
 std::string rfc3339_text(TimeMs time, Zone zone) {
-    std::string text = clock_text(time, zone);
-    std::ranges::replace(text, ' ', 'T');
-    return text.append(".")
-        .append(std::to_string(1'000 + time.value % 1'000), 1)
-        .append(zone_text(zone));
+    const std::int64_t shift_ms = std::int64_t{zone.minutes_east} * 60'000;
+    const auto last = static_cast<std::uint64_t>(std::int64_t{kYear10000Ms} - 1 - shift_ms);
+    const auto instant = static_cast<std::int64_t>(std::min(time.value, last));
+    std::string text = format_rfc3339(instant / 1'000 + shift_ms / 1'000);
+    text.back() = '.';
+    return text.append(std::to_string(1'000 + instant % 1'000), 1).append(zone_text(zone));
+}
+
+std::optional<std::int64_t> parse_rfc3339_ms(std::string_view text) {
+    const auto seconds = parse_rfc3339(text);
+    if (!seconds) {
+        return std::nullopt;
+    }
+    // A valid time ends in its zone, so the digits stop before the text does.
+    std::int64_t time = *seconds * 1'000;
+    std::int64_t weight = text[kSecondsLength] == '.' ? 100 : 0;
+    for (std::size_t i = kSecondsLength + 1; weight > 0 && text[i] >= '0' && text[i] <= '9'; ++i) {
+        time += weight * (text[i] - '0');
+        weight /= 10;
+    }
+    return time;
 }
 
 std::string duration_text(std::uint64_t duration_ms, bool chinese) {
     std::string text;
     for (const TimeUnit& unit : kTimeUnits) {
         if (duration_ms >= unit.length_ms) {
-            text.append(text.empty() ? "" : " ")
-                .append(std::to_string(duration_ms / unit.length_ms));
-            text.append(" ").append(chinese ? unit.chinese : unit.english);
+            append_units(text, duration_ms / unit.length_ms, unit, chinese);
             duration_ms %= unit.length_ms;
         }
     }
     return text.empty() ? "0" : text;
 }
 
+std::string rough_duration_text(std::uint64_t duration_ms, bool chinese) {
+    std::string text;
+    int shown = 0;
+    for (const TimeUnit& unit : kTimeUnits) {
+        const bool is_due = shown > 0 || duration_ms >= unit.length_ms || unit.typed == "s";
+        if (is_due && shown < 2 && unit.typed != "ms") {
+            append_units(text, duration_ms / unit.length_ms, unit, chinese);
+            duration_ms %= unit.length_ms;
+            ++shown;
+        }
+    }
+    return text;
+}
+
 std::optional<std::uint64_t> parse_duration_ms(std::string_view text) {
-    std::uint64_t count = 0;
-    const char* end = text.end();
-    const auto [stop, error] = std::from_chars(text.begin(), end, count);
-    const auto* unit = std::ranges::find(kTimeUnits, std::string_view(stop, end), &TimeUnit::typed);
-    if (error != std::errc() || unit == kTimeUnits.end() ||
-        count > std::numeric_limits<std::uint64_t>::max() / unit->length_ms) {
+    const std::string_view digits = text.substr(0, text.find_first_not_of("0123456789"));
+    const auto count = parse_whole<std::uint64_t>(digits);
+    const auto* unit = std::ranges::find(kTimeUnits, text.substr(digits.size()), &TimeUnit::typed);
+    if (!count || unit == kTimeUnits.end() ||
+        *count > std::numeric_limits<std::uint64_t>::max() / unit->length_ms) {
         return std::nullopt;
     }
-    return count * unit->length_ms;
+    return *count * unit->length_ms;
 }
 
 Result<TimeMs> parse_time(std::string_view text, Zone zone, DayEdge edge,
                           const std::function<TimeMs()>& now) {
-    TimeMs number;
-    const char* end = text.end();
-    if (const auto read = std::from_chars(text.begin(), end, number.value);
-        read.ec == std::errc() && read.ptr == end) {
-        return number;
+    if (const auto number = parse_whole<std::uint64_t>(text)) {
+        return TimeMs{*number};
     }
     std::string written(text);
     for (const auto& [name, days] : kDayNames) {
@@ -181,4 +196,4 @@ Result<TimeMs> parse_time(std::string_view text, Zone zone, DayEdge edge,
     return *time;
 }
 
-}  // namespace sanquan::cli
+}  // namespace sanquan
