@@ -5,13 +5,15 @@ import datetime
 import json
 import subprocess
 
-from guarantees.play import AUDITOR, BANK, EX, Play, cny, digest
+from guarantees.play import AUDITOR, BANK, DAY, EX, Play, cny, digest
 from guarantees.sales import sale
 from guarantees.shares import product_of
 from network import Network, expect, wait_for
 from postgres import Postgres
 
 AWKWARD = "\\N \\u0000 ');-- \"三权\" %s"
+YEAR_10000 = 253_402_300_800_000
+EPOCH = datetime.datetime(1970, 1, 1, tzinfo=datetime.UTC)
 NOT_IN_SQL = {("market_day_refusals", "reason"), ("descendants_totals", "shown")}
 
 
@@ -61,11 +63,15 @@ def same_table(view, table, found):
     def cell(row, column):
         value = row[column["name"]]
         if value and column["type"] == "time":
-            return str(round(datetime.datetime.fromisoformat(value).timestamp() * 1000))
+            return value if value == "infinity" else str(round((datetime.datetime.fromisoformat(value) - EPOCH).total_seconds() * 1000))
         return value
+
+    def wanted(row, column):
+        value = row.get(column["name"])
+        return "infinity" if value and column["type"] == "time" and int(value) >= YEAR_10000 else value
     columns = [one for one in table["columns"] if (view, one["name"]) not in NOT_IN_SQL]
     ours = sorted(json.dumps([cell(row, one) for one in columns], sort_keys=True) for row in found)
-    theirs = sorted(json.dumps([row.get(one["name"]) for one in columns], sort_keys=True) for row in table["rows"])
+    theirs = sorted(json.dumps([wanted(row, one) for one in columns], sort_keys=True) for row in table["rows"])
     expect(f"{view} has {len(ours)} of {len(theirs)} rows, and these differ: {set(ours) ^ set(theirs)}", ours == theirs)
 
 
@@ -175,4 +181,50 @@ def mirror(bin_dir):
         mistakes(play, main, *shards)
 
 
-CASES = [mirror]
+def refusals_at_the_limits(play):
+    """Sends operations whose fields fill every column that a member can choose. Returns their number."""
+    owner = play.member("owner", 100)
+    asset = play.asset(owner)
+    ends = (1, 2**31 * 1000, YEAR_10000 - DAY - 1, YEAR_10000 - DAY, YEAR_10000 - 1, YEAR_10000, 2**63 - 1, 2**63, 2**64 - 1)
+    operations = [{"grant_right": {"asset": asset, "holder": EX, "right": "USAGE", "actions": ["USE"], "valid_until_ms": str(end)}}
+                  for end in ends]
+    noise = "".join(digest(str(number)) for number in range(200))  # an index could compress repeated text
+    for text in ("", " ", AWKWARD, "\\N", "\\.", "\0", "\t\r\n\\.\n", "\x1b[2J\x7f\u202e\uffff\U0010fffd", "=1+1",
+                 "\\" * 129, "权" * 43, noise):
+        money = {"currency": text, "amount": str(2**127 - 1)}
+        operations += [
+            {"trade_ownership": {"asset": text, "seller": text, "buyer": text, "price": money, "client_reference": text}},
+            {"grant_right": {"asset": text, "holder": text}}, {"revoke_right": {"grant": text}},
+            {"grant_role": {"organisation": text, "role": "AUDITOR", "sector": text}}]
+    signers = [f"X-{number:062}" for number in range(200)]
+    operations.append({"submit_draft": {"reference": noise, "signers": signers, "expires_ms": str(ends[-1]), "operations": operations[:1]}})
+    for start in range(0, len(operations), 20):
+        document = {"as": BANK, "operations": operations[start:start + 20]}
+        play.result("submit", "--file", "-", stdin=json.dumps(document))
+    play.cli("right", "grant", "--asset", asset, "--holder", EX, "--right", "USAGE", "--action", "USE", "--until", "9999-12-31",
+             "--as", BANK, check=False)
+    return len(operations) + 1
+
+
+def mirror_limits(bin_dir):
+    """No rule bounds the fields of a refused operation, yet none stops the mirror, the journal or `sanquan watch`."""
+    with Postgres() as main, Network(bin_dir, validators=1, kind="demo") as network:
+        network.start()
+        main.start()
+        play = Play(network)
+        count = refusals_at_the_limits(play)
+        network.agreed()
+        play.cli(*command(main.uri()), "--once")
+        found = int(main.run("SELECT count(*) FROM sanquan.journal WHERE kind = 'refusal' AND sender = 'X-SETTLEMENT-BANK'"))
+        expect(f"the mirror holds {found} of {count} refusals", found == count)
+        same_journal(play, main)
+        for view in main.run("SELECT viewname FROM pg_views WHERE schemaname = 'sanquan'").split():
+            main.rows(f"TABLE sanquan.{view}")
+        for language in ("en", "zh"):
+            for words in (["journal"], ["journal", "--csv"], ["journal", "--to", "9999-12-31"], ["journal", "--day", "9999-12-31"],
+                          ["report", "market-day"], ["watch", "--once", "--alerts"], ["watch", "--once", "--waiting"]):
+                shown = play.cli("--lang", language, *words, "--as", AUDITOR).stdout
+                expect(f"{words} passes on no control character", not {"\0", "\x1b"} & set(shown))
+
+
+CASES = [mirror, mirror_limits]

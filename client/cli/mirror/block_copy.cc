@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <array>
 #include <boost/json/serialize.hpp>
-#include <charconv>
+
+#include "ledger/base/number.h"
 
 namespace sanquan::cli::mirror {
 namespace {
@@ -13,6 +14,8 @@ namespace json = boost::json;
 // PostgreSQL stores no NUL. One such character in a member's text must not stop the mirror.
 constexpr std::string_view kReplacement = "\xEF\xBF\xBD";
 constexpr std::int64_t kYear10000Ms = 253'402'300'800'000;
+// BOUND: PostgreSQL refuses an index entry above 2,704 bytes, and `asset` has an index. No asset code comes near this.
+constexpr std::size_t kIndexedBytesMax = 512;
 constexpr std::array kTextColumns{"transaction", "operation", "kind",      "code",   "subject",
                                   "asset",       "sector",    "sender",    "seller", "buyer",
                                   "currency",    "amount",    "reference", "detail"};
@@ -23,8 +26,17 @@ std::string timestamp_text(std::string_view milliseconds) {
     if (!time || *time >= kYear10000Ms) {
         return milliseconds.empty() ? "" : "infinity";
     }
-    return clock_text(TimeMs{static_cast<std::uint64_t>(*time)}, Zone{0}) + "." +
-           std::to_string(1000 + *time % 1000).substr(1) + "Z";
+    return rfc3339_text(TimeMs{static_cast<std::uint64_t>(*time)}, Zone{0});
+}
+
+// Cuts between characters.
+std::string_view indexable(std::string_view text) {
+    std::size_t end = std::min(text.size(), kIndexedBytesMax);
+    while (end > 0 && end < text.size() &&
+           (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U) {
+        --end;
+    }
+    return text.substr(0, end);
 }
 
 void add_field(std::string& line, std::string_view text) {
@@ -71,13 +83,11 @@ std::string_view text_at(const json::value& object, std::string_view name) {
 }
 
 Result<std::int64_t> parse_number(std::string_view digits) {
-    std::int64_t number = 0;
-    const char* end = digits.end();
-    const auto [stop, error] = std::from_chars(digits.begin(), end, number);
-    if (error != std::errc() || stop != end) {
+    const auto number = parse_whole<std::int64_t>(digits);
+    if (!number) {
         return fail(Code::kBadAnswer, "a height or a time is not a number");
     }
-    return number;
+    return *number;
 }
 
 Result<BlockCopy> make_block_copy(const json::value& block, Zone zone) {
@@ -109,8 +119,9 @@ Status add_row(BlockCopy& block, const json::value& row) {
     add_field(line, block.time);
     add_field(line, block.day);
     add_field(line, timestamp_text(text_at(row, "until")));
-    for (const char* column : kTextColumns) {
-        add_field(line, text_at(row, column));
+    for (const std::string_view column : kTextColumns) {
+        const std::string_view text = text_at(row, column);
+        add_field(line, column == "asset" ? indexable(text) : text);
     }
     for (const char* column : kJsonColumns) {
         const auto* list = row.get_object().if_contains(column);

@@ -6,8 +6,8 @@
 #include <string>
 #include <string_view>
 
-#include "client/cli/shell/time_text.h"
 #include "ledger/base/result.h"
+#include "ledger/display/time_text.h"
 
 namespace sanquan::cli::mirror {
 

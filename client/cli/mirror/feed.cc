@@ -17,6 +17,8 @@ constexpr const char* kRecordTypes =
     "governance,grant,key,listing,mandate,negotiation,network,objection,order,organisation,"
     "parameter,processing,proposal,region,revenue,review,role,sector,supply,tender,use,voucher";
 
+constexpr std::size_t kPageRowsMax = 5'000;
+
 Result<const json::array*> array_at(const json::value& answer, std::string_view pointer) {
     json::error_code error;
     const auto* found = answer.find_pointer(pointer, error);
@@ -45,6 +47,16 @@ Result<std::int64_t> head_of(const json::value& answer) {
     return parse_number(stamp == nullptr ? "" : text_at(*stamp, "height"));
 }
 
+// Members decide how wide rows are, so a full page may be larger than any answer that the client reads.
+Result<json::object> load_journal_page(const Feed& feed, const std::string& target) {
+    for (std::size_t rows = kPageRowsMax;; rows /= 8) {
+        auto page = feed.get(target + "&limit=" + std::to_string(rows));
+        if (page || page.error().code != Code::kBadAnswer || rows == 1) {
+            return page;
+        }
+    }
+}
+
 }  // namespace
 
 Result<std::int64_t> Feed::head() const {
@@ -66,10 +78,10 @@ Result<std::int64_t> Feed::read(std::int64_t from,
         return {};
     };
     const std::string query =
-        "/v1/journal?limit=5000&from=" + std::to_string(std::max<std::int64_t>(from, 1)) +
+        "/v1/journal?from=" + std::to_string(std::max<std::int64_t>(from, 1)) +
         "&to=" + std::to_string(last);
     for (std::string target = last > 0 ? query : ""; !target.empty();) {
-        SANQUAN_TRY_ASSIGN(const json::value page, get(target));
+        SANQUAN_TRY_ASSIGN(const json::value page, load_journal_page(*this, target));
         if (text_at(page, "header_digest") != blocks.back().header_digest) {
             return fail(Code::kBadAnswer, "the journal and the changes disagree on block " +
                                               std::to_string(last) + "; run `sanquan doctor`");

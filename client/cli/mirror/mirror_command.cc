@@ -74,10 +74,9 @@ class Follower {
         has_started_ = true;
         if (store.next() <= store.cursor()) {
             std::cerr << context_.say(
-                             "A shard has lost rows. The views are incomplete until the mirror is "
-                             "back at block ",
-                             "某个分片缺少数据，补齐前视图不完整。需补齐至区块 ")
-                      << store.cursor() << '\n';
+                "A shard has lost rows. The views are incomplete until the mirror is back at "
+                "block {0}\n",
+                "某个分片缺少数据，补齐至区块 {0} 之前视图不完整\n", store.cursor());
         }
         feed.zone = store.zone();
         const auto take = [&](const mirror::BlockCopy& block) -> Status {
@@ -130,8 +129,8 @@ class Follower {
     }
 
     void warn(const Error& error) const {
-        std::cerr << text(error.code) << ": " << visible(error.context)
-                  << context_.say(" (retrying)\n", "（正在重试）\n");
+        std::cerr << context_.say("{0}: {1} (retrying)\n", "{0}：{1}（正在重试）\n",
+                                  text(error.code), visible(error.context));
     }
 
     // Prints whole lines, since the output of a service goes to a log.
@@ -147,10 +146,9 @@ class Follower {
               {"ledger_height", std::to_string(head)},
               {"rows", rows},
               {"zone", zone_text(store.zone())}},
-             context_.say("Mirrored block ", "已同步至区块 ") + height +
-                 context_.say(" of ", "，账本高度 ") + std::to_string(head) +
-                 context_.say("; journal rows copied: ", "；本次写入流水条数：") + rows +
-                 context_.say("; days in zone ", "；日期所用时区 ") + zone_text(store.zone()));
+             context_.say("Mirrored block {0} of {1}; journal rows copied: {2}; days in zone {3}",
+                          "已同步至区块 {0}，账本高度 {1}；本次写入流水 {2} 条；日期所用时区 {3}",
+                          height, head, rows, zone_text(store.zone())));
     }
 
     const Context& context_;

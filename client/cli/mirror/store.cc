@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <boost/json/serialize.hpp>
-#include <charconv>
 #include <utility>
 
 #include "client/cli/mirror/migrations.h"
+#include "ledger/base/number.h"
 
 namespace sanquan::cli::mirror {
 namespace {
@@ -95,9 +95,8 @@ std::size_t Store::home_of(const BlockCopy& block) const {
     const auto shards =
         std::count_if(servers_.begin() + 1, servers_.end(),
                       [&](const Server& shard) { return shard.first_height <= block.height; });
-    const std::string digits = block.header_digest.substr(0, 8);
-    std::size_t draw = 0;
-    std::from_chars(digits.data(), digits.data() + digits.size(), draw, 16);
+    const std::size_t draw =
+        parse_whole<std::size_t>(block.header_digest.substr(0, 8), 16).value_or(0);
     return shards == 0 || block.rows == 0 ? 0 : 1 + draw % static_cast<std::size_t>(shards);
 }
 

@@ -1,9 +1,11 @@
 // Goal: the mirror takes only whole blocks, and no member's text can break a COPY line. Method: scripted answers of a node.
+#include <algorithm>
 #include <boost/json/parse.hpp>
 #include <string>
 #include <vector>
 
 #include "client/cli/mirror/feed.h"
+#include "ledger/base/text.h"
 #include "tests/support/catch.h"
 
 namespace sanquan::cli::mirror {
@@ -61,6 +63,62 @@ TEST_CASE("mirror: control characters and endless times reach PostgreSQL as valu
     CHECK_THAT(block.lines, Catch::Contains("\t\\t\\r\\n\\\\.\\n\xEF\xBF\xBD\t"));
     const std::string stored = jsonb_text(boost::json::parse(R"("\u0000 \\u0000")"));
     CHECK(stored == "\"\\ufffd \\\\u0000\"");
+}
+
+TEST_CASE("mirror: every time before the year 10000 is a timestamp") {
+    const auto line = [](const char* until) {
+        BlockCopy block;
+        REQUIRE(add_row(block, {{"id", "x"}, {"until", until}}));
+        return block.lines;
+    };
+    CHECK_THAT(line("1"), Catch::Contains("\t1970-01-01T00:00:00.001+00:00\t"));
+    CHECK_THAT(line("253402214400000"), Catch::Contains("\t9999-12-31T00:00:00.000+00:00\t"));
+    CHECK_THAT(line("253402300799999"), Catch::Contains("\t9999-12-31T23:59:59.999+00:00\t"));
+    for (const char* until : {"253402300800000", "9223372036854775807", "9223372036854775808"}) {
+        CHECK_THAT(line(until), Catch::Contains("\tinfinity\t"));
+    }
+    const auto last = make_block_copy(
+        boost::json::parse(R"({"height": "1", "time_ms": "253402300799999", "changes": []})"), {});
+    CHECK(last.value().day == "9999-12-31");
+}
+
+TEST_CASE("mirror: no text adds a line or a column, or overflows an index") {
+    std::string endless;
+    for (int i = 0; i < 100'000; ++i) {
+        endless += "权";
+    }
+    for (const char* column :
+         {"transaction", "operation", "kind", "code", "subject", "asset", "sector", "sender",
+          "seller", "buyer", "currency", "reference", "detail", "sources", "others", "movements"}) {
+        for (const std::string& text : {std::string("\t\n\\.\r\0", 6), endless}) {
+            BlockCopy block;
+            REQUIRE(add_row(block, {{"id", "x"}, {column, text}}));
+            INFO(column);
+            CHECK(std::ranges::count(block.lines, '\t') ==
+                  std::ranges::count(copy_statement(), ','));
+            CHECK(block.lines.find_first_of(std::string("\n\r\0", 3)) == block.lines.size() - 1);
+            CHECK(check_utf8(block.lines));
+            CHECK((std::string_view(column) != "asset" || block.lines.size() < 2'000));
+        }
+    }
+}
+
+TEST_CASE("mirror: a page that is too large to read is asked for in smaller pieces") {
+    const auto head_with_pages_of = [](const char* readable) {
+        const Feed feed{[&](const std::string& target) -> Result<boost::json::object> {
+            if (target.starts_with("/v1/changes")) {
+                return boost::json::parse(kThreeBlocks).as_object();
+            }
+            if (!target.ends_with(readable)) {
+                return fail(Code::kBadAnswer, "body limit exceeded");
+            }
+            return boost::json::parse(R"({"header_digest": "c3", "tables": [{"rows": []}]})")
+                .as_object();
+        }};
+        return feed.read(1, [](const BlockCopy&) { return Status(); });
+    };
+    CHECK(head_with_pages_of("&limit=1").value() == 9);
+    CHECK(head_with_pages_of("none").error().code == Code::kBadAnswer);
 }
 
 }  // namespace
