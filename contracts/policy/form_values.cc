@@ -1,7 +1,6 @@
 // Whether a statement's values fit the fields of its form. Each value has one spelling, so that keys compare as text.
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <string>
 
 #include "contracts/core/checks.h"
@@ -13,6 +12,7 @@
 #include "contracts/policy/forms.h"
 #include "contracts/policy/statements.h"
 #include "contracts/policy/subjects.h"
+#include "ledger/base/number.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -137,8 +137,7 @@ bool is_citable(std::string_view kind) {
 }
 
 std::optional<std::uint64_t> field_number(std::string_view text) {
-    std::uint64_t number = 0;
-    std::from_chars(text.data(), text.data() + text.size(), number);
+    const std::uint64_t number = parse_whole<std::uint64_t>(text).value_or(0);
     return std::to_string(number) == text ? std::optional(number) : std::nullopt;
 }
 

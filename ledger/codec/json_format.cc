@@ -4,13 +4,13 @@
 
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
-#include <charconv>
 #include <limits>
 #include <optional>
 #include <string>
 
 #include "ledger/base/amount.h"
 #include "ledger/base/bytes.h"
+#include "ledger/base/number.h"
 
 namespace sanquan {
 namespace {
@@ -127,12 +127,12 @@ Result<std::uint64_t> read_unsigned(const json::value& value, const Place& place
             return refuse(Code::kBadNumber, place, "write numbers above 2^53 as a string");
         }
     } else if (const auto* text = value.if_string()) {
-        const char* end = text->data() + text->size();
-        const auto [stop, error] = std::from_chars(text->data(), end, number);
+        const auto parsed = parse_whole<std::uint64_t>({text->data(), text->size()});
         const bool leading_zero = text->size() > 1 && text->front() == '0';
-        if (error != std::errc() || stop != end || text->empty() || leading_zero) {
+        if (!parsed || leading_zero) {
             return refuse(Code::kBadNumber, place, "not a whole number from 0 to 2^64-1");
         }
+        number = *parsed;
     } else {
         return refuse(Code::kBadNumber, place, "a whole number is expected");
     }

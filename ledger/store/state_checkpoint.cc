@@ -1,10 +1,10 @@
 #include "ledger/store/state_checkpoint.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "ledger/base/checksum.h"
 #include "ledger/base/limits.h"
+#include "ledger/base/number.h"
 #include "ledger/proof/big_endian.h"
 
 namespace sanquan {
@@ -242,9 +242,9 @@ Result<std::vector<CheckpointName>> list_checkpoints(Env& env, const std::string
             continue;
         }
         const std::string_view digits = view.substr(kPrefix.size(), kDigits);
-        CheckpointName checkpoint;
-        const auto [end, error] = std::from_chars(digits.begin(), digits.end(), checkpoint.records);
-        if (error == std::errc{} && end == digits.end()) {
+        if (const auto records = parse_whole<std::uint64_t>(digits)) {
+            CheckpointName checkpoint;
+            checkpoint.records = *records;
             checkpoint.path.append(directory).append("/").append(name);
             found.push_back(std::move(checkpoint));
         }

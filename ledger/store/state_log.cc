@@ -1,9 +1,9 @@
 #include "ledger/store/state_log.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "ledger/base/assert.h"
+#include "ledger/base/number.h"
 #include "ledger/state/read_meter.h"
 #include "ledger/store/storage_faults.h"
 
@@ -21,10 +21,7 @@ std::optional<std::uint64_t> start_of(std::string_view name) {
         !name.ends_with(kSuffix)) {
         return std::nullopt;
     }
-    const std::string_view digits = name.substr(kPrefix.size(), kDigits);
-    std::uint64_t start = 0;
-    const auto [end, error] = std::from_chars(digits.begin(), digits.end(), start);
-    return error == std::errc{} && end == digits.end() ? std::optional(start) : std::nullopt;
+    return parse_whole<std::uint64_t>(name.substr(kPrefix.size(), kDigits));
 }
 
 }  // namespace

@@ -4,13 +4,13 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <fstream>
 #include <initializer_list>
 #include <limits>
 #include <optional>
 #include <set>
 
+#include "ledger/base/host_name.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/toml_parser.h"
 
@@ -351,53 +351,31 @@ Status read_all(Section& root, NodeConfig& config) {
 }
 
 // An IP address or a name that a resolver may know; an address with a slip in it, such as 10.0.0.300, is neither.
+// This takes more than the rules do: an IPv6 zone, underscores as in the names of containers, and a final dot.
 bool is_host(const std::string& host) {
-    unsigned char octets[16];
-    if (::inet_pton(AF_INET, host.c_str(), octets) == 1 ||
-        ::inet_pton(AF_INET6, host.substr(0, host.find('%')).c_str(), octets) == 1) {
+    const std::string_view address = host.c_str();  // as the system reads it
+    const std::string_view without_zone = address.substr(0, address.find('%'));
+    if (is_ipv4(address) || (is_ip_address(without_zone) && !is_ipv4(without_zone))) {
         return true;
     }
-    const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
     const std::string name = host.ends_with('.') ? host.substr(0, host.size() - 1) : host;
-    const std::string last = name.substr(name.rfind('.') + 1);
-    return host.size() <= 253 && !std::all_of(last.begin(), last.end(), is_digit) &&
-           std::all_of(host.begin(), host.end(), [&](char c) {
-               return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || is_digit(c) || c == '-' ||
-                      c == '.' || c == '_';
+    return host.size() <= kHostNameBytesMax && !ends_in_number(name) &&
+           std::all_of(host.begin(), host.end(), [](char c) {
+               return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+                      c == '-' || c == '.' || c == '_';
            });
 }
 
 }  // namespace
 
-std::string Endpoint::text() const {
-    const bool v6 = host.find(':') != std::string::npos;
-    return (v6 ? "[" + host + "]" : host) + ":" + std::to_string(port);
-}
+std::string Endpoint::text() const { return join_host_port(host, std::to_string(port)); }
 
 Result<Endpoint> parse_endpoint(std::string_view text) {
-    const auto colon = text.rfind(':');
-    const auto refused = fail(Code::kBadConfig, "must be host:port, such as 127.0.0.1:7001");
-    if (colon == std::string_view::npos || colon == 0) {
-        return refused;
+    const auto parts = split_host_port(text);
+    if (!parts || !is_host(std::string(parts->host))) {
+        return fail(Code::kBadConfig, "must be host:port, such as 127.0.0.1:7001");
     }
-    std::string_view host = text.substr(0, colon);
-    const std::string_view port = text.substr(colon + 1);
-    Endpoint endpoint;
-    const auto [end, error] =
-        std::from_chars(port.data(), port.data() + port.size(), endpoint.port);
-    if (error != std::errc{} || end != port.data() + port.size() || endpoint.port == 0) {
-        return refused;
-    }
-    if (host.front() == '[' && host.back() == ']') {
-        host = host.substr(1, host.size() - 2);
-    } else if (host.find(':') != std::string_view::npos) {
-        return refused;
-    }
-    endpoint.host = std::string(host);
-    if (!is_host(endpoint.host)) {
-        return refused;
-    }
-    return endpoint;
+    return Endpoint{std::string(parts->host), parts->port};
 }
 
 Result<NodeConfig> parse_config(std::string_view text, const std::filesystem::path& file,

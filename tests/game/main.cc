@@ -3,11 +3,11 @@
 // Standard output is a table file. Progress and figures go to standard error.
 #include <unistd.h>
 
-#include <charconv>
 #include <chrono>
 #include <csignal>
 #include <iostream>
 
+#include "ledger/base/number.h"
 #include "tests/game/table.h"
 
 namespace sanquan::game {
@@ -38,8 +38,9 @@ struct Options {
 };
 
 bool parse_number(std::string_view text, std::uint64_t& number) {
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    return error == std::errc() && end == text.data() + text.size();
+    const auto parsed = parse_whole<std::uint64_t>(text);
+    number = parsed.value_or(number);
+    return parsed.has_value();
 }
 
 bool parse_value(std::string_view name, std::string_view value, Options& options) {
