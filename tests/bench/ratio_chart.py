@@ -20,7 +20,7 @@ def box(x, y, width, height, colour):
 def row(figure, y, unit):
     ratio, low, high = median(figure.ratios), min(figure.ratios), max(figure.ratios)
     return [text(20, y + 16, figure.name),
-            text(20, y + 34, "lower is better" if figure.goal < 1 else "higher is better", FAINT, 12),
+            text(20, y + 34, "lower is better" if figure.is_delay else "higher is better", FAINT, 12),
             box(LEFT, y, unit, 18, OLD), text(LEFT + unit + 8, y + 14, number(median(figure.old)), FAINT),
             box(LEFT, y + 22, ratio * unit, 18, NEW), box(LEFT + low * unit, y + 30, (high - low) * unit, 2, INK),
             box(LEFT + figure.goal * unit - 1, y + 19, 3, 24, GOAL),

@@ -1,10 +1,7 @@
 #!/usr/bin/env python3
-"""The programs of release 1e4ed69 and today's, side by side. Part of `./check --long`.
+"""The programs of a release and today's, side by side. Part of `./check --long`."""
 
-Usage: tests/e2e/released_cases.py BIN_DIR
-The release is built from git history into build/released, unless SANQUAN_RELEASED_BIN names a folder with its programs.
-"""
-
+import argparse
 import copy
 import os
 import pathlib
@@ -24,21 +21,38 @@ from upgrade_cases import (
     wait_until_connected,
 )
 
-RELEASE = "1e4ed69"
+RULES_OF_RELEASE = {"1e4ed69": 1, "dc14a9b": 2}  # the newest rules version that each knows
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 
 
-def released_programs():
+def add_release_options(parser):
+    parser.add_argument("--release", choices=RULES_OF_RELEASE, default=list(RULES_OF_RELEASE)[-1],
+                        help="the release to compare with (default: %(default)s, the latest)")
+    parser.add_argument("--released-programs", type=pathlib.Path, metavar="DIR",
+                        help="a folder with that release's sanquan and sanquan-node (default: $SANQUAN_RELEASED_BIN); "
+                             "without one, the release is built from git history into build/released")
+
+
+def released_programs(options):
     """The folder with the release's programs; later runs reuse the build."""
-    if given := os.environ.get("SANQUAN_RELEASED_BIN"):
-        return pathlib.Path(given).resolve()
-    source = ROOT / "build" / "released" / RELEASE
-    print(f"Building {RELEASE} in {source}; the first time takes several minutes.", flush=True)
+    release = options.release
+    if given := options.released_programs or os.environ.get("SANQUAN_RELEASED_BIN"):
+        folder = pathlib.Path(given).resolve()
+        if not (folder / "sanquan-node").exists():
+            sys.exit(f"{folder} has no sanquan-node; name the folder with the programs of {release}.")
+        version = subprocess.check_output([folder / "sanquan-node", "--version"], text=True).strip()
+        if not any(other in version for other in RULES_OF_RELEASE if other != release):
+            return folder
+        # `./check --long` runs every release, but the variable can name only one.
+        if options.released_programs:
+            sys.exit(f"{folder} holds {version}, not {release}; choose its release with --release.")
+    source = ROOT / "build" / "released" / release
+    print(f"Building {release} in {source}; the first time takes several minutes.", flush=True)
     if not source.exists():
         subprocess.run(["git", "clone", "--quiet", "--shared", "--no-checkout", ROOT, source], check=True)
-    if subprocess.run(["git", "checkout", "--quiet", "--detach", RELEASE], cwd=source, check=False).returncode != 0:
-        sys.exit(f"This clone lacks {RELEASE}. Run `git fetch --unshallow` and remove {source}, "
-                 "or set SANQUAN_RELEASED_BIN.")
+    if subprocess.run(["git", "checkout", "--quiet", "--detach", release], cwd=source, check=False).returncode != 0:
+        sys.exit(f"This clone lacks {release}. Run `git fetch --unshallow` and remove {source}, "
+                 "or pass --released-programs.")
     subprocess.run(["cmake", "--preset", "ci"], cwd=source, check=True)
     subprocess.run(["cmake", "--build", "build/ci", "--target", "sanquan", "sanquan-node"], cwd=source, check=True)
     return source / "build" / "ci" / "bin"
@@ -57,7 +71,33 @@ def wait_for_flow(network):
              lambda: all(network.height([node]) >= height for node in network.nodes), 60)
 
 
-def rolling_upgrade(old, new):
+def replace_program(network, node, programs):
+    expect(f"{node.name} stops in order", node.stop() == 0)
+    node.program = programs / "sanquan-node"
+    network.start([node])
+    wait_until_connected(network.nodes)
+    wait_for_flow(network)
+
+
+def rolling_programs(old, new, _rules):
+    """A network made by the release gets new programs node by node under load, and one node goes back to the release."""
+    with Network(old) as network:
+        network.start()
+        before = fetch_voucher(network)
+        with under_load(network) as answers:
+            for node in network.nodes:
+                replace_program(network, node, new)
+            replace_program(network, network.nodes[0], old)
+        network.agreed(max(heights_of(answers)))
+        on_ledger(network, answers[::10])
+        for voucher in (before, fetch_voucher(network)):
+            network.cli("verify", voucher)
+            with_client(network, new).cli("verify", voucher)
+        stop_and_verify(network.nodes)
+        print(f"  {len(answers)} transactions, all accepted", flush=True)
+
+
+def rolling_upgrade(old, new, _rules):
     """A network made by the release gets new programs node by node, then new rules, under the old client's load."""
     with Network(old) as network:
         today = with_client(network, new)
@@ -65,11 +105,7 @@ def rolling_upgrade(old, new):
         before = fetch_voucher(network)
         with under_load(network) as answers:
             for count, node in enumerate(network.nodes, 1):
-                expect(f"{node.name} stops in order", node.stop() == 0)
-                node.program = new / "sanquan-node"
-                network.start([node])
-                wait_until_connected(network.nodes)
-                wait_for_flow(network)
+                replace_program(network, node, new)
                 if behind := network.nodes[count:]:
                     expect_behind(today, node, behind)
                     expect_behind(today, behind[0], behind)
@@ -91,7 +127,7 @@ def rolling_upgrade(old, new):
         print(f"  {len(answers)} transactions, all accepted", flush=True)
 
 
-def missed_upgrade(old, new):
+def missed_upgrade(old, new, _rules):
     """An idle ledger adopts new rules while an old validator is down; that node needs only the new program."""
     with Network(old, kind="demo") as network:
         late, *others = network.nodes
@@ -114,9 +150,9 @@ def missed_upgrade(old, new):
         stop_and_verify([late])
 
 
-def old_nodes_on_a_new_genesis(old, new):
-    """`network create --rules 1` makes a ledger that both releases run together."""
-    with Network(new, flags=("--rules", "1")) as network:
+def old_nodes_on_a_new_genesis(old, new, rules):
+    """`network create --rules` with the release's version makes a ledger that both programs run together."""
+    with Network(new, flags=("--rules", str(rules))) as network:
         for node in network.nodes[::2]:
             node.program = old / "sanquan-node"
         network.start()
@@ -124,7 +160,7 @@ def old_nodes_on_a_new_genesis(old, new):
         stop_and_verify(network.nodes)
 
 
-def old_client_on_new_rules(old, new):
+def old_client_on_new_rules(old, new, _rules):
     """The release's client submits, proves, verifies and trades on a ledger that began with the newest rules."""
     with Network(new, kind="demo") as network:
         network.start()
@@ -136,24 +172,28 @@ def old_client_on_new_rules(old, new):
         stop_and_verify(network.audits)
 
 
-def wrong_clocks(old, new):
+def wrong_clocks(old, new, rules):
     """Three new validators carry an old one through corrected clocks, and a slow new one follows two old ones."""
     for steps, released in ((correct_under_load, 1), (run_with_slow_clock, 2)):
-        with Network(new, flags=("--rules", "1")) as network:
+        with Network(new, flags=("--rules", str(rules))) as network:
             for node in network.validators[:released]:
                 node.program = old / "sanquan-node"
             steps(network)
 
 
 def main():
-    if len(sys.argv) != 2:
-        sys.exit(__doc__)
-    old, new = released_programs(), pathlib.Path(sys.argv[1]).resolve()
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("programs", type=pathlib.Path, help="folder of today's sanquan and sanquan-node")
+    add_release_options(parser)
+    options = parser.parse_args()
+    old, new, rules = released_programs(options), options.programs.resolve(), RULES_OF_RELEASE[options.release]
+    # Only a release that lacks today's rules can be left behind by an upgrade.
+    upgrades = (rolling_upgrade, missed_upgrade) if rules == 1 else (rolling_programs,)
     failed = False
-    for case in (rolling_upgrade, missed_upgrade, old_nodes_on_a_new_genesis, old_client_on_new_rules, wrong_clocks):
+    for case in (*upgrades, old_nodes_on_a_new_genesis, old_client_on_new_rules, wrong_clocks):
         print(f"{case.__name__}: {case.__doc__}", flush=True)
         try:
-            case(old, new)
+            case(old, new, rules)
         except Failure as failure:
             print(f"  FAILED {failure}", flush=True)
             failed = True

@@ -1,9 +1,11 @@
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 
-set(stories ${CMAKE_CURRENT_SOURCE_DIR}/1e4ed69/stories.txt.xz)
-add_custom_command(OUTPUT stories.txt COMMAND xz -dc ${stories} > stories.txt DEPENDS ${stories})
 sanquan_test(released_stories SOURCES stories_test.cc DEPENDS sanquan_contracts LABELS released)
-target_sources(released_stories_test PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/stories.txt)
+foreach(release 1e4ed69 dc14a9b)
+  set(stories ${CMAKE_CURRENT_SOURCE_DIR}/${release}/stories.txt.xz)
+  add_custom_command(OUTPUT ${release}.txt COMMAND xz -dc ${stories} > ${release}.txt DEPENDS ${stories})
+  target_sources(released_stories_test PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/${release}.txt)
+endforeach()
 
 add_test(NAME released_ledgers COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/ledgers_test.py
                                        ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

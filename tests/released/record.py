@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
-"""Makes the recording in 1e4ed69/ with the code of that release. See README.md before you run it."""
+"""Makes the recording of a release with the code of that release. See README.md before you run it."""
 
 import argparse
+import dataclasses
 import importlib
 import json
 import lzma
@@ -14,35 +15,53 @@ import tempfile
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-OUT = HERE / "1e4ed69"
 TABLES = "tests/unit/contracts"
-UNITS = {  # two, because the table tests share some names
-    "parties": ["../../support/sample_genesis", "world", "script", "node_words", "party_table_test"],
-    "assets": ["../../support/catch_main", "asset_table_test", "market_table_test"],
-}
 LIBRARIES = ["contracts", "state_view", "model", "codec", "wire", "crypto", "base"]
-LEDGERS = {"printed_examples": "cli_cases", "validators_change": "epoch_cases", "lost_logs": "epoch_cases"}
 
 
-def build_recorder(release, work):
+@dataclasses.dataclass
+class Recipe:
+    units: dict  # the recorder's translation units and their files; table tests that share names stand apart
+    tables: list  # played besides the release's own
+    ledgers: dict  # end-to-end cases and their modules
+
+
+RECIPES = {
+    "1e4ed69": Recipe(
+        {"parties": ["../../support/sample_genesis", "world", "script", "node_words", "party_table_test"],
+         "assets": ["../../support/catch_main", "asset_table_test", "market_table_test"]},
+        ["harms.table"],
+        {"printed_examples": "cli_cases", "validators_change": "epoch_cases", "lost_logs": "epoch_cases"}),
+    "dc14a9b": Recipe(
+        {"tables": ["../../support/catch_main", "../../support/sample_genesis", "world", "world_run", "script", "asset_words",
+                    "market_words", "node_words", "party_words", "party_table_test", "asset_table_test", "market_table_test",
+                    "agreement_test", "statements_test", "policy_set_test", "guarantees_test"]},
+        [],
+        {"upgraded": "upgraded_ledger"}),
+}
+
+
+def build_recorder(release, out, work):
     """Links the patched table tests with the unchanged libraries of the release."""
     build = release / "build/ci"
     shutil.copytree(release / TABLES, work / TABLES)
-    subprocess.run(["git", "apply", HERE / "recorder.patch"], cwd=work, check=True)
-    for unit, names in UNITS.items():
+    subprocess.run(["git", "apply", out / "recorder.patch"], cwd=work, check=True)
+    units = RECIPES[out.name].units
+    for unit, names in units.items():
         (work / f"{unit}.cc").write_text("".join(f'#include "{TABLES}/{name}.cc"\n' for name in names))
     subprocess.run([os.environ.get("CXX", "g++"), "-std=c++20", "-I.", f"-I{release}", f"-I{build}/generated",
-                    '-DSANQUAN_SOURCE_DIR="."', *(f"{unit}.cc" for unit in UNITS), "-o", "recorder",
+                    '-DSANQUAN_SOURCE_DIR="."', *(f"{unit}.cc" for unit in units), "-o", "recorder",
                     *(next(build.rglob(f"libsanquan_{name}.a")) for name in LIBRARIES),
                     "-lprotobuf", "-lcrypto", "-lcrypto++"], cwd=work, check=True)
 
 
-def record_stories(work):
-    shutil.copy(HERE / "harms.table", work / TABLES)
+def record_stories(out, work):
+    for table in RECIPES[out.name].tables:
+        shutil.copy(HERE / table, work / TABLES)
     done = subprocess.run(["./recorder", "--out", "report"], cwd=work, stdout=subprocess.PIPE, check=False)
     if done.returncode:
         sys.exit((work / "report").read_text())
-    (OUT / "stories.txt.xz").write_bytes(lzma.compress(done.stdout))
+    (out / "stories.txt.xz").write_bytes(lzma.compress(done.stdout))
 
 
 def save_vouchers(network, folder):
@@ -66,7 +85,7 @@ def save_vouchers(network, folder):
     return {"genesis_digest": digest, "vouchers": verdicts}
 
 
-def save_ledger(network, folder):
+def save_ledger(network, out, folder):
     """Keeps the audit node's data directory, which holds no private key, and what the release reports about it."""
     folder.mkdir(parents=True)
     if stopped := [node for node in network.nodes if not node.running()]:
@@ -79,19 +98,19 @@ def save_ledger(network, folder):
         sys.exit(report)
     shutil.copytree(audit.data, folder / "data", ignore=shutil.ignore_patterns("LOG", "LOG.old"))
     (folder / "expected.json").write_text(json.dumps(expected | {"data": json.loads(report)}, indent=1))
-    with tarfile.open(OUT / f"{folder.name}.tar.xz", "w:xz") as archive:
+    with tarfile.open(out / f"{folder.name}.tar.xz", "w:xz") as archive:
         archive.add(folder, ".")
 
 
-def record_ledger(release, work, module_name, case):
-    """Plays an end-to-end test of the release and saves its ledger before the test deletes it."""
-    module = importlib.import_module(module_name)
+def record_ledger(release, out, work, case):
+    """Plays an end-to-end case with the release and saves its ledger before the case deletes it."""
+    module = importlib.import_module(RECIPES[out.name].ledgers[case])
 
     class RecordedNetwork(importlib.import_module("network").Network):
         def __exit__(self, kind, error, trace):
             try:
                 if kind is None:
-                    save_ledger(self, work / case)
+                    save_ledger(self, out, work / case)
             finally:
                 super().__exit__(kind, error, trace)
 
@@ -101,20 +120,26 @@ def record_ledger(release, work, module_name, case):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("release", type=Path, help="a checkout of 1e4ed69 whose programs are built in build/ci")
-    parser.add_argument("parts", nargs="+", choices=["stories", *LEDGERS], help="what to record")
+    parser.add_argument("release", type=Path, help="a checkout of a release whose programs are built in build/ci")
+    parser.add_argument("parts", nargs="+", help="what to record: stories, or the name of a ledger")
     options = parser.parse_args()
     release = options.release.resolve()
+    out = HERE / subprocess.check_output(["git", "rev-parse", "HEAD"], cwd=release, text=True)[:7]
+    if out.name not in RECIPES:
+        parser.error(f"{release} is at {out.name}; check out one of {', '.join(RECIPES)}")
+    known = ["stories", *RECIPES[out.name].ledgers]
+    if not set(options.parts) <= set(known):
+        parser.error(f"the parts of {out.name} are {', '.join(known)}")
     sys.dont_write_bytecode = True
     sys.path.insert(0, str(release / "tests/e2e"))
     for part in options.parts:
-        print(f"Recording {part}; this takes up to a minute", flush=True)
+        print(f"Recording {part}; this takes a few minutes", flush=True)
         with tempfile.TemporaryDirectory() as work:
             if part == "stories":
-                build_recorder(release, Path(work))
-                record_stories(Path(work))
+                build_recorder(release, out, Path(work))
+                record_stories(out, Path(work))
             else:
-                record_ledger(release, Path(work), LEDGERS[part], part)
+                record_ledger(release, out, Path(work), part)
 
 
 if __name__ == "__main__":

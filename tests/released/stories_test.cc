@@ -1,12 +1,15 @@
-// Goal: rules version 1 gives every operation the receipt and the writes that release 1e4ed69 gave it.
+// Goal: a released rules version gives every operation the receipt and the writes that its release gave it.
 // Method: apply the recorded blocks again and compare. README.md describes the lines of the recording.
 #include <fstream>
 #include <optional>
+#include <set>
 #include <sstream>
 #include <string>
 
 #include "contracts/apply_block.h"
+#include "contracts/registry.h"
 #include "ledger/codec/block.pb.h"
+#include "ledger/model/weight.h"
 #include "ledger/state/read_view.h"
 #include "tests/support/catch.h"
 
@@ -34,7 +37,14 @@ wire::Receipt receipt_of(const Bytes& bytes) {
     return receipt;
 }
 
-// The state of one story. It has no record of a rules version, so version 1 applies.
+// Which operations a recording accepts and refuses under one rules version.
+struct Coverage {
+    RulesVersion rules = kFirstRules;
+    std::set<int> accepted = {};
+    std::set<int> refused = {};
+};
+
+// The state of one story. Version 1 applies until it puts a record of a rules version.
 class Story final : public ReadView {
   public:
     [[nodiscard]] std::optional<Bytes> get(ByteView key) const override {
@@ -47,7 +57,7 @@ class Story final : public ReadView {
         state_[key] = read_bytes(words);
     }
 
-    void apply(std::istream& words) {
+    void apply(std::istream& words, Coverage& coverage) {
         Chain chain;
         Height height;
         TimeMs time;
@@ -61,6 +71,10 @@ class Story final : public ReadView {
         transaction.id = TransactionId::from_bytes(receipt_of(receipt).transaction_id()).value();
         std::string writes;
         words >> writes;
+        const wire::Operation& operation = transaction.body.operations(0);
+        if (std::size_t weight = 0; words >> weight && weight_of(operation) != weight) {
+            FAIL(operation.ShortDebugString() << "\nno longer weighs " << weight);
+        }
 
         const BlockContext context = block_on(*this, chain, height, time, is_restart);
         const BlockResult block = apply_block(context, {&transaction}, *this);
@@ -76,14 +90,19 @@ class Story final : public ReadView {
         for (const auto& [key, value] : block.writes) {
             state_[key] = value;
         }
+        if (context.rules == coverage.rules) {
+            (receipt_of(receipt).code() == 0 ? coverage.accepted : coverage.refused)
+                .insert(operation.kind_case());
+        }
     }
 
   private:
     StateWrites state_;
 };
 
-TEST_CASE("Rules version 1 repeats every result of release 1e4ed69", "[released]") {
-    std::ifstream file("stories.txt");
+void replay(const std::string& path, RulesVersion rules, int recorded_blocks) {
+    std::ifstream file(path);
+    Coverage coverage{rules};
     std::optional<Story> story;
     std::string title;
     int blocks = 0;
@@ -98,12 +117,27 @@ TEST_CASE("Rules version 1 repeats every result of release 1e4ed69", "[released]
             story.value().put(words);
         } else {
             INFO(title);
-            story.value().apply(words);
+            story.value().apply(words, coverage);
             ++blocks;
         }
     }
     INFO("ctest -R released_stories runs this test in the folder of the unpacked recording");
-    CHECK(blocks == 11081);
+    REQUIRE(blocks == recorded_blocks);
+    for (const Registration& contract : all_contracts()) {
+        if (contract.since <= rules) {
+            INFO(contract.rule.name);
+            CHECK(coverage.accepted.contains(contract.kind));
+            CHECK(coverage.refused.contains(contract.kind));
+        }
+    }
+}
+
+TEST_CASE("Rules version 1 repeats every result of release 1e4ed69", "[released]") {
+    replay("1e4ed69.txt", 1, 11081);
+}
+
+TEST_CASE("Rules version 2 repeats every result of release dc14a9b", "[released]") {
+    replay("dc14a9b.txt", 2, 14778);
 }
 
 }  // namespace
