@@ -21,7 +21,7 @@ namespace {
 constexpr Rule kSenderRule{"party.sender", 1};
 
 constexpr auto kContracts = std::to_array<Registration>({
-#define SANQUAN_OPERATION(Message, field, rule, since)                                \
+#define SANQUAN_OPERATION(Message, field, rule, since, ...)                           \
     {wire::Operation::k##Message, Rule{rule}, since,                                  \
      [](const wire::Operation& operation, const Context& context) {                   \
          return Message##Contract::preflight(operation.field(), context);             \
@@ -29,7 +29,7 @@ constexpr auto kContracts = std::to_array<Registration>({
      [](const wire::Operation& operation, const Context& context, Overlay& overlay) { \
          return Gate::run<Message##Contract>(operation.field(), context, overlay);    \
      }},
-#include "contracts/operations.def"
+#include "ledger/model/operations.def"
 #undef SANQUAN_OPERATION
 });
 
@@ -39,16 +39,16 @@ Refusal unsupported(const wire::Operation& operation) {
 }
 
 // The rules that span many contracts. They come last, so that a contract's own refusal keeps its code.
+// Each of them acts only on the operations whose rows name it.
 Verdict apply_common_rules(const wire::Operation& operation, const Outcome& outcome,
                            const Context& context, Overlay& overlay) {
+    SANQUAN_TRY_PASS(note_stops(operation, context, overlay));
     SANQUAN_TRY_PASS(check_identities(operation, context, overlay));
     SANQUAN_TRY_PASS(check_channels(operation, context, overlay));
     SANQUAN_TRY_PASS(take_dispute_step(operation, outcome, context, overlay));
     SANQUAN_TRY_PASS(check_equivocation(operation, context, overlay));
     SANQUAN_TRY_PASS(check_not_on_hold(operation, context, overlay));
-    if (!operation.has_process_asset()) {
-        SANQUAN_TRY_PASS(check_requirements(operation, outcome.subject, context, overlay));
-    }
+    SANQUAN_TRY_PASS(check_requirements(operation, outcome.subject, context, overlay));
     return track_open_items(operation, outcome.subject, context, overlay);
 }
 
@@ -79,15 +79,12 @@ Execution execute(const wire::Operation& operation, const Context& context, Over
     if (verdict.refused() && !(may_complain && complains)) {
         return {kSenderRule, std::move(verdict.refusal())};
     }
-    // Processing ends the statements about the old content, so its requirements are read first.
-    Verdict unmet =
-        operation.has_process_asset() ? check_requirements(operation, {}, context, overlay) : kPass;
+    Verdict unmet = check_requirements_before(operation, context, overlay);
     Execution execution{contract->rule, contract->run(operation, context, overlay)};
     if (const auto* outcome = std::get_if<Outcome>(&execution.result)) {
         if (unmet.refused()) {
             return {contract->rule, std::move(unmet.refusal())};
         }
-        note_stops(operation, context, overlay);
         if (Verdict common = apply_common_rules(operation, *outcome, context, overlay);
             common.refused()) {
             execution.result = std::move(common.refusal());

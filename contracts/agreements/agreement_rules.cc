@@ -5,6 +5,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operation_rows.h"
 #include "contracts/core/records.h"
 #include "contracts/rights/grant_chain.h"
 #include "ledger/model/agreement_keys.h"
@@ -96,15 +97,18 @@ Verdict add_to_total(wire::Money& total, Amount amount) {
     return kPass;
 }
 
-Verdict check_not_on_hold(const wire::Operation& operation, const Context& context,
-                          const ReadView& view) {
-    if (!context.has(Change::kAgreements) ||
-        (!operation.has_record_use() && !operation.has_record_application())) {
-        return kPass;
-    }
-    const std::string order = operation.has_record_use()
-                                  ? load_term(view, operation.record_use().grant()).order()
-                                  : operation.record_application().order();
+namespace {
+
+std::string order_used_by(const wire::RecordUse& use, const ReadView& view) {
+    return load_term(view, use.grant()).order();
+}
+
+std::string order_used_by(const wire::RecordApplication& application, const ReadView& /*view*/) {
+    return application.order();
+}
+
+Verdict require_not_suspended(const std::string& order, const Context& context,
+                              const ReadView& view) {
     const auto link = order.empty()
                           ? std::nullopt
                           : load<wire::ReferenceRecord>(view, keys::order_agreement(order));
@@ -114,6 +118,18 @@ Verdict check_not_on_hold(const wire::Operation& operation, const Context& conte
                       {fact("change", "RESUME_AGREEMENT")});
     }
     return kPass;
+}
+
+}  // namespace
+
+Verdict check_not_on_hold(const wire::Operation& operation, const Context& context,
+                          const ReadView& view) {
+    if (!context.has(Change::kAgreements)) {
+        return kPass;
+    }
+    return apply_if_named<columns::kHolds>(operation, [&](const auto& message) {
+        return require_not_suspended(order_used_by(message, view), context, view);
+    });
 }
 
 }  // namespace sanquan::contracts

@@ -1,4 +1,4 @@
-// Declares one contract per row of contracts/operations.def. contract.h describes the three gates.
+// Declares one contract per row of ledger/model/operations.def. contract.h describes the three gates.
 #pragma once
 
 #include "contracts/core/contract.h"
@@ -6,14 +6,14 @@
 
 namespace sanquan::contracts {
 
-#define SANQUAN_OPERATION(Message, field, rule, since)                        \
+#define SANQUAN_OPERATION(Message, ...)                                       \
     struct Message##Contract {                                                \
         using Operation = wire::Message;                                      \
         static Verdict preflight(const Operation&, const Context&);           \
         static Verdict check(const Preflighted<Operation>&, const ReadView&); \
         static Outcome apply(const Checked<Operation>&, Overlay&);            \
     };
-#include "contracts/operations.def"
+#include "ledger/model/operations.def"
 #undef SANQUAN_OPERATION
 
 }  // namespace sanquan::contracts

@@ -40,10 +40,10 @@ WireVersions make_wire_versions() {
     add_row(all.fields, wire::Message::descriptor()->FindFieldByName(#field), since);
 #define SANQUAN_VALUE(Enum, value, since) \
     add_row(all.values, wire::Enum##_descriptor()->FindValueByName(#value), since);
-#define SANQUAN_OPERATION(Message, field, rule, since) SANQUAN_FIELD(Operation, field, since)
-#include "contracts/operations.def"
-#include "contracts/wire_versions.def"
+#define SANQUAN_OPERATION(Message, field, rule, since, ...) SANQUAN_FIELD(Operation, field, since)
+#include "ledger/model/operations.def"
 #undef SANQUAN_OPERATION
+#include "contracts/wire_versions.def"
 #undef SANQUAN_VALUE
 #undef SANQUAN_FIELD
     return all;

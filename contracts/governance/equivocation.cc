@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "contracts/core/explain.h"
+#include "contracts/core/operation_rows.h"
 #include "contracts/core/records.h"
 #include "contracts/governance/epochs.h"
 #include "contracts/policy/statements.h"
@@ -65,11 +66,8 @@ bool contradict(const LoggedMessage& one, const LoggedMessage& other) {
            (one.kind == other.kind || (ends_view(one) && ends_view(other)));
 }
 
-}  // namespace
-
-Verdict check_equivocation(const wire::Operation& operation, const Context& context,
-                           const ReadView& view) {
-    const wire::MakeStatement& terms = operation.make_statement();
+Verdict check_contradiction(const wire::MakeStatement& terms, const Context& context,
+                            const ReadView& view) {
     if (terms.form() != "equivocation") {
         return kPass;
     }
@@ -89,6 +87,15 @@ Verdict check_equivocation(const wire::Operation& operation, const Context& cont
                ? kPass
                : refuse(Code::kEquivocationUnproven, {fact("subject", terms.subject())},
                         {fact("signature_of", terms.subject())});
+}
+
+}  // namespace
+
+Verdict check_equivocation(const wire::Operation& operation, const Context& context,
+                           const ReadView& view) {
+    return apply_if_named<columns::kEquivocation>(operation, [&](const auto& message) {
+        return check_contradiction(message, context, view);
+    });
 }
 
 }  // namespace sanquan::contracts

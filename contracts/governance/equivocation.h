@@ -1,5 +1,5 @@
 // A statement on the form "equivocation" proves itself: it holds two contradicting messages that one validator signed, as
-// a node logs them. A sanction can then cite it. The registry calls this after every accepted operation. Pure.
+// a node logs them. A sanction can then cite it. The registry calls this after every accepted statement. Pure.
 #pragma once
 
 #include "contracts/core/contract.h"

@@ -10,6 +10,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operation_rows.h"
 #include "contracts/core/periods.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
@@ -162,6 +163,36 @@ const DisputeStep* find_dispute_step(std::string_view form) {
     return step == kDisputeSteps.end() ? nullptr : step;
 }
 
+Verdict enter_in_dispute(const wire::EndStatement& end, const Outcome& /*outcome*/,
+                         const Context& /*context*/, Overlay& overlay) {
+    const auto ended = find_statement(overlay, end.statement());
+    return ended && find_dispute_step(ended->terms().form()) != nullptr
+               ? refuse(Code::kStatementIrrevocable, {fact("form", ended->terms().form())})
+               : kPass;
+}
+
+Verdict enter_in_dispute(const wire::MakeStatement& terms, const Outcome& outcome,
+                         const Context& context, Overlay& overlay) {
+    const DisputeStep* step = find_dispute_step(terms.form());
+    if (step == nullptr) {
+        return kPass;
+    }
+    if (terms.valid_until_ms() != 0) {  // a panel's members could not sign after its end
+        return refuse(Code::kStatementTerm, {fact("until", TimeMs{terms.valid_until_ms()})},
+                      {fact("until", "none")});
+    }
+    const auto [order, verdict] =
+        find_order(overlay, terms.subject().substr(terms.subject().find('/') + 1));
+    if (verdict.refused()) {
+        return verdict;
+    }
+    SANQUAN_TRY_PASS(require_order_status(order, wire::COMPLAINED));
+    wire::DisputeRecord dispute = dispute_of(overlay, order);
+    SANQUAN_TRY_PASS(step->take({overlay, context, order, outcome.subject, terms}, dispute));
+    store(overlay, keys::dispute(order.id()), dispute);
+    return kPass;
+}
+
 }  // namespace
 
 Verdict may_convene(const ReadView& view, const Context& context, const wire::OrderRecord& order,
@@ -192,31 +223,9 @@ Verdict may_convene(const ReadView& view, const Context& context, const wire::Or
 
 Verdict take_dispute_step(const wire::Operation& operation, const Outcome& outcome,
                           const Context& context, Overlay& overlay) {
-    if (operation.has_end_statement()) {
-        const auto ended = find_statement(overlay, operation.end_statement().statement());
-        return ended && find_dispute_step(ended->terms().form()) != nullptr
-                   ? refuse(Code::kStatementIrrevocable, {fact("form", ended->terms().form())})
-                   : kPass;
-    }
-    const wire::MakeStatement& terms = operation.make_statement();
-    const DisputeStep* step = find_dispute_step(terms.form());
-    if (step == nullptr) {
-        return kPass;
-    }
-    if (terms.valid_until_ms() != 0) {  // a panel's members could not sign after its end
-        return refuse(Code::kStatementTerm, {fact("until", TimeMs{terms.valid_until_ms()})},
-                      {fact("until", "none")});
-    }
-    const auto [order, verdict] =
-        find_order(overlay, terms.subject().substr(terms.subject().find('/') + 1));
-    if (verdict.refused()) {
-        return verdict;
-    }
-    SANQUAN_TRY_PASS(require_order_status(order, wire::COMPLAINED));
-    wire::DisputeRecord dispute = dispute_of(overlay, order);
-    SANQUAN_TRY_PASS(step->take({overlay, context, order, outcome.subject, terms}, dispute));
-    store(overlay, keys::dispute(order.id()), dispute);
-    return kPass;
+    return apply_if_named<columns::kDisputes>(operation, [&](const auto& message) {
+        return enter_in_dispute(message, outcome, context, overlay);
+    });
 }
 
 }  // namespace sanquan::contracts

@@ -8,7 +8,7 @@
 
 namespace sanquan::contracts {
 
-// The registry calls this after every accepted operation. It enters such a statement in the dispute's record, and refuses
+// The registry calls this when a statement is made or ended. It enters such a statement in the dispute's record, and refuses
 // to end one: kOrderStatus, kDisputeStatus, kPanelInvalid, kNotOnPanel, kStatementSigner, kStatementIrrevocable.
 Verdict take_dispute_step(const wire::Operation& operation, const Outcome& outcome,
                           const Context& context, Overlay& overlay);

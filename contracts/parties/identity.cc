@@ -2,6 +2,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operation_rows.h"
 #include "contracts/core/party_records.h"
 #include "contracts/core/records.h"
 #include "ledger/model/state_keys.h"
@@ -25,8 +26,8 @@ bool needs_co_owners(const wire::RegisterAsset& asset, const Context& context,
            holds_role(view, context, context.sender, wire::EXCHANGE);
 }
 
-Verdict check_owners_identities(const wire::RegisterAsset& asset, const Context& context,
-                                const ReadView& view) {
+Verdict check_parties(const wire::RegisterAsset& asset, const Context& context,
+                      const ReadView& view) {
     const bool must_sign = needs_co_owners(asset, context, view);
     for (const wire::OwnershipShare& owner : asset.owners()) {
         const auto& id = owner.organisation();
@@ -41,32 +42,52 @@ Verdict check_owners_identities(const wire::RegisterAsset& asset, const Context&
     return kPass;
 }
 
+Verdict check_parties(const wire::AggregateAssets& aggregation, const Context& context,
+                      const ReadView& view) {
+    return check_parties(aggregation.output(), context, view);
+}
+
+Verdict check_parties(const wire::SeparateAsset& separation, const Context& context,
+                      const ReadView& view) {
+    return require_confirmed(view, context, separation.owner());
+}
+
+Verdict check_parties(const wire::TradeOwnership& sale, const Context& context,
+                      const ReadView& view) {
+    return require_confirmed(view, context, sale.buyer());
+}
+
+Verdict check_parties(const wire::TransferShares& sale, const Context& context,
+                      const ReadView& view) {
+    SANQUAN_TRY_PASS(require_confirmed(view, context, sale.seller()));
+    return require_confirmed(view, context, sale.buyer());
+}
+
+Verdict check_parties(const wire::GrantRight& grant, const Context& context, const ReadView& view) {
+    if (grant.right() != wire::USAGE) {
+        SANQUAN_TRY_PASS(require_confirmed(view, context, grant.holder()));
+    }
+    return require_confirmed(view, context, context.sender);
+}
+
+Verdict check_parties(const wire::SubmitBid&, const Context& context, const ReadView& view) {
+    return require_confirmed(view, context, context.sender);
+}
+
+Verdict check_parties(const wire::ObjectToAsset&, const Context& context, const ReadView& view) {
+    return require_confirmed(view, context, context.sender);
+}
+
+Verdict check_parties(const wire::CreateListing&, const Context& context, const ReadView& view) {
+    return require_confirmed(view, context, context.sender);
+}
+
 }  // namespace
 
 Verdict check_identities(const wire::Operation& operation, const Context& context,
                          const ReadView& view) {
-    if (operation.has_trade_ownership()) {
-        return require_confirmed(view, context, operation.trade_ownership().buyer());
-    }
-    if (operation.has_transfer_shares()) {
-        SANQUAN_TRY_PASS(require_confirmed(view, context, operation.transfer_shares().seller()));
-        return require_confirmed(view, context, operation.transfer_shares().buyer());
-    }
-    if (operation.has_separate_asset()) {
-        return require_confirmed(view, context, operation.separate_asset().owner());
-    }
-    if (operation.has_register_asset()) {
-        return check_owners_identities(operation.register_asset(), context, view);
-    }
-    if (operation.has_aggregate_assets()) {
-        return check_owners_identities(operation.aggregate_assets().output(), context, view);
-    }
-    if (operation.has_grant_right() && operation.grant_right().right() != wire::USAGE) {
-        SANQUAN_TRY_PASS(require_confirmed(view, context, operation.grant_right().holder()));
-    }
-    const bool acts_on_others = operation.has_submit_bid() || operation.has_object_to_asset() ||
-                                operation.has_grant_right() || operation.has_create_listing();
-    return acts_on_others ? require_confirmed(view, context, context.sender) : kPass;
+    return apply_if_named<columns::kIdentities>(
+        operation, [&](const auto& message) { return check_parties(message, context, view); });
 }
 
 }  // namespace sanquan::contracts

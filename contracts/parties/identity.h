@@ -1,6 +1,6 @@
 // Keeps an exchange from acting in the name of companies that never agreed.
 //
-// The registry asks once for every operation, in drafts too. Pure.
+// The registry asks for each operation whose row names kIdentities, in drafts too. Pure.
 #pragma once
 
 #include "contracts/core/contract.h"

@@ -1,6 +1,7 @@
 #include "contracts/policy/occasion.h"
 
 #include "contracts/core/checks.h"
+#include "contracts/core/operation_rows.h"
 #include "contracts/core/records.h"
 #include "contracts/rights/content_verdicts.h"
 #include "ledger/codec/state_market.pb.h"
@@ -29,11 +30,14 @@ bool is_co_authority(const ReadView& view, const Context& context, std::string_v
 
 Occasion::Occasion(const ReadView& view, const Context& context, std::string_view gate,
                    const wire::Operation& operation, std::string_view created)
-    : view_(view), context_(context) {
+    : view_(view), context_(context), created_(created) {
     set("sender", context.sender);
-    describe_asset_step(operation, created);
-    describe_trade(operation, created);
-    describe_oversight(operation, created);
+    visit_message(operation, false, [&]<typename Message>(const Message& message) {
+        if constexpr (columns::Of<Message>::kGates.all != 0) {
+            describe(message);
+        }
+        return true;
+    });
     if (const auto& transfer = operation.transfer_shares();
         transfer.has_licence() && gate.starts_with("grant")) {
         // The licence that pays for shares goes the other way.
@@ -103,7 +107,7 @@ void Occasion::set_order(std::string_view id) {
     set("purpose", order.purpose());
 }
 
-void Occasion::set_use(const wire::RecordUse& use) {
+void Occasion::describe(const wire::RecordUse& use) {
     const auto grant = record_or_blank<wire::GrantRecord>(view_, keys::grant(use.grant()));
     set_deal(grant.asset(), grant.grantor(), grant.holder());
     set_price(use.paid());
@@ -115,65 +119,67 @@ void Occasion::set_use(const wire::RecordUse& use) {
     }
 }
 
-void Occasion::describe_asset_step(const wire::Operation& operation, std::string_view created) {
-    if (operation.has_register_asset() || operation.has_aggregate_assets() ||
-        operation.has_revise_dataset()) {
-        set("asset", created);
-    } else if (operation.has_certify_asset()) {
-        set("asset", operation.certify_asset().asset());
-    } else if (operation.has_license_asset()) {
-        set("asset", operation.license_asset().asset());
-    } else if (operation.has_process_asset()) {
-        set("asset", operation.process_asset().asset());
-    } else if (operation.has_record_collection()) {
-        set("asset", operation.record_collection().asset());
-    } else if (operation.has_grant_right()) {
-        const wire::GrantRight& grant = operation.grant_right();
-        set_deal(grant.asset(), context_.sender, grant.holder());
-        values_["purpose"] = named_purposes(grant.constraints());
-    } else if (operation.has_record_use()) {
-        set_use(operation.record_use());
-    }
+void Occasion::describe(const wire::RegisterAsset&) { set("asset", created_); }
+
+void Occasion::describe(const wire::AggregateAssets&) { set("asset", created_); }
+
+void Occasion::describe(const wire::ReviseDataset&) { set("asset", created_); }
+
+void Occasion::describe(const wire::CertifyAsset& step) { set("asset", step.asset()); }
+
+void Occasion::describe(const wire::LicenseAsset& step) { set("asset", step.asset()); }
+
+void Occasion::describe(const wire::ProcessAsset& step) { set("asset", step.asset()); }
+
+void Occasion::describe(const wire::RecordCollection& step) { set("asset", step.asset()); }
+
+void Occasion::describe(const wire::GrantRight& grant) {
+    set_deal(grant.asset(), context_.sender, grant.holder());
+    values_["purpose"] = named_purposes(grant.constraints());
 }
 
-void Occasion::describe_trade(const wire::Operation& operation, std::string_view created) {
-    if (operation.has_trade_ownership()) {
-        const wire::TradeOwnership& sale = operation.trade_ownership();
-        set_deal(sale.asset(), sale.seller(), sale.buyer());
-        set_price(sale.price());
-    } else if (operation.has_transfer_shares()) {
-        const wire::TransferShares& sale = operation.transfer_shares();
-        set_deal(sale.asset(), sale.seller(), sale.buyer());
-        set_price(sale.price());
-    } else if (operation.has_create_listing()) {
-        set_listing(created);
-    } else if (operation.has_place_order()) {
-        set_order(created);
-        set_price(operation.place_order().price());
-    } else if (operation.has_deliver()) {
-        set_order(operation.deliver().order());
-    } else if (operation.has_record_application()) {
-        set_order(operation.record_application().order());
-        set("purpose", operation.record_application().purpose());
-    }
+void Occasion::describe(const wire::TradeOwnership& sale) {
+    set_deal(sale.asset(), sale.seller(), sale.buyer());
+    set_price(sale.price());
 }
 
-void Occasion::describe_oversight(const wire::Operation& operation, std::string_view created) {
-    if (operation.has_submit_bid()) {
-        const Bytes key = keys::tender(operation.submit_bid().tender());
-        set("sector", record_or_blank<wire::TenderRecord>(view_, key).terms().sector());
-    } else if (operation.has_make_statement()) {
-        const auto made = record_or_blank<wire::StatementRecord>(view_, keys::statement(created));
-        set("form", made.terms().form());
-        set("subject", made.terms().subject());
-        set("asset", made.asset());
-        set("sector", made.sector());
-    } else if (operation.has_revoke_role()) {
-        set("target", operation.revoke_role().organisation());
-        set("sector", operation.revoke_role().sector());
-    } else if (operation.has_change_listing()) {
-        set_listing(operation.change_listing().listing());
-    }
+void Occasion::describe(const wire::TransferShares& sale) {
+    set_deal(sale.asset(), sale.seller(), sale.buyer());
+    set_price(sale.price());
+}
+
+void Occasion::describe(const wire::CreateListing&) { set_listing(created_); }
+
+void Occasion::describe(const wire::ChangeListing& change) { set_listing(change.listing()); }
+
+void Occasion::describe(const wire::PlaceOrder& order) {
+    set_order(created_);
+    set_price(order.price());
+}
+
+void Occasion::describe(const wire::Deliver& delivery) { set_order(delivery.order()); }
+
+void Occasion::describe(const wire::RecordApplication& application) {
+    set_order(application.order());
+    set("purpose", application.purpose());
+}
+
+void Occasion::describe(const wire::SubmitBid& bid) {
+    const Bytes key = keys::tender(bid.tender());
+    set("sector", record_or_blank<wire::TenderRecord>(view_, key).terms().sector());
+}
+
+void Occasion::describe(const wire::MakeStatement&) {
+    const auto made = record_or_blank<wire::StatementRecord>(view_, keys::statement(created_));
+    set("form", made.terms().form());
+    set("subject", made.terms().subject());
+    set("asset", made.asset());
+    set("sector", made.sector());
+}
+
+void Occasion::describe(const wire::RevokeRole& revocation) {
+    set("target", revocation.organisation());
+    set("sector", revocation.sector());
 }
 
 void Occasion::read_dataset() {

@@ -30,15 +30,34 @@ class Occasion {
     void set_deal(std::string_view asset, std::string_view seller, std::string_view buyer);
     void set_listing(std::string_view id);
     void set_order(std::string_view id);
-    void set_use(const wire::RecordUse& use);
-    void describe_asset_step(const wire::Operation& operation, std::string_view created);
-    void describe_trade(const wire::Operation& operation, std::string_view created);
-    void describe_oversight(const wire::Operation& operation, std::string_view created);
+
+    // One overload for each operation whose row names a gate.
+    void describe(const wire::RecordUse& use);
+    void describe(const wire::RegisterAsset&);
+    void describe(const wire::AggregateAssets&);
+    void describe(const wire::ReviseDataset&);
+    void describe(const wire::CertifyAsset& step);
+    void describe(const wire::LicenseAsset& step);
+    void describe(const wire::ProcessAsset& step);
+    void describe(const wire::RecordCollection& step);
+    void describe(const wire::GrantRight& grant);
+    void describe(const wire::TradeOwnership& sale);
+    void describe(const wire::TransferShares& sale);
+    void describe(const wire::CreateListing&);
+    void describe(const wire::ChangeListing& change);
+    void describe(const wire::PlaceOrder& order);
+    void describe(const wire::Deliver& delivery);
+    void describe(const wire::RecordApplication& application);
+    void describe(const wire::SubmitBid& bid);
+    void describe(const wire::MakeStatement&);
+    void describe(const wire::RevokeRole& revocation);
+
     void read(std::string_view operand);
     void read_dataset();
 
     const ReadView& view_;
     const Context& context_;
+    std::string_view created_;
     std::map<std::string_view, Values> values_;  // the names outlive the occasion
 };
 

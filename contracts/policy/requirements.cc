@@ -1,9 +1,10 @@
 #include "contracts/policy/requirements.h"
 
 #include <algorithm>
-#include <array>
+#include <cstdint>
 
 #include "contracts/core/explain.h"
+#include "contracts/core/operation_rows.h"
 #include "contracts/core/records.h"
 #include "contracts/policy/requirement_check.h"
 #include "contracts/policy/rule_book.h"
@@ -17,50 +18,50 @@ namespace {
 // BOUND: weights are fixed without the state, so a gate's rows must fit into the weight of the operation.
 constexpr std::size_t kReadsPerWeight = 64;
 
-struct GateOfOperation {
-    wire::Operation::KindCase kind;
-    std::string_view gate;
-    bool (*only_if)(const wire::Operation&) = nullptr;
-};
+// Whether an operation meets a gate that its row marks with sometimes().
+bool meets_gate(const wire::ReviseDataset& revision, std::string_view /*gate*/) {
+    return !revision.dataset().keywords().empty();
+}
 
-constexpr auto kGatesOfOperations = std::to_array<GateOfOperation>({
-    {wire::Operation::kRegisterAsset, "register"},
-    {wire::Operation::kReviseDataset, "register",
-     [](const wire::Operation& one) { return !one.revise_dataset().dataset().keywords().empty(); }},
-    {wire::Operation::kCertifyAsset, "certify"},
-    {wire::Operation::kLicenseAsset, "license"},
-    {wire::Operation::kAggregateAssets, "register"},
-    {wire::Operation::kAggregateAssets, "aggregate"},
-    {wire::Operation::kProcessAsset, "process"},
-    {wire::Operation::kRecordCollection, "collect"},
-    {wire::Operation::kGrantRight, "grant"},
-    {wire::Operation::kGrantRight, "grant-usage",
-     [](const wire::Operation& one) { return one.grant_right().right() == wire::USAGE; }},
-    {wire::Operation::kRecordUse, "use"},
-    {wire::Operation::kCreateListing, "list"},
-    {wire::Operation::kPlaceOrder, "order"},
-    {wire::Operation::kDeliver, "deliver"},
-    {wire::Operation::kRecordApplication, "apply"},
-    {wire::Operation::kRecordApplication, "publish",
-     [](const wire::Operation& one) { return one.record_application().published(); }},
-    {wire::Operation::kTransferShares, "sell",
-     [](const wire::Operation& one) { return !one.transfer_shares().asset().empty(); }},
-    {wire::Operation::kTransferShares, "grant",
-     [](const wire::Operation& one) { return one.transfer_shares().has_licence(); }},
-    {wire::Operation::kTransferShares, "grant-usage",
-     [](const wire::Operation& one) { return one.transfer_shares().has_licence(); }},
-    {wire::Operation::kSubmitBid, "bid"},
-    // No row can silence a party to a dispute.
-    {wire::Operation::kMakeStatement, "attest",
-     [](const wire::Operation& one) {
-         return !one.make_statement().form().starts_with("dispute-");
-     }},
-    {wire::Operation::kRevokeRole, "revoke-role"},
-    {wire::Operation::kChangeListing, "revoke-listing",
-     [](const wire::Operation& one) {
-         return one.change_listing().change() == wire::REVOKE_LISTING;
-     }},
-});
+bool meets_gate(const wire::GrantRight& grant, std::string_view /*gate*/) {
+    return grant.right() == wire::USAGE;
+}
+
+bool meets_gate(const wire::RecordApplication& application, std::string_view /*gate*/) {
+    return application.published();
+}
+
+bool meets_gate(const wire::TransferShares& transfer, std::string_view gate) {
+    return gate == "sell" ? !transfer.asset().empty() : transfer.has_licence();
+}
+
+// No row can silence a party to a dispute.
+bool meets_gate(const wire::MakeStatement& statement, std::string_view /*gate*/) {
+    return !statement.form().starts_with("dispute-");
+}
+
+bool meets_gate(const wire::ChangeListing& change, std::string_view /*gate*/) {
+    return change.change() == wire::REVOKE_LISTING;
+}
+
+// One bit for each of columns::kGateNames that the operation meets at `moment`.
+std::uint32_t gates_met(const wire::Operation& operation, columns::Moment moment) {
+    return visit_message(
+        operation, std::uint32_t{0}, [&]<typename Message>(const Message& message) {
+            constexpr columns::Gates kGates = columns::Of<Message>::kGates;
+            std::uint32_t met = kGates.all;
+            if constexpr (kGates.conditional != 0) {
+                for (std::uint32_t index = 0; index < columns::kGateNames.size(); ++index) {
+                    const std::uint32_t bit = 1U << index;
+                    if ((kGates.conditional & bit) != 0 &&
+                        !meets_gate(message, columns::kGateNames[index])) {
+                        met &= ~bit;
+                    }
+                }
+            }
+            return kGates.moment == moment ? met : 0U;
+        });
+}
 
 bool is_spared(const RuleBook::Rows& rows, const wire::AssetRecord& asset, const ReadView& view) {
     const policy::Grade grade(asset.level(), asset.source_class());
@@ -92,24 +93,36 @@ Verdict pass_gate(std::string_view gate, const RuleBook::Rows& rows,
     return kPass;
 }
 
-}  // namespace
-
-Verdict check_requirements(const wire::Operation& operation, std::string_view created,
-                           const Context& context, const ReadView& view) {
-    if (!context.has(Change::kRuleRows)) {
+Verdict pass_gates(columns::Moment moment, const wire::Operation& operation,
+                   std::string_view created, const Context& context, const ReadView& view) {
+    const std::uint32_t met = context.has(Change::kRuleRows) ? gates_met(operation, moment) : 0;
+    if (met == 0) {
         return kPass;
     }
     RuleBook own_book;
     RuleBook& book = context.rule_book == nullptr ? own_book : *context.rule_book;
-    for (const auto& [kind, gate, only_if] : kGatesOfOperations) {
-        if (kind != operation.kind_case() || (only_if != nullptr && !only_if(operation))) {
+    for (std::uint32_t index = 0; index < columns::kGateNames.size(); ++index) {
+        if ((met & (1U << index)) == 0) {
             continue;
         }
+        const std::string_view gate = columns::kGateNames[index];
         if (const RuleBook::Rows& rows = book.at(view, context.height, gate); !rows.empty()) {
             SANQUAN_TRY_PASS(pass_gate(gate, rows, operation, created, context, view));
         }
     }
     return kPass;
+}
+
+}  // namespace
+
+Verdict check_requirements(const wire::Operation& operation, std::string_view created,
+                           const Context& context, const ReadView& view) {
+    return pass_gates(columns::Moment::kAfter, operation, created, context, view);
+}
+
+Verdict check_requirements_before(const wire::Operation& operation, const Context& context,
+                                  const ReadView& view) {
+    return pass_gates(columns::Moment::kBefore, operation, {}, context, view);
 }
 
 Verdict check_sale_requirements(const wire::TradeOwnership& sale, const wire::AssetRecord& asset,

@@ -9,10 +9,14 @@
 
 namespace sanquan::contracts {
 
-// `view` is the state after the operation, and `created` the subject of its outcome. Processing ends statements about
-// the old content, so it is checked on the state before. Refusals: ledger/base/codes/row_rules.def.
+// `view` is the state after the operation, and `created` the subject of its outcome. Refusals:
+// ledger/base/codes/row_rules.def.
 Verdict check_requirements(const wire::Operation& operation, std::string_view created,
                            const Context& context, const ReadView& view);
+
+// The gates that a row marks with before(). Processing ends the statements about the old content, so they are read first.
+Verdict check_requirements_before(const wire::Operation& operation, const Context& context,
+                                  const ReadView& view);
 
 // The gate of trade_ownership. Its contract calls this with the record that it has read anyway, which is enough to
 // clear most sales.

@@ -6,6 +6,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/operation_rows.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "ledger/model/asset_code.h"
@@ -19,11 +20,6 @@ constexpr std::uint64_t kQuotaDayMs = 86'400'000;
 constexpr auto kOfficeRoles = std::to_array<wire::Role>(
     {wire::EXCHANGE, wire::INFORMATISATION_AUTHORITY, wire::SETTLEMENT_BANK,
      wire::SECRECY_AUTHORITY, wire::CYBER_SECURITY_AUTHORITY, wire::LEADING_GROUP, wire::OFFICE});
-
-constexpr auto kFreeOfQuota = std::to_array<wire::Operation::KindCase>(
-    {wire::Operation::kComplain, wire::Operation::kCancelOrder, wire::Operation::kAppealObjection,
-     wire::Operation::kRevokeKey, wire::Operation::kRevokeMandate, wire::Operation::kRevokeRight,
-     wire::Operation::kCastVote, wire::Operation::kRestartLedger});
 
 // The state has no list of an organisation's sectors, so the asset that it works on says where to look for its role.
 std::string sector_worked_in(const Changes& changes) {
@@ -50,7 +46,10 @@ bool has_office_quota(const ReadView& view, const Context& context, ByteView sec
 }
 
 bool is_free_of_quota(const wire::Operation& operation) {
-    return std::ranges::find(kFreeOfQuota, operation.kind_case()) != kFreeOfQuota.end() ||
+    const auto is_free = []<typename Message>(const Message&) {
+        return columns::Of<Message>::kQuota == columns::kFree;
+    };
+    return visit_message(operation, false, is_free) ||
            operation.make_statement().form() == "dispute-appeal";
 }
 

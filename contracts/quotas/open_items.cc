@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "contracts/core/explain.h"
+#include "contracts/core/operation_rows.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/quotas/daily_quota.h"
@@ -86,25 +87,73 @@ void free_place(const ItemKind& kind, ByteView member, ByteView id, Overlay& ove
     }
 }
 
-void free_if_closed(const wire::Operation& operation, const std::string& id, Overlay& overlay) {
-    if (operation.has_negotiate()) {
-        const auto record = load_existing<wire::NegotiationRecord>(overlay, keys::negotiation(id));
-        if (record.state() == wire::FINALIZED || record.state() == wire::TERMINATED) {
-            free_place(kNegotiationItems, record.consumer(), id, overlay);
-        }
-    } else if (operation.has_sign_draft() || operation.has_cancel_draft()) {
-        const auto record = load_existing<wire::DraftRecord>(overlay, keys::draft(id));
-        if (record.status() != wire::DRAFT_OPEN) {
-            free_place(kDraftItems, record.submitter(), id, overlay);
-        }
-    } else if (operation.has_certify_asset() || operation.has_change_asset_status() ||
-               operation.has_resolve_objection()) {
-        const auto dataset = load<wire::DatasetRecord>(overlay, keys::dataset(id));
-        if (dataset &&
-            (operation.has_certify_asset() || has_ended(load_asset(overlay, id).status()))) {
-            free_place(kAssetItems, dataset->registered_by(), id, overlay);
-        }
+Verdict free_closed_draft(const std::string& id, Overlay& overlay) {
+    const auto record = load_existing<wire::DraftRecord>(overlay, keys::draft(id));
+    if (record.status() != wire::DRAFT_OPEN) {
+        free_place(kDraftItems, record.submitter(), id, overlay);
     }
+    return kPass;
+}
+
+Verdict free_closed_asset(const std::string& id, bool is_certified, Overlay& overlay) {
+    const auto dataset = load<wire::DatasetRecord>(overlay, keys::dataset(id));
+    if (dataset && (is_certified || has_ended(load_asset(overlay, id).status()))) {
+        free_place(kAssetItems, dataset->registered_by(), id, overlay);
+    }
+    return kPass;
+}
+
+Verdict track_item(const wire::Negotiate& step, const std::string& id, const Context& context,
+                   Overlay& overlay) {
+    if (step.negotiation().empty()) {
+        return take_place(kNegotiationItems, {id, step.reference(), {}}, context, overlay);
+    }
+    const auto record = load_existing<wire::NegotiationRecord>(overlay, keys::negotiation(id));
+    if (record.state() == wire::FINALIZED || record.state() == wire::TERMINATED) {
+        free_place(kNegotiationItems, record.consumer(), id, overlay);
+    }
+    return kPass;
+}
+
+Verdict track_item(const wire::SubmitDraft& draft, const std::string& id, const Context& context,
+                   Overlay& overlay) {
+    return take_place(kDraftItems, {id, draft.reference(), {}, draft.expires_ms()}, context,
+                      overlay);
+}
+
+Verdict track_item(const wire::SignDraft&, const std::string& id, const Context& /*context*/,
+                   Overlay& overlay) {
+    return free_closed_draft(id, overlay);
+}
+
+Verdict track_item(const wire::CancelDraft&, const std::string& id, const Context& /*context*/,
+                   Overlay& overlay) {
+    return free_closed_draft(id, overlay);
+}
+
+Verdict track_item(const wire::RegisterAsset&, const std::string& id, const Context& context,
+                   Overlay& overlay) {
+    return take_place(kAssetItems, {id, {}, std::string{sector_of(id)}}, context, overlay);
+}
+
+Verdict track_item(const wire::AggregateAssets&, const std::string& id, const Context& context,
+                   Overlay& overlay) {
+    return take_place(kAssetItems, {id, {}, std::string{sector_of(id)}}, context, overlay);
+}
+
+Verdict track_item(const wire::CertifyAsset&, const std::string& id, const Context& /*context*/,
+                   Overlay& overlay) {
+    return free_closed_asset(id, /*is_certified=*/true, overlay);
+}
+
+Verdict track_item(const wire::ChangeAssetStatus&, const std::string& id,
+                   const Context& /*context*/, Overlay& overlay) {
+    return free_closed_asset(id, /*is_certified=*/false, overlay);
+}
+
+Verdict track_item(const wire::ResolveObjection&, const std::string& id, const Context& /*context*/,
+                   Overlay& overlay) {
+    return free_closed_asset(id, /*is_certified=*/false, overlay);
 }
 
 }  // namespace
@@ -114,21 +163,9 @@ Verdict track_open_items(const wire::Operation& operation, const std::string& su
     if (!context.has(Change::kOpenItemsBounded)) {
         return kPass;
     }
-    if (operation.has_negotiate() && operation.negotiate().negotiation().empty()) {
-        return take_place(kNegotiationItems, {subject, operation.negotiate().reference(), {}},
-                          context, overlay);
-    }
-    if (operation.has_submit_draft()) {
-        const wire::SubmitDraft& draft = operation.submit_draft();
-        return take_place(kDraftItems, {subject, draft.reference(), {}, draft.expires_ms()},
-                          context, overlay);
-    }
-    if (operation.has_register_asset() || operation.has_aggregate_assets()) {
-        return take_place(kAssetItems, {subject, {}, std::string{sector_of(subject)}}, context,
-                          overlay);
-    }
-    free_if_closed(operation, subject, overlay);
-    return kPass;
+    return apply_if_named<columns::kOpenItems>(operation, [&](const auto& message) {
+        return track_item(message, subject, context, overlay);
+    });
 }
 
 }  // namespace sanquan::contracts

@@ -2,7 +2,7 @@
 //
 // An item counts only against the member that began it, so nobody can use up another's places. When a member needs a place,
 // an expired item gives way: a negotiation or draft is deleted with its reference, and an asset stays but no longer counts.
-// The registry calls this after every accepted operation, in drafts too. Pure.
+// The registry calls this after the accepted operations whose rows name it, in drafts too. Pure.
 #pragma once
 
 #include <string>

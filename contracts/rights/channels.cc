@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "contracts/core/explain.h"
+#include "contracts/core/operation_rows.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -25,8 +26,8 @@ Verdict channel_forbids(const std::string& asset, const wire::ChannelRecord& rec
                   {std::move(needed)});
 }
 
-Verdict check_channel_of_listing(const ReadView& view, const Context& context,
-                                 const wire::CreateListing& terms) {
+Verdict check_channel_of(const wire::CreateListing& terms, const Context& context,
+                         const ReadView& view) {
     if (terms.mode() == wire::TRADE_MODE || terms.mode() == wire::COOPERATION_MODE ||
         has_operand(terms.constraints(), "payAmount")) {
         return require_channel_allows(view, context, terms.asset(), Consideration::kMoney);
@@ -34,6 +35,29 @@ Verdict check_channel_of_listing(const ReadView& view, const Context& context,
     return terms.mode() == wire::EXCHANGE_MODE
                ? require_channel_allows(view, context, terms.asset(), Consideration::kData)
                : kPass;
+}
+
+Verdict check_channel_of(const wire::PlaceOrder& order, const Context& context,
+                         const ReadView& view) {
+    const auto listing = load_existing<wire::ListingRecord>(view, keys::listing(order.listing()));
+    return check_channel_of(listing.terms(), context, view);
+}
+
+Verdict check_channel_of(const wire::TradeOwnership& sale, const Context& context,
+                         const ReadView& view) {
+    return require_channel_allows(view, context, sale.asset(), Consideration::kMoney);
+}
+
+// A product has a channel of its own, so it would carry shared data past the authorised bodies.
+Verdict check_channel_of(const wire::AggregateAssets& aggregation, const Context& context,
+                         const ReadView& view) {
+    for (const wire::AggregationInput& input : aggregation.inputs()) {
+        const auto record = find_channel(view, context, input.asset());
+        if (record && record->channel() == wire::CHANNEL_SHARE) {
+            return channel_forbids(input.asset(), *record, fact("first", "set_channel"));
+        }
+    }
+    return kPass;
 }
 
 }  // namespace
@@ -81,26 +105,8 @@ Verdict check_channels(const wire::Operation& operation, const Context& context,
     if (!context.has(Change::kChannels)) {
         return kPass;
     }
-    if (operation.has_trade_ownership()) {
-        return require_channel_allows(view, context, operation.trade_ownership().asset(),
-                                      Consideration::kMoney);
-    }
-    if (operation.has_create_listing()) {
-        return check_channel_of_listing(view, context, operation.create_listing());
-    }
-    if (operation.has_place_order()) {
-        const Bytes key = keys::listing(operation.place_order().listing());
-        return check_channel_of_listing(view, context,
-                                        load_existing<wire::ListingRecord>(view, key).terms());
-    }
-    // A product has a channel of its own, so it would carry shared data past the authorised bodies.
-    for (const wire::AggregationInput& input : operation.aggregate_assets().inputs()) {
-        const auto record = find_channel(view, context, input.asset());
-        if (record && record->channel() == wire::CHANNEL_SHARE) {
-            return channel_forbids(input.asset(), *record, fact("first", "set_channel"));
-        }
-    }
-    return kPass;
+    return apply_if_named<columns::kChannels>(
+        operation, [&](const auto& message) { return check_channel_of(message, context, view); });
 }
 
 }  // namespace sanquan::contracts

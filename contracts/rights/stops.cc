@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "contracts/core/checks.h"
+#include "contracts/core/operation_rows.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/consideration.h"
@@ -82,33 +83,33 @@ void note_asset_stop(Overlay& overlay, const Context& context, std::string_view 
     }
 }
 
+void note_freeze_stop(Overlay& overlay, const Context& context, const std::string& subject) {
+    if (subject.starts_with("organisation/")) {
+        note_stop(overlay, subject, context.time, frozen_until(overlay, context, subject), 0);
+    } else if (subject.starts_with("asset/") || subject.starts_with("suspension/")) {
+        note_asset_stop(overlay, context, subject.substr(subject.find('/') + 1));
+    }
+}
+
 }  // namespace
 
 bool is_use_stopped(const ReadView& view, const Context& context, std::string_view code) {
     return use_resumes(view, context, code) > context.time.value;
 }
 
-void note_stops(const wire::Operation& operation, const Context& context, Overlay& overlay) {
+Verdict note_stops(const wire::Operation& operation, const Context& context, Overlay& overlay) {
     if (!context.has(Change::kPaidTimeStandsStill)) {
-        return;
+        return kPass;
     }
-    // The fields of every other kind of operation are empty.
-    for (const std::string* subject :
-         {&operation.freeze().subject(), &operation.lift_freeze().subject(),
-          &operation.ratify_freeze().subject()}) {
-        if (subject->starts_with("organisation/")) {
-            note_stop(overlay, *subject, context.time, frozen_until(overlay, context, *subject), 0);
-        } else if (subject->starts_with("asset/") || subject->starts_with("suspension/")) {
-            note_asset_stop(overlay, context, subject->substr(subject->find('/') + 1));
+    // The operations on freezes name a subject, and the others an asset.
+    return apply_if_named<columns::kStops>(operation, [&](const auto& message) {
+        if constexpr (requires { message.subject(); }) {
+            note_freeze_stop(overlay, context, message.subject());
+        } else if (!message.asset().empty()) {
+            note_asset_stop(overlay, context, message.asset());
         }
-    }
-    for (const std::string* code :
-         {&operation.change_asset_status().asset(), &operation.object_to_asset().asset(),
-          &operation.resolve_objection().asset(), &operation.appeal_objection().asset()}) {
-        if (!code->empty()) {
-            note_asset_stop(overlay, context, *code);
-        }
-    }
+        return kPass;
+    });
 }
 
 std::uint64_t paid_until(const ReadView& view, const Context& context,

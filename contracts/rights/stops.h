@@ -22,8 +22,8 @@ inline constexpr std::uint64_t kUntilDecided = UINT64_MAX;
 // Whether an office or an objection keeps buyers from using the asset now.
 bool is_use_stopped(const ReadView& view, const Context& context, std::string_view code);
 
-// Records the stops that an accepted operation began, prolonged or ended.
-void note_stops(const wire::Operation& operation, const Context& context, Overlay& overlay);
+// Records the stops that an accepted operation began, prolonged or ended. It never refuses.
+Verdict note_stops(const wire::Operation& operation, const Context& context, Overlay& overlay);
 
 // When the grant's term ends, in milliseconds. A licence that an order paid for gains the time for which it was stopped.
 std::uint64_t paid_until(const ReadView& view, const Context& context,

@@ -1,7 +1,6 @@
 #include "ledger/model/weight.h"
 
 #include <algorithm>
-#include <array>
 
 #include "ledger/base/limits.h"
 #include "ledger/model/transaction.h"
@@ -9,96 +8,108 @@
 namespace sanquan {
 namespace {
 
-// Keys whose possession is verified. A vote may be the one that enacts the admission of a node, with both its keys.
-std::size_t keys_of(const wire::Operation& operation) {
+// The counters of the column `surcharge`. scripts/make_weights_doc.py prints the last line above each in the guide.
+
+// for each key
+int per_key(const wire::Operation& operation) {
+    return operation.register_organisation().keys_size() +
+           operation.claim_organisation().keys_size();
+}
+
+// for each key of a node that it admits
+int per_node_key(const wire::Operation& operation) {
     const wire::AdmitNode& admission = operation.submit_proposal().admit_node();
-    const bool one =
-        operation.has_add_key() || operation.has_add_node_key() || operation.has_replace_vote_key();
-    return static_cast<std::size_t>(operation.register_organisation().keys_size()) +
-           static_cast<std::size_t>(operation.claim_organisation().keys_size()) + (one ? 1 : 0) +
-           (admission.has_tls_key() ? 1 : 0) + (admission.has_vote_key() ? 1 : 0) +
-           (operation.has_cast_vote() ? 2 : 0);
+    return (admission.has_tls_key() ? 1 : 0) + (admission.has_vote_key() ? 1 : 0);
 }
 
-// What an operation costs besides its keys, in operations: those that read many records, or large ones, count for more. An
-// exclusive grant is held against up to kExclusiveScanGrantsMax grants and what they rest on; the others walk all sources of an
-// asset and their grants, all grants of a holder or all mandates of a party, or read a draft, a proposal or validator sets.
-constexpr std::size_t kExclusiveGrantWeight = 64;
-constexpr std::size_t kWalkWeight = 16;
-// Each licence is ordered, delivered, accepted and settled, first on trial and then for good.
-constexpr std::size_t kSignAgreementWeight = 2 * kAgreementLicencesMax * 4 * kWalkWeight;
-static_assert(kSignAgreementWeight > kDraftWeightMax, "inside a draft, its ids would collide");
-
-// Whether the listing becomes open to orders, for which its asset must be tradable.
-bool opens(const wire::ChangeListing& operation) {
-    return operation.change() == wire::APPROVE || operation.change() == wire::UNPAUSE;
-}
-
-constexpr auto kAlwaysWalks = std::to_array<wire::Operation::KindCase>(
-    {wire::Operation::kGrantRight,        wire::Operation::kProcessAsset,
-     wire::Operation::kReviewGrading,     wire::Operation::kDeclareStageNotNeeded,
-     wire::Operation::kCreateListing,     wire::Operation::kPlaceOrder,
-     wire::Operation::kDeliver,           wire::Operation::kSettleOrder,
-     wire::Operation::kCancelOrder,       wire::Operation::kResolveComplaint,
-     wire::Operation::kRecordApplication, wire::Operation::kGrantMandate,
-     wire::Operation::kCancelDraft,       wire::Operation::kCastVote,
-     wire::Operation::kRevokeRight,       wire::Operation::kRatifyFreeze,
-     wire::Operation::kEndStatement,      wire::Operation::kSetChannel,
-     wire::Operation::kReviseDataset,     wire::Operation::kSeparateAsset});
-
-bool walks(const wire::Operation& operation) {
-    if (std::find(kAlwaysWalks.begin(), kAlwaysWalks.end(), operation.kind_case()) !=
-        kAlwaysWalks.end()) {
-        return true;
-    }
-    if (operation.has_license_asset()) {  // without a grant, all of the holder's are looked at
-        return operation.license_asset().grant().empty();
-    }
+// if it removes a node, sets the validators or sets a rule row
+bool if_wide_proposal(const wire::Operation& operation) {
     const wire::SubmitProposal& proposal = operation.submit_proposal();
-    return operation.has_record_use() || operation.amend_asset().has_source() ||
-           proposal.has_remove_node() || proposal.has_set_rule_row() ||
-           proposal.has_set_validators() ||
-           (operation.has_change_listing() && opens(operation.change_listing()));
+    return proposal.has_remove_node() || proposal.has_set_rule_row() ||
+           proposal.has_set_validators();
 }
 
-std::size_t reads_of(const wire::Operation& operation) {
-    if (operation.has_grant_right() && operation.grant_right().exclusive()) {
-        return kExclusiveGrantWeight;
-    }
-    if (operation.has_transfer_shares()) {  // a licence is judged like an order, on a second asset
-        return kWalkWeight * (operation.transfer_shares().has_licence() ? 3 : 1);
-    }
-    if (operation.has_sign_agreement()) {
-        return kSignAgreementWeight;
-    }
-    if (operation.has_propose_agreement() || operation.has_change_agreement() ||
-        operation.has_share_revenue() || operation.has_make_counter_entry()) {
-        return kAgreementLicencesMax * kWalkWeight;
-    }
-    // It walks its signer's grants and rewrites its lists. Each value and addressee is looked up too.
-    if (operation.has_make_statement()) {
-        const wire::MakeStatement& statement = operation.make_statement();
-        return 2 * kWalkWeight + static_cast<std::size_t>(statement.values_size()) +
-               static_cast<std::size_t>(statement.addressees_size());
-    }
-    if (operation.has_sign_draft()) {
-        return 1 + 2 * kDraftWeightMax;
-    }
-    // The output's licence is held against that of every input, each operand against each.
-    if (operation.has_aggregate_assets()) {
-        const auto inputs = static_cast<std::size_t>(operation.aggregate_assets().inputs_size());
-        return kWalkWeight *
-               std::clamp(inputs, std::size_t{1}, std::size_t{limits::kAggregationInputsMax});
-    }
-    return walks(operation) ? kWalkWeight : 1;
+// An exclusive grant is held against up to kExclusiveScanGrantsMax grants and what they rest on.
+// if the right is exclusive
+bool if_exclusive(const wire::Operation& operation) { return operation.grant_right().exclusive(); }
+
+// A licence is judged like an order, on a second asset.
+// if a licence pays for the shares
+bool if_paid_by_licence(const wire::Operation& operation) {
+    return operation.transfer_shares().has_licence();
 }
+
+// The output's licence is held against that of every input, each operand against each.
+// for each input after the first
+int per_further_input(const wire::Operation& operation) {
+    return std::clamp(operation.aggregate_assets().inputs_size(), 1,
+                      static_cast<int>(limits::kAggregationInputsMax)) -
+           1;
+}
+
+// Without a grant, all of the holder's are looked at.
+// if it names no grant
+bool if_no_grant(const wire::Operation& operation) {
+    return operation.license_asset().grant().empty();
+}
+
+// if it changes the source
+bool if_source(const wire::Operation& operation) { return operation.amend_asset().has_source(); }
+
+// The listing becomes open to orders, for which its asset must be tradable.
+// if it approves or resumes the listing
+bool if_opening(const wire::Operation& operation) {
+    const auto change = operation.change_listing().change();
+    return change == wire::APPROVE || change == wire::UNPAUSE;
+}
+
+// for each value and each addressee
+int per_value_or_addressee(const wire::Operation& operation) {
+    return operation.make_statement().values_size() + operation.make_statement().addressees_size();
+}
+
+// Two signatures are verified.
+// if the form is `equivocation`
+bool if_equivocation(const wire::Operation& operation) {
+    return operation.make_statement().form() == "equivocation";
+}
+
+// The rows hold plain numbers, which must follow these bounds.
+#define SANQUAN_OPERATION(Message, field, rule, since, journal, weight, ...) \
+    constexpr std::size_t kWeightOf##Message = weight;
+#include "ledger/model/operations.def"
+#undef SANQUAN_OPERATION
+static_assert(kWeightOfAddKey == 1 + limits::kKeyWeight);
+static_assert(kWeightOfCastVote == 16 + 2 * limits::kKeyWeight,
+              "a vote may admit a node, with both its keys");
+static_assert(kWeightOfSignDraft == 1 + 2 * kDraftWeightMax);
+static_assert(kWeightOfProposeAgreement == kAgreementLicencesMax * kWeightOfPlaceOrder);
+// Each licence is ordered, delivered, accepted and settled, first on trial and then for good.
+static_assert(kWeightOfSignAgreement == 2 * kAgreementLicencesMax * 4 * kWeightOfPlaceOrder);
+static_assert(kWeightOfSignAgreement > kDraftWeightMax, "inside a draft, its ids would collide");
 
 }  // namespace
 
+// A field of Operation without a row fails here, even in a build that tolerates warnings.
+#pragma GCC diagnostic push
+#pragma GCC diagnostic error "-Wswitch"
 std::size_t weight_of(const wire::Operation& operation) {
-    const std::size_t signatures = operation.make_statement().form() == "equivocation" ? 2 : 0;
-    return reads_of(operation) + limits::kKeyWeight * (keys_of(operation) + signatures);
+    constexpr std::size_t kNoSurcharge = 0;
+    const auto plus = [&](std::size_t each, auto counter) {
+        return each * static_cast<std::size_t>(counter(operation));
+    };
+    switch (operation.kind_case()) {
+#define SANQUAN_OPERATION(Message, field, rule, since, journal, weight, surcharge, ...) \
+    case wire::Operation::k##Message:                                                   \
+        return kWeightOf##Message + (surcharge);
+#include "ledger/model/operations.def"
+#undef SANQUAN_OPERATION
+        case wire::Operation::KIND_NOT_SET:
+            break;
+    }
+    return 1;
 }
+#pragma GCC diagnostic pop
 
 std::size_t weight_of(const wire::TransactionBody& body) {
     std::size_t weight = 0;
