@@ -14,6 +14,7 @@
 
 #include "ledger/model/genesis.h"
 #include "ledger/store/data_directory.h"
+#include "node/base/build_id.h"
 #include "node/base/config.h"
 #include "node/catchup/range_server.h"
 #include "node/catchup/snapshot_join.h"
@@ -27,9 +28,6 @@
 #include "node/service/outcome_waiters.h"
 
 namespace sanquan::node {
-
-// "0.1.0+<commit>": what --version prints and the running node reports.
-std::string build_id();
 
 // kGenesisInvalid, kIo and others, naming the file.
 Result<Genesis> load_genesis(const NodeConfig& config);
