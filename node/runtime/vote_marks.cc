@@ -1,6 +1,6 @@
 #include "node/runtime/vote_marks.h"
 
-#include <charconv>
+#include "ledger/base/number.h"
 
 namespace sanquan::node {
 namespace {
@@ -24,20 +24,18 @@ Status VoteMarks::mark_joined(TimeMs now) {
 }
 
 Result<TimeMs> VoteMarks::load_joined() const {
-    TimeMs time{};
     SANQUAN_TRY_ASSIGN(const bool is_marked, is_present(env_, path(kJoinedMark)));
     if (!is_marked) {
-        return time;
+        return TimeMs{};
     }
     SANQUAN_TRY_ASSIGN(const Bytes text, read_whole_file(env_, path(kJoinedMark), kJoinedBytesMax));
-    const char* end = text.data() + text.size();
-    const auto [stop, error] = std::from_chars(text.data(), end, time.value);
-    if (error != std::errc() || stop != end) {
+    const auto joined_ms = parse_whole<std::uint64_t>(text);
+    if (!joined_ms) {
         return fail(
             Code::kCorrupt,
             path(kJoinedMark) + " is damaged; rename it to ABSTAIN and start the node again");
     }
-    return time;
+    return TimeMs{*joined_ms};
 }
 
 Status VoteMarks::clear_joined() {

@@ -5,9 +5,9 @@
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/string_body.hpp>
 #include <boost/beast/http/verb.hpp>
-#include <charconv>
 
 #include "ledger/base/limits.h"
+#include "ledger/base/number.h"
 
 namespace sanquan::node {
 namespace {
@@ -147,11 +147,8 @@ Status check_framing(RequestHead& head) {
                 return refuse("Host is not a host name");
             }
         } else if (name == "content-length") {
-            std::uint64_t length = 0;
-            const auto [stop, error] =
-                std::from_chars(value.data(), value.data() + value.size(), length);
-            if (++lengths > 1 || value.empty() || error != std::errc() ||
-                stop != value.data() + value.size()) {
+            const auto length = parse_whole<std::uint64_t>(value);
+            if (++lengths > 1 || !length) {
                 return refuse("Content-Length must be one decimal number, given once");
             }
             head.content_length = length;

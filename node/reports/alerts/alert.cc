@@ -2,7 +2,8 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
+
+#include "ledger/base/number.h"
 
 namespace sanquan::alerts {
 namespace {
@@ -61,8 +62,8 @@ std::optional<AlertId> parse_alert_id(std::string_view text) {
     if (!place || dash == std::string_view::npos) {
         return std::nullopt;
     }
-    AlertId id{*place};
-    std::from_chars(text.data() + dash + 1, text.data() + text.size(), id.number);
+    const AlertId id{*place,
+                     parse_whole<decltype(AlertId::number)>(text.substr(dash + 1)).value_or(0)};
     return text_of(id) == text ? std::optional(id) : std::nullopt;
 }
 
@@ -88,8 +89,7 @@ Result<Alert> decode_alert(ByteView bytes) {
     };
     Alert alert;
     const auto id = parse_alert_id(take());
-    const ByteView time = take();
-    std::from_chars(time.data(), time.data() + time.size(), alert.time.value);
+    alert.time.value = parse_whole<std::uint64_t>(take()).value_or(0);
     const auto rule = rule_named(take());
     for (const auto field : kTextFields) {
         alert.*field = take();
