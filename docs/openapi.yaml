@@ -18,7 +18,9 @@ info:
       Accept-Language.
     * HEAD answers as GET does, without the content.
     * A node also serves the installed web console, or the folder `client.console_dir`, under /console/, and its index.html at /.
-    * Lists have a cursor: pass `next_cursor` back as `cursor` until it is absent.
+    * Lists have a cursor: pass `next_cursor` back as `cursor` until it is absent. Every node accepts it. A page and its
+      cursor depend only on records that the caller may read. The node passes over the others, however many there are, and
+      answers 504 if that takes more than 30 s. A caller may have 64 lists waiting; further ones get 429.
     * Public reads need no account and are rate-limited per address (an IPv6 address: its /64): each takes one token of a
       budget of 1,000 that refills by 200 a second. What a request takes is charged too, to members with a budget of their
       own, twenty times as large: one token for 64 KiB that the node receives or reads (an answer of more than 128 KiB counts
@@ -294,7 +296,7 @@ paths:
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 5000, default: 5000}}
       responses:
         "200":
-          description: Entries in code order. A page may be short or empty although more follow
+          description: Entries in code order. `limit` counts the entries that the caller may read, before `catalogue` selects among them. A page may be short or empty although more follow
           content:
             application/json:
               schema:
@@ -472,6 +474,7 @@ paths:
       description: |
         The stamp is the state that was read. Every record that the answer rests on is named in `proof_keys`; each can be
         proven to a stranger by /v1/proofs/state?key=&at=, which also proves that a holder was never granted anything.
+        A caller who does not see the asset in full gets the grants that name it both now and at that height.
         Follow `next_cursor` with `holder` too. docs/QUERIES.md lists how many grants a holder may have.
       parameters:
         - {name: asset, in: query, required: true, schema: {type: string}}
@@ -1524,6 +1527,9 @@ paths:
         whose access level is PUBLIC. Registered organisations may prove all assets. Any other record is available to the parties
         that it or its key names, the owners and authority of its asset, the informatisation authority and auditors. The leading
         group also reads proposals, banks read balances, and a tender's organiser reads its bids.
+
+        A proof of an earlier value needs the right to read that value too: opening an asset does not open the time in which it
+        was closed. A proof without `at` is of the block before the newest, so it is refused until a block follows the opening.
 
         A proof also shows parts of neighbouring records. The node answers 403 (401 to an anonymous caller) when a proof of
         absence would expose another party's secret, or when the proof of a bid would name a rival. Auditors can obtain every

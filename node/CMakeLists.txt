@@ -4,12 +4,13 @@ sanquan_library(node_config SOURCES base/config.cc base/log.cc DEPENDS sanquan_b
 sanquan_library(address_count SOURCES net/address_count.cc DEPENDS sanquan_base PRIVATE_DEPENDS Threads::Threads)
 sanquan_library(handler_loop SOURCES net/handler_loop.cc DEPENDS sanquan_node_config PRIVATE_DEPENDS Threads::Threads)
 sanquan_library(node_net SOURCES net/announced_rules.cc net/framing.cc net/name_lookup.cc net/tls.cc net/penalty_box.cc net/peer_session.cc net/stream_opener.cc net/peer_network.cc net/peer_message.cc net/snapshot_wire.cc
-                DEPENDS sanquan_address_count sanquan_handler_loop sanquan_node_config sanquan_consensus sanquan_model OpenSSL::SSL Threads::Threads)
+                DEPENDS sanquan_address_count sanquan_handler_loop sanquan_node_config sanquan_consensus sanquan_model OpenSSL::SSL Threads::Threads
+                HEADERS hot)
 # gcc 12 takes Asio's recycling of coroutine frames for a mismatched delete.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(sanquan_node_net PRIVATE -Wno-mismatched-new-delete)
 endif()
-sanquan_library(verifier SOURCES verifier/verifier.cc DEPENDS sanquan_node_net)
+sanquan_library(verifier SOURCES verifier/verifier.cc DEPENDS sanquan_node_net HEADERS hot)
 execute_process(COMMAND git -C ${PROJECT_SOURCE_DIR} describe --always --dirty --abbrev=12
                 OUTPUT_VARIABLE SANQUAN_COMMIT OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
 if(NOT SANQUAN_COMMIT)
@@ -23,17 +24,21 @@ sanquan_library(node
                 EXCEPT vectors.cc base/config.cc base/log.cc
                 SOURCES ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc
                 DEPENDS sanquan_verifier sanquan_node_net sanquan_contracts sanquan_store sanquan_proof sanquan_voucher
-                PRIVATE_DEPENDS prometheus-cpp::core)
+                PRIVATE_DEPENDS prometheus-cpp::core
+                HEADERS hot)
 add_subdirectory(reports)
+add_subdirectory(index)
 add_subdirectory(gateway)
 sanquan_library(vectors
   SOURCES vectors.cc vectors/certificate_ops.cc vectors/http_ops.cc vectors/ledger_ops.cc vectors/merkle_ops.cc
           vectors/op.cc vectors/op_table.cc vectors/signature_ops.cc vectors/text_ops.cc vectors/x509_ops.cc
   DEPENDS sanquan_json
-  PRIVATE_DEPENDS sanquan_http_head sanquan_model sanquan_proof sanquan_state_proof sanquan_verifier sanquan_voucher)
+  PRIVATE_DEPENDS sanquan_http_head sanquan_model sanquan_proof sanquan_state_proof sanquan_verifier sanquan_voucher
+  HEADERS commands)
 file(GLOB commands CONFIGURE_DEPENDS commands/*.cc)
 sanquan_program(sanquan-node SOURCES ${commands} DEPENDS sanquan_node sanquan_gateway sanquan_json sanquan_vectors CLI11::CLI11)
 sanquan_unite(sanquan-node)
+sanquan_headers(sanquan-node commands)
 # The sanitizers bring an allocator of their own.
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   target_link_libraries(sanquan-node PRIVATE ${JEMALLOC_LIBRARY})

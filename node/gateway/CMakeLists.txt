@@ -5,8 +5,9 @@ sanquan_library(
   FOLDERS . http views catalogue routes
   EXCEPT http/request_head.cc
   DEPENDS sanquan_address_count sanquan_handler_loop sanquan_http_head sanquan_model sanquan_json_format sanquan_json sanquan_state_view
-          sanquan_reports sanquan_store sanquan_console_files
-  PRIVATE_DEPENDS OpenSSL::SSL Threads::Threads)
+          sanquan_index sanquan_reports sanquan_store sanquan_console_files
+  PRIVATE_DEPENDS OpenSSL::SSL Threads::Threads
+  HEADERS hot)
 # gcc 12 takes Asio's recycling of coroutine frames for a mismatched delete.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(sanquan_gateway PRIVATE -Wno-mismatched-new-delete)

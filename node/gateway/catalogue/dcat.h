@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-#include "node/gateway/catalogue/entry.h"
+#include "node/index/catalogue_entry.h"
 
 namespace sanquan::node {
 

@@ -1,8 +1,8 @@
 // Turns a request for assets into a search, and its hits into a page. Gateway threads.
 #pragma once
 
-#include "node/gateway/catalogue/search_index.h"
 #include "node/gateway/views/viewer.h"
+#include "node/index/search_index.h"
 
 namespace sanquan::node {
 

@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <stop_token>
 #include <string>
 #include <utility>
 #include <vector>
@@ -33,6 +34,7 @@ struct Call {
     std::string remote;                        // address without port
     std::optional<PublicKey> certificate_key;  // of a TLS client certificate that is valid now
     TimeMs received{};
+    std::stop_token stopping = {};  // tells a list that the gateway ends
 
     [[nodiscard]] const std::string& value(const std::string& name) const;
     [[nodiscard]] std::optional<std::string> parameter(const std::string& name) const;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "node/gateway/http/api_types.h"
+#include "node/gateway/http/list_threads.h"
 
 namespace sanquan::node {
 
@@ -30,9 +31,11 @@ class Router {
     [[nodiscard]] Result<const Route*> find(Call& call) const;
 
     [[nodiscard]] const std::vector<Route>& routes() const { return routes_; }
+    [[nodiscard]] ListThreads& list_threads() { return list_threads_; }
 
   private:
     std::vector<Route> routes_;
+    ListThreads list_threads_;  // last, so that no list outlives what the routes use
 };
 
 }  // namespace sanquan::node

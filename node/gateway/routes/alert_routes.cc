@@ -4,7 +4,6 @@
 
 #include "ledger/model/state_keys.h"
 #include "node/gateway/routes/routes.h"
-#include "node/gateway/views/alert_index.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/table_answer.h"
 
@@ -29,9 +28,11 @@ struct AlertQuery {
     std::optional<std::string> asset;
     std::size_t limit = kAlertsPerPageMax;
 
+    [[nodiscard]] bool may_see(const Alert& alert) const {
+        return supervised.empty() || supervised.contains(alert.sector);
+    }
     [[nodiscard]] bool matches(const Alert& alert) const {
-        return (supervised.empty() || supervised.contains(alert.sector)) &&
-               (!rule || alert.rule == *rule) && (!sector || alert.sector == *sector) &&
+        return (!rule || alert.rule == *rule) && (!sector || alert.sector == *sector) &&
                (!asset || alert.asset == *asset) && (!party || alert.names(*party));
     }
 };
@@ -90,13 +91,20 @@ Result<AlertId> read_alert_cursor(std::string_view text) {
 }
 
 // SECURITY: a page ends at an alert that it shows or between blocks, so a cursor never names a hidden alert.
-Result<AlertPage> load_alert_page(const AlertIndex& index, const AlertQuery& query,
-                                  const Period& period, AlertId after) {
+// Only alerts that the reader may see count towards the bound, so the others do not move the end either.
+Result<AlertPage> load_alert_page(const AlertIndex& index, const Call& call,
+                                  const AlertQuery& query, const Period& period, AlertId after) {
     after = std::max(after, AlertId{{period.from}});
     AlertPage page{{}, std::max(after, AlertId{{period.to.height.next()}})};
     Height block = after.place.height;
     std::size_t cited_bytes = 0;
+    const HiddenWork hidden(call);
+    Status passed;
     SANQUAN_TRY(index.walk(after, period.to.height, [&](Alert& alert) {
+        if (!query.may_see(alert)) {
+            passed = hidden.pass_over();
+            return passed.has_value();
+        }
         if (++page.read > kAlertsReadMax && alert.id.place.height > block) {
             page.next = AlertId{{block.next()}};
             return false;
@@ -113,6 +121,7 @@ Result<AlertPage> load_alert_page(const AlertIndex& index, const AlertQuery& que
         page.found.push_back(std::move(alert));
         return true;
     }));
+    SANQUAN_TRY(passed);
     return page;
 }
 
@@ -150,7 +159,7 @@ Result<Answer> alert_report(const LedgerService& ledger, AlertIndex& index, cons
     }
     const Height to = period.to.height;
     SANQUAN_TRY(require_alerts(index, to));
-    SANQUAN_TRY_ASSIGN(const AlertPage page, load_alert_page(index, query, period, after));
+    SANQUAN_TRY_ASSIGN(const AlertPage page, load_alert_page(index, call, query, period, after));
     return alert_answer(ledger, call, period, page,
                         page.next.place.height > to
                             ? ""
@@ -167,29 +176,28 @@ Result<Answer> alert_feed(const LedgerService& ledger, AlertIndex& index, const 
         SANQUAN_TRY_ASSIGN(after, read_alert_cursor(*cursor));
     }
     SANQUAN_TRY(require_alerts(index, period.to.height));
-    SANQUAN_TRY_ASSIGN(const AlertPage page, load_alert_page(index, query, period, after));
+    SANQUAN_TRY_ASSIGN(const AlertPage page, load_alert_page(index, call, query, period, after));
     return alert_answer(ledger, call, period, page, alerts::text_of(page.next));
 }
 
 }  // namespace
 
-void add_alert_routes(Router& router, const RouteContextPtr& context,
-                      const std::filesystem::path& index_dir) {
-    const auto index = std::make_shared<AlertIndex>(
-        context->ledger, context->history, index_dir.empty() ? "" : index_dir.string() + "-alerts");
+void add_alert_routes(Router& router, const RouteContextPtr& context) {
     const auto handler = [&](auto answer) {
-        return member_read(context,
-                           [context, index, answer](const Call& call, const Viewer& viewer) {
-                               return answer(context->ledger, *index, call, viewer);
-                           });
+        return member_list(
+            router, context, [context, answer](const Call& call, const Viewer& viewer) {
+                return answer(context->ledger, context->indexes->alerts(), call, viewer);
+            });
     };
-    router.add("GET", "/v1/reports/alerts",
-               {"day", "from", "to", "at", "zone", "format", "lang", "rule", "sector", "party",
-                "asset", "limit", "cursor"},
-               handler(alert_report));
-    router.add("GET", "/v1/alerts",
-               {"from", "zone", "lang", "rule", "sector", "party", "asset", "limit", "cursor"},
-               handler(alert_feed));
+    router.add({"GET",
+                "/v1/reports/alerts",
+                {"day", "from", "to", "at", "zone", "format", "lang", "rule", "sector", "party",
+                 "asset", "limit", "cursor"},
+                handler(alert_report)});
+    router.add({"GET",
+                "/v1/alerts",
+                {"from", "zone", "lang", "rule", "sector", "party", "asset", "limit", "cursor"},
+                handler(alert_feed)});
 }
 
 }  // namespace sanquan::node

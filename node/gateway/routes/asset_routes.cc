@@ -57,7 +57,7 @@ bool fits(const Call& call, const std::string& code, const wire::AssetRecord& as
 Result<Answer> list_assets(const RouteContext& context, const Call& call,
                            const MaybeViewer& viewer) {
     if (is_search(call)) {
-        return search_page(context.ledger, *context.search, call, viewer);
+        return search_page(context.ledger, context.indexes->search(), call, viewer);
     }
     SANQUAN_TRY_ASSIGN(const auto status, read_status<wire::AssetStatus>(call));
     EffectiveStatus effective(context.ledger.chain(), viewer);
@@ -66,17 +66,13 @@ Result<Answer> list_assets(const RouteContext& context, const Call& call,
         read_page(
             context.ledger, call, "asset/",
             [](const std::string& cursor) { return parse_asset_code(cursor).has_value(); },
+            listable_assets(viewer),
             [&](const StateSnapshot& state, const std::string& code,
                 const Bytes& value) -> Result<std::optional<json::value>> {
                 SANQUAN_TRY_ASSIGN(const auto asset,
                                    decode<wire::AssetRecord>(value, limits::kStateValueBytesMax));
                 if (!may_list(asset, viewer) || (status && asset.status() != *status) ||
                     !fits(call, code, asset)) {
-                    return std::optional<json::value>();
-                }
-                // SECURITY: a past height must not reopen an asset that has been closed since.
-                if (call.parameter("at") &&
-                    !may_read(context.ledger.state(), keys::asset(code), viewer)) {
                     return std::optional<json::value>();
                 }
                 json::object entry{{"code", code}, {"asset", to_json(asset)}};
@@ -181,9 +177,9 @@ Result<Answer> show_history(const RouteContext& context, const Call& call,
     if (only && *only != "done") {
         return fail(Code::kBadRequest, "only: write only=done, or leave it out");
     }
-    SANQUAN_TRY_ASSIGN(const auto page,
-                       context.history->find(code, cursor.value_or(""), limit,
-                                             only ? HistoryList::kDone : HistoryList::kAll));
+    SANQUAN_TRY_ASSIGN(const auto page, context.indexes->history().find(
+                                            code, cursor.value_or(""), limit,
+                                            only ? HistoryList::kDone : HistoryList::kAll));
     json::array entries;
     HistoryReader reader(context.ledger);
     std::string next_cursor = page.next_cursor;
@@ -304,13 +300,13 @@ Result<Answer> show_provenance(const RouteContext& context, const Call& call,
         if (asset.empty()) {
             continue;
         }
-        SANQUAN_TRY_ASSIGN(auto payments,
-                           payments_of(search, *context.history, asset, sees_all, *viewer));
+        SANQUAN_TRY_ASSIGN(auto payments, payments_of(search, context.indexes->history(), asset,
+                                                      sees_all, *viewer));
         json::object& shown = graph.nodes[i].as_object();
         shown["payments"] = std::move(payments.list);
         shown["payments_left_off"] = payments.left_off;
     }
-    Lineage lineage(context.ledger, *context.history, viewer, graph.stamp.height);
+    Lineage lineage(context.ledger, context.indexes->history(), viewer, graph.stamp.height);
     for (std::size_t i = 0; i < graph.open.size(); ++i) {
         lineage.add_trades(graph.open[i].first, graph.nodes[i].as_object());
     }
@@ -340,10 +336,14 @@ void add_asset_routes(Router& router, const RouteContextPtr& context) {
                 return show(*context, call, viewer);
             }));
     };
-    route("/v1/assets",
-          {"sector", "region", "owner", "content", "status", "at", "zone", "cursor", "limit", "q",
-           "facets", "access", "catalogue", "publisher", "license", "format", "gone"},
-          &list_assets);
+    router.add(
+        {"GET",
+         "/v1/assets",
+         {"sector", "region", "owner", "content", "status", "at", "zone", "cursor", "limit", "q",
+          "facets", "access", "catalogue", "publisher", "license", "format", "gone"},
+         public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
+             return list_assets(*context, call, viewer);
+         })});
     route("/v1/assets/{code}", {}, &show_asset);
     route("/v1/assets/{code}/history", {"only", "cursor", "limit"}, &show_history);
     route("/v1/assets/{code}/revisions", {"cursor", "limit"}, &show_revisions);

@@ -52,13 +52,13 @@ Result<Answer> show_catalogue(const LedgerService& ledger, const Call& call, con
     const auto show = [&](const StateSnapshot& state, const std::string& code, const Bytes&) {
         const CatalogueEntry entry = load_entry(*state.view, code);
         std::optional<json::value> record;
-        if (may_list(entry.asset, std::nullopt) && !entry.is_withdrawn() &&
-            is_selected(call, entry)) {
+        if (!entry.is_withdrawn() && is_selected(call, entry)) {
             record = dcat_dataset(form, chain, entry);
         }
         return Result<std::optional<json::value>>(std::move(record));
     };
-    SANQUAN_TRY_ASSIGN(Page page, read_page(ledger, call, "asset/", is_asset_cursor, show));
+    SANQUAN_TRY_ASSIGN(Page page, read_page(ledger, call, "asset/", is_asset_cursor,
+                                            listable_assets(std::nullopt), show));
     json::object body = dcat_catalogue(form, chain, std::move(page.items));
     if (!page.next_cursor.empty()) {
         body["next_cursor"] = page.next_cursor;
@@ -119,14 +119,15 @@ Result<Answer> list_catalogue_entries(const LedgerService& ledger, const Call& c
     if (cursor && !is_asset_cursor(*cursor)) {
         return tl::unexpected(bad_cursor());
     }
-    const std::string prefix = "asset/";
-    const auto [state, records] =
-        read_range(ledger, prefix, cursor ? prefix + *cursor : "", limit->value);
-    Page page{stamp_of(state), {}, {}};
-    std::size_t bytes = 0;
-    for (const auto& record : records) {
-        const CatalogueEntry entry = load_entry(*state.view, record.first.substr(prefix.size()));
-        if (may_list(entry.asset, viewer) && is_selected(call, entry)) {
+    ReadableRecords records(ledger, call, "asset/", listable_assets(viewer));
+    Page page{stamp_of(records.state()), {}, {}};
+    for (std::size_t bytes = 0;;) {
+        SANQUAN_TRY_ASSIGN(const auto record, records.next());
+        if (!record) {
+            break;
+        }
+        const CatalogueEntry entry = load_entry(*records.state().view, record->rest);
+        if (is_selected(call, entry)) {
             page.items.emplace_back(short_entry(entry));
         }
         bytes += entry.text_bytes();
@@ -141,16 +142,21 @@ Result<Answer> list_catalogue_entries(const LedgerService& ledger, const Call& c
 }  // namespace
 
 void add_catalogue_routes(Router& router, const RouteContextPtr& context) {
-    const auto route = [&](const char* pattern, std::vector<std::string> parameters, auto show) {
-        router.add(
-            "GET", pattern, std::move(parameters),
-            public_read(context, [context, show](const Call& call, const MaybeViewer& viewer) {
-                return show(context->ledger, call, viewer);
-            }));
+    const auto of_ledger = [&](auto show) {
+        return [context, show](const Call& call, const MaybeViewer& viewer) {
+            return show(context->ledger, call, viewer);
+        };
     };
-    route("/v1/catalogue", {"format", "catalogue", "sector", "cursor", "limit"}, &show_catalogue);
-    route("/v1/catalogue/datasets/{code}", {"format"}, &show_catalogue_dataset);
-    route("/v1/catalogue/entries", {"catalogue", "cursor", "limit"}, &list_catalogue_entries);
+    router.add({"GET",
+                "/v1/catalogue",
+                {"format", "catalogue", "sector", "cursor", "limit"},
+                public_list(router, context, of_ledger(&show_catalogue))});
+    router.add("GET", "/v1/catalogue/datasets/{code}", {"format"},
+               public_read(context, of_ledger(&show_catalogue_dataset)));
+    router.add({"GET",
+                "/v1/catalogue/entries",
+                {"catalogue", "cursor", "limit"},
+                public_list(router, context, of_ledger(&list_catalogue_entries))});
 }
 
 }  // namespace sanquan::node

@@ -18,7 +18,7 @@ Answer journal_answer(const RouteContext& context, const Call& call, const Visib
 }
 
 Result<Answer> show_journal(const RouteContext& context, const Call& call, const Viewer& viewer) {
-    const VisibleJournal rows(*context.history, context.ledger.state(), viewer);
+    const VisibleJournal rows(context.indexes->history(), context.ledger.state(), viewer);
     return journal_answer(context, call, rows, load_journal_page(context.ledger, rows, call));
 }
 
@@ -30,9 +30,10 @@ Result<Answer> show_statement(const RouteContext& context, const Call& call, con
                     "only auditors and the informatisation authority may read another "
                     "organisation's statement");
     }
-    const VisibleJournal rows(*context.history, context.ledger.state(), viewer);
-    return journal_answer(context, call, rows,
-                          load_statement_page(context.ledger, *context.history, rows, call, party));
+    const VisibleJournal rows(context.indexes->history(), context.ledger.state(), viewer);
+    return journal_answer(
+        context, call, rows,
+        load_statement_page(context.ledger, context.indexes->history(), rows, call, party));
 }
 
 Result<Answer> show_height_at(const LedgerService& ledger, const Call& call) {

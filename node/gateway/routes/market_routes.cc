@@ -28,17 +28,29 @@ bool sees(const StateSnapshot& state, const Record& record, const std::string& a
                       sees_any_asset(state, {asset}, viewer));
 }
 
-// Whoever may list an asset sees what it is offered for, but not how the revenue is split.
-// SECURITY: `now` decides that, so that a past `state` does not bring back a lost right.
-Shown show(const StateSnapshot& now, const StateSnapshot& state, const wire::ListingRecord& listing,
-           const MaybeViewer& viewer, EffectiveStatus& effective) {
-    const std::string& code = listing.terms().asset();
-    if (!viewer) {
-        const auto asset = load_asset(now, code);
-        if (!asset || !may_list(*asset, viewer)) {
-            return std::nullopt;
-        }
+// Whoever may list an asset sees what it is offered for.
+bool may_read_trade(const StateSnapshot& state, const wire::ListingRecord& listing,
+                    const MaybeViewer& viewer) {
+    if (viewer) {
+        return true;
     }
+    const auto asset = load_asset(state, listing.terms().asset());
+    return asset && may_list(*asset, viewer);
+}
+
+bool may_read_trade(const StateSnapshot& state, const wire::OrderRecord& order,
+                    const MaybeViewer& viewer) {
+    const bool is_on_panel = viewer && !order.complaint().empty() &&
+                             names(contracts::dispute_of(*state.view, order), viewer->organisation);
+    return is_on_panel || sees(state, order, order.asset(), viewer);
+}
+
+// Not every reader of a listing sees how the revenue is split.
+// SECURITY: `now` decides that, so that a past `state` does not bring back a lost right.
+json::value show(const StateSnapshot& now, const StateSnapshot& state,
+                 const wire::ListingRecord& listing, const MaybeViewer& viewer,
+                 EffectiveStatus& effective) {
+    const std::string& code = listing.terms().asset();
     json::object shown = to_json(listing);
     effective.add(state, listing, shown);
     if (listing.has_terms()) {
@@ -52,12 +64,10 @@ Shown show(const StateSnapshot& now, const StateSnapshot& state, const wire::Lis
     return shown;
 }
 
-Shown show(const StateSnapshot& now, const StateSnapshot& /*state*/, const wire::OrderRecord& order,
-           const MaybeViewer& viewer, EffectiveStatus& /*effective*/) {
-    const bool is_on_panel = viewer && !order.complaint().empty() &&
-                             names(contracts::dispute_of(*now.view, order), viewer->organisation);
-    return is_on_panel || sees(now, order, order.asset(), viewer) ? Shown(to_json(order))
-                                                                  : std::nullopt;
+json::value show(const StateSnapshot& /*now*/, const StateSnapshot& /*state*/,
+                 const wire::OrderRecord& order, const MaybeViewer& /*viewer*/,
+                 EffectiveStatus& /*effective*/) {
+    return to_json(order);
 }
 
 // One page as {name: [...]} of the records under `prefix` that have ?status=, that `fits` takes, and that the viewer may
@@ -70,16 +80,23 @@ Result<Answer> list_records(const RouteContext& context, const Call& call,
     const auto now = call.parameter("at") ? std::optional(context.ledger.state()) : std::nullopt;
     EffectiveStatus effective(context.ledger.chain(), viewer);
     SANQUAN_TRY_ASSIGN(
-        auto page,
-        read_page(context.ledger, call, prefix, given_id(serial_of),
-                  [&](const StateSnapshot& state, const std::string&,
-                      const Bytes& value) -> Result<Shown> {
-                      SANQUAN_TRY_ASSIGN(auto record,
-                                         decode<Record>(value, limits::kStateValueBytesMax));
-                      return (!status || record.status() == *status) && fits(record)
-                                 ? show(now ? *now : state, state, record, viewer, effective)
-                                 : Shown();
-                  }));
+        auto page, read_page(
+                       context.ledger, call, prefix, given_id(serial_of),
+                       [&](const StateSnapshot& state, const std::string&, const Bytes& value) {
+                           const auto record = decode<Record>(value, limits::kStateValueBytesMax);
+                           return record && may_read_trade(state, *record, viewer);
+                       },
+                       [&](const StateSnapshot& state, const std::string&,
+                           const Bytes& value) -> Result<Shown> {
+                           SANQUAN_TRY_ASSIGN(auto record,
+                                              decode<Record>(value, limits::kStateValueBytesMax));
+                           // SECURITY: opening an asset does not open the time in which it was closed.
+                           if ((status && record.status() != *status) || !fits(record) ||
+                               (now && !may_read_trade(state, record, viewer))) {
+                               return Shown();
+                           }
+                           return Shown(show(now ? *now : state, state, record, viewer, effective));
+                       }));
     Answer answer = page_answer(name, std::move(page));
     answer.work += effective.work();
     return answer;
@@ -129,12 +146,11 @@ Result<Answer> show_record(const RouteContext& context, const Bytes& key, const 
     }
     SANQUAN_TRY_ASSIGN(auto record, decode<Record>(*bytes, limits::kStateValueBytesMax));
     EffectiveStatus effective(context.ledger.chain(), viewer);
-    auto shown = show(state, state, record, viewer, effective);
-    if (!shown) {
+    if (!may_read_trade(state, record, viewer)) {
         return tl::unexpected(closed);
     }
     json::object body;
-    body[name] = *std::move(shown);
+    body[name] = show(state, state, record, viewer, effective);
     if constexpr (std::is_same_v<Record, wire::OrderRecord>) {
         add_dispute(state, context.ledger.chain().profile, record, body);
     }
@@ -144,20 +160,25 @@ Result<Answer> show_record(const RouteContext& context, const Bytes& key, const 
 }  // namespace
 
 void add_market_routes(Router& router, const RouteContextPtr& context) {
-    router.add("GET", "/v1/market/listings", {"sector", "status", "at", "zone", "cursor", "limit"},
-               public_read(context, [context](const Call& call, const MaybeViewer& viewer) {
-                   return list_listings(*context, call, viewer);
-               }));
+    router.add(
+        {"GET",
+         "/v1/market/listings",
+         {"sector", "status", "at", "zone", "cursor", "limit"},
+         public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
+             return list_listings(*context, call, viewer);
+         })});
     router.add("GET", "/v1/market/listings/{id}", {},
                public_read(context, [context](const Call& call, const MaybeViewer& viewer) {
                    return show_record<wire::ListingRecord>(
                        *context, keys::listing(call.value("id")), viewer, "listing",
                        {Code::kAuthenticationRequired, "the asset of this listing is not open"});
                }));
-    router.add("GET", "/v1/market/orders", {"asset", "delivered", "status", "cursor", "limit"},
-               member_read(context, [context](const Call& call, const Viewer& viewer) {
-                   return list_orders(*context, call, viewer);
-               }));
+    router.add({"GET",
+                "/v1/market/orders",
+                {"asset", "delivered", "status", "cursor", "limit"},
+                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+                    return list_orders(*context, call, viewer);
+                })});
     router.add("GET", "/v1/market/orders/{id}", {},
                member_read(context, [context](const Call& call, const Viewer& viewer) {
                    return show_record<wire::OrderRecord>(

@@ -17,7 +17,7 @@
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/record_access.h"
-#include "node/gateway/views/subjects.h"
+#include "node/index/subjects.h"
 
 namespace sanquan::node {
 namespace {
@@ -44,7 +44,7 @@ struct Seats {
 Result<Answer> list_nodes(const RouteContext& context, const Call& call) {
     std::optional<Seats> seats;  // a page is of one state
     SANQUAN_TRY_ASSIGN(
-        auto page, read_page(context.ledger, call, "node/", is_subject,
+        auto page, read_page(context.ledger, call, "node/", is_subject, is_public_record,
                              [&](const StateSnapshot& state, const std::string& name,
                                  const Bytes& value) -> Result<std::optional<json::value>> {
                                  SANQUAN_TRY_ASSIGN(
@@ -110,20 +110,23 @@ Result<json::value> draft_json(const std::string& id, const wire::DraftRecord& r
 
 // The open ones that the viewer submitted, is to sign, or is named in.
 Result<Answer> list_drafts(const RouteContext& context, const Call& call, const Viewer& viewer) {
-    SANQUAN_TRY_ASSIGN(
-        auto page, read_page(context.ledger, call, "draft/", is_subject,
-                             [&](const StateSnapshot& state, const std::string& id,
-                                 const Bytes& value) -> Result<std::optional<json::value>> {
-                                 SANQUAN_TRY_ASSIGN(
-                                     const auto record,
-                                     decode<wire::DraftRecord>(value, limits::kStateValueBytesMax));
-                                 if (record.status() != wire::DRAFT_OPEN ||
-                                     !may_read(state, keys::draft(id), viewer)) {
-                                     return std::optional<json::value>();
-                                 }
-                                 SANQUAN_TRY_ASSIGN(auto shown, draft_json(id, record));
-                                 return std::optional(std::move(shown));
-                             }));
+    SANQUAN_TRY_ASSIGN(auto page,
+                       read_page(
+                           context.ledger, call, "draft/", is_subject,
+                           [&](const StateSnapshot& now, const std::string& id, const Bytes&) {
+                               return may_read(now, keys::draft(id), viewer).has_value();
+                           },
+                           [](const StateSnapshot&, const std::string& id,
+                              const Bytes& value) -> Result<std::optional<json::value>> {
+                               SANQUAN_TRY_ASSIGN(
+                                   const auto record,
+                                   decode<wire::DraftRecord>(value, limits::kStateValueBytesMax));
+                               if (record.status() != wire::DRAFT_OPEN) {
+                                   return std::optional<json::value>();
+                               }
+                               SANQUAN_TRY_ASSIGN(auto shown, draft_json(id, record));
+                               return std::optional(std::move(shown));
+                           }));
     return page_answer("drafts", std::move(page));
 }
 
@@ -151,10 +154,12 @@ void add_membership_routes(Router& router, const RouteContextPtr& context) {
                public_read(context, [context](const Call& call, const MaybeViewer&) {
                    return list_epochs(*context, call);
                }));
-    router.add("GET", "/v1/drafts", {"cursor", "limit"},
-               member_read(context, [context](const Call& call, const Viewer& viewer) {
-                   return list_drafts(*context, call, viewer);
-               }));
+    router.add({"GET",
+                "/v1/drafts",
+                {"cursor", "limit"},
+                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+                    return list_drafts(*context, call, viewer);
+                })});
     router.add("GET", "/v1/drafts/{id}", {},
                member_read(context, [context](const Call& call, const Viewer& viewer) {
                    return show_draft(*context, call, viewer);

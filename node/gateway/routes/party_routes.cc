@@ -1,7 +1,6 @@
 // Organisations, balances, supply and rights.
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
-#include <charconv>
 #include <set>
 
 #include "contracts/core/records.h"
@@ -9,6 +8,7 @@
 #include "contracts/rights/stops.h"
 #include "ledger/base/amount.h"
 #include "ledger/base/limits.h"
+#include "ledger/base/number.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/state_market.pb.h"
@@ -20,6 +20,7 @@
 #include "node/gateway/views/asset_access.h"
 #include "node/gateway/views/grant_terms.h"
 #include "node/gateway/views/listing.h"
+#include "node/gateway/views/own_grants.h"
 
 namespace sanquan::node {
 namespace {
@@ -156,13 +157,11 @@ Result<std::optional<std::uint32_t>> read_page_number(const Call& call) {
     if (!text) {
         return std::optional<std::uint32_t>();
     }
-    std::uint32_t page = 0;
-    const char* end = text->data() + text->size();
-    const auto [stop, error] = std::from_chars(text->data(), end, page);
-    if (error != std::errc() || stop != end) {
+    const auto page = parse_whole<std::uint32_t>(*text);
+    if (!page) {
         return tl::unexpected(bad_cursor());
     }
-    return std::optional(page);
+    return page;
 }
 
 // Notes which records an answer rests on, so that each of them can be proven.
@@ -191,18 +190,63 @@ struct RightsQuestion {
     std::string holder;  // empty: everybody's grants
 };
 
-// Fills `body` with the grants that the caller may see, in the state of `view` and `block`.
+json::object shown_grant(const RightsQuestion& question, const NotingView& view,
+                         const contracts::HeldGrant& grant) {
+    json::object shown = grant_json(grant);
+    add_revenue_terms(question.now, grant.id, question.viewer, shown);
+    if (shown.contains("owners_basis_points")) {
+        view.note(keys::revenue(grant.id));
+    }
+    return shown;
+}
+
+// As answer_rights, for a caller who sees only the grants that name it both now and in the state of `view`.
+Result<std::size_t> answer_own_rights(const RightsQuestion& question, const NotingView& view,
+                                      const contracts::BlockContext& block, json::object& body) {
+    const std::string& reader = question.viewer.organisation;
+    SANQUAN_TRY_ASSIGN(const OwnGrants own,
+                       find_own_grants(*question.now.view, question.call, question.asset, reader));
+    if (question.holder.empty()) {
+        const auto rights = contracts::rights_on_asset(view, block, question.asset, std::nullopt);
+        if (!rights) {
+            return fail(Code::kNotFound, "no asset " + question.asset + " at that height");
+        }
+        body["state"] = text(rights->state);
+        if (!question.call.parameter("cursor")) {
+            body["owners"] = owners_json(rights->owners);
+        }
+        body["proof_key"] = keys::asset(question.asset);
+    } else {
+        const Bytes key = contracts::holder_proof_key(question.asset, reader);
+        view.note(key);
+        body["holder"] = reader;
+        body["proof_key"] = key;
+    }
+    json::array grants;
+    for (const std::string& id : own.ids) {
+        const auto then = contracts::load<wire::GrantRecord>(view.unnoted(), keys::grant(id));
+        if (then && names(*then, reader)) {
+            grants.push_back(
+                shown_grant(question, view, contracts::describe_grant(view, block, id)));
+        }
+    }
+    if (!own.next_cursor.empty()) {
+        body["next_cursor"] = own.next_cursor;
+    }
+    body["grants"] = std::move(grants);
+    return own.ids.size();
+}
+
+// Fills `body` with the asset's or the holder's grants, in the state of `view` and `block`.
 // Returns how many grants a search by holder has read.
 Result<std::size_t> answer_rights(const RightsQuestion& question, const NotingView& view,
                                   const contracts::BlockContext& block, json::object& body) {
+    if (!question.sees_all) {
+        return answer_own_rights(question, view, block, body);
+    }
     json::array grants;
     const auto add = [&](const contracts::HeldGrant& grant) {
-        json::object shown = grant_json(grant);
-        add_revenue_terms(question.now, grant.id, question.viewer, shown);
-        if (shown.contains("owners_basis_points")) {
-            view.note(keys::revenue(grant.id));
-        }
-        grants.push_back(std::move(shown));
+        grants.push_back(shown_grant(question, view, grant));
     };
     std::size_t scanned = 0;
     SANQUAN_TRY_ASSIGN(const auto page, read_page_number(question.call));
@@ -231,9 +275,7 @@ Result<std::size_t> answer_rights(const RightsQuestion& question, const NotingVi
                         page ? "no such page" : "no asset " + question.asset + " at that height");
         }
         for (const auto& grant : rights->grants) {
-            if (question.sees_all || names(grant.record, question.viewer.organisation)) {
-                add(grant);
-            }
+            add(grant);
         }
         body["state"] = text(rights->state);
         if (!page) {
@@ -306,6 +348,7 @@ Result<Answer> list_organisations(const RouteContext& context, const Call& call,
         read_page(
             context.ledger, call, "organisation/",
             [](const std::string& cursor) { return check_organisation_id(cursor).has_value(); },
+            is_public_record,
             [](const StateSnapshot&, const std::string& id,
                const Bytes& value) -> Result<std::optional<json::value>> {
                 SANQUAN_TRY_ASSIGN(const auto record, decode<wire::OrganisationRecord>(
@@ -326,17 +369,20 @@ void add_party_routes(Router& router, const RouteContextPtr& context) {
                 return show(*context, call, viewer);
             }));
     };
-    const auto members = [&](const char* pattern, std::vector<std::string> parameters, auto show) {
-        router.add("GET", pattern, std::move(parameters),
-                   member_read(context, [context, show](const Call& call, const Viewer& viewer) {
-                       return show(*context, call, viewer);
-                   }));
+    const auto for_member = [&](auto show) {
+        return [context, show](const Call& call, const Viewer& viewer) {
+            return show(*context, call, viewer);
+        };
     };
     open("/v1/organisations", {"at", "zone", "cursor", "limit"}, &list_organisations);
     open("/v1/organisations/{id}", {}, &show_organisation);
     open("/v1/supply", {}, &show_supply);
-    members("/v1/balances/{organisation}", {}, &show_balances);
-    members("/v1/rights", {"asset", "holder", "at", "cursor"}, &show_rights);
+    router.add("GET", "/v1/balances/{organisation}", {},
+               member_read(context, for_member(&show_balances)));
+    router.add({"GET",
+                "/v1/rights",
+                {"asset", "holder", "at", "cursor"},
+                member_list(router, context, for_member(&show_rights))});
 }
 
 }  // namespace sanquan::node

@@ -65,7 +65,7 @@ Result<Answer> prove_state(const RouteContext& context, const Call& call,
         SANQUAN_TRY_ASSIGN(at, parse_height(*text));
     }
     SANQUAN_TRY_ASSIGN(Bytes voucher, context.ledger.prove_state(key, at));
-    SANQUAN_TRY(check_neighbours(context.ledger.state(), voucher, viewer));
+    SANQUAN_TRY(check_state_voucher(context.ledger, voucher, at, viewer));
     return voucher_answer(std::move(voucher));
 }
 

@@ -53,21 +53,21 @@ Result<Answer> list_records(const RouteContext& context, const Call& call, const
     if (!viewer) {  // a stranger is told that an account would help, instead of shown nothing
         SANQUAN_TRY(may_read(context.ledger.state(), prefix, viewer));
     }
-    SANQUAN_TRY_ASSIGN(
-        auto page, read_page(
-                       context.ledger, call, prefix,
-                       [](const std::string& cursor) {
-                           return !cursor.empty() && cursor.size() <= limits::kStateKeyBytesMax;
-                       },
-                       [&](const StateSnapshot& state, const std::string& rest,
-                           const Bytes& value) -> Result<std::optional<json::value>> {
-                           const Bytes key = prefix + rest;
-                           if (!may_read(state, key, viewer)) {
-                               return std::optional<json::value>();
-                           }
-                           SANQUAN_TRY_ASSIGN(auto shown, record_json(state, key, value, viewer));
-                           return std::optional(std::move(shown));
-                       }));
+    SANQUAN_TRY_ASSIGN(auto page,
+                       read_page(
+                           context.ledger, call, prefix,
+                           [](const std::string& cursor) {
+                               return !cursor.empty() && cursor.size() <= limits::kStateKeyBytesMax;
+                           },
+                           [&](const StateSnapshot& now, const std::string& rest, const Bytes&) {
+                               return may_read(now, prefix + rest, viewer).has_value();
+                           },
+                           [&](const StateSnapshot& state, const std::string& rest,
+                               const Bytes& value) -> Result<std::optional<json::value>> {
+                               SANQUAN_TRY_ASSIGN(auto shown,
+                                                  record_json(state, prefix + rest, value, viewer));
+                               return std::optional(std::move(shown));
+                           }));
     return page_answer("records", std::move(page));
 }
 
@@ -87,10 +87,20 @@ Result<Answer> read_records(const RouteContext& context, const Call& call,
 }  // namespace
 
 void add_record_routes(Router& router, const RouteContextPtr& context) {
-    router.add("GET", "/v1/records", {"key", "cursor", "limit"},
-               public_read(context, [context](const Call& call, const MaybeViewer& viewer) {
-                   return read_records(*context, call, viewer);
-               }));
+    const auto read = [context](const Call& call, const MaybeViewer& viewer) {
+        return read_records(*context, call, viewer);
+    };
+    router.add({"GET",
+                "/v1/records",
+                {"key", "cursor", "limit"},
+                [one = public_read(context, read), list = public_list(router, context, read)](
+                    Call call, const Reply& reply) {
+                    if (call.parameter("key").value_or("").ends_with('/')) {
+                        list(std::move(call), reply);
+                    } else {
+                        reply(one(call));
+                    }
+                }});
 }
 
 }  // namespace sanquan::node

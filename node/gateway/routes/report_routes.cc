@@ -1,8 +1,8 @@
 // The reports of docs/JOURNAL.md, and what waits for the caller.
-#include <charconv>
 
 #include "contracts/core/records.h"
 #include "contracts/rights/rights_query.h"
+#include "ledger/base/number.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/state/read_cache.h"
 #include "node/gateway/routes/routes.h"
@@ -25,14 +25,12 @@ Result<std::optional<std::uint64_t>> read_bounded(const Call& call, const std::s
     if (!text) {
         return std::optional<std::uint64_t>();
     }
-    std::uint64_t number = 0;
-    const char* end = text->data() + text->size();
-    const auto [stop, error] = std::from_chars(text->data(), end, number);
-    if (error != std::errc() || stop != end || number > most) {
+    const auto number = parse_whole<std::uint64_t>(*text);
+    if (!number || *number > most) {
         return fail(Code::kBadRequest,
                     name + " must be a number from 0 to " + std::to_string(most));
     }
-    return std::optional(number);
+    return number;
 }
 
 // A mistyped sector or party must not look like a quiet day.
@@ -71,9 +69,9 @@ Result<Answer> show_report(const RouteContext& context, const Call& call, const 
     const ReadCache state(*past.state.view);
     const auto block =
         contracts::block_on(state, ledger.chain(), past.state.height, past.state.time);
-    const VisibleJournal rows(*context.history, now, viewer);
+    const VisibleJournal rows(context.indexes->history(), now, viewer);
     const auto scan = [&](ByteView prefix, const reports::RecordVisitor& visit) {
-        return scan_records(ledger, *context.history, past, prefix, visit);
+        return scan_records(ledger, context.indexes->history(), past, prefix, visit);
     };
     auto tables = report({state, scan, contracts::question_context(block), rows, period.from,
                           make_reader(now, viewer)},

@@ -1,10 +1,9 @@
 #include "node/gateway/routes/routes.h"
 
 #include <algorithm>
-#include <charconv>
 
+#include "ledger/base/number.h"
 #include "ledger/state/read_meter.h"
-#include "node/gateway/catalogue/search_index.h"
 #include "node/gateway/http/problem.h"
 
 namespace sanquan::node {
@@ -18,79 +17,113 @@ constexpr std::uint64_t kAnonymousStepsMax = 2'000;
 constexpr std::uint64_t kMemberStepsMax = 200'000;
 constexpr std::uint64_t kWholeStateStepsMax = 2'000'000;
 
+using PublicHandler = std::function<Result<Answer>(const Call&, const MaybeViewer&)>;
+
+// Who asks, if the budget allows another read.
+Result<MaybeViewer> admit_reader(const RouteContext& context, const Call& call) {
+    SANQUAN_TRY_ASSIGN(MaybeViewer viewer,
+                       identify(call, context.ledger.chain(), context.ledger.state()));
+    if (!viewer && !context.gate.spend(call.remote, AdmissionGate::Clock::now())) {
+        return fail(Code::kRateLimited, "too many anonymous reads from " + call.remote);
+    }
+    // What an answer costs is known when it is made; it is charged then, and the next one waits for it.
+    if (viewer &&
+        !context.gate.member_can_spend(viewer->organisation, AdmissionGate::Clock::now())) {
+        return fail(Code::kRateLimited, "too many reads by " + viewer->organisation);
+    }
+    return viewer;
+}
+
+Answer answer_and_charge(const RouteContext& context, const Call& call, const MaybeViewer& viewer,
+                         const PublicHandler& handler, Reach reach) {
+    // BOUND: one thread of the gateway, so that the other stays with those who submit.
+    std::unique_lock far_look(*context.far_look, std::defer_lock);
+    const bool is_whole = reach == Reach::kWholeState;
+    const bool asks_far = viewer && (is_whole || call.parameter("at"));
+    const bool may_look_far = asks_far && far_look.try_lock();
+    const std::uint64_t far_steps = is_whole ? kWholeStateStepsMax : kMemberStepsMax;
+    const ReadAllowance allowance(may_look_far ? far_steps : kAnonymousStepsMax);
+    auto answer = handler(call, viewer);
+    if (asks_far && !may_look_far && !answer && answer.error().code == Code::kTooLong) {
+        answer = fail(Code::kRateLimited, "another history query is running; retry shortly");
+    }
+    // A refusal may have read as much as an answer.
+    const double sent =
+        answer ? static_cast<double>(answer->body.size()) / kTextBytesPerByteRead : 0;
+    const double moved =
+        std::max(static_cast<double>(allowance.bytes()), sent > kReadBytesPerToken ? sent : 0);
+    const double work = (answer ? answer->work : 0) +
+                        (static_cast<double>(call.body.size()) + moved) / kReadBytesPerToken +
+                        static_cast<double>(allowance.steps()) / kStepsPerToken;
+    if (work > 0) {
+        const auto now = AdmissionGate::Clock::now();
+        viewer ? context.gate.charge_member(viewer->organisation, work, now)
+               : context.gate.charge(call.remote, work, now);
+    }
+    return answer ? std::move(*answer) : problem(answer.error(), call.language);
+}
+
+PublicHandler for_members(std::function<Result<Answer>(const Call&, const Viewer&)> handler) {
+    return [handler = std::move(handler)](const Call& call,
+                                          const MaybeViewer& viewer) -> Result<Answer> {
+        if (!viewer) {
+            return fail(Code::kAuthenticationRequired, call.path);
+        }
+        return handler(call, *viewer);
+    };
+}
+
 }  // namespace
 
-std::function<Answer(const Call&)> public_read(
-    const RouteContextPtr& context,
-    std::function<Result<Answer>(const Call&, const MaybeViewer&)> handler, Reach reach) {
+std::function<Answer(const Call&)> public_read(const RouteContextPtr& context,
+                                               PublicHandler handler, Reach reach) {
     return [context, reach, handler = std::move(handler)](const Call& call) {
-        const auto viewer = identify(call, context->ledger.chain(), context->ledger.state());
-        if (!viewer) {
-            return problem(viewer.error(), call.language);
-        }
-        if (!*viewer && !context->gate.spend(call.remote, AdmissionGate::Clock::now())) {
-            return problem(
-                Error{Code::kRateLimited, "too many anonymous reads from " + call.remote},
-                call.language);
-        }
-        // What an answer costs is known when it is made; it is charged then, and the next one waits for it.
-        if (*viewer &&
-            !context->gate.member_can_spend((*viewer)->organisation, AdmissionGate::Clock::now())) {
-            return problem(
-                Error{Code::kRateLimited, "too many reads by " + (*viewer)->organisation},
-                call.language);
-        }
-        // BOUND: one thread of the gateway, so that the other stays with those who submit.
-        std::unique_lock far_look(*context->far_look, std::defer_lock);
-        const bool is_whole = reach == Reach::kWholeState;
-        const bool asks_far = *viewer && (is_whole || call.parameter("at"));
-        const bool may_look_far = asks_far && far_look.try_lock();
-        const std::uint64_t far_steps = is_whole ? kWholeStateStepsMax : kMemberStepsMax;
-        const ReadAllowance allowance(may_look_far ? far_steps : kAnonymousStepsMax);
-        auto answer = handler(call, *viewer);
-        if (asks_far && !may_look_far && !answer && answer.error().code == Code::kTooLong) {
-            answer = fail(Code::kRateLimited, "another history query is running; retry shortly");
-        }
-        // A refusal may have read as much as an answer.
-        const double sent =
-            answer ? static_cast<double>(answer->body.size()) / kTextBytesPerByteRead : 0;
-        const double moved =
-            std::max(static_cast<double>(allowance.bytes()), sent > kReadBytesPerToken ? sent : 0);
-        const double work = (answer ? answer->work : 0) +
-                            (static_cast<double>(call.body.size()) + moved) / kReadBytesPerToken +
-                            static_cast<double>(allowance.steps()) / kStepsPerToken;
-        if (work > 0) {
-            const auto now = AdmissionGate::Clock::now();
-            *viewer ? context->gate.charge_member((*viewer)->organisation, work, now)
-                    : context->gate.charge(call.remote, work, now);
-        }
-        return answer ? std::move(*answer) : problem(answer.error(), call.language);
+        const auto viewer = admit_reader(*context, call);
+        return viewer ? answer_and_charge(*context, call, *viewer, handler, reach)
+                      : problem(viewer.error(), call.language);
     };
 }
 
 std::function<Answer(const Call&)> member_read(
     const RouteContextPtr& context,
     std::function<Result<Answer>(const Call&, const Viewer&)> handler, Reach reach) {
-    return public_read(
-        context,
-        [handler = std::move(handler)](const Call& call,
-                                       const MaybeViewer& viewer) -> Result<Answer> {
-            if (!viewer) {
-                return fail(Code::kAuthenticationRequired, call.path);
-            }
-            return handler(call, *viewer);
-        },
-        reach);
+    return public_read(context, for_members(std::move(handler)), reach);
+}
+
+Handler public_list(Router& router, const RouteContextPtr& context, PublicHandler handler) {
+    return [threads = &router.list_threads(), context, handler = std::move(handler)](
+               Call call, const Reply& reply) {
+        const Language language = call.language;
+        const auto viewer = admit_reader(*context, call);
+        if (!viewer) {
+            reply(problem(viewer.error(), language));
+            return;
+        }
+        ListThreads::Caller caller{*viewer ? (*viewer)->organisation : call.remote,
+                                   viewer->has_value()};
+        auto work = [context, handler, reply, reader = *viewer,
+                     call = std::move(call)](const std::stop_token& stop) mutable {
+            call.stopping = stop;
+            reply(answer_and_charge(*context, call, reader, handler, Reach::kRecords));
+        };
+        if (!threads->post(std::move(caller), std::move(work))) {
+            reply(problem(Error{Code::kRateLimited, "too many lists are waiting; retry shortly"},
+                          language));
+        }
+    };
+}
+
+Handler member_list(Router& router, const RouteContextPtr& context,
+                    std::function<Result<Answer>(const Call&, const Viewer&)> handler) {
+    return public_list(router, context, for_members(std::move(handler)));
 }
 
 Result<Height> parse_height(const std::string& text) {
-    Height height;
-    const char* end = text.data() + text.size();
-    const auto [stop, error] = std::from_chars(text.data(), end, height.value);
-    if (error != std::errc() || stop != end || text.empty()) {
+    const auto height = parse_whole<std::uint64_t>(text);
+    if (!height) {
         return fail(Code::kBadRequest, "'" + text + "' is not a block height");
     }
-    return height;
+    return Height{*height};
 }
 
 Result<TransactionId> parse_transaction_id(const std::string& text) {
@@ -108,12 +141,7 @@ Result<std::unique_ptr<Router>> make_router(LedgerService& ledger, AdmissionGate
     SANQUAN_TRY_ASSIGN(auto store, open_index(config.index_dir));
     const auto context = std::make_shared<RouteContext>(
         RouteContext{ledger, gate, config.limits,
-                     std::make_shared<HistoryIndex>(ledger, std::move(store), config.index_dir)});
-    if (!config.index_dir.empty()) {
-        context->follower = std::make_unique<IndexFollower>(ledger, context->history);
-    }
-    context->search = std::make_shared<SearchIndex>(
-        ledger, config.index_dir.empty() ? "" : config.index_dir.string() + "-search");
+                     std::make_unique<Indexes>(ledger, std::move(store), config.index_dir)});
     add_transaction_routes(*router, context);
     add_trial_routes(*router, context);
     add_node_routes(*router, context);
@@ -130,7 +158,7 @@ Result<std::unique_ptr<Router>> make_router(LedgerService& ledger, AdmissionGate
     add_rule_routes(*router, context);
     add_statement_routes(*router, context);
     add_change_routes(*router, context);
-    add_alert_routes(*router, context, config.index_dir);
+    add_alert_routes(*router, context);
     SANQUAN_TRY(add_console_routes(*router, context, config.console_dir));
     return router;
 }

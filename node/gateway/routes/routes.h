@@ -9,25 +9,20 @@
 #include "node/gateway/http/gateway_config.h"
 #include "node/gateway/http/problem.h"
 #include "node/gateway/http/router.h"
-#include "node/gateway/views/history_index.h"
-#include "node/gateway/views/index_follower.h"
 #include "node/gateway/views/viewer.h"
+#include "node/index/indexes.h"
 #include "node/ledger_service.h"
 
 namespace sanquan::node {
-
-class SearchIndex;
 
 // What handlers use; outlives the router's last call.
 struct RouteContext {
     LedgerService& ledger;
     AdmissionGate& gate;
     GatewayLimits limits;
-    std::shared_ptr<HistoryIndex> history;
+    std::unique_ptr<Indexes> indexes;
     std::unique_ptr<std::mutex> far_look =
         std::make_unique<std::mutex>();  // held by who looks far into the past
-    std::unique_ptr<IndexFollower> follower = nullptr;
-    std::shared_ptr<SearchIndex> search = nullptr;
 };
 using RouteContextPtr = std::shared_ptr<RouteContext>;
 
@@ -50,8 +45,7 @@ void add_report_routes(Router& router, const RouteContextPtr& context);
 void add_rule_routes(Router& router, const RouteContextPtr& context);
 void add_statement_routes(Router& router, const RouteContextPtr& context);
 void add_change_routes(Router& router, const RouteContextPtr& context);
-void add_alert_routes(Router& router, const RouteContextPtr& context,
-                      const std::filesystem::path& index_dir);
+void add_alert_routes(Router& router, const RouteContextPtr& context);
 // Serves the files of the folder, which are read once; kIo, kBadConfig (too many, too large).
 Status add_console_routes(Router& router, const RouteContextPtr& context,
                           const std::filesystem::path& console_dir);
@@ -72,6 +66,13 @@ std::function<Answer(const Call&)> member_read(
     const RouteContextPtr& context,
     std::function<Result<Answer>(const Call&, const Viewer&)> handler,
     Reach reach = Reach::kRecords);
+
+// As public_read, for a handler that passes over records that the caller may not see. It runs on the router's ListThreads.
+Handler public_list(Router& router, const RouteContextPtr& context,
+                    std::function<Result<Answer>(const Call&, const MaybeViewer&)> handler);
+// The same for a list that only a known organisation may use.
+Handler member_list(Router& router, const RouteContextPtr& context,
+                    std::function<Result<Answer>(const Call&, const Viewer&)> handler);
 
 // A height given as decimal digits; kBadRequest.
 Result<Height> parse_height(const std::string& text);

@@ -84,20 +84,24 @@ Result<Answer> list_statements(const RouteContext& context, const Call& call,
     const auto fits = [&](const char* name, const std::string& value) {
         return call.parameter(name).value_or(value) == value;
     };
+    const auto is_readable = [&](const StateSnapshot& now, const std::string& id,
+                                 const Bytes& /*value*/) {
+        const auto statement = contracts::find_statement(*now.view, id);
+        return statement && sees_statement(now, *statement, viewer);
+    };
     const auto show_one = [&](const StateSnapshot& state, const std::string& id,
                               const Bytes& /*value*/) -> Result<std::optional<json::value>> {
         const auto statement = contracts::find_statement(*state.view, id);
         if (statement && fits("form", statement->terms().form()) &&
-            fits("by", statement->signer()) && fits("status", status_word(state, *statement)) &&
-            sees_statement(state, *statement, viewer)) {
+            fits("by", statement->signer()) && fits("status", status_word(state, *statement))) {
             return std::optional<json::value>(statement_json(state, *statement));
         }
         return std::optional<json::value>();
     };
     const auto subject = call.parameter("subject");
     const std::string prefix = subject ? "statement-of/" + *subject + '/' : "statement/";
-    SANQUAN_TRY_ASSIGN(auto page,
-                       read_page(context.ledger, call, prefix, is_statement_id, show_one));
+    SANQUAN_TRY_ASSIGN(
+        auto page, read_page(context.ledger, call, prefix, is_statement_id, is_readable, show_one));
     return page_answer("statements", std::move(page));
 }
 
@@ -117,14 +121,17 @@ Result<Answer> show_one_statement(const RouteContext& context, const Call& call,
 }  // namespace
 
 void add_statement_routes(Router& router, const RouteContextPtr& context) {
-    const auto open = [&](auto read) {
-        return public_read(context, [context, read](const Call& call, const MaybeViewer& viewer) {
+    const auto with_context = [&](auto read) {
+        return [context, read](const Call& call, const MaybeViewer& viewer) {
             return read(*context, call, viewer);
-        });
+        };
     };
-    router.add("GET", "/v1/statements", {"subject", "form", "by", "status", "cursor", "limit"},
-               open(list_statements));
-    router.add("GET", "/v1/statements/{id}", {}, open(show_one_statement));
+    router.add({"GET",
+                "/v1/statements",
+                {"subject", "form", "by", "status", "cursor", "limit"},
+                public_list(router, context, with_context(list_statements))});
+    router.add("GET", "/v1/statements/{id}", {},
+               public_read(context, with_context(show_one_statement)));
 }
 
 }  // namespace sanquan::node

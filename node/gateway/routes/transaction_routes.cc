@@ -1,8 +1,8 @@
 // Submitting and looking up transactions.
 #include <boost/json/object.hpp>
-#include <charconv>
 
 #include "ledger/base/limits.h"
+#include "ledger/base/number.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/strict_json.h"
@@ -56,14 +56,12 @@ Result<std::chrono::milliseconds> read_timeout(const Call& call, std::chrono::mi
     if (!text) {
         return kWaitDefault;
     }
-    std::uint32_t value = 0;
-    const char* end = text->data() + text->size();
-    const auto [stop, error] = std::from_chars(text->data(), end, value);
-    if (error != std::errc() || stop != end || std::chrono::milliseconds(value) > max) {
+    const auto value = parse_whole<std::uint32_t>(*text);
+    if (!value || std::chrono::milliseconds(*value) > max) {
         return fail(Code::kBadRequest,
                     "timeout_ms must be a whole number up to " + std::to_string(max.count()));
     }
-    return std::chrono::milliseconds(value);
+    return std::chrono::milliseconds(*value);
 }
 
 // The id of the transaction in `raw`, when it can be read at all: told with every refusal, so that

@@ -40,4 +40,14 @@ bool may_list(const wire::AssetRecord& asset, const MaybeViewer& viewer) {
     return viewer.has_value() || asset.access() == wire::PUBLIC;
 }
 
+IsReadable listable_assets(const MaybeViewer& viewer) {
+    if (viewer) {
+        return is_public_record;
+    }
+    return [](const StateSnapshot&, const std::string&, const Bytes& value) {
+        const auto asset = decode<wire::AssetRecord>(value, limits::kStateValueBytesMax);
+        return asset && may_list(*asset, std::nullopt);
+    };
+}
+
 }  // namespace sanquan::node

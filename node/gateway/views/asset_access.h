@@ -5,6 +5,7 @@
 #include <string>
 
 #include "ledger/codec/state_asset.pb.h"
+#include "node/gateway/views/readable_records.h"
 #include "node/gateway/views/viewer.h"
 
 namespace sanquan::node {
@@ -22,5 +23,8 @@ bool sees_any_asset(const StateSnapshot& state, const std::set<std::string>& sub
 
 // An open asset is everybody's to read; another one any registered organisation's.
 bool may_list(const wire::AssetRecord& asset, const MaybeViewer& viewer);
+
+// The same, for a list of the records under "asset/".
+IsReadable listable_assets(const MaybeViewer& viewer);
 
 }  // namespace sanquan::node

@@ -7,7 +7,7 @@
 #include "ledger/codec/block.pb.h"
 #include "ledger/codec/transaction.pb.h"
 #include "ledger/model/block.h"
-#include "node/gateway/views/history_index.h"
+#include "node/index/history_index.h"
 
 namespace sanquan::node {
 

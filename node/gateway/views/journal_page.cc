@@ -1,11 +1,11 @@
 #include "node/gateway/views/journal_page.h"
 
 #include <algorithm>
-#include <charconv>
 #include <ranges>
 
 #include "contracts/core/records.h"
 #include "contracts/money/balances.h"
+#include "ledger/base/number.h"
 #include "ledger/model/state_keys.h"
 #include "node/gateway/views/listing.h"
 #include "node/reports/journal/row_table.h"
@@ -40,9 +40,8 @@ struct PageRequest {
 Result<PageRequest> read_page_request(const LedgerService& ledger, Call call,
                                       std::size_t cursor_parts) {
     PageRequest request;
-    const std::string limit = call.parameter("limit").value_or("1000");
-    const char* end = limit.data() + limit.size();
-    if (std::from_chars(limit.data(), end, request.limit).ptr != end || request.limit == 0) {
+    request.limit = parse_whole<std::size_t>(call.parameter("limit").value_or("1000")).value_or(0);
+    if (request.limit == 0) {
         return fail(Code::kBadRequest, "limit must be a positive number");
     }
     request.limit = std::min(request.limit, kJournalPageRowsMax);

@@ -1,8 +1,8 @@
 // One page of the journal or of a statement, as a request asks for it (docs/JOURNAL.md). Any thread.
 #pragma once
 
-#include "node/gateway/views/history_index.h"
 #include "node/gateway/views/table_answer.h"
+#include "node/index/history_index.h"
 
 namespace sanquan::node {
 

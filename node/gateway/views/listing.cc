@@ -1,9 +1,9 @@
 #include "node/gateway/views/listing.h"
 
 #include <boost/json/object.hpp>
-#include <charconv>
 
 #include "ledger/base/bytes.h"
+#include "ledger/base/number.h"
 #include "ledger/state/read_cache.h"
 #include "node/gateway/views/period.h"
 
@@ -12,25 +12,32 @@ namespace {
 
 constexpr std::size_t kLimitDefault = 100;
 constexpr std::size_t kLimitMax = 500;
-constexpr std::size_t kScanStep = 500;
 constexpr std::size_t kGivenIdDigits = 24;
 constexpr std::size_t kScannedMax = 5'000;  // BOUND: per request
+constexpr std::size_t kPastScannedMax = 500;
 constexpr double kRecordsPerToken = 100;
 
 // The present state supplies the keys, and history their values.
+// SECURITY: it also decides what is readable, so a hidden record takes no step of the allowance, and a past height does
+// not reopen an asset that has been closed since.
 Result<Page> read_past_page(const LedgerService& ledger, const Call& call,
-                            const std::string& prefix, std::size_t limit, const ShowRecord& show) {
+                            const std::string& prefix, std::size_t limit,
+                            const IsReadable& is_readable, const ShowRecord& show) {
     SANQUAN_TRY_ASSIGN(const auto zone, zone_of(call));
     SANQUAN_TRY_ASSIGN(const Height at, last_height_of(ledger, *call.parameter("at"), zone));
     SANQUAN_TRY_ASSIGN(const PastState past, ledger.state_at(at));
     StateSnapshot state = past.state;
     state.view = std::make_shared<ReadCache>(*past.state.view);
     Page page{stamp_of(state), {}, call.parameter("cursor").value_or("")};
-    const StateRecords records =
-        read_range(ledger, prefix, prefix + page.next_cursor, kScanStep).records;
-    for (const auto& record : records) {
-        const std::string rest = record.first.substr(prefix.size());
-        const auto value = state.view->get(record.first);
+    ReadableRecords records(ledger, call, prefix, is_readable);
+    while (page.items.size() < limit && page.scanned < kPastScannedMax) {
+        SANQUAN_TRY_ASSIGN(const auto record, records.next());
+        if (!record) {
+            page.next_cursor.clear();
+            break;
+        }
+        const std::string& rest = record->rest;
+        const auto value = state.view->get(prefix + rest);
         auto answer = value ? show(state, rest, *value) : std::optional<boost::json::value>();
         const Status complete = past.complete();
         if (!complete && complete.error().code == Code::kTooLong && page.scanned > 0) {
@@ -43,37 +50,19 @@ Result<Page> read_past_page(const LedgerService& ledger, const Call& call,
         if (shown) {
             page.items.push_back(*std::move(shown));
         }
-        if (page.items.size() == limit) {
-            return page;
-        }
-    }
-    if (records.size() < kScanStep) {
-        page.next_cursor.clear();
     }
     return page;
 }
 
 }  // namespace
 
-StateRange read_range(const LedgerService& ledger, ByteView prefix, ByteView cursor,
-                      std::size_t limit) {
-    while (true) {
-        StateSnapshot state = ledger.state();
-        if (auto records = state.scan(prefix, cursor, limit)) {
-            return {std::move(state), *std::move(records)};
-        }
-    }
-}
-
 Result<std::size_t> read_limit(const Call& call) {
     const auto text = call.parameter("limit");
     if (!text) {
         return kLimitDefault;
     }
-    std::size_t limit = 0;
-    const char* end = text->data() + text->size();
-    const auto [stop, error] = std::from_chars(text->data(), end, limit);
-    if (error != std::errc() || stop != end || limit == 0 || limit > kLimitMax) {
+    const std::size_t limit = parse_whole<std::size_t>(*text).value_or(0);
+    if (limit == 0 || limit > kLimitMax) {
         return fail(Code::kBadRequest, "limit must be 1 to 500");
     }
     return limit;
@@ -86,47 +75,32 @@ CursorShape given_id(char letter) {
     };
 }
 
-Error bad_cursor() {
-    return {Code::kBadRequest, "cursor: pass next_cursor back unchanged, or omit it"};
-}
-
 Result<Page> read_page(const LedgerService& ledger, const Call& call, const std::string& prefix,
-                       const CursorShape& shape, const ShowRecord& show) {
+                       const CursorShape& shape, const IsReadable& is_readable,
+                       const ShowRecord& show) {
     SANQUAN_TRY_ASSIGN(const std::size_t limit, read_limit(call));
     if (const auto given = call.parameter("cursor"); given && !shape(*given)) {
         return tl::unexpected(bad_cursor());
     }
     if (call.parameter("at")) {
-        return read_past_page(ledger, call, prefix, limit, show);
+        return read_past_page(ledger, call, prefix, limit, is_readable, show);
     }
-    Page page;
-    std::string cursor = call.parameter("cursor").value_or("");
-    auto [state, records] =
-        read_range(ledger, prefix, cursor.empty() ? "" : prefix + cursor, kScanStep);
-    page.stamp = stamp_of(state);
-    while (true) {
-        for (const auto& [key, value] : records) {
-            cursor = key.substr(prefix.size());
-            SANQUAN_TRY_ASSIGN(auto shown, show(state, cursor, value));
-            ++page.scanned;
-            if (shown) {
-                page.items.push_back(std::move(*shown));
-            }
-            if (page.items.size() == limit || page.scanned == kScannedMax) {
-                page.next_cursor = cursor;
-                return page;
-            }
+    ReadableRecords records(ledger, call, prefix, is_readable);
+    Page page{stamp_of(records.state()), {}, {}};
+    while (page.items.size() < limit && page.scanned < kScannedMax) {
+        SANQUAN_TRY_ASSIGN(const auto record, records.next());
+        if (!record) {
+            page.next_cursor.clear();
+            break;
         }
-        if (records.size() < kScanStep) {
-            return page;
+        SANQUAN_TRY_ASSIGN(auto shown, show(records.state(), record->rest, record->value));
+        page.next_cursor = record->rest;
+        ++page.scanned;
+        if (shown) {
+            page.items.push_back(*std::move(shown));
         }
-        auto more = state.scan(prefix, prefix + cursor, kScanStep);
-        if (!more) {
-            page.next_cursor = cursor;
-            return page;
-        }
-        records = *std::move(more);
     }
+    return page;
 }
 
 Answer page_answer(const std::string& name, Page page) {

@@ -11,6 +11,7 @@
 
 #include "node/gateway/http/api_types.h"
 #include "node/gateway/http/problem.h"
+#include "node/gateway/views/readable_records.h"
 #include "node/ledger_service.h"
 
 namespace sanquan::node {
@@ -19,16 +20,8 @@ struct Page {
     Stamp stamp;
     boost::json::array items;
     std::string next_cursor;  // empty: this was the last page
-    std::size_t scanned = 0;  // records read
+    std::size_t scanned = 0;  // readable records that were read
 };
-
-struct StateRange {
-    StateSnapshot state;
-    StateRecords records;
-};
-// Up to `limit` records with `prefix` after `cursor`, and the present state that they stand in.
-StateRange read_range(const LedgerService& ledger, ByteView prefix, ByteView cursor,
-                      std::size_t limit);
 
 // ?limit=, 1 to 500, 100 when absent; kBadRequest.
 Result<std::size_t> read_limit(const Call& call);
@@ -56,15 +49,14 @@ using CursorShape = std::function<bool(const std::string& cursor)>;
 // The shape of an id that the ledger gave: `letter`, "-" and 24 hexadecimal digits.
 CursorShape given_id(char letter);
 
-// Up to ?limit= records with `prefix` after ?cursor=. A request reads a bounded number of records, so that a filter that
-// fits little gives short pages rather than long waits; a page is short, too, when the ledger outran the state that it is
-// read from. kBadRequest (limit, a cursor without the shape), and what `show` refuses.
-// With ?at=, the records and the state are those of that time. Only a route whose records are never erased may offer it.
+// Up to ?limit= records with `prefix` after ?cursor=. A request reads a bounded number of readable records, so that a filter
+// that fits little gives short pages. The page and its cursor depend on those records alone, and `show` gets no others.
+// kBadRequest (limit, a cursor without the shape), what ReadableRecords returns, and what `show` refuses.
+// With ?at=, the records and the state are those of that time, and `show` must leave out what was not readable then.
+// Only a route whose records are never erased may offer it.
 Result<Page> read_page(const LedgerService& ledger, const Call& call, const std::string& prefix,
-                       const CursorShape& shape, const ShowRecord& show);
-
-// kBadRequest: what came as ?cursor= is not what `next_cursor` was.
-Error bad_cursor();
+                       const CursorShape& shape, const IsReadable& is_readable,
+                       const ShowRecord& show);
 
 // {name: items, next_cursor, stamp}.
 Answer page_answer(const std::string& name, Page page);

@@ -7,7 +7,7 @@
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/model/state_keys.h"
-#include "node/gateway/views/subjects.h"
+#include "node/index/subjects.h"
 
 namespace sanquan::node {
 namespace {

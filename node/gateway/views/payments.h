@@ -6,8 +6,8 @@
 #include <optional>
 
 #include "node/gateway/views/history_entry.h"
-#include "node/gateway/views/history_index.h"
 #include "node/gateway/views/viewer.h"
+#include "node/index/history_index.h"
 
 namespace sanquan::node {
 

@@ -5,9 +5,11 @@
 
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/proof.pb.h"
+#include "ledger/model/block.h"
 #include "ledger/proof/state_proof.h"
 #include "ledger/proof/voucher.h"
 #include "node/gateway/views/key_shape.h"
+#include "node/gateway/views/past_access.h"
 #include "node/gateway/views/record_access.h"
 
 namespace sanquan::node {
@@ -17,6 +19,8 @@ namespace {
 struct ShownKeys {
     Bytes entry;             // comes with its value or the value's digest; empty for the sentinel
     std::vector<Bytes> all;  // that key and the next one; for a past height, the later next one too
+    std::optional<Height> replaced =
+        {};  // when the entry got its next value, whose digest is shown too
 };
 
 Result<ShownKeys> shown_keys(ByteView encoded) {
@@ -28,6 +32,9 @@ Result<ShownKeys> shown_keys(ByteView encoded) {
         bytes = proof.follower->head;
         SANQUAN_TRY_ASSIGN(const EntryHead later, take_head(bytes));
         shown.all.emplace_back(later.next_key);
+        if (later.kind == EntryKind::kValue && later.since != head.since) {
+            shown.replaced = later.since;
+        }
     }
     std::erase(shown.all, Bytes());
     return shown;
@@ -58,13 +65,38 @@ bool absence_leaks(const StateSnapshot& state, const KeyShape& asked, const Show
     });
 }
 
+// Whether the proof holds a value of its entry, or a digest that betrays one, from a time when the viewer could not read it.
+Result<bool> past_leaks(const LedgerService& ledger, const StateSnapshot& now,
+                        const ShownKeys& shown, bool shows_value, std::optional<Height> at,
+                        const MaybeViewer& viewer) {
+    const bool digest_tells = !shown.entry.empty() && shape_of(shown.entry).secret_digest;
+    for (const auto& height : {shows_value || digest_tells ? at : std::nullopt,
+                               digest_tells ? shown.replaced : std::nullopt}) {
+        if (height) {
+            SANQUAN_TRY_ASSIGN(const bool is_readable,
+                               may_read_past(ledger, now, shown.entry, *height, viewer));
+            if (!is_readable) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 }  // namespace
 
-Status check_neighbours(const StateSnapshot& state, ByteView voucher, const MaybeViewer& viewer) {
+Status check_state_voucher(const LedgerService& ledger, ByteView voucher, std::optional<Height> at,
+                           const MaybeViewer& viewer) {
     SANQUAN_TRY_ASSIGN(const auto decoded, decode<wire::Voucher>(voucher, kVoucherBytesMax));
     if (!decoded.has_state()) {
         return {};
     }
+    // SECURITY: even a proof of the present is one block old, and the newest block may have opened the record.
+    if (!at && decoded.headers_size() > 0) {
+        SANQUAN_TRY_ASSIGN(const BlockHeader header, decode_header(decoded.headers(0)));
+        at = header.height;
+    }
+    const StateSnapshot state = ledger.state();
     const Bytes& key = decoded.state().key();
     const KeyShape asked = shape_of(key);
     SANQUAN_TRY_ASSIGN(const ShownKeys shown, shown_keys(decoded.state().proof()));
@@ -78,6 +110,13 @@ Status check_neighbours(const StateSnapshot& state, ByteView voucher, const Mayb
         return fail(viewer ? Code::kForbidden : Code::kAuthenticationRequired,
                     "there is no such record, but the proof would expose a neighbouring record "
                     "that you may not read; ask an auditor to run `sanquan prove state KEY`");
+    }
+    SANQUAN_TRY_ASSIGN(const bool leaks, past_leaks(ledger, state, shown, present, at, viewer));
+    if (leaks) {
+        return fail(viewer ? Code::kForbidden : Code::kAuthenticationRequired,
+                    "this proof would expose a record from a time when it was closed to you; ask "
+                    "for a later height, or retry "
+                    "after the next block");
     }
     return {};
 }

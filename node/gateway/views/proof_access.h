@@ -1,4 +1,4 @@
-// Who may receive a state proof, judged by what it shows of other records.
+// Who may receive a state proof, judged by what it shows of the past and of other records.
 //
 // A proof of absence is the entry before the gap: its key, the unsalted digest of its value, and the next key.
 // A proof of presence names the next key. The gateway inspects the finished proof, so the check covers every
@@ -9,7 +9,9 @@
 
 namespace sanquan::node {
 
-// For a voucher whose own key has passed may_read(); kAuthenticationRequired, kForbidden, or a decoding error.
-Status check_neighbours(const StateSnapshot& state, ByteView voucher, const MaybeViewer& viewer);
+// For a voucher of height `at`, or else of its first header, whose own key has passed may_read().
+// kAuthenticationRequired, kForbidden, an error of decoding or of reading the past.
+Status check_state_voucher(const LedgerService& ledger, ByteView voucher, std::optional<Height> at,
+                           const MaybeViewer& viewer);
 
 }  // namespace sanquan::node

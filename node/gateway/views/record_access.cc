@@ -12,7 +12,7 @@
 #include "ledger/model/state_record.h"
 #include "node/gateway/views/asset_access.h"
 #include "node/gateway/views/statement_access.h"
-#include "node/gateway/views/subjects.h"
+#include "node/index/subjects.h"
 
 namespace sanquan::node {
 namespace {
@@ -92,12 +92,26 @@ bool oversees(const StateSnapshot& state, const KeyShape& shape, const Viewer& v
     return sees_any_asset(state, {shape.asset}, viewer);
 }
 
+bool is_catalogue_entry(const KeyShape& shape) {
+    return shape.type == "asset" || shape.type == "dataset" || shape.type == "dataset-details";
+}
+
+bool reads_any_value(const StateSnapshot& state, const KeyShape& shape, const MaybeViewer& viewer) {
+    if (std::find(std::begin(kPublic), std::end(kPublic), shape.type) != std::end(kPublic)) {
+        return true;
+    }
+    return viewer &&
+           (is_catalogue_entry(shape) ||
+            std::ranges::find(shape.parties, viewer->organisation) != shape.parties.end() ||
+            oversees(state, shape, *viewer));
+}
+
 Status may_read(const StateSnapshot& state, const Bytes& key, const MaybeViewer& viewer) {
     const KeyShape shape = shape_of(key);
-    if (std::find(std::begin(kPublic), std::end(kPublic), shape.type) != std::end(kPublic)) {
+    if (reads_any_value(state, shape, viewer)) {
         return {};
     }
-    if (shape.type == "asset" || shape.type == "dataset" || shape.type == "dataset-details") {
+    if (is_catalogue_entry(shape)) {
         return may_read_asset(state, key, shape.asset, viewer);
     }
     if (shape.type == "statement") {
@@ -109,8 +123,7 @@ Status may_read(const StateSnapshot& state, const Bytes& key, const MaybeViewer&
     if (!viewer) {
         return fail(Code::kAuthenticationRequired, "key=" + key);
     }
-    if (std::ranges::find(shape.parties, viewer->organisation) != shape.parties.end() ||
-        oversees(state, shape, *viewer) || concerns(state, key, shape.id, *viewer)) {
+    if (concerns(state, key, shape.id, *viewer)) {
         return {};
     }
     return fail(Code::kForbidden, "you are not a party to this record");

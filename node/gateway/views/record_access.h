@@ -14,7 +14,13 @@ namespace sanquan::node {
 // or all proposals.
 bool oversees(const StateSnapshot& state, const KeyShape& shape, const Viewer& viewer);
 
-// Judged by `state`, the present one, whatever time is asked about. kAuthenticationRequired, kForbidden.
+// Whether the viewer may read the key's record whatever it holds or held: by the key and the viewer's roles alone.
+bool reads_any_value(const StateSnapshot& state, const KeyShape& shape, const MaybeViewer& viewer);
+
+// Whether the key belongs to an asset's entry in the catalogue, which the asset's access level opens or closes.
+bool is_catalogue_entry(const KeyShape& shape);
+
+// Judged by `state`, the present one. For a value of the past, ask past_access.h as well. kAuthenticationRequired, kForbidden.
 Status may_read(const StateSnapshot& state, const Bytes& key, const MaybeViewer& viewer);
 
 }  // namespace sanquan::node

@@ -1,9 +1,9 @@
 #include "node/gateway/views/revision_view.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "contracts/core/records.h"
+#include "ledger/base/number.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/state_keys.h"
 #include "node/gateway/views/record_access.h"
@@ -74,13 +74,11 @@ void add_dataset_details(const StateSnapshot& state, const std::string& code,
 Result<Page> read_revisions(const StateSnapshot& state, const std::string& code, const Call& call,
                             const MaybeViewer& viewer) {
     SANQUAN_TRY_ASSIGN(const std::size_t limit, read_limit(call));
-    const std::string cursor = call.parameter("cursor").value_or("0");
-    const char* end = cursor.data() + cursor.size();
-    std::uint32_t number = 0;
-    if (const auto read = std::from_chars(cursor.data(), end, number);
-        read.ec != std::errc() || read.ptr != end) {
+    const auto after = parse_whole<std::uint32_t>(call.parameter("cursor").value_or("0"));
+    if (!after) {
         return tl::unexpected(bad_cursor());
     }
+    std::uint32_t number = *after;
     const std::uint32_t last = details_or_blank(state, code).revisions();
     Page page;
     page.stamp = stamp_of(state);

@@ -6,7 +6,7 @@
 #include "ledger/codec/json_format.h"
 #include "node/gateway/views/asset_access.h"
 #include "node/gateway/views/receipt_json.h"
-#include "node/gateway/views/subjects.h"
+#include "node/index/subjects.h"
 
 namespace sanquan::node {
 namespace {

@@ -2,10 +2,10 @@
 
 #include <google/protobuf/descriptor.h>
 
-#include <charconv>
 #include <vector>
 
 #include "ledger/base/limits.h"
+#include "ledger/base/number.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/crypto/digest.h"
@@ -56,11 +56,8 @@ Result<Challenge> parse_challenge(std::string_view text) {
 }
 
 Status check_time(const std::string& timestamp, TimeMs now) {
-    std::uint64_t time = 0;
-    const auto [stop, error] =
-        std::from_chars(timestamp.data(), timestamp.data() + timestamp.size(), time);
-    if (error != std::errc() || stop != timestamp.data() + timestamp.size() ||
-        time > now.value + kWindowMs || time + kWindowMs < now.value) {
+    const auto time = parse_whole<std::uint64_t>(timestamp);
+    if (!time || *time > now.value + kWindowMs || *time + kWindowMs < now.value) {
         return refuse("ts is more than a minute away from this node's clock, which says " +
                       std::to_string(now.value));
     }

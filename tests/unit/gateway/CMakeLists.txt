@@ -5,3 +5,5 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(unit_gateway_test PRIVATE -Wno-mismatched-new-delete)
 endif()
 sanquan_test(unit_journal SOURCES journal_test.cc ../node/state_replay_test.cc DEPENDS sanquan_gateway sanquan_node sanquan_virtual_disk LABELS unit)
+sanquan_test(unit_readers SOURCES background_threads_test.cc extreme_operations_test.cc hidden_records_test.cc past_proofs_test.cc
+             DEPENDS sanquan_gateway sanquan_client sanquan_sample_genesis sanquan_virtual_disk Threads::Threads LABELS "unit;threads")

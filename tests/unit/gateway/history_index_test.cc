@@ -1,12 +1,12 @@
 // Goal: the history index says what the blocks say, whatever it was found as, and keeps nobody waiting.
 // Method: an index over a fake ledger and a store in memory that holds what another index left.
-#include "node/gateway/views/history_index.h"
+#include "node/index/history_index.h"
 
 #include <functional>
 #include <future>
 
 #include "ledger/store/memory_kv_store.h"
-#include "node/gateway/views/subjects.h"
+#include "node/index/subjects.h"
 #include "tests/support/catch.h"
 #include "tests/unit/gateway/test_server.h"
 

@@ -1,4 +1,4 @@
-#include "node/gateway/catalogue/words.h"
+#include "node/index/search_words.h"
 
 #include <bit>
 #include <cstddef>

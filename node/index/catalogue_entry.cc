@@ -1,4 +1,4 @@
-#include "node/gateway/catalogue/entry.h"
+#include "node/index/catalogue_entry.h"
 
 #include "contracts/core/records.h"
 #include "ledger/crypto/digest.h"

@@ -15,7 +15,7 @@
 
 #include "ledger/model/asset_code.h"
 #include "ledger/store/kv_store.h"
-#include "node/gateway/catalogue/entry.h"
+#include "node/index/catalogue_entry.h"
 
 namespace sanquan::node {
 

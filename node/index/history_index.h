@@ -1,7 +1,7 @@
-// The gateway's one index over final blocks: the journal's rows, and which operations touched which record.
+// The index over final blocks: the journal's rows, and which operations touched which record.
 //
 // It is no part of the ledger. It is rebuilt when it is missing, damaged, of another chain, ahead of the ledger, or of
-// blocks that this node has lost. A question first adds the newest blocks, for a bounded time, and an IndexFollower adds
+// blocks that this node has lost. A question first adds the newest blocks, for a bounded time, and the Follower adds
 // them between questions. Thread-safe.
 #pragma once
 
@@ -13,8 +13,8 @@
 #include <string>
 #include <vector>
 
-#include "node/gateway/views/index_store.h"
-#include "node/gateway/views/index_writer.h"
+#include "node/index/index_store.h"
+#include "node/index/index_writer.h"
 #include "node/ledger_service.h"
 #include "node/reports/journal/journal.h"
 

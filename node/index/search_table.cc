@@ -1,12 +1,11 @@
-#include "node/gateway/catalogue/search_table.h"
+#include "node/index/search_table.h"
 
 #include <algorithm>
 #include <set>
 #include <unordered_map>
 
-#include "node/gateway/catalogue/words.h"
-#include "node/gateway/views/asset_access.h"
-#include "node/gateway/views/index_keys.h"
+#include "node/index/index_keys.h"
+#include "node/index/search_words.h"
 
 namespace sanquan::node {
 namespace {
@@ -89,7 +88,7 @@ Status SearchTable::put(const std::vector<CatalogueEntry>& entries) {
     for (const CatalogueEntry& entry : entries) {
         Row row;
         entry.code.copy(row.code.data(), row.code.size());
-        row.is_open = may_list(entry.asset, std::nullopt);
+        row.is_open = entry.asset.access() == wire::PUBLIC;
         row.revisions = entry.current.revisions();
         set_facets(row, entry);
         if (const auto known = row_of_.find(row.code); known != row_of_.end()) {

@@ -1,7 +1,7 @@
 // Walks the rows in the history index, and skips the spans of blocks that have none for the filter. Any thread.
 #pragma once
 
-#include "node/gateway/views/index_store.h"
+#include "node/index/index_store.h"
 #include "node/reports/journal/journal.h"
 
 namespace sanquan::node {

@@ -1,11 +1,11 @@
-#include "node/gateway/views/index_walk.h"
+#include "node/index/index_walk.h"
 
 #include <algorithm>
 #include <optional>
 
 #include "ledger/state/read_meter.h"
-#include "node/gateway/views/index_keys.h"
-#include "node/gateway/views/subjects.h"
+#include "node/index/index_keys.h"
+#include "node/index/subjects.h"
 #include "node/reports/journal/row_bytes.h"
 
 namespace sanquan::node {

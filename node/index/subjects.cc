@@ -1,4 +1,4 @@
-#include "node/gateway/views/subjects.h"
+#include "node/index/subjects.h"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>

@@ -1,27 +1,25 @@
 // The alerts that the journal has raised so far, for the alert routes. Thread-safe.
 //
-// The first request starts a thread that reads all trades and then follows the journal, so a node that nobody asks
+// The first request makes the follower read all trades and then follow the journal, so a node that nobody asks
 // pays nothing. The detector's memory is not saved, and each run of the node therefore begins with an empty store.
 #pragma once
 
 #include <condition_variable>
 #include <filesystem>
 #include <functional>
-#include <memory>
 #include <mutex>
 #include <optional>
-#include <stop_token>
-#include <thread>
 
-#include "node/gateway/views/history_index.h"
+#include "node/index/follower.h"
+#include "node/index/history_index.h"
 #include "node/reports/alerts/detector.h"
 
 namespace sanquan::node {
 
-class AlertIndex {
+class AlertIndex final : public Follower::Index {
   public:
     // An empty `directory` keeps the alerts in memory.
-    AlertIndex(const LedgerService& ledger, std::shared_ptr<const HistoryIndex> history,
+    AlertIndex(const LedgerService& ledger, const HistoryIndex& history, Follower& follower,
                std::filesystem::path directory);
 
     // Waits briefly for the alerts up to `wanted`, and returns the height up to which they are complete.
@@ -32,28 +30,30 @@ class AlertIndex {
     Status walk(const alerts::AlertId& after, Height to,
                 const std::function<bool(alerts::Alert&)>& visit) const;
 
+    Follower::Clock::duration take_turn() override;
+
   private:
     Status start_over();  // needs the mutex
-    void follow(const std::stop_token& stop);
     Result<Height> advance(Height from, Height to);
     Status inspect(const journal::Row& row);
 
     const LedgerService& ledger_;
-    const std::shared_ptr<const HistoryIndex> history_;
+    const HistoryIndex& history_;
+    Follower& follower_;
     IndexStore store_;
 
-    // Only the thread uses these. They outlast a failure, so that it resumes at the same row.
+    // Only the follower uses these. They outlast a failure, so that it resumes at the same row.
     alerts::Detector detector_;
     std::optional<alerts::Thresholds> thresholds_;
     std::optional<journal::Place> inspected_;
     KvBatch unwritten_;
 
     mutable std::mutex mutex_;  // guards what follows
-    std::condition_variable_any changed_;
+    std::condition_variable changed_;
     Height wanted_;
     Height complete_;
     std::optional<Error> failure_;
-    std::jthread thread_;  // last, so that it ends first
+    bool is_started_ = false;
 };
 
 }  // namespace sanquan::node

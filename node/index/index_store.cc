@@ -1,4 +1,4 @@
-#include "node/gateway/views/index_store.h"
+#include "node/index/index_store.h"
 
 #include <mutex>
 

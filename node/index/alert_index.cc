@@ -1,4 +1,4 @@
-#include "node/gateway/views/alert_index.h"
+#include "node/index/alert_index.h"
 
 #include <algorithm>
 #include <chrono>
@@ -31,9 +31,12 @@ Bytes alert_key(const alerts::AlertId& id) {
 
 }  // namespace
 
-AlertIndex::AlertIndex(const LedgerService& ledger, std::shared_ptr<const HistoryIndex> history,
+AlertIndex::AlertIndex(const LedgerService& ledger, const HistoryIndex& history, Follower& follower,
                        std::filesystem::path directory)
-    : ledger_(ledger), history_(std::move(history)), store_(nullptr, std::move(directory)) {}
+    : ledger_(ledger),
+      history_(history),
+      follower_(follower),
+      store_(nullptr, std::move(directory)) {}
 
 Status AlertIndex::start_over() {
     complete_ = {};
@@ -46,12 +49,12 @@ Status AlertIndex::start_over() {
 
 Result<Height> AlertIndex::reach(Height wanted) {
     std::unique_lock lock(mutex_);
-    if (!thread_.joinable()) {
+    if (!is_started_) {
         SANQUAN_TRY(start_over());
-        thread_ = std::jthread([this](const std::stop_token& stop) { follow(stop); });
+        is_started_ = true;
     }
     wanted_ = std::max(wanted_, wanted);
-    changed_.notify_all();
+    follower_.wake(*this);
     changed_.wait_for(lock, kAlertWait, [&] { return complete_ >= wanted || failure_; });
     if (complete_ < wanted && failure_) {
         return fail(failure_->code, "alerts need the whole journal: " + failure_->context);
@@ -82,30 +85,27 @@ Status AlertIndex::walk(const alerts::AlertId& after, Height to,
     }
 }
 
-void AlertIndex::follow(const std::stop_token& stop) {
+Follower::Clock::duration AlertIndex::take_turn() {
     std::unique_lock lock(mutex_);
-    while (!stop.stop_requested()) {
-        const Status usable = store_.is_damaged() ? start_over() : Status();
-        const Height from = complete_.next();
-        // Work through what the journal has before waiting for the rest.
-        const Height indexed = history_->indexed();
-        const Height to = indexed >= from ? indexed : wanted_;
-        if (to < from) {
-            changed_.wait_for(lock, stop, kAlertPoll, [&] { return wanted_ > complete_; });
-            continue;
-        }
-        lock.unlock();
-        const auto reached = usable ? advance(from, to) : tl::unexpected(usable.error());
-        lock.lock();
-        complete_ = reached.value_or(complete_);
-        const bool has_failed = !reached && reached.error().code != Code::kTimeout;
-        failure_ = has_failed ? std::optional(reached.error()) : std::nullopt;
-        changed_.notify_all();
-        if (!reached) {
-            changed_.wait_for(lock, stop, has_failed ? kAlertPoll : kJournalRetry,
-                              [] { return false; });
-        }
+    const Status usable = store_.is_damaged() ? start_over() : Status();
+    const Height from = complete_.next();
+    // Work through what the journal has before waiting for the rest.
+    const Height indexed = history_.indexed();
+    const Height to = indexed >= from ? indexed : wanted_;
+    if (to < from) {
+        return kAlertPoll;
     }
+    lock.unlock();
+    const auto reached = usable ? advance(from, to) : tl::unexpected(usable.error());
+    lock.lock();
+    complete_ = reached.value_or(complete_);
+    const bool has_failed = !reached && reached.error().code != Code::kTimeout;
+    failure_ = has_failed ? std::optional(reached.error()) : std::nullopt;
+    changed_.notify_all();
+    if (reached) {
+        return {};
+    }
+    return has_failed ? kAlertPoll : kJournalRetry;
 }
 
 // Inspects a bounded number of rows, and returns the last block that is complete.
@@ -118,7 +118,7 @@ Result<Height> AlertIndex::advance(Height from, Height to) {
     }
     // A walk that fails may have skipped rows, and the detector cannot take any back.
     std::vector<journal::Row> rows;
-    SANQUAN_TRY(history_->walk(filter, [&](const journal::Row& row) {
+    SANQUAN_TRY(history_.walk(filter, [&](const journal::Row& row) {
         rows.push_back(row);
         return rows.size() < kTradesPerAdvance;
     }));

@@ -1,11 +1,11 @@
-#include "node/gateway/views/index_writer.h"
+#include "node/index/index_writer.h"
 
 #include <map>
 
 #include "ledger/model/block.h"
-#include "node/gateway/views/history_index.h"
-#include "node/gateway/views/index_keys.h"
-#include "node/gateway/views/subjects.h"
+#include "node/index/history_index.h"
+#include "node/index/index_keys.h"
+#include "node/index/subjects.h"
 #include "node/reports/journal/derive.h"
 #include "node/reports/journal/row_bytes.h"
 

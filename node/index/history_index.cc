@@ -1,12 +1,12 @@
-#include "node/gateway/views/history_index.h"
+#include "node/index/history_index.h"
 
 #include <algorithm>
 
 #include "ledger/state/read_meter.h"
-#include "node/gateway/views/index_keys.h"
-#include "node/gateway/views/index_walk.h"
-#include "node/gateway/views/listing.h"
-#include "node/gateway/views/subjects.h"
+#include "node/index/index_keys.h"
+#include "node/index/index_walk.h"
+#include "node/index/state_range.h"
+#include "node/index/subjects.h"
 
 namespace sanquan::node {
 namespace {

@@ -1,0 +1,25 @@
+#include "node/index/indexes.h"
+
+#include <utility>
+
+namespace sanquan::node {
+namespace {
+
+std::filesystem::path folder_beside(const std::filesystem::path& folder, const char* suffix) {
+    return folder.empty() ? "" : folder.string() + suffix;
+}
+
+}  // namespace
+
+Indexes::Indexes(const LedgerService& ledger, std::unique_ptr<KvStore> store,
+                 const std::filesystem::path& folder)
+    : history_(ledger, std::move(store), folder),
+      pace_(ledger, history_),
+      alerts_(ledger, history_, follower_, folder_beside(folder, "-alerts")),
+      search_(ledger, follower_, folder_beside(folder, "-search")) {
+    if (!folder.empty()) {
+        follower_.wake(pace_, HistoryPace::kQuietPause);
+    }
+}
+
+}  // namespace sanquan::node

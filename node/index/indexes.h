@@ -1,0 +1,37 @@
+// The node's three indexes with their follower. The gateway opens them once, and its routes ask them from any thread.
+#pragma once
+
+#include <filesystem>
+#include <memory>
+
+#include "node/index/alert_index.h"
+#include "node/index/follower.h"
+#include "node/index/history_index.h"
+#include "node/index/history_pace.h"
+#include "node/index/search_index.h"
+
+namespace sanquan::node {
+
+class Indexes {
+  public:
+    // `store` is the history's database, which open_index() found in `folder`. The other two use that path with "-alerts" and
+    // "-search" appended. An empty `folder` keeps everything in memory, and only questions then extend the history.
+    Indexes(const LedgerService& ledger, std::unique_ptr<KvStore> store,
+            const std::filesystem::path& folder);
+    Indexes(const Indexes&) = delete;
+    Indexes& operator=(const Indexes&) = delete;
+    ~Indexes() { follower_.stop(); }
+
+    [[nodiscard]] HistoryIndex& history() { return history_; }
+    [[nodiscard]] AlertIndex& alerts() { return alerts_; }
+    [[nodiscard]] SearchIndex& search() { return search_; }
+
+  private:
+    Follower follower_;
+    HistoryIndex history_;
+    HistoryPace pace_;
+    AlertIndex alerts_;
+    SearchIndex search_;
+};
+
+}  // namespace sanquan::node
