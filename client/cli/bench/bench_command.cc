@@ -106,8 +106,8 @@ class Report {
         body_[name + "_floor"] = floor;
         latencies_.push_back(
             {context_.say(english, chinese), rounded(half, 1) + " / " + rounded(slow, 1),
-             floor > 0 ? rounded(floor, 2) +
-                             context_.say(" (two syncs of this disk)", "（本机磁盘两次同步）")
+             floor > 0 ? context_.say("{0} (two syncs of this disk)", "{0}（本机磁盘两次同步）",
+                                      rounded(floor, 2))
                        : "",
              floor > 0 ? rounded(half / floor, 1) + " / " + rounded(slow / floor, 1) : "", ""});
     }
@@ -129,8 +129,7 @@ class Report {
         lines.insert(lines.end(), latencies_.begin(), latencies_.end());
         std::string text = table(context_, lines);
         if (failed_ > 0) {
-            text +=
-                std::to_string(failed_) + context_.say(" failed: ", " 失败：") + failure_ + "\n";
+            text += context_.say("{0} failed: {1}\n", "{0} 失败：{1}\n", failed_, failure_);
             context_.exit = ExitCode::kFailed;
         }
         cli::show(context_, body_, text);
@@ -272,8 +271,8 @@ Status hold_rate(Context& context, const BenchFlags& flags, BenchWorld& world) {
     const double held = per_second(load, 1);
     show(context,
          {{"rate_wanted", flags.rate}, {"rate_held", held}, {"transactions_failed", load.failed}},
-         rounded(held, 1) + context.say(" sales a second, wanted ", " 笔每秒，目标 ") +
-             std::to_string(flags.rate) + '\n');
+         context.say("{0} sales a second, wanted {1}\n", "{0} 笔每秒，目标 {1}\n", rounded(held, 1),
+                     flags.rate));
     if (load.failed > 0) {
         return fail(Code::kRefusedByLedger, load.failure);
     }

@@ -117,10 +117,10 @@ void append_gone(const CatalogueImport& job, std::size_t matched) {
         unlisted.size() > kUnquestionedGoneMax && unlisted.size() > matched) {
         catalogue.obstacles.insert(
             job.context.say("Most of the catalogue would be marked gone. If the file is only a "
-                            "part, add --partial. Otherwise confirm with --catalogue '",
+                            "part, add --partial. Otherwise confirm with --catalogue '{0}'",
                             "目录中的大部分数据集将被标记为已撤下。如文件只是其中一部分，请加 "
-                            "--partial；否则请确认：--catalogue '") +
-            visible(catalogue.name) + "'");
+                            "--partial；否则请确认：--catalogue '{0}'",
+                            visible(catalogue.name)));
     }
 }
 
@@ -128,12 +128,12 @@ void find_obstacle_to_new(const CatalogueImport& job, CatalogueRecord& record) {
     const Context& context = job.context;
     if (!job.ledger.sectors.contains(fold_name(record.sector))) {
         record.refusal = {{"code", text(Code::kSectorUnknown)}};
-        job.catalogue.obstacles.insert(
-            visible(record.sector) +
-            context.say(" is not a sector of this ledger. Choose one with --sector or --mapping, "
-                        "or have it approved with `sanquan govern pilot-sector`.",
-                        " 不是本账本的行业。请用 --sector 或 --mapping 另选，或用 `sanquan govern "
-                        "pilot-sector` 批准该行业。"));
+        job.catalogue.obstacles.insert(context.say(
+            "{0} is not a sector of this ledger. Choose one with --sector or --mapping, "
+            "or have it approved with `sanquan govern pilot-sector`.",
+            "{0} 不是本账本的行业。请用 --sector 或 --mapping 另选，"
+            "或用 `sanquan govern pilot-sector` 批准该行业。",
+            visible(record.sector)));
     }
     if (record.publisher->is_needed && !job.ledger.sender_registers_owners) {
         record.refusal = {{"code", text(Code::kMayNotRegister)}};

@@ -218,21 +218,21 @@ Status ask_which(const Context& context, const std::string& name) {
     return fail(Code::kBadRequest,
                 context.say("this file shares publishers and identifiers with a catalogue on the "
                             "ledger, but few titles. If it is a different catalogue, name it with "
-                            "--catalogue NAME. If it is the same one, add --catalogue '",
-                            "此文件与账本上某目录的提供单位和编号相同，但名称大多不同。如为另一目录"
-                            "，请用 --catalogue 为其命名；如为同一目录，请加 --catalogue '") +
-                    visible(name) + "'");
+                            "--catalogue NAME. If it is the same one, add --catalogue '{0}'",
+                            "此文件与账本上某目录的提供单位和编号相同，但名称大多不同。"
+                            "如为另一目录，请用 --catalogue 为其命名；"
+                            "如为同一目录，请加 --catalogue '{0}'",
+                            visible(name)));
 }
 
 void warn_of_copies(const CatalogueImport& job, const Overlap& overlap) {
     for (const Pairing& pair : overlap.same_publisher) {
         if (pair.record->held == nullptr && pair.has_same_digest()) {
-            ++job.catalogue
-                  .findings[job.context.say(
-                                "another catalogue has the same record; to continue that one, use "
-                                "--catalogue '",
-                                "另一目录中已有相同记录；如需沿用该目录，请用 --catalogue '") +
-                            visible(overlap.name) + "'"];
+            ++job.catalogue.findings[job.context.say(
+                "another catalogue has the same record; to continue that one, "
+                "use --catalogue '{0}'",
+                "另一目录中已有相同记录；如需沿用该目录，请用 --catalogue '{0}'",
+                visible(overlap.name))];
         }
     }
 }
@@ -276,14 +276,14 @@ Status find_renumbering(const CatalogueImport& job) {
         const CatalogueRecord& record = *outdated[(i * outdated.size() / samples) - 1];
         SANQUAN_TRY_ASSIGN(const auto* row, find_new_row(job, record));
         if (row != nullptr) {
-            job.catalogue.obstacles.insert(
-                visible(row->place + ": " + row->title + " (" + record.identifier + " → " +
-                        row->identifier + ")") +
-                job.context.say(
-                    " has another identifier than before. Rights follow the identifier, so restore "
-                    "the earlier ones. If only titles have changed, add --refresh.",
-                    " 的编号与此前不同。权利随编号而定，请恢复原编号；如确实只是名称有变，请加 "
-                    "--refresh。"));
+            job.catalogue.obstacles.insert(job.context.say(
+                "{0}: {1} ({2} → {3}) has another identifier than before. Rights follow the "
+                "identifier, so restore the earlier ones. If only titles have changed, add "
+                "--refresh.",
+                "{0}: {1} ({2} → {3}) 的编号与此前不同。权利随编号而定，请恢复原编号；"
+                "如确实只是名称有变，请加 --refresh。",
+                visible(row->place), visible(row->title), visible(record.identifier),
+                visible(row->identifier)));
             break;
         }
     }

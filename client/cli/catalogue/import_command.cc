@@ -36,8 +36,8 @@ Status check_import_flags(const Context& context, const ImportFlags& flags) {
         if (std::filesystem::equivalent(input, flags.report, absent) ||
             std::filesystem::equivalent(input, flags.out, absent)) {
             return fail(Code::kBadRequest,
-                        input + context.say(" is an input; give --report and --out another name",
-                                            " 是输入文件；请为 --report 和 --out 另取文件名"));
+                        context.say("{0} is an input; give --report and --out another name",
+                                    "{0} 是输入文件；请为 --report 和 --out 另取文件名", input));
         }
     }
     return {};
@@ -58,9 +58,8 @@ Result<Holdings> holdings_for(Context& context, const ImportFlags& flags) {
         if (ledger) {
             return ledger;
         }
-        std::cerr << context.say("warning: cannot compare with the ledger: ",
-                                 "警告：无法与账本比对：")
-                  << visible(to_string(ledger.error())) << '\n';
+        std::cerr << context.say("warning: cannot compare with the ledger: {0}\n",
+                                 "警告：无法与账本比对：{0}\n", visible(to_string(ledger.error())));
     }
     Holdings none;
     none.rules = flags.offline_rules;

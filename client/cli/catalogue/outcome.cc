@@ -1,5 +1,7 @@
 #include "client/cli/catalogue/outcome.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <boost/json/value_from.hpp>
 #include <iostream>
@@ -121,7 +123,7 @@ std::string counts_line(const CatalogueImport& job, const char* heading, const C
         if (i == kListedRecordsMax && !job.flags.all) {
             return line + "…\n";
         }
-        line.append(visible(sorted[i].first)).append(" ").append(std::to_string(sorted[i].second));
+        line += fmt::format("{} {}", visible(sorted[i].first), sorted[i].second);
     }
     return line.empty() ? line : line + '\n';
 }
@@ -138,10 +140,9 @@ std::string record_line(const CatalogueRecord& record) {
 std::string rest_line(const CatalogueImport& job, std::size_t count) {
     return job.flags.all || count <= kListedRecordsMax
                ? ""
-               : job.context.say("  … and ", "  ……另有 ") +
-                     std::to_string(count - kListedRecordsMax) +
-                     job.context.say(" more (--all, --report FILE)\n",
-                                     " 条（--all、--report 文件）\n");
+               : job.context.say("  … and {0} more (--all, --report FILE)\n",
+                                 "  ……另有 {0} 条（--all、--report 文件）\n",
+                                 count - kListedRecordsMax);
 }
 
 std::string listing(const CatalogueImport& job, Difference difference, const char* heading,
@@ -165,9 +166,8 @@ std::string refusals_text(const Context& context, const RecordGroups& refused) {
     std::string text;
     for (const auto& [reason, records] : refused) {
         const json::object& result = records.front()->refusal;
-        text.append(paint(context, 'r',
-                          context.say("Refused ", "被拒绝 ") + std::to_string(records.size())));
-        text.append(": ").append(visible(reason)).append("\n");
+        text += paint(context, 'r', context.say("Refused {0}", "被拒绝 {0}", records.size()));
+        text += fmt::format(": {}\n", visible(reason));
         text.append(records.size() > 1 ? context.say("  the first:", "  第一条：") : "")
             .append(record_line(*records.front()));
         text += fact_lines(context, result, "facts", kIndent);
@@ -186,15 +186,12 @@ std::string refusals_text(const Context& context, const RecordGroups& refused) {
 std::string totals_text(const CatalogueImport& job, Tally& tally) {
     using enum Difference;
     const Context& context = job.context;
-    const auto part = [&](std::size_t count, const char* english, const char* chinese) {
-        return std::to_string(count) + context.say(english, chinese);
-    };
-    std::string text = part(tally.found[kNew], " new, ", " 条新增，") +
-                       part(tally.found[kChanged], " changed, ", " 条有变化，") +
-                       part(tally.found[kGone], " gone, ", " 条已撤下，") +
-                       part(tally.found[kSame], " the same", " 条未变");
+    std::string text =
+        context.say("{0} new, {1} changed, {2} gone, {3} the same",
+                    "{0} 条新增，{1} 条有变化，{2} 条已撤下，{3} 条未变", tally.found[kNew],
+                    tally.found[kChanged], tally.found[kGone], tally.found[kSame]);
     if (tally.found[kLeftOut] > 0) {
-        text += context.say(", ", "，") + part(tally.found[kLeftOut], " left out", " 条未采用");
+        text += context.say(", {0} left out", "，{0} 条未采用", tally.found[kLeftOut]);
     }
     text = paint(context, 'b', text) + '\n';
     if (!job.ledger.client) {
@@ -206,19 +203,21 @@ std::string totals_text(const CatalogueImport& job, Tally& tally) {
     const bool has_answers = tally.deliveries[Delivery::kNotSent] < job.catalogue.records.size() ||
                              tally.owners_registered > 0;
     if (has_answers && job.catalogue.obstacles.empty()) {
-        text += part(tally.done[kNew], " registered, ", " 条已登记，") +
-                part(tally.done[kChanged], " revised, ", " 条已修订，") +
-                part(tally.done[kGone], " marked gone, ", " 条已标记撤下，") +
-                part(tally.deliveries[Delivery::kRefused],
-                     " refused; new unclaimed owners: ", " 条被拒绝；新登记未认领的所有权人：") +
-                std::to_string(tally.owners_registered) + '\n';
+        text += context.say(
+            "{0} registered, {1} revised, {2} marked gone, {3} refused; "
+            "new unclaimed owners: {4}\n",
+            "{0} 条已登记，{1} 条已修订，{2} 条已标记撤下，{3} 条被拒绝；"
+            "新登记未认领的所有权人：{4}\n",
+            tally.done[kNew], tally.done[kChanged], tally.done[kGone],
+            tally.deliveries[Delivery::kRefused], tally.owners_registered);
     } else if (!job.flags.is_check) {
         text += context.say("No dataset was sent.\n", "未提交任何数据集。\n");
     }
     if (tally.deliveries[Delivery::kUnanswered] > 0) {
-        text += part(tally.deliveries[Delivery::kUnanswered],
-                     " unanswered. Run the command again; it sends only what is missing.\n",
-                     " 条未获答复。请重新运行本命令，只会补交缺少的部分。\n");
+        text +=
+            context.say("{0} unanswered. Run the command again; it sends only what is missing.\n",
+                        "{0} 条未获答复。请重新运行本命令，只会补交缺少的部分。\n",
+                        tally.deliveries[Delivery::kUnanswered]);
     }
     if (!job.flags.update && tally.found[kChanged] + tally.found[kGone] > 0) {
         text += context.say(
@@ -232,10 +231,9 @@ std::string outcome_text(const CatalogueImport& job, Tally& tally, const json::a
     const Context& context = job.context;
     const Catalogue& catalogue = job.catalogue;
     std::string text = harvest_text(context, catalogue.harvest);
-    text += context.say("Catalogue: ", "目录：") + visible(catalogue.name);
+    text += context.say("Catalogue: {0}", "目录：{0}", visible(catalogue.name));
     for (const auto& name : catalogue.earlier_names) {
-        text.append(context.say(", imported before as ", "，此前导入时名为 "))
-            .append(visible(name));
+        text += context.say(", imported before as {0}", "，此前导入时名为 {0}", visible(name));
     }
     text += '\n' + counts_line(job, context.say("Notes: ", "提示："), catalogue.notes);
     if (tally.found[Difference::kNew] > 0 && !job.flags.is_check) {
@@ -248,10 +246,9 @@ std::string outcome_text(const CatalogueImport& job, Tally& tally, const json::a
     text += listing(job, Difference::kGone, context.say("Gone:\n", "已撤下：\n"), preview);
     text += refusals_text(context, tally.refused) + totals_text(job, tally);
     if (!job.flags.suggest_owners.empty()) {
-        text +=
-            context.say("Enter each owner's id in the second column, then import with --owners ",
-                        "请在第二列填写所有权人编号，导入时加 --owners ") +
-            job.flags.suggest_owners + '\n';
+        text += context.say(
+            "Enter each owner's id in the second column, then import with --owners {0}\n",
+            "请在第二列填写所有权人编号，导入时加 --owners {0}\n", job.flags.suggest_owners);
     }
     return text;
 }
@@ -265,8 +262,9 @@ void show_warnings(const CatalogueImport& job, const Tally& tally) {
         }
     }
     for (const auto& [reason, records] : tally.left_out) {
-        std::cerr << warning << records.size() << context.say(" left out: ", " 条未采用：")
-                  << visible(reason) << '\n';
+        std::cerr << warning
+                  << context.say("{0} left out: {1}\n", "{0} 条未采用：{1}\n", records.size(),
+                                 visible(reason));
         for (std::size_t i = 0; i < records.size() && (job.flags.all || i < kListedRecordsMax);
              ++i) {
             std::cerr << record_line(*records[i]);
@@ -274,9 +272,9 @@ void show_warnings(const CatalogueImport& job, const Tally& tally) {
         std::cerr << rest_line(job, records.size());
     }
     for (const auto& [finding, count] : job.catalogue.findings) {
-        std::cerr << warning << count
-                  << context.say(count == 1 ? " dataset: " : " datasets: ", " 个数据集：")
-                  << finding << '\n';
+        std::cerr << warning
+                  << context.say("{0} {2}: {1}\n", "{0} 个数据集：{1}\n", count, finding,
+                                 count == 1 ? "dataset" : "datasets");
     }
     for (const auto& obstacle : job.catalogue.obstacles) {
         std::cerr << (job.flags.dry_run ? warning : context.say("error: ", "错误：")) << obstacle

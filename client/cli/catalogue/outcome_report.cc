@@ -7,6 +7,7 @@
 #include "client/cli/shell/receipt_text.h"
 #include "client/cli/shell/record_json.h"
 #include "client/formats/sheets/sheet.h"
+#include "ledger/display/csv_writer.h"
 
 namespace sanquan::cli {
 namespace {
@@ -84,7 +85,7 @@ void write_import_report(const CatalogueImport& job, std::ostream& report) {
                                               "asset",  "publisher",  "owner_id", "publisher_id",
                                               "sector", "why_not",    "notes"};
     if (is_csv) {
-        report << kSheetByteOrderMark << csv_row(columns);
+        report << kCsvByteOrderMark << csv_row(columns);
     }
     for (const CatalogueRecord& record : job.catalogue.records) {
         const json::object entry = report_entry(job, record);

@@ -6,6 +6,7 @@
 #include "client/cli/catalogue/pair_table.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/write_file.h"
+#include "ledger/display/csv_writer.h"
 #include "ledger/model/organisation_id.h"
 
 namespace sanquan::cli {
@@ -34,9 +35,9 @@ Result<std::string> named_owner(const CatalogueImport& job, const std::string& n
     }
     return fail(
         Code::kBadRequest,
-        place + ": '" + visible(name) +
-            job.context.say("' is not the id of a registered organisation; see `sanquan org list`",
-                            "' 不是已登记机构的编号；可用 `sanquan org list` 查询"));
+        job.context.say(
+            "{0}: '{1}' is not the id of a registered organisation; see `sanquan org list`",
+            "{0}: '{1}' 不是已登记机构的编号；可用 `sanquan org list` 查询", place, visible(name)));
 }
 
 Result<std::map<std::string, std::string>> load_owners_table(const CatalogueImport& job) {
@@ -54,18 +55,18 @@ Result<std::map<std::string, std::string>> load_owners_table(const CatalogueImpo
         if (owners.try_emplace(table_key(row.key), id).first->second != id) {
             return fail(
                 Code::kBadRequest,
-                row.place + job.context.say(": an earlier row gives this publisher another owner",
-                                            "：前面已有一行为该提供单位指定了其他所有权人"));
+                job.context.say("{0}: an earlier row gives this publisher another owner",
+                                "{0}：前面已有一行为该提供单位指定了其他所有权人", row.place));
         }
     }
     if (owners.empty()) {
         return fail(
             Code::kBadRequest,
-            job.flags.owners +
-                job.context.say(" names no owner. It is a CSV or Excel table with a publisher in "
-                                "the first column and its owner's id in the second",
-                                " 未指定任何所有权人。该文件应为 CSV 或 Excel "
-                                "表格：第一列为提供单位，第二列为所有权人编号"));
+            job.context.say("{0} names no owner. It is a CSV or Excel table with a publisher in "
+                            "the first column and its owner's id in the second",
+                            "{0} 未指定任何所有权人。该文件应为 CSV 或 Excel 表格："
+                            "第一列为提供单位，第二列为所有权人编号",
+                            job.flags.owners));
     }
     return owners;
 }
@@ -127,12 +128,11 @@ void judge_owner(const CatalogueImport& job, const CatalogueRecord& record) {
         publisher.is_needed =
             !publisher.is_assigned && !job.ledger.organisations.contains(publisher.owner);
         if (publisher.is_needed && !publisher.suggestions.empty()) {
-            ++job.catalogue.findings
-                  [visible(publisher.path + job.context.say(" may be the member ", " 可能是成员 ") +
-                           *publisher.suggestions.begin()) +
-                   job.context.say("; its owner stays unclaimed unless --owners confirms that (see "
-                                   "--suggest-owners)",
-                                   "；未经 --owners 确认，按未认领登记（见 --suggest-owners）")];
+            ++job.catalogue.findings[job.context.say(
+                "{0} may be the member {1}; its owner stays unclaimed unless --owners confirms "
+                "that (see --suggest-owners)",
+                "{0} 可能是成员 {1}；未经 --owners 确认，按未认领登记（见 --suggest-owners）",
+                visible(publisher.path), visible(*publisher.suggestions.begin()))];
         }
     } else if (!record.is_exported && !record.held->is_owned_by(publisher.owner) &&
                (publisher.is_assigned ||
@@ -168,9 +168,8 @@ Status assign_owners(const CatalogueImport& job) {
         std::string path = row.first;
         std::ranges::replace(path, '\n', '>');
         job.catalogue.harvest.warnings.push_back(
-            job.context.say("--owners: no publisher has the whole path ",
-                            "--owners：没有提供单位的完整路径为 ") +
-            path);
+            job.context.say("--owners: no publisher has the whole path {0}",
+                            "--owners：没有提供单位的完整路径为 {0}", path));
     }
     return {};
 }
@@ -209,7 +208,7 @@ void derive_owners(const CatalogueImport& job) {
 
 Status write_owners_table(const CatalogueImport& job) {
     const Context& context = job.context;
-    std::string text(kSheetByteOrderMark);
+    std::string text(kCsvByteOrderMark);
     text += csv_row({context.say("publisher", "提供单位"), context.say("organisation", "所有权人"),
                      context.say("suggested", "建议"), context.say("datasets", "数据集数量")});
     for (const auto& [key, publisher] : job.catalogue.publishers) {

@@ -1,5 +1,7 @@
 #include "client/cli/catalogue/preview.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <boost/json/serialize.hpp>
 
@@ -106,8 +108,8 @@ std::string change_lines(const json::object& change) {
         const std::string to = member_text(field, "to");
         const auto common =
             static_cast<std::size_t>(std::ranges::mismatch(from, to).in1 - from.begin());
-        lines.append("      ").append(member_text(field, "field")).append(": ");
-        lines.append(excerpt(from, common)).append(" → ").append(excerpt(to, common)).append("\n");
+        lines += fmt::format("      {}: {} → {}\n", member_text(field, "field"),
+                             excerpt(from, common), excerpt(to, common));
     }
     return lines;
 }

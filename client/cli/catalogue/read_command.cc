@@ -1,5 +1,7 @@
 #include "client/cli/catalogue/read_command.h"
 
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <map>
@@ -131,15 +133,11 @@ struct ReadTally {
     }
 
     [[nodiscard]] std::string text(const Context& context) const {
-        std::string lines = std::to_string(usable) + context.say(" usable, ", " 条可用，") +
-                            std::to_string(records - usable) +
-                            context.say(" left out\n", " 条略去\n");
+        std::string lines = context.say("{0} usable, {1} left out\n", "{0} 条可用，{1} 条略去\n",
+                                        usable, records - usable);
         const auto add = [&](const char* lead, const auto& counts) {
             for (const auto& [kind, number] : counts) {
-                lines.append(std::exchange(lead, " · "))
-                    .append(kind)
-                    .append(" ")
-                    .append(std::to_string(number));
+                lines += fmt::format("{}{} {}", std::exchange(lead, " · "), kind, number);
             }
             lines += counts.empty() ? "" : "\n";
         };
@@ -217,12 +215,12 @@ void add_harvest_options(CLI::App& command, const Context& context, HarvestOptio
 }
 
 std::string harvest_text(const Context& context, const Harvest& harvest) {
-    std::string text = context.say("Form: ", "格式：") +
-                       visible(joined_by(" · ", {harvest.form, harvest.id})) + "\n";
+    std::string text = context.say("Form: {0}\n", "格式：{0}\n",
+                                   visible(joined_by(" · ", {harvest.form, harvest.id})));
     const char* lead =
         context.say("Columns (change with --columns): ", "列对应关系（可用 --columns 修改）：");
     for (const auto& [field, heading] : harvest.columns) {
-        text.append(std::exchange(lead, ",")).append(field).append("=").append(visible(heading));
+        text += fmt::format("{}{}={}", std::exchange(lead, ","), field, visible(heading));
     }
     text += harvest.columns.empty() ? "" : "\n";
     for (const std::string& warning : harvest.warnings) {

@@ -1,5 +1,7 @@
 #include "client/cli/catalogue/sector_mapping.h"
 
+#include <fmt/core.h>
+
 #include <boost/json/object.hpp>
 
 #include "client/cli/catalogue/normalise.h"
@@ -68,7 +70,7 @@ Result<SectorMapping> load_sector_mapping(const std::filesystem::path& file) {
     for (const auto& entry : subjects->get_object()) {
         if (!entry.value().is_string() || !is_sector_shape(entry.value().get_string())) {
             const std::string subject(entry.key());
-            return bad("subject '" + subject + "' must name a sector such as S03",
+            return bad(fmt::format("subject '{}' must name a sector such as S03", subject),
                        text.find('"' + subject + '"', text.find("\"subjects\"")));
         }
         mapping.subjects[fold_name(std::string(entry.key()))] = entry.value().get_string();

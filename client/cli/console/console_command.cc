@@ -1,5 +1,7 @@
 #include "client/cli/console/console_command.h"
 
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json/array.hpp>
@@ -81,10 +83,10 @@ Status run_console(Context& context, const ConsoleFlags& flags) {
         const auto files,
         load_site(context, flags.files.empty() ? installed_console() : flags.files, nodes));
     const auto announce = [&](std::uint16_t port) {
-        const std::string url = std::string("http://127.0.0.1:").append(std::to_string(port)) + "/";
+        const std::string url = fmt::format("http://127.0.0.1:{}/", port);
         show(context, {{"url", url}},
-             context.say("Open the console at ", "请在浏览器中打开控制台：") + url +
-                 context.say("\nPress Ctrl-C to stop it.", "\n按 Ctrl-C 停止。"));
+             context.say("Open the console at {0}\nPress Ctrl-C to stop it.",
+                         "请在浏览器中打开控制台：{0}\n按 Ctrl-C 停止。", url));
         std::cout.flush();
     };
     std::atomic<std::size_t> preferred = 0;
@@ -95,8 +97,9 @@ Status run_console(Context& context, const ConsoleFlags& flags) {
         }
     });
     if (!served) {
-        served.error().context += context.say("; `sanquan console --port 0` picks a free port",
-                                              "；可用 `sanquan console --port 0` 自动选择空闲端口");
+        std::string& why = served.error().context;
+        why = context.say("{0}; `sanquan console --port 0` picks a free port",
+                          "{0}；可用 `sanquan console --port 0` 自动选择空闲端口", why);
     }
     return served;
 }
@@ -126,10 +129,9 @@ void show_console_address(const Context& context, const std::filesystem::path& d
     if (context.json || node == profile.nodes.end() || installed_console().empty()) {
         return;
     }
-    std::cout << context.say("\nConsole: ", "\n控制台：") << "https://"
-              << client::host_port(node->host, node->port) << "/\n"
-              << context.say("To open it without a certificate warning: ",
-                             "如需避免浏览器的证书警告，请运行：")
+    std::cout << context.say("\nConsole: https://{0}/\nTo open it without a certificate warning: ",
+                             "\n控制台：https://{0}/\n如需避免浏览器的证书警告，请运行：",
+                             client::host_port(node->host, node->port))
               << "sanquan console --profile " << directory << '\n';
 }
 

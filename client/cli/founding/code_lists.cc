@@ -1,11 +1,13 @@
 #include "client/cli/founding/code_lists.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
-#include <charconv>
 #include <tuple>
 
 #include "client/cli/founding/embedded_codes.h"
 #include "client/cli/shell/reader.h"
+#include "ledger/base/number.h"
 #include "ledger/base/text.h"
 
 namespace sanquan::cli {
@@ -21,7 +23,7 @@ struct CodeList {
 };
 
 tl::unexpected<Error> refuse(const std::string& file, std::size_t line, const std::string& what) {
-    return fail(Code::kBadConfig, file + ":" + std::to_string(line) + ": " + what);
+    return fail(Code::kBadConfig, fmt::format("{}:{}: {}", file, line, what));
 }
 
 // The first line of `rest`, without its end, which goes from `rest` too.
@@ -65,22 +67,18 @@ Result<CodeList> load_list(const std::filesystem::path& folder, const std::strin
 }
 
 Status add_currency(const std::string& file, const CodeRow& row, wire::Genesis& genesis) {
-    std::uint32_t exponent = kTestCurrencyExponent;
     const std::string& code = row.cells[0];
     const std::string& text = row.cells[2];
     if (text.empty() && code != "XTS") {
         return {};
     }
-    if (!text.empty()) {
-        const char* end = text.data() + text.size();
-        const auto [stop, error] = std::from_chars(text.data(), end, exponent);
-        if (error != std::errc() || stop != end) {
-            return refuse(file, row.line, "the exponent of " + code + " is not a number");
-        }
+    const auto exponent = text.empty() ? kTestCurrencyExponent : parse_whole<std::uint32_t>(text);
+    if (!exponent) {
+        return refuse(file, row.line, fmt::format("the exponent of {} is not a number", code));
     }
     auto& currency = *genesis.add_currencies();
     currency.set_code(code);
-    currency.set_exponent(exponent);
+    currency.set_exponent(*exponent);
     currency.set_name(row.cells[3]);
     return {};
 }
@@ -121,9 +119,8 @@ Result<std::vector<CodeRow>> parse_code_list(std::string_view text, const std::s
         rows.begin(), rows.end(),
         [&](const CodeRow& left, const CodeRow& right) { return code_of(left) == code_of(right); });
     if (twice != rows.end()) {
-        return refuse(
-            file, std::next(twice)->line,
-            code_of(*twice) + " appears on line " + std::to_string(twice->line) + " already");
+        return refuse(file, std::next(twice)->line,
+                      fmt::format("{} appears on line {} already", code_of(*twice), twice->line));
     }
     return rows;
 }

@@ -1,5 +1,7 @@
 #include "client/cli/founding/network_files.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <numeric>
 
@@ -80,7 +82,8 @@ Status prepare_directory(const fs::path& directory) {
     }
     fs::create_directories(directory / "nodes", error);
     if (error) {
-        return fail(Code::kIo, "cannot create " + directory.string() + ": " + error.message());
+        return fail(Code::kIo,
+                    fmt::format("cannot create {}: {}", directory.string(), error.message()));
     }
     fs::permissions(directory, fs::perms::owner_all, error);
     return {};
@@ -95,9 +98,8 @@ Result<std::vector<std::uint16_t>> choose_ports(const NetworkOptions& options, s
         return free_ports(listen_of(options, options.host), count);
     }
     if (options.base_port + count > 65'536) {
-        return fail(Code::kBadRequest, "--base-port " + std::to_string(options.base_port) +
-                                           " leaves no room for " + std::to_string(count) +
-                                           " ports");
+        return fail(Code::kBadRequest, fmt::format("--base-port {} leaves no room for {} ports",
+                                                   options.base_port, count));
     }
     std::vector<std::uint16_t> ports(count);
     std::iota(ports.begin(), ports.end(), options.base_port);
@@ -269,7 +271,8 @@ Result<NodeIdentity> create_node_keys(const fs::path& directory, const PlannedNo
     std::error_code error;
     fs::create_directories(folder, error);
     if (error) {
-        return fail(Code::kIo, "cannot create " + folder.string() + ": " + error.message());
+        return fail(Code::kIo,
+                    fmt::format("cannot create {}: {}", folder.string(), error.message()));
     }
     SANQUAN_TRY(create_passphrase_file((folder / "passphrase").string()));
     NodeIdentity identity;
@@ -341,8 +344,9 @@ Status check_region(const wire::Genesis& genesis, const std::string& region) {
                                    [&](const auto& entry) { return entry.code() == region; });
     return known ? Status()
                  : fail(Code::kRegionUnknown,
-                        "--region '" + region +
-                            "'; add other regions in a plan: sanquan network plan");
+                        fmt::format(
+                            "--region '{}'; add other regions in a plan: sanquan network plan",
+                            region));
 }
 
 void add_organisation(const PlannedOrganisation& organisation, const std::string& region,
@@ -383,7 +387,7 @@ Result<client::Profile> create_network(const NetworkOptions& options,
     SANQUAN_TRY(check_listen(options.listen));
     if (client::host_kind(options.host) == client::HostKind::kInvalid) {
         return fail(Code::kBadRequest,
-                    "--host '" + options.host + "' must be a DNS name or an IP address");
+                    fmt::format("--host '{}' must be a DNS name or an IP address", options.host));
     }
     SANQUAN_TRY_ASSIGN(NetworkPlan plan, plan_of(options));
     SANQUAN_TRY_ASSIGN(wire::Genesis genesis, genesis_frame(options, plan));

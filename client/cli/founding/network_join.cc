@@ -1,5 +1,7 @@
 #include "client/cli/founding/network_join.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <map>
 #include <set>
@@ -114,7 +116,7 @@ Result<std::vector<NodeIdentity>> own_nodes(const JoinOptions& options) {
     }
     if (error) {
         return fail(Code::kIo,
-                    "cannot list " + options.directory.string() + ": " + error.message());
+                    fmt::format("cannot list {}: {}", options.directory.string(), error.message()));
     }
     return nodes;
 }
@@ -249,10 +251,10 @@ Status check_listen_used(const JoinOptions& options, const std::vector<NodeIdent
     for (const auto& node : own) {
         files += (files.empty() ? "" : ", ") + node_toml_path(options, node).string();
     }
-    return fail(
-        Code::kBadRequest,
-        "--listen applies only to a node's first configuration; edit the two `listen` lines of " +
-            files + " to " + options.listen + ":PORT");
+    return fail(Code::kBadRequest,
+                fmt::format("--listen applies only to a node's first configuration; edit the two "
+                            "`listen` lines of {} to {}:PORT",
+                            files, options.listen));
 }
 
 // The first block is later than genesis, and no validator votes for one that lies ahead of its clock.
@@ -262,11 +264,11 @@ Status check_has_begun(const Genesis& genesis) {
     if (time <= now + kGenesisAheadMsMax) {
         return {};
     }
-    return fail(
-        Code::kGenesisInvalid,
-        "it was made " + std::to_string((time - now) / 1'000) +
-            " s ahead of this machine's clock, and the ledger would stall until then; correct the "
-            "wrong clock, and assemble genesis again if it was the assembling machine's");
+    return fail(Code::kGenesisInvalid,
+                fmt::format("it was made {} s ahead of this machine's clock, and the ledger would "
+                            "stall until then; correct the wrong clock, and assemble genesis again "
+                            "if it was the assembling machine's",
+                            (time - now) / 1'000));
 }
 
 Status check_as_agreed(const JoinOptions& options, const Genesis& genesis) {
@@ -308,17 +310,18 @@ Status agree(const JoinOptions& options, const Genesis& genesis,
 Result<Joined> join_network(const JoinOptions& options) {
     SANQUAN_TRY(check_listen(options.listen));
     if (!check_organisation_id(options.organisation)) {
-        return fail(Code::kBadOrganisationId,
-                    "--organisation '" + options.organisation +
-                        "'; check its spelling, or give an alias together with --plan");
+        return fail(
+            Code::kBadOrganisationId,
+            fmt::format(
+                "--organisation '{}'; check its spelling, or give an alias together with --plan",
+                options.organisation));
     }
     SANQUAN_TRY_ASSIGN(const Genesis genesis, load_genesis(options.from));
     if (genesis.chain.id.hex() != options.digest) {
-        return fail(
-            Code::kGenesisInvalid,
-            "its digest is " + genesis.chain.id.hex() + ", not " + options.digest +
-                ". Do not sign it: confirm the digest with the other members, and ask who sent " +
-                options.from.string());
+        return fail(Code::kGenesisInvalid,
+                    fmt::format("its digest is {}, not {}. Do not sign it: confirm the digest with "
+                                "the other members, and ask who sent {}",
+                                genesis.chain.id.hex(), options.digest, options.from.string()));
     }
     std::error_code ignored;
     fs::create_directories(options.directory, ignored);  // a member that runs no node comes without

@@ -1,5 +1,7 @@
 #include "client/cli/founding/network_parts.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <map>
 
@@ -22,15 +24,16 @@ Result<PlannedNode> planned_node(const NetworkPlan& plan, const PartOptions& opt
         }
         if (node.organisation != options.organisation) {
             return fail(Code::kBadRequest,
-                        "node " + node.name + " belongs to " + node.organisation);
+                        fmt::format("node {} belongs to {}", node.name, node.organisation));
         }
         return node;
     }
-    return fail(Code::kBadRequest,
-                "no node '" + options.node +
-                    "' in this plan: sector-authority, platform-company, data-exchange, "
+    return fail(
+        Code::kBadRequest,
+        fmt::format("no node '{}' in this plan: sector-authority, platform-company, data-exchange, "
                     "informatisation-authority, operator-5 to operator-128, regulator-audit; for a "
-                    "node that joins a running network give its folder with --from");
+                    "node that joins a running network give its folder with --from",
+                    options.node));
 }
 
 Status check_organisation(const NetworkPlan& plan, const std::string& id) {
@@ -43,9 +46,10 @@ Status check_organisation(const NetworkPlan& plan, const std::string& id) {
             names += organisation.id + ", ";
         }
     }
-    return fail(Code::kBadRequest, "no organisation '" + id + "' in this plan: " + names +
-                                       "X-OPERATOR-5 to X-OPERATOR-128; for your own organisations "
-                                       "add --plan FILE (sanquan network plan)");
+    return fail(Code::kBadRequest,
+                fmt::format("no organisation '{}' in this plan: {}X-OPERATOR-5 to X-OPERATOR-128; "
+                            "for your own organisations add --plan FILE (sanquan network plan)",
+                            id, names));
 }
 
 // The node that the part is to describe, none for an organisation that runs none; refuses what would be refused later,
@@ -104,9 +108,8 @@ Status check_is_new(const PartOptions& options, const fs::path& file) {
 // What the organisation runs on its machine for its part in the plan.
 std::string keys_command(const NetworkPlan& plan, const std::string& organisation,
                          const std::string& name = {}) {
-    std::string command = std::string("sanquan network keys") +
-                          (plan.code_lists ? " --plan FILE" : "") + " --dir DIR --organisation " +
-                          organisation;
+    std::string command = fmt::format("sanquan network keys{} --dir DIR --organisation {}",
+                                      plan.code_lists ? " --plan FILE" : "", organisation);
     for (const auto& node : plan.nodes) {
         if (node.organisation == organisation && (name.empty() || node.name == name)) {
             return command.append(" --node ")
@@ -134,9 +137,11 @@ Result<PartsByOrganisation> load_parts(const NetworkPlan& plan,
             if (!runs_several_nodes(plan, part.organisation) || !part.node || !other.node ||
                 part.node->node.name == other.node->node.name ||
                 part.key.key() != other.key.key()) {
-                return fail(Code::kBadRequest,
-                            "two parts of " + part.organisation +
-                                "; give one for each of its nodes, all made in one folder");
+                return fail(
+                    Code::kBadRequest,
+                    fmt::format(
+                        "two parts of {}; give one for each of its nodes, all made in one folder",
+                        part.organisation));
             }
         }
         own.push_back(std::move(part));
@@ -156,12 +161,13 @@ Result<NodeIdentity> offered_node(const NetworkPlan& plan, const PlannedNode& no
             return *offered;
         }
     }
-    return fail(Code::kBadRequest,
-                node.organisation + "'s part has no " +
-                    (node.validator ? "validator " : "audit node ") + node.name +
-                    (node.host.empty() ? "" : " at the plan's address") + "; on its machine " +
-                    (runs_several_nodes(plan, node.organisation) ? "" : "remove the part and ") +
-                    "run: " + keys_command(plan, node.organisation, node.name));
+    return fail(
+        Code::kBadRequest,
+        fmt::format("{}'s part has no {} {}{}; on its machine {}: {}", node.organisation,
+                    node.validator ? "validator" : "audit node", node.name,
+                    node.host.empty() ? "" : " at the plan's address",
+                    runs_several_nodes(plan, node.organisation) ? "run" : "remove the part and run",
+                    keys_command(plan, node.organisation, node.name)));
 }
 
 Result<const SigningKey*> own_key(client::KeyRing& ring, const std::string& organisation) {
@@ -189,9 +195,9 @@ Status follow_plan(const NetworkPlan& plan, PartOptions& options) {
     options.organisation = plan.id_of(options.organisation);
     if (std::ranges::count(plan.organisations, options.organisation, &PlannedOrganisation::id) ==
         0) {
-        return fail(Code::kBadRequest,
-                    "no organisation '" + options.organisation +
-                        "' in the plan; give the alias or id of one of its [[organisations]]");
+        return fail(Code::kBadRequest, fmt::format("no organisation '{}' in the plan; give the "
+                                                   "alias or id of one of its [[organisations]]",
+                                                   options.organisation));
     }
     std::string names;
     std::vector<PlannedNode> meant;
@@ -208,8 +214,9 @@ Status follow_plan(const NetworkPlan& plan, PartOptions& options) {
     if (names.empty()) {
         return options.node.empty() && !has_address
                    ? Status()
-                   : fail(Code::kBadRequest, "the plan gives " + options.organisation +
-                                                 " no node; leave out --node and its address");
+                   : fail(Code::kBadRequest,
+                          fmt::format("the plan gives {} no node; leave out --node and its address",
+                                      options.organisation));
     }
     if (meant.size() != 1) {
         return fail(Code::kBadRequest, "run this with --node once for each of:" + names);
@@ -220,8 +227,9 @@ Status follow_plan(const NetworkPlan& plan, PartOptions& options) {
         return {};
     }
     if (has_address) {
-        return fail(Code::kBadRequest, "the plan has the address of " + node.name +
-                                           "; leave out --host and the ports, or change the plan");
+        return fail(Code::kBadRequest, fmt::format("the plan has the address of {}; leave out "
+                                                   "--host and the ports, or change the plan",
+                                                   node.name));
     }
     options.host = node.host;
     options.peer_port = node.peer_port;
@@ -273,21 +281,18 @@ Result<client::Profile> assemble_network(const NetworkOptions& options,
         if (!ascending.contains(id)) {
             return fail(
                 Code::kBadRequest,
-                id + (options.plan
-                          ? " is not in the plan; add it there, or leave out its part"
-                          : " is not part of a network with " + std::to_string(options.validators) +
-                                " validators; check --validators, or add --plan FILE"));
+                options.plan
+                    ? fmt::format("{} is not in the plan; add it there, or leave out its part", id)
+                    : fmt::format("{} is not part of a network with {} validators; check "
+                                  "--validators, or add --plan FILE",
+                                  id, options.validators));
         }
     }
     for (const auto& [id, organisation] : ascending) {
         const auto part = parts.find(id);
         if (part == parts.end()) {
-            return fail(Code::kBadRequest, std::string("the part of ")
-                                               .append(id)
-                                               .append(" (")
-                                               .append(organisation.alias)
-                                               .append(") is missing: ")
-                                               .append(keys_command(plan, id)));
+            return fail(Code::kBadRequest, fmt::format("the part of {} ({}) is missing: {}", id,
+                                                       organisation.alias, keys_command(plan, id)));
         }
         add_organisation(organisation, options.region, part->second.front().key, genesis);
     }

@@ -1,5 +1,7 @@
 #include "client/cli/founding/part_file.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <boost/json/object.hpp>
 #include <boost/json/serialize.hpp>
@@ -62,7 +64,7 @@ Result<json::object> parse_object(ByteView text) {
 Result<std::string> text_member(const json::object& object, std::string_view name) {
     const auto* value = object.if_contains(name);
     if (value == nullptr || !value->is_string()) {
-        return fail(Code::kBadRequest, "member '" + std::string(name) + "' must be a string");
+        return fail(Code::kBadRequest, fmt::format("member '{}' must be a string", name));
     }
     return std::string(value->get_string());
 }
@@ -80,7 +82,7 @@ Result<std::uint16_t> port_member(const json::object& object, std::string_view n
     const auto* value = object.if_contains(name);
     if (value == nullptr || !value->is_int64() || value->get_int64() < 1 ||
         value->get_int64() > 65'535) {
-        return fail(Code::kBadRequest, "member '" + std::string(name) + "' must be a port");
+        return fail(Code::kBadRequest, fmt::format("member '{}' must be a port", name));
     }
     return static_cast<std::uint16_t>(value->get_int64());
 }
@@ -149,7 +151,7 @@ Result<Part> parse_part(ByteView text) {
     SANQUAN_TRY_ASSIGN(const auto public_key, from_wire(part.key));
     const auto message = signed_bytes(kPartDomain, json::serialize(part_json(part)));
     if (!verify(public_key, message, signature)) {
-        return fail(Code::kSigInvalid, "of " + part.organisation + " over the part");
+        return fail(Code::kSigInvalid, fmt::format("of {} over the part", part.organisation));
     }
     return part;
 }
@@ -194,7 +196,8 @@ Result<std::string> parse_statement(ByteView text, const Genesis& genesis) {
             }
         }
     }
-    return fail(Code::kSigInvalid, "no key of " + organisation + " in genesis made this signature");
+    return fail(Code::kSigInvalid,
+                fmt::format("no key of {} in genesis made this signature", organisation));
 }
 
 }  // namespace sanquan::cli

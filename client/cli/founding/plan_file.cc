@@ -1,5 +1,7 @@
 #include "client/cli/founding/plan_file.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <map>
 #include <set>
@@ -226,11 +228,11 @@ class PlanReader {
         const int least = (members / 2) + 1;
         const int most = members > 2 ? members - 1 : members;
         const std::uint16_t quorum = root_.number("quorum", 1, kLeadersMax, least);
-        root_.require(quorum >= least && quorum <= most, "quorum",
-                      "a leading group of " + std::to_string(members) +
-                          " needs a majority that survives a lost key; write " +
-                          std::to_string(least) +
-                          (most > least ? " to " + std::to_string(most) : ""));
+        root_.require(
+            quorum >= least && quorum <= most, "quorum",
+            fmt::format(
+                "a leading group of {} needs a majority that survives a lost key; write {}{}",
+                members, least, most > least ? fmt::format(" to {}", most) : ""));
         plan_.leading_group_quorum = quorum;
     }
 
@@ -268,9 +270,11 @@ class PlanReader {
         }
         const std::size_t count = plan_.nodes.size();
         plan_.nodes.insert(plan_.nodes.end(), audit_nodes.begin(), audit_nodes.end());
-        root_.require(count == 1 || (count >= 4 && count <= limits::kValidatorsMax), "nodes",
-                      "the plan has " + std::to_string(count) +
-                          " validators; list 4 to 128 to survive a fault, or one for a trial");
+        root_.require(
+            count == 1 || (count >= 4 && count <= limits::kValidatorsMax), "nodes",
+            fmt::format(
+                "the plan has {} validators; list 4 to 128 to survive a fault, or one for a trial",
+                count));
         options_.validators = count;
     }
 

@@ -1,6 +1,8 @@
 // Reads one table of plan.toml. The first mistake is kept with its line, and reading goes on with harmless values.
 #pragma once
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <cstdint>
 #include <optional>
@@ -63,7 +65,7 @@ class PlanTable {
     [[nodiscard]] bool has(const std::string& key) const { return table_.contains(key); }
 
     [[nodiscard]] std::string text(const std::string& key) const {
-        require(has(key), key, "missing; add " + key + " = \"...\"");
+        require(has(key), key, fmt::format("missing; add {} = \"...\"", key));
         return text(key, "");
     }
 
@@ -82,7 +84,7 @@ class PlanTable {
         const std::int64_t value =
             has(key) ? table_[key].value_exact<std::int64_t>().value_or(-1) : otherwise;
         require(!has(key) || (value >= least && value <= most), key,
-                "write a number from " + std::to_string(least) + " to " + std::to_string(most));
+                fmt::format("write a number from {} to {}", least, most));
         return static_cast<std::uint16_t>(value);
     }
 

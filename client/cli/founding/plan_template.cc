@@ -10,7 +10,8 @@ namespace {
 
 constexpr const char* kPlanSettings =
     R"(# The plan of a Sanquan network. Replace the placeholders, and give every founder the same file.
-# Check it: sanquan network plan --check plan.toml       Guide: docs/operating/create-a-network.md
+# Check it: sanquan network plan --check plan.toml
+# Guide: docs/operating/create-a-network.md, "Write the plan"
 
 name = "sanquan"     # a-z, 0-9 and hyphen
 kind = "production"  # periods are working days; with "demo" they are seconds

@@ -1,5 +1,7 @@
 #include "client/cli/founding/planned_genesis.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
@@ -66,8 +68,8 @@ std::string entry_text(const json::value* entry) {
 
 tl::unexpected<Error> refuse_entry(const std::string& name, const json::value* present,
                                    const json::value* planned) {
-    return fail(Code::kGenesisInvalid,
-                name + ": " + entry_text(present) + " found, expected " + entry_text(planned));
+    return fail(Code::kGenesisInvalid, fmt::format("{}: {} found, expected {}", name,
+                                                   entry_text(present), entry_text(planned)));
 }
 
 // Entry by entry, so that the refusal names one and not the list.
@@ -111,9 +113,9 @@ Status check_planned(const Genesis& genesis, std::size_t validators,
                      const std::filesystem::path& codes) {
     const auto listed = static_cast<std::size_t>(genesis.message.validators_size());
     if (listed != validators) {
-        return fail(Code::kGenesisInvalid, "it has " + std::to_string(listed) +
-                                               " validators, expected " +
-                                               std::to_string(validators) + " (--validators)");
+        return fail(
+            Code::kGenesisInvalid,
+            fmt::format("it has {} validators, expected {} (--validators)", listed, validators));
     }
     NetworkOptions options = chosen_options(genesis.message);
     options.validators = validators;

@@ -1,6 +1,8 @@
 // What `sanquan doctor` finds: one sentence of what is wrong and one of what to do, in both languages.
 #pragma once
 
+#include <fmt/core.h>
+
 #include <string>
 #include <vector>
 
@@ -12,7 +14,18 @@ namespace sanquan::cli {
 struct Bilingual {
     std::string english;
     std::string chinese;
+
+    [[nodiscard]] const std::string& in(const Context& context) const {
+        return context.chinese ? chinese : english;
+    }
 };
+
+// Like Context::say, but keeps both languages, because the JSON of a finding has both.
+template <typename... Values>
+Bilingual bilingual(fmt::format_string<const Values&...> english,
+                    fmt::format_string<const Values&...> chinese, const Values&... values) {
+    return {fmt::format(english, values...), fmt::format(chinese, values...)};
+}
 
 struct Finding {
     bool serious = true;  // else good to know: the exit code stays 0

@@ -15,13 +15,14 @@ constexpr std::int64_t kClockApartMs = 250;
 constexpr std::int64_t kProposalLateMs = -5'000;  // includes the time on the wire
 
 Finding wrong_clock(const std::string& subject, std::int64_t ahead_ms) {
-    const bool is_ahead = ahead_ms > 0;
-    const std::string span = std::to_string(ahead_ms).substr(is_ahead ? 0 : 1);
+    // A node may report the most negative number, on which std::abs would overflow.
+    const std::string span_ms = std::to_string(ahead_ms).substr(ahead_ms < 0 ? 1 : 0);
     return {true,
             subject,
-            {"its clock is " + span + " ms " + (is_ahead ? "ahead of" : "behind") +
-                 " most other clocks",
-             (is_ahead ? "其时钟比多数时钟快 " : "其时钟比多数时钟慢 ") + span + " 毫秒"},
+            ahead_ms > 0 ? bilingual("its clock is {0} ms ahead of most other clocks",
+                                     "其时钟比多数时钟快 {0} 毫秒", span_ms)
+                         : bilingual("its clock is {0} ms behind most other clocks",
+                                     "其时钟比多数时钟慢 {0} 毫秒", span_ms),
             {"run timedatectl set-ntp true on that machine",
              "请在该机器上执行 timedatectl set-ntp true"}};
 }

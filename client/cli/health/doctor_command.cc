@@ -29,15 +29,14 @@ Status doctor(Context& context) {
                         {"zh", one.what.chinese},
                         {"action_en", one.action.english},
                         {"action_zh", one.action.chinese}});
-        text += paint(context, one.serious ? 'r' : 'y',
-                      one.serious ? context.say("problem", "问题") : context.say("note", "提示")) +
-                "  " + one.subject + context.say(": ", "：") +
-                (context.chinese ? one.what.chinese : one.what.english) + "\n    " +
-                (context.chinese ? one.action.chinese : one.action.english) + '\n';
+        const std::string mark = one.serious ? paint(context, 'r', context.say("problem", "问题"))
+                                             : paint(context, 'y', context.say("note", "提示"));
+        text += context.say("{0}  {1}: {2}\n    {3}\n", "{0}  {1}：{2}\n    {3}\n", mark,
+                            one.subject, one.what.in(context), one.action.in(context));
     }
     text += quorum_line(context, make_survey(states));
-    text += context.say("nodes asked: ", "已查询节点：") + std::to_string(states.size()) +
-            context.say(", problems: ", "，问题：") + std::to_string(serious) + '\n';
+    text += context.say("nodes asked: {0}, problems: {1}\n", "已查询节点：{0}，问题：{1}\n",
+                        states.size(), serious);
     show(context, {{"well", serious == 0}, {"nodes", states.size()}, {"findings", std::move(list)}},
          text);
     if (serious != 0) {

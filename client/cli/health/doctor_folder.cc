@@ -1,3 +1,4 @@
+#include <fmt/core.h>
 #include <openssl/bio.h>
 #include <openssl/pem.h>
 #include <openssl/x509.h>
@@ -61,14 +62,14 @@ std::set<std::string> check_genesis(const client::Profile& profile, Findings& fi
     const auto bytes = read_whole_file(profile.genesis, kGenesisBytesMax);
     const auto genesis = bytes ? decode_genesis(*bytes) : tl::unexpected(bytes.error());
     if (!genesis || genesis->chain.id != profile.chain.id) {
-        findings.push_back(
-            {true,
-             profile.genesis.string(),
-             {genesis ? "does not match the chain in client.toml"
-                      : "cannot be used: " + to_string(genesis.error()),
-              genesis ? "与 client.toml 所列的链不符" : "无法使用：" + to_string(genesis.error())},
-             {"copy genesis.bin from another member's folder",
-              "请从其他成员的目录复制 genesis.bin"}});
+        findings.push_back({true,
+                            profile.genesis.string(),
+                            genesis ? Bilingual{"does not match the chain in client.toml",
+                                                "与 client.toml 所列的链不符"}
+                                    : bilingual("cannot be used: {0}", "无法使用：{0}",
+                                                to_string(genesis.error())),
+                            {"copy genesis.bin from another member's folder",
+                             "请从其他成员的目录复制 genesis.bin"}});
         return {};
     }
     std::set<std::string> names;
@@ -106,19 +107,18 @@ void check_certificate(const LocalNode& node, Findings& findings) {
         return;
     }
     const Bilingual action = {
-        "replace it with a new certificate for the same key (docs/operating/configuration.md)",
-        "请为同一密钥签发新证书并替换（见 docs/operating/configuration.md）"};
+        "replace it with a new certificate for the same key "
+        "(docs/operating/configuration.md, \"Certificates\")",
+        "请为同一密钥签发新证书并替换（见 docs/operating/configuration.md 的“Certificates”一节）"};
     const std::string file = node.tls_certificate.string();
     if (!days) {
         findings.push_back({true, file, {"is not a certificate", "不是证书"}, action});
     } else if (*days < 0) {
         findings.push_back({true, file, {"the certificate has expired", "证书已过期"}, action});
     } else {
-        const std::string left = std::to_string(*days);
         findings.push_back(
-            {false,
-             file,
-             {"the certificate expires in " + left + " days", "证书将在 " + left + " 天后到期"},
+            {false, file,
+             bilingual("the certificate expires in {0} days", "证书将在 {0} 天后到期", *days),
              action});
     }
 }
@@ -131,11 +131,10 @@ void check_disk(const LocalNode& node, Findings& findings) {
     if (error || space.available >= kDiskBytesLow) {
         return;
     }
-    const std::string left = std::to_string(space.available >> 20U) + " MiB";
     findings.push_back({space.available < kDiskBytesMin,
                         place.string(),
-                        {left + " are left on the disk; a node that cannot write stops",
-                         "磁盘仅剩 " + left + "；节点无法写入时会停止"},
+                        bilingual("{0} MiB are left on the disk; a node that cannot write stops",
+                                  "磁盘仅剩 {0} MiB；节点无法写入时会停止", space.available >> 20U),
                         {"free some disk space or move data_dir", "请腾出空间或迁移 data_dir"}});
 }
 
@@ -165,8 +164,8 @@ void explain_silence(const fs::path& directory, const LocalNode& node, const Nod
         findings.push_back(
             {true,
              node.name,
-             {"is running with a TLS key that client.toml does not pin: " + node.client_pin,
-              "正在运行，但 client.toml 尚未记录其 TLS 密钥：" + node.client_pin},
+             bilingual("is running with a TLS key that client.toml does not pin: {0}",
+                       "正在运行，但 client.toml 尚未记录其 TLS 密钥：{0}", node.client_pin),
              {refresh, refresh}});
         return;
     }
@@ -175,9 +174,9 @@ void explain_silence(const fs::path& directory, const LocalNode& node, const Nod
             findings.push_back(
                 {true,
                  node.name,
-                 {"does not answer, and " + address +
-                      " is in use: the node is stuck, or another program is using the port",
-                  "未响应，而 " + address + " 已被占用：节点停滞，或端口被其他程序使用"},
+                 bilingual("does not answer, and {0} is in use: the node is stuck, or another "
+                           "program is using the port",
+                           "未响应，而 {0} 已被占用：节点停滞，或端口被其他程序使用", address),
                  {"run ss -ltnp to see what is listening, and check the end of node.log",
                   "用 ss -ltnp 查看占用者；详见 node.log 末尾"}});
             return;
@@ -187,16 +186,15 @@ void explain_silence(const fs::path& directory, const LocalNode& node, const Nod
         const std::string init = "sanquan-node init --after-loss --config " +
                                  (directory / "nodes" / node.name / "node.toml").string();
         findings.push_back(
-            {true,
-             node.name,
-             {"is not running, and its data directory " + node.data_dir.string() + " is missing",
-              "未运行，且数据目录 " + node.data_dir.string() + " 缺失"},
-             {"mount its disk or correct data_dir; if the data is lost: " + init,
-              "请挂载磁盘或更正 data_dir；若数据已丢失：" + init}});
+            {true, node.name,
+             bilingual("is not running, and its data directory {0} is missing",
+                       "未运行，且数据目录 {0} 缺失", node.data_dir.string()),
+             bilingual("mount its disk or correct data_dir; if the data is lost: {0}",
+                       "请挂载磁盘或更正 data_dir；若数据已丢失：{0}", init)});
         return;
     }
     const std::string start =
-        "sanquan network start --dir " + directory.string() + " --only " + node.name;
+        fmt::format("sanquan network start --dir {} --only {}", directory.string(), node.name);
     findings.push_back({true, node.name, {"is not running", "未运行"}, {start, start}});
 }
 
@@ -206,9 +204,9 @@ void check_peers(const LocalNode& node, const std::set<std::string>& listed, Fin
             findings.push_back(
                 {false,
                  node.name,
-                 {"its [[peers]] name '" + peer.name +
-                      "', which is ignored because the ledger does not list it",
-                  "其 [[peers]] 中的 '" + peer.name + "' 未在账本登记，不会被使用"},
+                 bilingual("its [[peers]] name '{0}', which is ignored because the ledger does not "
+                           "list it",
+                           "其 [[peers]] 中的 '{0}' 未在账本登记，不会被使用", peer.name),
                  {"correct the name, or wait until the leading group has admitted it",
                   "请更正名称，或等待领导小组准入"}});
         }

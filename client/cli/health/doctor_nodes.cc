@@ -1,3 +1,5 @@
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <map>
 #include <set>
@@ -19,8 +21,6 @@ constexpr std::uint64_t kLedgerAheadMs = 1'000;
 
 using States = std::vector<const NodeState*>;
 
-std::string seconds(std::uint64_t ms) { return std::to_string(ms / 1'000); }
-
 void check_answers(const fs::path& directory, const std::vector<NodeState>& states,
                    Findings& findings) {
     const auto here = nodes_of(directory);
@@ -30,26 +30,25 @@ void check_answers(const fs::path& directory, const std::vector<NodeState>& stat
         if (!state.answered && std::find(here.begin(), here.end(), name) == here.end()) {
             findings.push_back({true,
                                 name,
-                                {"does not answer: " + state.failure, "未响应：" + state.failure},
+                                bilingual("does not answer: {0}", "未响应：{0}", state.failure),
                                 {"contact its operator; its address and pin are in client.toml",
                                  "请联系其运营方；地址与公钥指纹见 client.toml"}});
         }
         if (state.diverged) {
-            findings.push_back({true,
-                                name,
-                                {"got a different result when it re-executed the chain: " +
-                                     visible(state.divergence),
-                                 "重新执行的结果不同：" + visible(state.divergence)},
-                                {"keep its data directory and contact the other operators: a node "
-                                 "is computing wrong results",
-                                 "请保留其数据目录并联系其他运营方：有节点计算有误"}});
+            findings.push_back(
+                {true,
+                 name,
+                 bilingual("got a different result when it re-executed the chain: {0}",
+                           "重新执行的结果不同：{0}", visible(state.divergence)),
+                 {"keep its data directory and contact the other operators: a node "
+                  "is computing wrong results",
+                  "请保留其数据目录并联系其他运营方：有节点计算有误"}});
         }
         if (!state.halted.empty()) {
             findings.push_back(
                 {true,
                  name,
-                 {"has stopped signing: " + visible(state.halted),
-                  "已停止签名：" + visible(state.halted)},
+                 bilingual("has stopped signing: {0}", "已停止签名：{0}", visible(state.halted)),
                  {"keep its log; more validators are faulty than the ledger tolerates",
                   "请保留其日志；故障验证节点已超出容许数量"}});
         }
@@ -57,8 +56,8 @@ void check_answers(const fs::path& directory, const std::vector<NodeState>& stat
             findings.push_back(
                 {false,
                  name,
-                 {"is temporarily not voting: " + visible(state.abstaining),
-                  "暂不投票：" + visible(state.abstaining)},
+                 bilingual("is temporarily not voting: {0}", "暂不投票：{0}",
+                           visible(state.abstaining)),
                  {"no action needed; it will resume automatically", "无需处理，将自行恢复"}});
         }
     }
@@ -75,11 +74,11 @@ void check_builds(const States& up, Findings& findings) {
     }
     std::string text;
     for (const auto& [build, names] : nodes_of_build) {
-        text.append(text.empty() ? "" : "; ").append(build).append(": ").append(names);
+        text += fmt::format("{}{}: {}", text.empty() ? "" : "; ", build, names);
     }
     findings.push_back({false,
                         "build",
-                        {"different releases are running: " + text, "版本不一致：" + text},
+                        bilingual("different releases are running: {0}", "版本不一致：{0}", text),
                         {"finish the upgrade", "请完成升级"}});
 }
 
@@ -100,14 +99,14 @@ void check_connections(const States& up, Findings& findings) {
 
 void check_roots(const std::vector<NodeState>& states, Findings& findings) {
     for (const Disagreement& disagreement : find_disagreements(states)) {
-        const std::string height = std::to_string(disagreement.height);
         for (const std::string& name : disagreement.dissenters()) {
-            findings.push_back({true,
-                                name,
-                                {"disagrees with other nodes about the state at height " + height,
-                                 "在高度 " + height + " 的状态与其他节点不一致"},
-                                {"stop it and run sanquan-node verify-data on it",
-                                 "请停止该节点并运行 sanquan-node verify-data"}});
+            findings.push_back(
+                {true,
+                 name,
+                 bilingual("disagrees with other nodes about the state at height {0}",
+                           "在高度 {0} 的状态与其他节点不一致", disagreement.height),
+                 {"stop it and run sanquan-node verify-data on it",
+                  "请停止该节点并运行 sanquan-node verify-data"}});
         }
     }
 }
@@ -122,24 +121,21 @@ void check_time(const States& up, Findings& findings) {
         return state->readiness == "no_quorum" || state->readiness == "stalled";
     });
     if (newest > now + kLedgerAheadMs) {
-        const std::string ahead = seconds(newest - now);
         findings.push_back(
             {true,
              "clock",
-             {"block time is " + ahead + " s ahead of this machine's clock",
-              "区块时间比本机时钟快 " + ahead + " 秒"},
+             bilingual("block time is {0} s ahead of this machine's clock",
+                       "区块时间比本机时钟快 {0} 秒", (newest - now) / 1'000),
              {"run timedatectl set-ntp true; if all clocks are right, wait until they reach block "
               "time",
               "请执行 timedatectl set-ntp true；若各时钟均准确，请等待其追上区块时间"}});
     } else if (now > newest + kQuietMs && !is_explained) {
-        const std::string quiet = seconds(now - newest);
         findings.push_back(
             {true,
              "ledger",
-             {"no block for " + quiet + " s", quiet + " 秒内没有新区块"},
+             bilingual("no block for {0} s", "{0} 秒内没有新区块", (now - newest) / 1'000),
              {"start the validators that are down: more than two thirds must be up; if all are, "
-              "this "
-              "machine's clock is ahead",
+              "this machine's clock is ahead",
               "请启动未运行的验证节点（须有超过三分之二在线）；若均在线，则本机时钟偏快"}});
     }
 }

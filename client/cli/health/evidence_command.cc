@@ -1,5 +1,7 @@
 #include "client/cli/health/evidence_command.h"
 
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <boost/json/array.hpp>
 
@@ -17,8 +19,8 @@ Result<std::vector<boost::json::object>> load_evidence(const client::NodeAddress
                        client::HttpClient(node).request(request, std::chrono::seconds(3)));
     const auto body = parse_strict_json(answer.body);
     if (answer.status != 200 || !body || !body->is_object()) {
-        return fail(Code::kBadAnswer, "HTTP " + std::to_string(answer.status) +
-                                          "; look for the event evidence in its log");
+        return fail(Code::kBadAnswer,
+                    fmt::format("HTTP {}; look for the event evidence in its log", answer.status));
     }
     return member_objects(body->get_object(), "evidence");
 }
@@ -36,8 +38,8 @@ Status show_evidence(Context& context) {
         auto held = load_evidence(node);
         if (!held) {
             unanswered.emplace_back(node.name);
-            failures.append(node.name).append(context.say(" was not checked: ", " 未能检查："));
-            failures += visible(to_string(held.error())) + '\n';
+            failures += context.say("{0} was not checked: {1}\n", "{0} 未能检查：{1}\n", node.name,
+                                    visible(to_string(held.error())));
             continue;
         }
         for (boost::json::object& entry : *held) {
@@ -51,10 +53,11 @@ Status show_evidence(Context& context) {
     }
     std::string text;
     if (!entries.empty()) {
-        text = table(context, rows) +
-               context.say("Save the signed messages for the leading group: ",
-                           "请保存签名消息并交给领导小组：") +
-               "sanquan audit evidence --json > evidence.json\n";
+        text = table(context, rows) + context.say(
+                                          "Save the signed messages for the leading group: "
+                                          "sanquan audit evidence --json > evidence.json\n",
+                                          "请保存签名消息并交给领导小组："
+                                          "sanquan audit evidence --json > evidence.json\n");
     } else if (unanswered.size() < nodes.size()) {
         text = context.say("The nodes that answered have seen no evidence since they started.\n",
                            "作答的节点自启动以来未发现违规证据。\n");

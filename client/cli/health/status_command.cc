@@ -1,9 +1,10 @@
 // `sanquan status`, `sanquan audit status`, `sanquan events`.
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>
-#include <charconv>
 #include <iostream>
 #include <mutex>
 #include <set>
@@ -18,6 +19,7 @@
 #include "client/cli/shell/record_json.h"
 #include "client/lib/host_port.h"
 #include "client/lib/ledger_client.h"
+#include "ledger/base/number.h"
 
 namespace sanquan::cli {
 namespace {
@@ -56,21 +58,18 @@ std::string rules_text(const Context& context, const std::vector<NodeState>& sta
     if (top == states.end() || !top->answered) {
         return {};
     }
-    std::string text = context.say("Rules version: ", "规则版本：") + std::to_string(top->rules);
-    if (top->next_rules != 0) {
-        text += context.say("; version ", "；版本 ") + std::to_string(top->next_rules) +
-                context.say(" begins at height ", " 的生效高度为 ") +
-                std::to_string(top->next_rules_height);
-    }
-    text += '\n';
+    std::string text = top->next_rules == 0
+                           ? context.say("Rules version: {0}\n", "规则版本：{0}\n", top->rules)
+                           : context.say("Rules version: {0}; version {1} begins at height {2}\n",
+                                         "规则版本：{0}；版本 {1} 的生效高度为 {2}\n", top->rules,
+                                         top->next_rules, top->next_rules_height);
     const auto newest = std::ranges::max_element(states, {}, &NodeState::rules_known)->rules_known;
     const auto wanted = std::max(newest, top->next_rules);
     for (const NodeState& state : states) {
         if (state.answered && state.rules_known < wanted) {
-            text += state.address.name +
-                    context.say(" needs a newer program for rules version ",
-                                " 需安装新版程序才能支持规则版本 ") +
-                    std::to_string(wanted) + '\n';
+            text +=
+                context.say("{0} needs a newer program for rules version {1}\n",
+                            "{0} 需安装新版程序才能支持规则版本 {1}\n", state.address.name, wanted);
         }
     }
     return text;
@@ -89,7 +88,7 @@ std::string symptom_word(const Context& context, const Survey& survey, const std
                          const std::string& otherwise) {
     for (const auto& [word, finding] : survey.symptoms) {
         if (finding.subject == name && finding.serious) {
-            return paint(context, 'r', context.chinese ? word.chinese : word.english);
+            return paint(context, 'r', word.in(context));
         }
     }
     return otherwise;
@@ -134,8 +133,8 @@ std::string survey_text(const Context& context, const Survey& survey) {
     std::string text = quorum_line(context, survey);
     for (const auto& [word, finding] : survey.symptoms) {
         if (!survey.repeats_quorum(finding)) {
-            text.append(finding.subject).append(context.say(": ", "："));
-            text += (context.chinese ? finding.what.chinese : finding.what.english) + '\n';
+            text +=
+                context.say("{0}: {1}\n", "{0}：{1}\n", finding.subject, finding.what.in(context));
         }
     }
     if (!survey.unasked.empty()) {
@@ -233,7 +232,7 @@ std::string event_text(const Context& context, const client::LedgerEvent& event)
                visible(json::serialize(event.data));
     }
     const auto* transactions = event.data.if_contains("transactions");
-    std::string text = paint(context, 'b', context.say("block ", "区块 ") + event.id);
+    std::string text = paint(context, 'b', context.say("block {0}", "区块 {0}", event.id));
     if (transactions != nullptr && transactions->is_array()) {
         for (const auto& transaction : transactions->get_array()) {
             const auto& one = transaction.as_object();
@@ -252,12 +251,12 @@ std::string event_text(const Context& context, const client::LedgerEvent& event)
 void warn_if_ahead(const Context& context, client::LedgerClient& ledger, std::uint64_t after) {
     const auto node = ledger.get("/v1/status");
     if (node && member_number(*node, "height") < after) {
-        std::cerr << context.say("warning: ", "警告：") << visible(member_text(*node, "name"))
-                  << context.say(" is only at height ", " 当前高度仅为 ")
-                  << member_number(*node, "height")
-                  << context.say("; waiting for blocks after ", "；正在等待其高度超过 ") << after
-                  << context.say(". If the network was recreated, use --after 0.\n",
-                                 "。若网络已重建，请使用 --after 0。\n");
+        std::cerr << context.say(
+            "warning: {0} is only at height {1}; waiting for blocks after {2}. If the network was "
+            "recreated, use --after 0.\n",
+            "警告：{0} 当前高度仅为 {1}；正在等待其高度超过 {2}。"
+            "若网络已重建，请使用 --after 0。\n",
+            visible(member_text(*node, "name")), member_number(*node, "height"), after);
     }
 }
 
@@ -292,8 +291,7 @@ Status events(Context& context, const EventFlags& flags) {
         print(event);
         ++seen;
         const bool enough = flags.count != 0 && seen >= flags.count;
-        std::uint64_t height = 0;
-        std::from_chars(event.id.data(), event.id.data() + event.id.size(), height);
+        const auto height = parse_whole<std::uint64_t>(event.id).value_or(0);
         const bool reached = flags.until && !event.id.empty() && height >= *flags.until;
         return !enough && !reached;
     });
@@ -325,12 +323,8 @@ void add_status_commands(CLI::App& app, Context& context) {
     // The parser of flags would take -1 for the largest number there is.
     const CLI::Validator height(
         [](const std::string& text) {
-            std::uint64_t number = 0;
-            const auto [stop, error] =
-                std::from_chars(text.data(), text.data() + text.size(), number);
-            return error == std::errc() && stop == text.data() + text.size()
-                       ? std::string()
-                       : "'" + text + "' is not a height";
+            return parse_whole<std::uint64_t>(text) ? std::string()
+                                                    : fmt::format("'{}' is not a height", text);
         },
         "HEIGHT");
     const auto flags = std::make_shared<EventFlags>();

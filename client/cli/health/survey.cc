@@ -64,26 +64,25 @@ void add_progress(const NodeState& state, const NodeState& newest, Symptoms& sym
                "[[peers]] in node.toml",
                "请启动未运行的验证节点；若已运行，请检查节点间端口及 node.toml 的 [[peers]]"}}});
     } else if (state.readiness == "stalled") {
-        const std::string quiet = std::to_string(state.quiet_ms / 1'000);
         symptoms.push_back(
             {{"stalled", "停滞"},
              {true,
               name,
-              {"stalled: no block for " + quiet + " s", "停滞：" + quiet + " 秒内没有新区块"},
+              bilingual("stalled: no block for {0} s", "停滞：{0} 秒内没有新区块",
+                        state.quiet_ms / 1'000),
               {"check its log and disk; if all nodes stall, look for validators that are frozen or "
                "do not vote",
                "请检查其日志与磁盘；若所有节点均停滞，请排查卡死或未投票的验证节点"}}});
     } else if (state.readiness == "catching_up" || lag > kLagBlocks ||
                (lag > 1 && newest.time_ms > state.time_ms + kLagMs)) {
-        const std::string left = std::to_string(lag);
-        symptoms.push_back({{"catching up", "同步中"},
-                            {true,
-                             name,
-                             lag == 0 ? Bilingual{"catching up", "正在同步"}
-                                      : Bilingual{"catching up, " + left + " to go",
-                                                  "正在同步，还差 " + left + " 个区块"},
-                             {"wait; if its height does not rise, check its log",
-                              "请稍候；若高度不再增长，请查看其日志"}}});
+        symptoms.push_back(
+            {{"catching up", "同步中"},
+             {true,
+              name,
+              lag == 0 ? Bilingual{"catching up", "正在同步"}
+                       : bilingual("catching up, {0} to go", "正在同步，还差 {0} 个区块", lag),
+              {"wait; if its height does not rise, check its log",
+               "请稍候；若高度不再增长，请查看其日志"}}});
     }
 }
 
@@ -96,10 +95,12 @@ void add_own_report(const NodeState& state, Symptoms& symptoms) {
               name,
               {"does not vote: vote_key is not the one that the ledger lists",
                "未投票：vote_key 与账本登记的不一致"},
-              {"set keys.vote_key in its node.toml to this epoch's key, and restart "
-               "it (docs/operating/keys.md); after node recover, wait for the next epoch instead",
+              {"set keys.vote_key in its node.toml to this epoch's key, and restart it "
+               "(docs/operating/keys.md, \"Replace a vote key\"); "
+               "after node recover, wait for the next epoch instead",
                "请将其 node.toml 的 keys.vote_key 设为本纪元的密钥并重启（见 "
-               "docs/operating/keys.md）；若刚执行过 node recover，等待下一纪元即可"}}});
+               "docs/operating/keys.md 的“Replace a vote key”一节）；"
+               "若刚执行过 node recover，等待下一纪元即可"}}});
     }
     for (const std::string& store : state.damaged_stores) {
         const bool mends_itself = store.starts_with("index");
@@ -107,10 +108,12 @@ void add_own_report(const NodeState& state, Symptoms& symptoms) {
             {{"damaged", "数据损坏"},
              {!mends_itself,
               name,
-              {"has met damage or disk errors in its store " + store,
-               "存储 " + store + " 出现数据损坏或磁盘错误"},
-              {"look for storage_fault in its log, and see docs/operating/recover.md",
-               "请在其日志中查找 storage_fault，并参阅 docs/operating/recover.md"}}});
+              bilingual("has met damage or disk errors in its store {0}",
+                        "存储 {0} 出现数据损坏或磁盘错误", store),
+              {"look for storage_fault in its log, and see docs/operating/recover.md, "
+               "\"The node reports a storage fault\"",
+               "请在其日志中查找 storage_fault，并参阅 docs/operating/recover.md 的"
+               "“The node reports a storage fault”一节"}}});
     }
 }
 
@@ -162,9 +165,10 @@ void add_accusations(const std::vector<NodeState>& states, Symptoms& symptoms) {
                     {{"signed twice", "矛盾签名"},
                      {true,
                       name.empty() ? "validators" : name,
-                      {"signed conflicting messages, says " + witness +
-                           "; two processes may run with this key",
-                       "据 " + witness + " 报告，签署了相互矛盾的消息；可能有两个进程在使用该密钥"},
+                      bilingual("signed conflicting messages, says {0}; two processes may run with "
+                                "this key",
+                                "据 {0} 报告，签署了相互矛盾的消息；可能有两个进程在使用该密钥",
+                                witness),
                       {"run sanquan audit evidence, and tell the leading group",
                        "请运行 sanquan audit evidence，并报告领导小组"}}});
             }
@@ -175,25 +179,22 @@ void add_accusations(const std::vector<NodeState>& states, Symptoms& symptoms) {
 }  // namespace
 
 Bilingual Quorum::text() const {
-    const auto figure = [](auto count) { return std::to_string(count); };
-    const bool some_are_silent = voting < connected;
-    const std::string english = figure(connected) + " of " + figure(validators) + " connected, " +
-                                (some_are_silent ? figure(voting) + " voting, " : "") +
-                                figure(needed) + " needed";
-    const std::string chinese = "共 " + figure(validators) + " 个，已连接 " + figure(connected) +
-                                " 个，" +
-                                (some_are_silent ? "参与投票 " + figure(voting) + " 个，" : "") +
-                                "需要 " + figure(needed) + " 个";
+    const auto [english, chinese] =
+        voting < connected
+            ? bilingual("{0} of {1} connected, {2} voting, {3} needed",
+                        "共 {1} 个，已连接 {0} 个，参与投票 {2} 个，需要 {3} 个", connected,
+                        validators, voting, needed)
+            : bilingual("{0} of {1} connected, {2} needed", "共 {1} 个，已连接 {0} 个，需要 {2} 个",
+                        connected, validators, needed);
     if (margin() < 0) {
-        return {"no quorum: " + english, "不足法定数：" + chinese};
+        return bilingual("no quorum: {0}", "不足法定数：{1}", english, chinese);
     }
     if (margin() == 0) {
-        return {english + ": one more failure stops the ledger",
-                chinese + "：再有一个故障，账本即停止"};
+        return bilingual("{0}: one more failure stops the ledger", "{1}：再有一个故障，账本即停止",
+                         english, chinese);
     }
-    return {english + ": the ledger survives " + figure(margin()) +
-                (margin() == 1 ? " failure" : " failures"),
-            chinese + "：还可容忍 " + figure(margin()) + " 个故障"};
+    return bilingual("{0}: the ledger survives {2} {3}", "{1}：还可容忍 {2} 个故障", english,
+                     chinese, margin(), margin() == 1 ? "failure" : "failures");
 }
 
 std::vector<NodeState> ask_settled_nodes(const std::vector<client::NodeAddress>& nodes) {
@@ -254,15 +255,10 @@ std::string quorum_line(const Context& context, const Survey& survey) {
     if (!survey.quorum) {
         return {};
     }
-    const Bilingual said = survey.quorum->text();
     const std::int64_t margin = survey.quorum->margin();
-    return context.say("Validators: ", "验证节点：") +
-           paint(context,
-                 margin < 0    ? 'r'
-                 : margin == 0 ? 'y'
-                               : 'g',
-                 context.chinese ? said.chinese : said.english) +
-           '\n';
+    const char colour = margin < 0 ? 'r' : margin == 0 ? 'y' : 'g';
+    return context.say("Validators: {0}\n", "验证节点：{0}\n",
+                       paint(context, colour, survey.quorum->text().in(context)));
 }
 
 }  // namespace sanquan::cli

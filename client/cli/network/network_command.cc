@@ -1,11 +1,13 @@
 // `sanquan network create | start | stop | status`.
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json/array.hpp>
 
 #include "client/cli/console/console_command.h"
 #include "client/cli/founding/network_files.h"
-#include "client/cli/founding/plan_command.h"
+#include "client/cli/network/plan_command.h"
 #include "client/cli/network/refresh_command.h"
 #include "client/cli/processes/node_process.h"
 #include "client/cli/queries/node_status.h"
@@ -58,11 +60,11 @@ Status create(Context& context, CreateFlags& flags, bool host_given) {
           {"chain_id", profile.chain.id.hex()},
           {"profile", flags.options.demo ? "demo" : "production"},
           {"nodes", std::move(nodes)}},
-         std::string(context.say("Network created in ", "网络已创建于 ")) + directory +
-             context.say("\nGenesis digest (chain id): ", "\n创世摘要（链编号）：") +
-             profile.chain.id.hex() + "\n\n" + table(context, rows) +
-             context.say("\nNext:\n", "\n下一步：\n") + "  sanquan network start --dir " +
-             directory + "\n  export SANQUAN_PROFILE=" + directory + "\n");
+         context.say("Network created in {0}\nGenesis digest (chain id): {1}\n\n{2}\nNext:\n",
+                     "网络已创建于 {0}\n创世摘要（链编号）：{1}\n\n{2}\n下一步：\n", directory,
+                     profile.chain.id.hex(), table(context, rows)) +
+             fmt::format("  sanquan network start --dir {0}\n  export SANQUAN_PROFILE={0}\n",
+                         directory));
     return {};
 }
 
@@ -71,7 +73,7 @@ Result<client::Profile> profile_in(const fs::path& directory) {
     std::error_code ignored;
     if (!fs::exists(directory / "client.toml", ignored)) {
         return fail(Code::kDirectoryMissing,
-                    "no client.toml in " + directory.string() + "; give another --dir");
+                    fmt::format("no client.toml in {}; give another --dir", directory.string()));
     }
     return client::load_profile(directory);
 }
@@ -124,11 +126,13 @@ Result<std::vector<std::string>> chosen_nodes(const fs::path& directory,
     const auto here = nodes_of(directory);
     if (here.empty()) {
         return fail(Code::kDirectoryMissing,
-                    "no nodes/NAME/node.toml below " + directory.string() + "; give another --dir");
+                    fmt::format("no nodes/NAME/node.toml below {}; give another --dir",
+                                directory.string()));
     }
     for (const auto& name : only) {
         if (std::find(here.begin(), here.end(), name) == here.end()) {
-            return fail(Code::kBadRequest, "no node '" + name + "' in " + directory.string());
+            return fail(Code::kBadRequest,
+                        fmt::format("no node '{}' in {}", name, directory.string()));
         }
     }
     return only.empty() ? here : only;
@@ -145,7 +149,7 @@ Status start(Context& context, const fs::path& directory, std::chrono::seconds d
     Progress progress(context, context.say("Waiting for the nodes", "等待节点"));
     SANQUAN_TRY(wait_until_all_answer(
         directory, profile, earlier, deadline, [&](std::size_t answering, std::size_t expected) {
-            progress.update(std::to_string(answering) + "/" + std::to_string(expected));
+            progress.update(fmt::format("{}/{}", answering, expected));
         }));
     if (only.empty()) {
         SANQUAN_TRY(show_network(context, directory, /*judge_all=*/false));
@@ -154,19 +158,20 @@ Status start(Context& context, const fs::path& directory, std::chrono::seconds d
     }
     std::string text;
     for (const auto& name : names) {
-        text += name + context.say(" is running\n", " 正在运行\n");
+        text += context.say("{0} is running\n", "{0} 正在运行\n", name);
         const auto node = read_node_toml(directory / "nodes" / name / "node.toml");
         const auto known = std::ranges::find(profile.nodes, name, &client::NodeAddress::name);
         if (node && known != profile.nodes.end() && !known->tls_pin.empty() &&
             !node->client_pin.empty() && known->tls_pin != node->client_pin) {
-            text += context.say("  client.toml pins another TLS key: ",
-                                "  client.toml 中的公钥指纹与其不符：") +
-                    ("sanquan network refresh --dir " + directory.string()) + '\n';
+            text += context.say(
+                "  client.toml pins another TLS key: sanquan network refresh --dir {0}\n",
+                "  client.toml 中的公钥指纹与其不符：sanquan network refresh --dir {0}\n",
+                directory.string());
         }
     }
-    show(context, {{"running", json::array(names.begin(), names.end())}},
-         text + context.say("Next: ", "下一步：") + "sanquan network status --dir " +
-             directory.string());
+    text += context.say("Next: sanquan network status --dir {0}",
+                        "下一步：sanquan network status --dir {0}", directory.string());
+    show(context, {{"running", json::array(names.begin(), names.end())}}, text);
     return {};
 }
 
@@ -174,17 +179,17 @@ Status stop(Context& context, const fs::path& directory, std::chrono::seconds de
             const std::vector<std::string>& only) {
     SANQUAN_TRY_ASSIGN(const auto names, chosen_nodes(directory, only));
     SANQUAN_TRY_ASSIGN(const std::size_t stopped, stop_nodes(directory, names, deadline));
-    std::string text = context.say("nodes stopped: ", "已停止节点：") + std::to_string(stopped);
+    std::string text = context.say("nodes stopped: {0}", "已停止节点：{0}", stopped);
     if (auto profile = profile_in(directory); profile && stopped < names.size()) {
         std::erase_if(profile->nodes,
                       [&](const auto& node) { return std::ranges::count(names, node.name) == 0; });
         for (const auto& state : ask_nodes(profile->nodes, std::chrono::milliseconds(1'000))) {
             if (state.answered) {
-                text += '\n' + state.address.name +
-                        context.say(
-                            " still runs, but was not started here; stop it where it was started, "
-                            "for example with systemctl",
-                            " 仍在运行，但不是由本命令启动的；请在启动处停止，如使用 systemctl");
+                text += context.say(
+                    "\n{0} still runs, but was not started here; stop it where it was started, for "
+                    "example with systemctl",
+                    "\n{0} 仍在运行，但不是由本命令启动的；请在启动处停止，如使用 systemctl",
+                    state.address.name);
             }
         }
     }

@@ -1,12 +1,14 @@
 // `sanquan network keys | assemble | join`: a network whose organisations each have a machine of
 // their own.
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <boost/json/array.hpp>
 #include <iostream>
 
 #include "client/cli/founding/network_join.h"
 #include "client/cli/founding/network_parts.h"
-#include "client/cli/founding/plan_command.h"
+#include "client/cli/network/plan_command.h"
 #include "client/cli/processes/node_process.h"
 #include "client/cli/queries/node_register.h"
 #include "client/cli/queries/node_status.h"
@@ -50,16 +52,16 @@ Status make_part(Context& context, KeysFlags& flags) {
     }
     SANQUAN_TRY_ASSIGN(const auto file, create_part(flags.part));
     show(context, {{"part", file.string()}},
-         file.string() +
-             (flags.part.chain
-                  ? context.say("  send it to a member of the leading group, who proposes the "
-                                "node:\n  sanquan node admit --part FILE --as MEMBER --reason "
-                                "WHY\nIt holds no secret.\n",
-                                "  请交给领导小组成员，由其提案准入该节点：\n  sanquan node admit "
-                                "--part 文件 --as 成员 --reason 原因\n"
-                                "文件不含机密。\n")
-                  : context.say("  send it to whoever assembles genesis; it holds no secret\n",
-                                "  请交给汇总创世文件的一方；不含机密\n")));
+         flags.part.chain
+             ? context.say("{0}  send it to a member of the leading group, who proposes the node:\n"
+                           "  sanquan node admit --part FILE --as MEMBER --reason WHY\n"
+                           "It holds no secret.\n",
+                           "{0}  请交给领导小组成员，由其提案准入该节点：\n"
+                           "  sanquan node admit --part 文件 --as 成员 --reason 原因\n"
+                           "文件不含机密。\n",
+                           file.string())
+             : context.say("{0}  send it to whoever assembles genesis; it holds no secret\n",
+                           "{0}  请交给汇总创世文件的一方；不含机密\n", file.string()));
     return {};
 }
 
@@ -85,13 +87,15 @@ Status assemble(Context& context, AssembleFlags& flags) {
         agreed = " --validators " + std::to_string(flags.options.validators);
     }
     SANQUAN_TRY_ASSIGN(const auto profile, assemble_network(flags.options, flags.parts));
-    show(context,
-         {{"directory", flags.options.directory.string()}, {"chain_id", profile.chain.id.hex()}},
-         std::string(context.say("Genesis digest: ", "创世摘要：")) + profile.chain.id.hex() +
-             context.say("\nEach organisation confirms it over a separate channel, then runs:\n",
-                         "\n各机构经另一渠道核对后执行：\n") +
-             "  sanquan network join --dir MINE --from " + flags.options.directory.string() +
-             " --organisation ID --digest " + profile.chain.id.hex() + agreed + '\n');
+    const std::string directory = flags.options.directory.string();
+    const std::string digest = profile.chain.id.hex();
+    show(context, {{"directory", directory}, {"chain_id", digest}},
+         context.say("Genesis digest: {0}\n"
+                     "Each organisation confirms it over a separate channel, then runs:\n",
+                     "创世摘要：{0}\n各机构经另一渠道核对后执行：\n", digest) +
+             fmt::format(
+                 "  sanquan network join --dir MINE --from {} --organisation ID --digest {}{}\n",
+                 directory, digest, agreed));
     return {};
 }
 
@@ -102,49 +106,44 @@ std::string kind_text(ChainProfile kind) {
 // What is left to do after joining: a node that genesis does not list waits for the leading group.
 std::string next_steps(const Context& context, const JoinOptions& options, const Joined& joined) {
     const std::string directory = options.directory.string();
-    std::string text =
-        context.say("Network ", "网络 ") + joined.network + context.say(", kind ", "，类型 ") +
-        kind_text(joined.kind) + context.say(", region ", "，地区 ") + joined.region +
-        context.say(", validators: ", "，验证节点数 ") + std::to_string(joined.validators) +
-        context.say("; approvals that the leading group needs: ",
-                    "；领导小组通过提案所需同意数：") +
-        std::to_string(joined.leading_group_quorum) +
-        context.say("\nRules version at genesis: ", "\n初始规则版本：") +
-        std::to_string(joined.rules) + (joined.strict ? " --strict" : "") +
-        (joined.policy.empty() ? "" : " --policy " + joined.policy) + '\n';
+    std::string text = context.say(
+        "Network {0}, kind {1}, region {2}, validators: {3}; approvals that the leading group "
+        "needs: {4}\n",
+        "网络 {0}，类型 {1}，地区 {2}，验证节点数 {3}；领导小组通过提案所需同意数：{4}\n",
+        joined.network, kind_text(joined.kind), joined.region, joined.validators,
+        joined.leading_group_quorum);
+    text += context.say("Rules version at genesis: {0}{1}{2}\n", "初始规则版本：{0}{1}{2}\n",
+                        joined.rules, joined.strict ? " --strict" : "",
+                        joined.policy.empty() ? "" : " --policy " + joined.policy);
     if (!joined.founder) {
-        text += options.organisation +
-                context.say(
-                    " is not a founder, so nothing was signed. If it should be one, check "
-                    "--organisation; otherwise an authority must have registered it (sanquan org "
-                    "register)\n",
-                    " 不是创始机构，因此未签署。若应为创始机构，请核对 "
-                    "--organisation；否则须已由主管部门登记（sanquan org register）\n");
+        text += context.say(
+            "{0} is not a founder, so nothing was signed. If it should be one, check "
+            "--organisation; otherwise an authority must have registered it (sanquan org "
+            "register)\n",
+            "{0} 不是创始机构，因此未签署。若应为创始机构，请核对 --organisation；"
+            "否则须已由主管部门登记（sanquan org register）\n",
+            options.organisation);
     }
     if (joined.signature) {
-        text += joined.signature->string() +
-                context.say("  send it to the others\n", "  请交给其他各方\n");
+        text += context.say("{0}  send it to the others\n", "{0}  请交给其他各方\n",
+                            joined.signature->string());
     }
     if (!joined.foreign_node.empty()) {
-        text += context.say("not signed: genesis lists the organisation's node ",
-                            "未签署：创世文件列出本机构的节点 ") +
-                joined.foreign_node +
-                context.say(", whose part is not in ", "，而其公开部分不在 ") + directory +
-                context.say(". If it was made here, copy its .part.json back and run this again\n",
-                            "。若其密钥在本机生成，请将其 .part.json 复制回来后重新执行\n");
+        text += context.say(
+            "not signed: genesis lists the organisation's node {0}, whose part is not in {1}. If "
+            "it was made here, copy its .part.json back and run this again\n",
+            "未签署：创世文件列出本机构的节点 {0}，而其公开部分不在 {1}。"
+            "若其密钥在本机生成，请将其 .part.json 复制回来后重新执行\n",
+            joined.foreign_node, directory);
     }
     for (const auto& node : joined.nodes) {
         if (!node.in_genesis) {
-            text +=
-                node.name +
-                context.say(
-                    ": this node is not in genesis, so it must be admitted before it can connect:\n"
-                    "  sanquan node admit --part ",
-                    "：创世文件未列出该节点，须经账本准入后其他节点才允许其连接：\n"
-                    "  sanquan node admit --part ") +
-                (options.directory / (node.name + ".part.json")).string() +
-                context.say(" …   (a member of the leading group)\n",
-                            " …   （由领导小组成员执行）\n");
+            text += context.say(
+                "{0}: this node is not in genesis, so it must be admitted before it can connect:\n"
+                "  sanquan node admit --part {1} …   (a member of the leading group)\n",
+                "{0}：创世文件未列出该节点，须经账本准入后其他节点才允许其连接：\n"
+                "  sanquan node admit --part {1} …   （由领导小组成员执行）\n",
+                node.name, (options.directory / (node.name + ".part.json")).string());
         }
     }
     text += context.say("Next:\n", "下一步：\n");
@@ -191,13 +190,12 @@ Status join(Context& context, JoinOptions options, const fs::path& plan_file) {
         // SECURITY: with a fresh log it could vote a second time. One that never ran abstains a moment for nothing.
         const bool after_loss = node->validator && may_have_voted(options.directory, node->name);
         if (after_loss) {
-            std::cerr
-                << node->name
-                << context.say(
-                       ": this node is already a validator. It starts as if it had lost its disk, "
-                       "and votes once it cannot contradict an earlier vote\n",
-                       "：账本已将其列为投票节点。按磁盘丢失后的方式启动，确认不会与此前的投票"
-                       "矛盾后再投票\n");
+            std::cerr << context.say(
+                "{0}: this node is already a validator. It starts as if it had lost its disk, "
+                "and votes once it cannot contradict an earlier vote\n",
+                "{0}：账本已将其列为投票节点。按磁盘丢失后的方式启动，"
+                "确认不会与此前的投票矛盾后再投票\n",
+                node->name);
         }
         const Status made = initialise_node(options.directory, node->name,
                                             after_loss                             ? "--after-loss"
@@ -238,15 +236,15 @@ Status check_signatures(Context& context, const SignatureFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto missing, missing_signatures(flags.directory, flags.files));
     boost::json::array list;
     std::string text =
-        std::to_string(flags.files.size()) + context.say(" signatures are valid", " 个签名有效");
+        context.say("{0} signatures are valid\n", "{0} 个签名有效\n", flags.files.size());
     for (const auto& organisation : missing) {
         list.push_back(boost::json::string(organisation));
-        text += context.say("\n  missing: ", "\n  缺少：") + organisation;
+        text += context.say("  missing: {0}\n", "  缺少：{0}\n", organisation);
     }
     if (!missing.empty()) {
         context.exit = ExitCode::kRefused;
     }
-    show(context, {{"complete", missing.empty()}, {"missing", std::move(list)}}, text + '\n');
+    show(context, {{"complete", missing.empty()}, {"missing", std::move(list)}}, text);
     return {};
 }
 
@@ -297,8 +295,11 @@ void add_keys(CLI::App& network, Context& context) {
                        "shared \\\n"
                        "    --node newcomer --host new.example.org --peer-port 20000 --client-port "
                        "20001") +
-        context.say("All steps: docs/operating/create-a-network.md and docs/operating/keys.md.\n",
-                    "完整步骤见 docs/operating/create-a-network.md 和 docs/operating/keys.md。\n"));
+        context.say(
+            "To found a network: docs/operating/create-a-network.md, \"On several machines\".\n"
+            "To join a running one: docs/operating/keys.md, \"Add a node\".\n",
+            "创建网络：见 docs/operating/create-a-network.md 的“On several machines”一节。\n"
+            "加入运行中的网络：见 docs/operating/keys.md 的“Add a node”一节。\n"));
     on_call(keys, context, [&context, flags] { return make_part(context, *flags); });
 }
 

@@ -1,5 +1,7 @@
 // `sanquan node list | admit | validators | new-key`: nodes that come while the network runs, the validators of the next
 // epoch, and keys that change. The plain operations of the same group come from operation_table.h.
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json/array.hpp>
@@ -86,9 +88,8 @@ Status check_part(Context& context, const Part& part) {
     SANQUAN_TRY_ASSIGN(const auto key, from_wire(part.key));
     if (!live_key_ids(entry, context.ledger_time()).contains(key.id().hex())) {
         return fail(Code::kSigInvalid,
-                    "the part is signed by a key that the ledger does not list "
-                    "for " +
-                        part.organisation);
+                    fmt::format("the part is signed by a key that the ledger does not list for {}",
+                                part.organisation));
     }
     SANQUAN_TRY(check_possession(profile->chain, part, part.node->tls_key, part.tls_possession));
     return part.node->node.validator
@@ -128,10 +129,10 @@ std::vector<std::string> node_row(const Context& context, const ListedNode& node
         : node.validator_next ? context.say("votes from the next epoch on", "下一纪元起投票")
                               : context.say("does not vote", "不投票");
     const std::string ready =
-        node.ready_height == 0 ? "-"
-                               : std::to_string(node.ready_height) + " (" +
-                                     std::to_string(height - std::min(height, node.ready_height)) +
-                                     context.say(" blocks ago)", " 个区块前)");
+        node.ready_height == 0
+            ? "-"
+            : context.say("{0} ({1} blocks ago)", "{0} ({1} 个区块前)", node.ready_height,
+                          height - std::min(height, node.ready_height));
     return {node.name, node.organisation, votes, ready, node.address.empty() ? "-" : node.address};
 }
 
@@ -188,23 +189,18 @@ Status preview(Context& context, const std::vector<std::string>& names) {
         }
         nodes.push_back(node);
     }
-    const std::size_t quorum = quorum_of(names.size());
-    const std::string counts =
-        std::to_string(quorum) + context.say(" of ", " / ") + std::to_string(names.size());
-    std::cerr
-        << nodes_table(context, all, nodes) << context.say("With this change ", "变更后须有 ")
-        << counts
-        << context.say(
-               " must be up. That many, including every new validator, must have reported "
-               "readiness recently: sanquan node ready\n",
-               " 个节点在线。近期报告就绪的节点须达到此数，且包含所有新节点：sanquan node ready\n");
+    std::cerr << nodes_table(context, all, nodes)
+              << context.say(
+                     "With this change {0} of {1} must be up. That many, including every new "
+                     "validator, must have reported readiness recently: sanquan node ready\n",
+                     "变更后须有 {0} / {1} 个节点在线。"
+                     "近期报告就绪的节点须达到此数，且包含所有新节点：sanquan node ready\n",
+                     quorum_of(names.size()), names.size());
     for (const ListedNode& node : all.nodes) {
         if (node.validator_now && std::find(names.begin(), names.end(), node.name) == names.end()) {
-            std::cerr << node.name
-                      << context.say(
-                             " is leaving. Once the next epoch has begun, its operator must ",
-                             " 退出。下一纪元开始后，其运营方须")
-                      << destroy_old_key(context) << '\n';
+            std::cerr << context.say(
+                "{0} is leaving. Once the next epoch has begun, its operator must {1}\n",
+                "{0} 退出。下一纪元开始后，其运营方须{1}\n", node.name, destroy_old_key(context));
         }
     }
     return {};
@@ -229,9 +225,10 @@ Status new_key(Context& context, const KeyFlags& flags) {
     const fs::path folder = context.profile_dir / "nodes" / flags.node;
     std::error_code ignored;
     if (!is_node_name(flags.node) || !fs::exists(folder / "node.toml", ignored)) {
-        return fail(Code::kDirectoryMissing, "no " + (folder / "node.toml").string() +
-                                                 ". Run this on the node's machine, unless that is "
-                                                 "lost; see `sanquan node recover --help`");
+        return fail(Code::kDirectoryMissing,
+                    fmt::format("no {}. Run this on the node's machine, unless that is lost; see "
+                                "`sanquan node recover --help`",
+                                (folder / "node.toml").string()));
     }
     const std::string stem = free_stem(folder, flags.kind);
     const bool is_tls = flags.kind == "tls";
@@ -242,42 +239,43 @@ Status new_key(Context& context, const KeyFlags& flags) {
     const auto registration =
         key_registration(profile->chain, profile->organisation_id(flags.sending.as), key);
     const std::string settings =
-        is_tls ? "tls_key = \"" + stem + ".pem\", tls_certificate = \"" + stem + ".crt\""
-               : "vote_key = \"" + stem + ".pem\"";
-    std::cerr << context.say("made ", "已生成 ") << (folder / stem).string() << ".pem\n";
+        is_tls ? fmt::format(R"(tls_key = "{0}.pem", tls_certificate = "{0}.crt")", stem)
+               : fmt::format(R"(vote_key = "{}.pem")", stem);
+    std::string next =
+        context.say("Next:\n  {0}, [keys]: {1}\n", "下一步：\n  {0} 的 [keys]：{1}\n",
+                    (folder / "node.toml").string(), settings);
+    std::cerr << context.say("made {0}.pem\n", "已生成 {0}.pem\n", (folder / stem).string());
     if (flags.only_print) {
         show(context, registration, indented_json(registration));
-        std::cerr << context.say("Next:\n  ", "下一步：\n  ") << (folder / "node.toml").string()
-                  << context.say(", [keys]: ", " 的 [keys]：") << settings << '\n';
+        std::cerr << next;
         return {};
     }
     wire::Operation operation;
-    std::string next;
     if (is_tls) {
         auto& addition = *operation.mutable_add_node_key();
         addition.set_node(flags.node);
         SANQUAN_TRY(from_json(registration, *addition.mutable_tls_key()));
-        next = context.say(
-                   "set the same under [client], restart the node, and have every member run "
-                   "`sanquan network refresh`\n  then revoke the old key: ",
-                   "[client] 作相同修改，重启节点，并请各成员执行 `sanquan network refresh`\n  "
-                   "然后吊销旧密钥：") +
-               ("sanquan node revoke-key --name " + flags.node + " --tls-key OLD …");
+        next += context.say(
+            "  set the same under [client], restart the node, and have every member run "
+            "`sanquan network refresh`\n"
+            "  then revoke the old key: sanquan node revoke-key --name {0} --tls-key OLD …\n",
+            "  [client] 作相同修改，重启节点，并请各成员执行 `sanquan network refresh`\n"
+            "  然后吊销旧密钥：sanquan node revoke-key --name {0} --tls-key OLD …\n",
+            flags.node);
     } else {
         auto& change = *operation.mutable_replace_vote_key();
         change.set_node(flags.node);
         SANQUAN_TRY(from_json(registration, *change.mutable_vote_key()));
-        next = std::string(context.say(
-                   "it takes effect in the next epoch; start one with `sanquan node validators`",
-                   "自下一纪元起生效；可用 `sanquan node validators` 开启新纪元")) +
-               context.say("\n  once it has begun, ", "\n  该纪元开始后，") +
-               destroy_old_key(context);
+        next += context.say(
+            "  it takes effect in the next epoch; start one with `sanquan node validators`\n"
+            "  once it has begun, {0}\n",
+            "  自下一纪元起生效；可用 `sanquan node validators` 开启新纪元\n"
+            "  该纪元开始后，{0}\n",
+            destroy_old_key(context));
     }
     SANQUAN_TRY(send_operation(context, std::move(operation), flags.sending));
     if (context.exit == ExitCode::kOk) {
-        std::cerr << context.say("Next:\n  ", "下一步：\n  ") << (folder / "node.toml").string()
-                  << context.say(", [keys]: ", " 的 [keys]：") << settings << "\n  " << next
-                  << '\n';
+        std::cerr << next;
     }
     return {};
 }
@@ -352,8 +350,10 @@ void add_new_key(CLI::App& group, Context& context) {
                                   "（见 sanquan-node restart --help）"));
     add_send_flags(command, context, flags->sending);
     command->footer(
-        std::string(context.say("Next steps: docs/operating/keys.md.\n",
-                                "后续步骤见 docs/operating/keys.md。\n")) +
+        context.say("Next steps: docs/operating/keys.md, "
+                    "\"Replace a TLS key\" or \"Replace a vote key\".\n",
+                    "后续步骤见 docs/operating/keys.md 的"
+                    "“Replace a TLS key”或“Replace a vote key”一节。\n") +
         example_footer(context, "sanquan node new-key --name data-exchange --as data-exchange"));
     on_call(command, context, [&context, flags] { return new_key(context, *flags); });
 }

@@ -1,5 +1,7 @@
 #include "client/cli/network/recover_command.h"
 
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <iostream>
 
@@ -80,24 +82,26 @@ Status rebuild_node(Context& context, const RecoverFlags& flags, const ListedNod
 void show_steps_after_recovery(const Context& context, const RecoverFlags& flags,
                                const NodeRegister& all) {
     const std::string directory = context.profile_dir.string();
-    std::cerr << context.say("Next:\n", "下一步：\n") << "  sanquan network start --dir "
-              << directory << '\n';
+    std::cerr << context.say("Next:\n", "下一步：\n")
+              << fmt::format("  sanquan network start --dir {}\n", directory);
     if (all.find(flags.node.name)->validator_now) {
-        std::cerr << "  sanquan --profile " << directory << " node ready --name " << flags.node.name
-                  << " --as " << flags.sending.as
-                  << context.say(
-                         "\nIt votes again once the other operators have reported too, and "
-                         "the leading group has passed:\n",
-                         "\n其他运营方也报告就绪、且领导小组通过以下提案后，节点恢复投票：\n")
-                  << "  sanquan node validators";
+        std::string validators;
         for (const ListedNode& node : all.nodes) {
-            std::cerr << (node.validator_now && is_node_name(node.name) ? ' ' + node.name : "");
+            validators += node.validator_now && is_node_name(node.name) ? ' ' + node.name : "";
         }
-        std::cerr << " --reason TEXT --as MEMBER\n";
+        std::cerr << fmt::format("  sanquan --profile {} node ready --name {} --as {}\n", directory,
+                                 flags.node.name, flags.sending.as)
+                  << context.say(
+                         "It votes again once the other operators have reported too, and the "
+                         "leading group has passed:\n",
+                         "其他运营方也报告就绪、且领导小组通过以下提案后，节点恢复投票：\n")
+                  << fmt::format("  sanquan node validators{} --reason TEXT --as MEMBER\n",
+                                 validators);
     }
-    std::cerr << context.say("Every member runs: ", "各成员执行：")
-              << "sanquan network refresh --address " << flags.node.name << '='
-              << client::host_port(flags.node.host, std::to_string(flags.node.client_port)) << '\n';
+    std::cerr << context.say(
+        "Every member runs: sanquan network refresh --address {0}={1}\n",
+        "各成员执行：sanquan network refresh --address {0}={1}\n", flags.node.name,
+        client::host_port(flags.node.host, std::to_string(flags.node.client_port)));
 }
 
 Status recover_node(Context& context, const RecoverFlags& flags) {
@@ -115,15 +119,16 @@ Status recover_node(Context& context, const RecoverFlags& flags) {
         return fail(Code::kNodeUnknown, flags.node.name + "; see `sanquan node list`");
     }
     if (lost->organisation != profile->organisation_id(flags.sending.as)) {
-        return fail(Code::kNotNodeOwner, lost->name + " belongs to " + lost->organisation);
+        return fail(Code::kNotNodeOwner,
+                    fmt::format("{} belongs to {}", lost->name, lost->organisation));
     }
     const fs::path folder = context.profile_dir / "nodes" / lost->name;
     std::error_code error;
     if (fs::exists(folder, error) || error) {
         return fail(Code::kDirectoryExists,
-                    folder.string() +
-                        " exists. If its keys are lost, move it away first. Keys "
-                        "that you still have can be rotated; see `sanquan node new-key --help`");
+                    fmt::format("{} exists. If its keys are lost, move it away first. Keys that "
+                                "you still have can be rotated; see `sanquan node new-key --help`",
+                                folder.string()));
     }
     Status status = rebuild_node(context, flags, *lost);
     if (status && context.exit == ExitCode::kOk) {
@@ -160,8 +165,8 @@ void add_recover_command(CLI::App& group, Context& context) {
                     "绑定的 IP 地址（默认同 --host；--host 为域名时为 0.0.0.0）"));
     add_send_flags(command, context, flags->sending);
     command->footer(
-        context.say("All steps: docs/operating/recover.md.\n",
-                    "完整步骤见 docs/operating/recover.md。\n") +
+        context.say("All steps: docs/operating/recover.md, \"Replace a lost machine\".\n",
+                    "完整步骤见 docs/operating/recover.md 的“Replace a lost machine”一节。\n") +
         example_footer(
             context,
             "sanquan node recover --name data-exchange --from shared --host new.example.org \\\n"

@@ -1,5 +1,7 @@
 #include "client/cli/network/refresh_command.h"
 
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json/array.hpp>
@@ -60,7 +62,7 @@ Result<NodeRegister> load_agreed_register(const client::Profile& profile) {
         if (answer) {
             answers.push_back(std::move(*answer));
         } else {
-            failures += "\n  " + state.address.name + ": " + answer.error().context;
+            failures += fmt::format("\n  {}: {}", state.address.name, answer.error().context);
         }
     }
     const std::size_t needed =
@@ -72,11 +74,12 @@ Result<NodeRegister> load_agreed_register(const client::Profile& profile) {
             return answer;
         }
     }
-    return fail(Code::kUnreachable,
-                "fewer than " + std::to_string(needed) +
-                    " validators of client.toml agree on the register, so nothing was changed. Try "
-                    "again, or ask their operators for the current address and tls_pin" +
-                    failures);
+    return fail(
+        Code::kUnreachable,
+        fmt::format(
+            "fewer than {} validators of client.toml agree on the register, so nothing was "
+            "changed. Try again, or ask their operators for the current address and tls_pin{}",
+            needed, failures));
 }
 
 Result<GivenAddresses> parse_given(const std::vector<std::string>& texts, const NodeRegister& all) {
@@ -85,8 +88,10 @@ Result<GivenAddresses> parse_given(const std::vector<std::string>& texts, const 
         const auto equals = text.find('=');
         const auto place = client::parse_host_port(text.substr(equals + 1));
         if (!place || all.find(text.substr(0, equals)) == nullptr) {
-            return fail(Code::kBadRequest,
-                        "--address '" + text + "' must be NODE=HOST:PORT; see `sanquan node list`");
+            return fail(
+                Code::kBadRequest,
+                fmt::format("--address '{}' must be NODE=HOST:PORT; see `sanquan node list`",
+                            text));
         }
         given[text.substr(0, equals)] = *place;
     }
@@ -139,7 +144,7 @@ void refresh_node(const Context& context, const ListedNode& node, const GivenAdd
     if (node.removed) {
         if (known != nullptr) {
             result.nodes.erase(entry);
-            result.changes.push_back(node.name + context.say(": removed", "：已移除"));
+            result.changes.push_back(context.say("{0}: removed", "{0}：已移除", node.name));
         }
         return;
     }
@@ -147,11 +152,9 @@ void refresh_node(const Context& context, const ListedNode& node, const GivenAdd
     const auto found = std::ranges::find_if(states, &NodeState::answered);
     const bool is_silent = found == states.end();
     if (is_silent) {
-        result.warnings.push_back(
-            node.name +
-            context.say(" does not answer; refresh again once it runs, or add --address ",
-                        " 未响应；请在其运行后再次刷新，或加上 --address ") +
-            node.name + "=HOST:PORT");
+        result.warnings.push_back(context.say(
+            "{0} does not answer; refresh again once it runs, or add --address {0}=HOST:PORT",
+            "{0} 未响应；请在其运行后再次刷新，或加上 --address {0}=HOST:PORT", node.name));
         if (known == nullptr) {
             return;
         }
@@ -159,18 +162,18 @@ void refresh_node(const Context& context, const ListedNode& node, const GivenAdd
     client::NodeAddress next = is_silent ? *known : found->address;
     next.audit = !node.validator_now;
     if (!next.tls_pin.empty() && std::ranges::count(node.tls_pins, next.tls_pin) == 0) {
-        result.warnings.push_back(
-            node.name +
-            context.say(" keeps a tls_pin that the ledger does not list; if that key "
-                        "was stolen, delete the node from client.toml",
-                        " 的 tls_pin 未在账本登记；若该密钥已失窃，请从 client.toml 删除此节点"));
+        result.warnings.push_back(context.say(
+            "{0} keeps a tls_pin that the ledger does not list; if that key was stolen, delete the "
+            "node from client.toml",
+            "{0} 的 tls_pin 未在账本登记；若该密钥已失窃，请从 client.toml 删除此节点", node.name));
     }
     if (known == nullptr) {
-        result.changes.push_back(node.name + context.say(": added ", "：已添加 ") +
-                                 entry_text(next));
+        result.changes.push_back(
+            context.say("{0}: added {1}", "{0}：已添加 {1}", node.name, entry_text(next)));
         result.nodes.push_back(std::move(next));
     } else if (entry_text(next) != entry_text(*known)) {
-        result.changes.push_back(node.name + context.say(": now ", "：现为 ") + entry_text(next));
+        result.changes.push_back(
+            context.say("{0}: now {1}", "{0}：现为 {1}", node.name, entry_text(next)));
         *known = std::move(next);
     }
 }
@@ -214,14 +217,14 @@ Status refresh_profile(Context& context, const RefreshFlags& flags) {
             text += line + '\n';
         }
     }
+    text += writes ? context.say("{0} is updated; its previous version ends in .old",
+                                 "{0} 已更新；原文件以 .old 为后缀保留", file.string())
+                   : context.say("{0} is unchanged", "{0} 未改动", file.string());
     show(context,
          {{"written", writes},
           {"changes", boost::json::array(result.changes.begin(), result.changes.end())},
           {"warnings", boost::json::array(result.warnings.begin(), result.warnings.end())}},
-         text + file.string() +
-             (writes ? context.say(" is updated; its previous version ends in .old",
-                                   " 已更新；原文件以 .old 为后缀保留")
-                     : context.say(" is unchanged", " 未改动")));
+         text);
     return {};
 }
 

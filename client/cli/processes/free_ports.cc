@@ -1,5 +1,7 @@
 #include "client/cli/processes/free_ports.h"
 
+#include <fmt/core.h>
+
 #include <boost/asio/error.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -20,7 +22,7 @@ Result<std::vector<std::uint16_t>> free_ports(const std::string& host, std::size
     boost::system::error_code error;
     const auto address = boost::asio::ip::make_address(host, error);
     if (error) {
-        return fail(Code::kBadRequest, "'" + host + "' is not an address");
+        return fail(Code::kBadRequest, fmt::format("'{}' is not an address", host));
     }
     // Below the range from which systems take ports for outgoing connections (32768 up): one of
     // those could occupy a port between now and the start of the node. All stay bound until the
@@ -42,10 +44,10 @@ Result<std::vector<std::uint16_t>> free_ports(const std::string& host, std::size
             ports.push_back(port);
             held.push_back(std::move(acceptor));
         } else if (error != boost::asio::error::address_in_use) {
-            return fail(Code::kBadRequest, "this machine cannot listen on " + host + ": " +
-                                               error.message() +
-                                               "; name one of its addresses with --listen, or "
-                                               "0.0.0.0 for all of them");
+            return fail(Code::kBadRequest,
+                        fmt::format("this machine cannot listen on {}: {}; name one of its "
+                                    "addresses with --listen, or 0.0.0.0 for all of them",
+                                    host, error.message()));
         }
     }
     return ports;
@@ -65,9 +67,9 @@ Status check_port_free(const std::string& host, std::uint16_t port) {
         acceptor.bind(endpoint, error);
     }
     if (error == boost::asio::error::address_in_use) {
-        return fail(Code::kBadRequest,
-                    "port " + std::to_string(port) + " is in use on " + host +
-                        "; stop the program that has it, or choose another --base-port");
+        return fail(Code::kBadRequest, fmt::format("port {} is in use on {}; stop the program that "
+                                                   "has it, or choose another --base-port",
+                                                   port, host));
     }
     return {};
 }

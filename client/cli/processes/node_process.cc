@@ -1,6 +1,7 @@
 #include "client/cli/processes/node_process.h"
 
 #include <fcntl.h>
+#include <fmt/core.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -54,7 +55,8 @@ std::string log_tail(const fs::path& file, std::size_t from = 0) {
 Result<pid_t> launch(const std::vector<std::string>& arguments, const fs::path& log) {
     const int output = ::open(log.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644);
     if (output < 0) {
-        return fail(Code::kIo, "cannot open " + log.string() + ": " + std::strerror(errno));
+        return fail(Code::kIo,
+                    fmt::format("cannot open {}: {}", log.string(), std::strerror(errno)));
     }
     std::vector<char*> raw;
     raw.reserve(arguments.size() + 1);
@@ -87,7 +89,8 @@ Result<pid_t> launch(const std::vector<std::string>& arguments, const fs::path& 
     [[maybe_unused]] const ssize_t heard = ::read(report[0], &why, sizeof why);
     ::close(report[0]);
     if (why != 0) {
-        return fail(Code::kIo, "cannot run " + arguments.front() + ": " + std::strerror(why));
+        return fail(Code::kIo,
+                    fmt::format("cannot run {}: {}", arguments.front(), std::strerror(why)));
     }
     return child;
 }
@@ -134,8 +137,8 @@ Status initialise_node(const fs::path& directory, const std::string& name,
     int status = 0;
     ::waitpid(child, &status, 0);
     if (!WIFEXITED(status) || WEXITSTATUS(status) != 0) {
-        return fail(Code::kIo, "`" + node_program() + " init` failed for " + name + ":\n" +
-                                   log_tail(folder / "node.log"));
+        return fail(Code::kIo, fmt::format("`{} init` failed for {}:\n{}", node_program(), name,
+                                           log_tail(folder / "node.log")));
     }
     return {};
 }
@@ -161,11 +164,10 @@ Status start_node(const fs::path& directory, const std::string& name) {
         const auto began = fs::last_write_time(folder / "node.pid", ignored);
         return fs::last_write_time(folder / "node.toml", ignored) <= began
                    ? Status()
-                   : fail(
-                         Code::kDirectoryLocked,
-                         name + " (pid " + std::to_string(*pid) +
-                             ") was started before node.toml changed: sanquan network stop --dir " +
-                             directory.string() + " --only " + name + ", then start it");
+                   : fail(Code::kDirectoryLocked,
+                          fmt::format("{0} (pid {1}) was started before node.toml changed: sanquan "
+                                      "network stop --dir {2} --only {0}, then start it",
+                                      name, *pid, directory.string()));
     }
     SANQUAN_TRY_ASSIGN(
         const pid_t pid,
@@ -202,13 +204,13 @@ Status wait_until_all_answer(const fs::path& directory, const client::Profile& p
                 ++answering;
                 continue;
             }
-            silent +=
-                (silent.empty() ? "" : ", ") + state.address.name + " (" + state.failure + ")";
+            silent += fmt::format("{}{} ({})", silent.empty() ? "" : ", ", state.address.name,
+                                  state.failure);
             if (!running_pid(directory, state.address.name)) {
                 const auto log = folder_of(directory, state.address.name) / "node.log";
-                return fail(Code::kIo, state.address.name + " has exited; the end of " +
-                                           log.string() + ":\n" +
-                                           log_tail(log, started.at(state.address.name)));
+                return fail(Code::kIo, fmt::format("{} has exited; the end of {}:\n{}",
+                                                   state.address.name, log.string(),
+                                                   log_tail(log, started.at(state.address.name))));
             }
         }
         on_progress(answering, expected.size());
@@ -216,7 +218,8 @@ Status wait_until_all_answer(const fs::path& directory, const client::Profile& p
             return {};
         }
         if (std::chrono::steady_clock::now() > end) {
-            return fail(Code::kTimeout, "no answer from " + silent + "; see their node.log");
+            return fail(Code::kTimeout,
+                        fmt::format("no answer from {}; see their node.log", silent));
         }
         std::this_thread::sleep_for(kPollInterval);
     }
@@ -247,7 +250,7 @@ Result<std::size_t> stop_nodes(const fs::path& directory, const std::vector<std:
     if (!open.empty()) {
         std::string names_left;
         for (const auto& [name, pid] : open) {
-            names_left += " " + name + " (pid " + std::to_string(pid) + ")";
+            names_left += fmt::format(" {} (pid {})", name, pid);
         }
         return fail(Code::kTimeout, "still running:" + names_left);
     }

@@ -1,5 +1,7 @@
 #include "client/cli/processes/node_toml.h"
 
+#include <fmt/core.h>
+
 #include <sstream>
 
 #include "client/cli/shell/reader.h"
@@ -39,9 +41,11 @@ Status check_listen(const std::string& listen) {
     if (listen.empty() || client::host_kind(listen) == client::HostKind::kAddress) {
         return {};
     }
-    return fail(Code::kBadRequest, "--listen '" + listen +
-                                       "' must be an IP address of this machine, such as 0.0.0.0 "
-                                       "for all of them");
+    return fail(
+        Code::kBadRequest,
+        fmt::format(
+            "--listen '{}' must be an IP address of this machine, such as 0.0.0.0 for all of them",
+            listen));
 }
 
 std::string node_toml(const NodeSettings& settings) {

@@ -164,9 +164,10 @@ std::string origin_list(const Context& context, const VerifiedFact& fact) {
 // The fact's heading, in the element `tag`, and its content.
 std::string claim_html(const Context& context, const VerifiedFact& fact, std::string_view tag) {
     const bool past = fact.kind == FactKind::kHeldAt || fact.kind == FactKind::kAbsentAt;
-    std::string heading = fact.key.empty() ? context.say("Receipt", "回执") : visible(fact.key);
-    heading.append(context.say(" at height ", "，高度 "))
-        .append(std::to_string((past ? fact.at : fact.height).value));
+    const std::string heading =
+        context.say("{0} at height {1}", "{0}，高度 {1}",
+                    fact.key.empty() ? context.say("Receipt", "回执") : visible(fact.key),
+                    (past ? fact.at : fact.height).value);
     const auto content = fact_content(fact);
     return html_element(tag, heading)
         .append(html_element(
@@ -202,10 +203,10 @@ std::vector<Enclosure> gather_enclosures(
             }
             auto fetched = fetch(key);
             if (!fetched) {
-                std::cerr << context.say("Left out: ", "未附上：") << visible(key) << "  "
-                          << info(fetched.error().code).text << '\n';
+                std::cerr << context.say("Left out: {0}  {1}\n", "未附上：{0}  {1}\n", visible(key),
+                                         info(fetched.error().code).text);
             } else if (fetched->fact.kind == FactKind::kHeld) {
-                std::cerr << context.say("Enclosed: ", "已附上：") << visible(key) << '\n';
+                std::cerr << context.say("Enclosed: {0}\n", "已附上：{0}\n", visible(key));
                 bytes += fetched->voucher.size();
                 enclosures.push_back(*std::move(fetched));
             }

@@ -1,4 +1,6 @@
 // `sanquan prove receipt | state | rights | trust | checkpoint`: files that `sanquan verify` checks offline.
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json/array.hpp>
@@ -35,10 +37,10 @@ Status tell(Context& context, const std::string& file, std::size_t bytes,
             const std::string& what_to_verify) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     show(context, {{"file", file}, {"bytes", bytes}},
-         file + "  " + std::to_string(bytes) + context.say(" bytes\n", " 字节\n") +
-             context.say("Anyone can check it offline:\n", "任何人可离线验证：\n") +
-             "  sanquan verify " + what_to_verify + " --genesis-digest " + profile->chain.id.hex() +
-             '\n');
+         context.say("{0}  {1} bytes\nAnyone can check it offline:\n",
+                     "{0}  {1} 字节\n任何人可离线验证：\n", file, bytes) +
+             fmt::format("  sanquan verify {} --genesis-digest {}\n", what_to_verify,
+                         profile->chain.id.hex()));
     return {};
 }
 
@@ -50,10 +52,10 @@ Result<VerifiedFact> check_answer(const client::Profile& profile, const Bytes& f
                                   const Answers& answers) {
     SANQUAN_TRY_ASSIGN(VerifiedFact fact, verify_voucher(profile.chain.id, file));
     if (!answers(fact)) {
-        return fail(Code::kProofInvalid,
-                    "the node's voucher does not match the request: it shows " +
-                        std::string(name(fact.kind)) + " at height " +
-                        std::to_string(fact.height.value));
+        return fail(
+            Code::kProofInvalid,
+            fmt::format("the node's voucher does not match the request: it shows {} at height {}",
+                        name(fact.kind), fact.height.value));
     }
     return fact;
 }
@@ -210,10 +212,10 @@ Status prove_checkpoint(Context& context, const ProveFlags& flags) {
           {"bytes", file.size()},
           {"anchor", anchor},
           {"audits", std::move(audits)}},
-         flags.out + context.say("  audit signatures: ", "  审计签名：") +
-             std::to_string(fact.audits.size()) +
-             context.say("\nKeep this anchor; from now on:\n", "\n请保存该锚点；此后可用：\n") +
-             "  sanquan verify FILE --anchor " + anchor + " --checkpoint " + flags.out + '\n');
+         context.say("{0}  audit signatures: {1}\nKeep this anchor; from now on:\n",
+                     "{0}  审计签名：{1}\n请保存该锚点；此后可用：\n", flags.out,
+                     fact.audits.size()) +
+             fmt::format("  sanquan verify FILE --anchor {} --checkpoint {}\n", anchor, flags.out));
     return {};
 }
 

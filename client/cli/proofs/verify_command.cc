@@ -1,9 +1,10 @@
 // The offline `sanquan verify FILE…`: what a voucher shows, and what its reader takes on trust.
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <array>
 #include <boost/json/array.hpp>
-#include <charconv>
 #include <iostream>
 
 #include "client/cli/founding/code_lists.h"
@@ -13,6 +14,7 @@
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
+#include "ledger/base/number.h"
 #include "ledger/base/rfc3339.h"
 #include "ledger/proof/trust.h"
 #include "ledger/proof/voucher.h"
@@ -76,49 +78,26 @@ std::uint64_t anchor_age_ms(const VerifiedFact& fact) {
     return fact.certified_time.value - std::min(fact.anchor_time, fact.certified_time).value;
 }
 
-// "3 d 4 h", "12 min 5 s": the two largest units.
-std::string duration_text(const Context& context, std::uint64_t ms) {
-    const std::uint64_t seconds = ms / 1'000;
-    struct Unit {
-        std::uint64_t seconds;
-        const char* english;
-        const char* chinese;
-    };
-    static constexpr std::array<Unit, 4> kUnits = {{{86'400, " d ", " 天 "},
-                                                    {3'600, " h ", " 小时 "},
-                                                    {60, " min ", " 分 "},
-                                                    {1, " s ", " 秒 "}}};
-    std::size_t first = 0;
-    while (first + 1 < kUnits.size() && seconds < kUnits[first].seconds) {
-        ++first;
-    }
-    std::string text;
-    std::uint64_t left = seconds;
-    for (std::size_t i = first; i < std::min(first + 2, kUnits.size()); ++i) {
-        text += std::to_string(left / kUnits[i].seconds) +
-                context.say(kUnits[i].english, kUnits[i].chinese);
-        left %= kUnits[i].seconds;
-    }
-    text.pop_back();
-    return text;
-}
-
 std::string age_text(const Context& context, const VerifiedFact& fact) {
-    const std::string height = std::to_string(fact.certified_height.value);
+    const std::uint64_t height = fact.certified_height.value;
     if (fact.anchor_time > fact.certified_time) {
-        return context.say("after the certified block ", "晚于认证区块 ") + height;
+        return context.say("after the certified block {0}", "晚于认证区块 {0}", height);
     }
-    const std::string age = duration_text(context, anchor_age_ms(fact));
-    return context.chinese ? "比认证区块 " + height + " 早 " + age
-                           : age + " before the certified block " + height;
+    const std::string age = rough_duration_text(anchor_age_ms(fact), context.chinese);
+    return context.say("{0} before the certified block {1}", "比认证区块 {1} 早 {0}", age, height);
 }
 
-// What a restart adds to a sentence: no validator signed its set change, so a quorum of an old leading group's keys could
-// have made one.
-std::string restarts_sentence(std::uint64_t restarts) {
-    return restarts == 0 ? std::string()
-                         : " and more than half of the leading group was honest at each of " +
-                               std::to_string(restarts) + " restarts";
+// No validator signed the set change of a restart, so a quorum of an old leading group's keys could have made one.
+std::string assumption_sentence(std::uint64_t first_epoch, std::uint64_t last_epoch,
+                                std::uint64_t restarts) {
+    std::string text = fmt::format(
+        "valid if fewer than a quorum of the keys of each epoch from {} to {} were stolen",
+        first_epoch, last_epoch);
+    if (restarts > 0) {
+        text += fmt::format(
+            " and more than half of the leading group was honest at each of {} restarts", restarts);
+    }
+    return text;
 }
 
 json::object assumptions_json(const VerifiedFact& fact) {
@@ -140,10 +119,8 @@ json::object assumptions_json(const VerifiedFact& fact) {
         signers.push_back(json::string(signer));
     }
     object["signers"] = std::move(signers);
-    object["sentence"] = "valid if fewer than a quorum of the keys of each epoch from " +
-                         std::to_string(fact.anchor_epoch.value) + " to " +
-                         std::to_string(fact.epoch.value) + " were stolen" +
-                         restarts_sentence(fact.restarts);
+    object["sentence"] =
+        assumption_sentence(fact.anchor_epoch.value, fact.epoch.value, fact.restarts);
     return object;
 }
 
@@ -160,33 +137,32 @@ std::string demo_warning(const Context& context, const Chain& chain) {
 }
 
 std::string restarts_text(const Context& context, std::uint64_t restarts) {
-    return restarts == 0 ? std::string()
-                         : context.say(
-                               "  more than half of the leading group was honest at each restart; "
-                               "restarts in between: ",
-                               "  其间由领导小组重启账本的次数（假定其过半数成员诚实）：") +
-                               std::to_string(restarts) + '\n';
+    return restarts == 0
+               ? std::string()
+               : context.say(
+                     "  more than half of the leading group was honest at each restart; "
+                     "restarts in between: {0}\n",
+                     "  其间由领导小组重启账本的次数（假定其过半数成员诚实）：{0}\n", restarts);
 }
 
 std::string headline(const Context& context, const VerifiedFact& fact) {
-    const std::string height = std::to_string(fact.height.value);
+    const bool is_past = fact.kind == FactKind::kHeldAt || fact.kind == FactKind::kAbsentAt;
+    const std::uint64_t height = (is_past ? fact.at : fact.height).value;
     if (context.chinese) {
         switch (fact.kind) {
             case FactKind::kReceipt:
-                return "：此回执已记入账本（高度 " + height + "）";
+                return fmt::format("：此回执已记入账本（高度 {}）", height);
             case FactKind::kHeld:
-                return "：高度 " + height + " 时账本存有此记录";
-            case FactKind::kAbsent:
-                return "：高度 " + height + " 时账本没有此记录";
             case FactKind::kHeldAt:
-                return "：高度 " + std::to_string(fact.at.value) + " 时账本存有此记录";
+                return fmt::format("：高度 {} 时账本存有此记录", height);
+            case FactKind::kAbsent:
             case FactKind::kAbsentAt:
-                return "：高度 " + std::to_string(fact.at.value) + " 时账本没有此记录";
+                return fmt::format("：高度 {} 时账本没有此记录", height);
             case FactKind::kCheckpoint:
-                return "：高度 " + height + " 的区块已确定，可作为信任锚点";
+                return fmt::format("：高度 {} 的区块已确定，可作为信任锚点", height);
         }
     }
-    return "  " + std::string(name(fact.kind)) + " at height " + height;
+    return fmt::format("  {} at height {}", name(fact.kind), fact.height.value);
 }
 
 std::string fact_text(Context& context, const VerifiedFact& fact) {
@@ -194,27 +170,29 @@ std::string fact_text(Context& context, const VerifiedFact& fact) {
     SANQUAN_ASSERT(load_code_lists({}, standard_lists).has_value());
     context.directory().stay_offline(fact.chain.id, standard_lists);
     std::string text =
-        paint(context, 'g', context.say("VERIFIED", "验证通过")) + headline(context, fact) + '\n' +
-        record_text(context, fact_json(context, fact), 2) +
-        context.say("\nThis assumes:\n", "\n前提：\n") +
-        (fact.anchor_height.value == 0
-             ? context.say("  the anchor is the genesis digest that you trust; network ",
-                           "  锚点为您所信任的创世摘要；网络 ")
-             : context.say("  the anchor is the checkpoint that you gave; network ",
-                           "  锚点为您给出的检查点；网络 ")) +
-        fact.network + '\n' + context.say("  the anchor was made at ", "  锚点时间：") +
-        time_text(fact.anchor_time, context.zone) + context.say(", ", "，") +
-        age_text(context, fact) + '\n' +
-        context.say("  validator set changes in between: ", "  其间验证节点集合变更次数：") +
-        std::to_string(fact.set_changes) + '\n' +
-        context.say("  fewer than a quorum of the keys of each of these sets were stolen\n",
-                    "  历届验证节点中，密钥被盗者均未达法定人数\n") +
-        restarts_text(context, fact.restarts) + context.say("  signed by ", "  签名方：");
+        paint(context, 'g', context.say("VERIFIED", "验证通过")) + headline(context, fact) + '\n';
+    text += record_text(context, fact_json(context, fact), 2);
+    text += context.say("\nThis assumes:\n", "\n前提：\n");
+    text += fact.anchor_height.value == 0
+                ? context.say("  the anchor is the genesis digest that you trust; network {0}\n",
+                              "  锚点为您所信任的创世摘要；网络 {0}\n", fact.network)
+                : context.say("  the anchor is the checkpoint that you gave; network {0}\n",
+                              "  锚点为您给出的检查点；网络 {0}\n", fact.network);
+    text += context.say(
+        "  the anchor was made at {0}, {1}\n"
+        "  validator set changes in between: {2}\n"
+        "  fewer than a quorum of the keys of each of these sets were stolen\n",
+        "  锚点时间：{0}，{1}\n"
+        "  其间验证节点集合变更次数：{2}\n"
+        "  历届验证节点中，密钥被盗者均未达法定人数\n",
+        time_text(fact.anchor_time, context.zone), age_text(context, fact), fact.set_changes);
+    text += restarts_text(context, fact.restarts);
+    std::string signers;
     for (const auto& signer : fact.signers) {
-        text += signer + ' ';
+        signers += signer + ' ';
     }
-    text +=
-        "(" + std::to_string(fact.signers.size()) + "/" + std::to_string(fact.validators) + ")\n";
+    text += context.say("  signed by {0}({1}/{2})\n", "  签名方：{0}({1}/{2})\n", signers,
+                        fact.signers.size(), fact.validators);
     return text + demo_warning(context, fact.chain);
 }
 
@@ -246,16 +224,17 @@ Result<ChainId> parse_genesis(Context& context, const std::string& digest) {
 }
 
 Result<Anchor> parse_anchor(const std::string& text) {
-    Anchor anchor;
-    const auto [stop, error] =
-        std::from_chars(text.data(), text.data() + text.size(), anchor.height.value);
-    const std::string rest(stop, text.data() + text.size());
-    const auto bytes = rest.starts_with(':') ? from_hex(rest.substr(1)) : fail(Code::kBadHex);
+    const auto colon = text.find(':');
+    const auto height = parse_whole<std::uint64_t>(text.substr(0, colon)).value_or(0);
+    const auto bytes =
+        colon != std::string::npos ? from_hex(text.substr(colon + 1)) : fail(Code::kBadHex);
     const auto digest = bytes ? BlockDigest::from_bytes(*bytes) : fail(Code::kBadHex);
-    if (error != std::errc() || anchor.height.value == 0 || !digest) {
+    if (height == 0 || !digest) {
         return fail(Code::kBadRequest,
                     "--anchor: HEIGHT:DIGEST, as `sanquan prove checkpoint` prints it");
     }
+    Anchor anchor;
+    anchor.height.value = height;
     anchor.digest = *digest;
     return anchor;
 }
@@ -291,31 +270,33 @@ json::object trust_assumptions(const TrustChain& trust) {
     object["epoch"] = std::to_string(trust.sets.back().epoch.value);
     object["set_changes"] = trust.sets.size() - 1;
     object["restarts"] = trust.restarts;
-    object["sentence"] = trust.sets.size() == 1
-                             ? "the set of epoch 0 stands in the genesis whose digest is given"
-                             : "valid if fewer than a quorum of the keys of each epoch from 0 to " +
-                                   std::to_string(trust.sets[trust.sets.size() - 2].epoch.value) +
-                                   " were stolen" + restarts_sentence(trust.restarts);
+    object["sentence"] =
+        trust.sets.size() == 1
+            ? "the set of epoch 0 stands in the genesis whose digest is given"
+            : assumption_sentence(0, trust.sets[trust.sets.size() - 2].epoch.value, trust.restarts);
     return object;
 }
 
 std::string trust_text(const Context& context, const TrustChain& trust) {
-    std::string text = paint(context, 'g', context.say("VERIFIED", "验证通过")) +
-                       context.say("  trust file of network ", "  信任文件，网络 ") +
-                       trust.network + '\n';
+    std::string text =
+        paint(context, 'g', context.say("VERIFIED", "验证通过")) +
+        context.say("  trust file of network {0}\n", "  信任文件，网络 {0}\n", trust.network);
     for (const auto& set : trust.sets) {
-        text += context.say("  epoch ", "  纪元 ") + std::to_string(set.epoch.value) + ":";
+        text += context.say("  epoch {0}:", "  纪元 {0}:", set.epoch.value);
         for (const auto& validator : set.validators) {
             text += " " + validator.name;
         }
         text += '\n';
     }
-    text += std::string(context.say("This assumes:\n", "前提：\n")) +
-            context.say("  the anchor is the genesis digest that you trust; made at ",
-                        "  锚点为您所信任的创世摘要；锚点时间：") +
-            format_rfc3339(static_cast<std::int64_t>(trust.genesis_time.value / 1'000)) + '\n' +
-            context.say("  validator set changes: ", "  验证节点集合变更次数：") +
-            std::to_string(trust.sets.size() - 1) + '\n';
+    text += context.say(
+        "This assumes:\n"
+        "  the anchor is the genesis digest that you trust; made at {0}\n"
+        "  validator set changes: {1}\n",
+        "前提：\n"
+        "  锚点为您所信任的创世摘要；锚点时间：{0}\n"
+        "  验证节点集合变更次数：{1}\n",
+        format_rfc3339(static_cast<std::int64_t>(trust.genesis_time.value / 1'000)),
+        trust.sets.size() - 1);
     if (trust.sets.size() > 1) {
         text += context.say(
             "  fewer than a quorum of the keys of each set before the last were stolen\n",
@@ -335,9 +316,8 @@ tl::unexpected<Error> refuse_file(const Context& context, const Trusted& trusted
             head + (trusted.anchor
                         ? context.say("it belongs to a different chain than the anchor",
                                       "与锚点不属于同一条链")
-                        : context.say("it belongs to a different chain than the genesis digest ",
-                                      "所属的链与此创世摘要不符：") +
-                              trusted.genesis.hex()));
+                        : context.say("it belongs to a different chain than the genesis digest {0}",
+                                      "所属的链与此创世摘要不符：{0}", trusted.genesis.hex())));
     }
     static constexpr std::array kUnreadable = {Code::kBadEncoding, Code::kNotCanonical,
                                                Code::kUnknownField, Code::kTooDeep, Code::kBadUtf8};

@@ -3,6 +3,7 @@
 #include <map>
 
 #include "client/cli/shell/directory.h"
+#include "client/cli/shell/patience.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/trades/node_answers.h"
 
@@ -17,15 +18,14 @@ void compare_with_sale(const Context& context, const boost::json::object& sale, 
         (amount == "0" || field("currency") == trade.price.currency)) {
         trade.id = field("id");
         trade.transaction = field("transaction");
-        trade.reason = context.say("booked on ", "入账时间 ") +
-                       time_text(TimeMs{member_number(sale, "time")}, context.zone);
+        trade.reason = context.say("booked on {0}", "入账时间 {0}",
+                                   time_text(TimeMs{member_number(sale, "time")}, context.zone));
         return;
     }
     trade.mark(TradeStatus::kRefused,
-               context.say("this reference already booked a different sale: ",
-                           "该编号已用于另一笔交易：") +
-                   field("seller") + " → " + field("buyer") + ", " +
-                   context.directory().money(amount, field("currency")),
+               context.say("this reference already booked a different sale: {0} → {1}, {2}",
+                           "该编号已用于另一笔交易：{0} → {1}, {2}", field("seller"),
+                           field("buyer"), context.directory().money(amount, field("currency"))),
                text(Code::kReferenceUsed));
 }
 

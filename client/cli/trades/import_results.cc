@@ -1,5 +1,7 @@
 #include "client/cli/trades/import_results.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <array>
 #include <boost/json/array.hpp>
@@ -8,6 +10,7 @@
 
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/record_json.h"
+#include "ledger/display/csv_writer.h"
 
 namespace sanquan::cli {
 namespace {
@@ -71,8 +74,7 @@ std::string trades_preview(const Context& context, const SheetTable& sheet,
                            const std::vector<TradeRow>& trades) {
     std::string shown = context.say("Columns:", "列的对应关系：");
     for (const auto& [field, column] : sheet.columns) {
-        shown.append(" ").append(field).append("=").append(
-            visible(plain_cell(sheet.header.cells[column].text)));
+        shown += fmt::format(" {}={}", field, visible(plain_cell(sheet.header.cells[column].text)));
     }
     Directory& names = context.directory();
     std::vector<std::vector<std::string>> rows = {
@@ -104,13 +106,9 @@ std::string trades_summary(const Context& context, const std::vector<TradeRow>& 
     for (const TradeRow& trade : trades) {
         totals[trade.status].add(trade);
         if (trade.is_rejected() && ++rejected <= kRejectedRowsShown) {
-            shown.append(context.say("row ", "第 "))
-                .append(std::to_string(trade.number))
-                .append(context.say(" ", " 行"));
-            shown.append(paint(context, 'r', status_word(trade.status, context.chinese)))
-                .append(context.say(": ", "："))
-                .append(visible(trade.reason))
-                .append("\n");
+            shown += context.say("row {0} {1}: {2}\n", "第 {0} 行{1}：{2}\n", trade.number,
+                                 paint(context, 'r', status_word(trade.status, context.chinese)),
+                                 visible(trade.reason));
         }
     }
     if (rejected > kRejectedRowsShown) {
@@ -165,7 +163,7 @@ boost::json::object trades_json(const std::vector<TradeRow>& trades) {
 
 std::string trades_result_csv(const Context& context, const SheetTable& sheet,
                               const std::vector<TradeRow>& trades) {
-    std::string csv(kSheetByteOrderMark);
+    std::string csv(kCsvByteOrderMark);
     const std::size_t width = own_columns(sheet.header);
     const auto add = [&](const SheetRow& row, const std::vector<std::string>& results) {
         std::vector<std::string> cells(width);
@@ -173,6 +171,8 @@ std::string trades_result_csv(const Context& context, const SheetTable& sheet,
         for (std::size_t i = 0; i < row.cells.size(); ++i) {
             if (i < width) {
                 cells[i] = row.cells[i].text;
+                // An import ignores these two, but not the blank that csv_row would write for them.
+                std::erase_if(cells[i], [](char c) { return c == '\0' || c == '\x1A'; });
             } else if (i >= sheet.header.cells.size()) {
                 cells.push_back(row.cells[i].text);
             }

@@ -1,5 +1,6 @@
 #include "client/cli/trades/party_names.h"
 
+#include "client/cli/shell/patience.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/trades/node_answers.h"
 #include "client/formats/sheets/cell_values.h"
@@ -47,10 +48,10 @@ Result<std::string> PartyNames::id_of(const std::string& cell) {
     }
     const std::set<std::string>& ids = found->second;
     if (ids.size() > 1) {
-        return fail(Code::kBadOrganisationId,
-                    context_.say("several organisations have this name; write an id, such as ",
-                                 "多家机构同名；请改填编号，如 ") +
-                        *ids.begin() + context_.say(" or ", " 或 ") + *ids.rbegin());
+        return fail(
+            Code::kBadOrganisationId,
+            context_.say("several organisations have this name; write an id, such as {0} or {1}",
+                         "多家机构同名；请改填编号，如 {0} 或 {1}", *ids.begin(), *ids.rbegin()));
     }
     return *ids.begin();
 }

@@ -1,5 +1,7 @@
 #include "client/cli/trades/trade_rows.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <map>
 #include <set>
@@ -97,13 +99,15 @@ class TradeReader {
         const auto heading = [&] { return plain_cell(table_.cell(table_.header, field).text); };
         const std::string cell = plain_cell(table_.cell(row, field).text);
         if (cell.empty()) {
-            return fail(Code::kMissingField, heading() + say_(" is empty", "为空"));
+            return fail(Code::kMissingField,
+                        fmt::format(fmt::runtime(say_("{0} is empty", "{0}为空")), heading()));
         }
         auto parsed = parse(cell);
         if (!parsed) {
-            return fail(parsed.error().code, heading() + say_(" \"", "“") +
-                                                 (cell.size() > kQuotedCellBytesMax ? "…" : cell) +
-                                                 say_("\": ", "”：") + parsed.error().context);
+            return fail(parsed.error().code,
+                        fmt::format(fmt::runtime(say_("{0} \"{1}\": {2}", "{0}“{1}”：{2}")),
+                                    heading(), cell.size() > kQuotedCellBytesMax ? "…" : cell,
+                                    parsed.error().context));
         }
         value = std::move(*parsed);
         return {};
@@ -128,10 +132,16 @@ class TradeReader {
                                              "column as text and enter it again",
                                              "表格软件已丢失该值；请将此列设为文本格式后重新填写"));
         }
+        // The result file holds a blank instead, so importing it would book the trade under a second reference.
+        if (std::ranges::any_of(cell, [](unsigned char c) { return c < ' '; })) {
+            return fail(Code::kBadText, say_("the value contains a control character; remove it",
+                                             "该值含有控制字符，请将其删除"));
+        }
         if (const auto [first, is_new] = row_of_reference_.try_emplace(cell, number); !is_new) {
             return fail(Code::kReferenceUsed,
-                        say_("the same reference is in row ", "编号重复，首次出现的行号为 ") +
-                            std::to_string(first->second));
+                        fmt::format(fmt::runtime(say_("the same reference is in row {0}",
+                                                      "编号重复，首次出现的行号为 {0}")),
+                                    first->second));
         }
         const bool fits =
             cell.size() <= limits::kReferenceBytesMax &&

@@ -146,7 +146,7 @@ Status finish_import(Context& context, const TradeFlags& flags, const SheetTable
     } else if (!context.json) {
         std::cout << trades_summary(context, trades);
         if (saved) {
-            std::cout << context.say("Results: ", "结果文件：") << path.string() << '\n';
+            std::cout << context.say("Results: {0}\n", "结果文件：{0}\n", path.string());
         }
         if (withheld != nullptr) {
             std::cout << withheld << '\n';

@@ -1,4 +1,6 @@
-#include "client/cli/founding/plan_command.h"
+#include "client/cli/network/plan_command.h"
+
+#include <fmt/core.h>
 
 #include <CLI/CLI.hpp>
 #include <memory>
@@ -19,19 +21,18 @@ Status print_or_check_plan(const Context& context, const PlanCommandFlags& flags
     }
     SANQUAN_TRY_ASSIGN(const NetworkOptions options, load_plan(flags.check));
     SANQUAN_TRY_ASSIGN(const NetworkPlan plan, plan_of(options));
-    std::string text = context.say("The plan is valid. Organisations: ", "方案有效。机构数：") +
-                       std::to_string(plan.organisations.size()) +
-                       context.say(", validators: ", "，验证节点数：") +
-                       std::to_string(options.validators) + '\n';
+    std::string text = context.say("The plan is valid. Organisations: {0}, validators: {1}\n",
+                                   "方案有效。机构数：{0}，验证节点数：{1}\n",
+                                   plan.organisations.size(), options.validators);
     if (!options.demo && plan.calendar.empty()) {
         text += context.say("It lists no holidays, so periods count every Monday to Friday.\n",
                             "方案未列出节假日，周一至周五均计为工作日。\n");
     }
+    text += context.say("Next, each founder runs:\n", "下一步，各创始机构执行：\n");
+    text += fmt::format("  sanquan network keys --plan {} --dir mine --organisation ALIAS\n",
+                        flags.check.string());
     show(context,
-         {{"organisations", plan.organisations.size()}, {"validators", options.validators}},
-         text + context.say("Next, each founder runs:\n", "下一步，各创始机构执行：\n") +
-             "  sanquan network keys --plan " + flags.check.string() +
-             " --dir mine --organisation ALIAS\n");
+         {{"organisations", plan.organisations.size()}, {"validators", options.validators}}, text);
     return {};
 }
 
