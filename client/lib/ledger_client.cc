@@ -6,6 +6,7 @@
 #include <limits>
 
 #include "client/lib/event_parser.h"
+#include "ledger/base/number.h"
 #include "ledger/codec/strict_json.h"
 #include "ledger/crypto/digest.h"
 
@@ -107,12 +108,11 @@ Result<SubmitAnswer> parse_submit_answer(const HttpResponse& response) {
     }
     answer.id = *id;
     answer.stage = text_of(body, "stage");
-    const std::string height = text_of(body, "height");
-    const char* end = height.data() + height.size();
-    const auto [stop, error] = std::from_chars(height.data(), end, answer.height);
+    const auto height = parse_whole<std::uint64_t>(text_of(body, "height"));
+    answer.height = height.value_or(0);
     const bool is_final = answer.stage == "final" || answer.stage == "sealed";
     // An answer that leaves the outcome open must not pass for a refusal by the ledger.
-    if (answer.stage != "admitted" && (!is_final || error != std::errc() || stop != end)) {
+    if (answer.stage != "admitted" && (!is_final || !height)) {
         return fail(Code::kBadAnswer, "the response does not state the transaction's outcome");
     }
     answer.duplicate = flag_of(body, "duplicate");

@@ -2,19 +2,17 @@
 
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>
-#include <chrono>
 #include <fstream>
 #include <functional>
-#include <thread>
 #include <utility>
 
 #include "client/cli/catalogue/normalise.h"
+#include "client/cli/operations/batcher.h"
+#include "client/cli/shell/patience.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/signing_keys.h"
 #include "ledger/base/amount.h"
-#include "ledger/base/limits.h"
 #include "ledger/codec/json_format.h"
-#include "ledger/model/weight.h"
 
 namespace sanquan::cli {
 namespace {
@@ -23,46 +21,9 @@ namespace json = boost::json;
 
 constexpr std::size_t kSentBatch = 500;
 constexpr std::size_t kWrittenBatch = 100;
-constexpr std::size_t kBatchBytesMax =
-    limits::kTransactionBytesMax / 2;  // its JSON form must fit too
-constexpr auto kBusyPause = std::chrono::milliseconds(100);
-constexpr int kBusyRetriesMax = 600;
 
 using OnResult = std::function<void(Delivery, const json::object& result)>;
-using Batch = std::vector<std::pair<wire::Operation, OnResult>>;
-
-// Collects operations until one more would break a limit of a transaction.
-class Batcher {
-  public:
-    Batcher(std::size_t count_max, std::function<Status(Batch)> deliver)
-        : count_max_(count_max), deliver_(std::move(deliver)) {}
-
-    Status add(wire::Operation operation, OnResult on_result) {
-        const std::size_t bytes = operation.ByteSizeLong();
-        const std::size_t weight = weight_of(operation);
-        if (batch_.size() == count_max_ || bytes_ + bytes > kBatchBytesMax ||
-            weight_ + weight > limits::kWeightPerTransactionMax) {
-            SANQUAN_TRY(flush());
-        }
-        bytes_ += bytes;
-        weight_ += weight;
-        batch_.emplace_back(std::move(operation), std::move(on_result));
-        return {};
-    }
-
-    Status flush() {
-        bytes_ = 0;
-        weight_ = 0;
-        return batch_.empty() ? Status() : deliver_(std::exchange(batch_, {}));
-    }
-
-  private:
-    std::size_t count_max_;
-    std::function<Status(Batch)> deliver_;
-    Batch batch_;
-    std::size_t bytes_ = 0;
-    std::size_t weight_ = 0;
-};
+using Batch = OperationBatch<OnResult>;
 
 wire::Operation owner_operation(const CatalogueImport& job, const Publisher& publisher) {
     wire::Operation operation;
@@ -130,7 +91,7 @@ OnResult note_in(CatalogueRecord& record) {
     };
 }
 
-Status deliver_owners(const CatalogueImport& job, Batcher& batcher) {
+Status deliver_owners(const CatalogueImport& job, Batcher<OnResult>& batcher) {
     for (auto& entry : job.catalogue.publishers) {
         Publisher& publisher = entry.second;
         const auto note = [&publisher](Delivery delivery, const json::object& result) {
@@ -147,7 +108,7 @@ Status deliver_owners(const CatalogueImport& job, Batcher& batcher) {
     return batcher.flush();
 }
 
-Status deliver_revisions(const CatalogueImport& job, Batcher& batcher) {
+Status deliver_revisions(const CatalogueImport& job, Batcher<OnResult>& batcher) {
     for (CatalogueRecord& record : job.catalogue.records) {
         if (record.is_outdated()) {
             SANQUAN_TRY(batcher.add(revision_operation(job, record), note_in(record)));
@@ -177,7 +138,8 @@ Status deliver_revisions(const CatalogueImport& job, Batcher& batcher) {
 
 Status deliver_all(const CatalogueImport& job, std::size_t usual_batch,
                    std::function<Status(Batch)> deliver) {
-    Batcher batcher(job.flags.batch == 0 ? usual_batch : job.flags.batch, std::move(deliver));
+    Batcher<OnResult> batcher(job.flags.batch == 0 ? usual_batch : job.flags.batch,
+                              std::move(deliver));
     SANQUAN_TRY(deliver_owners(job, batcher));
     if (job.flags.update && job.ledger.has_revisions()) {
         SANQUAN_TRY(deliver_revisions(job, batcher));
@@ -196,28 +158,20 @@ Status deliver_all(const CatalogueImport& job, std::size_t usual_batch,
 Result<std::vector<json::object>> submit_batch(client::LedgerClient& ledger,
                                                const client::SignedTransaction& transaction,
                                                std::size_t count) {
-    for (int retries = 0;; ++retries) {
-        const auto answer = ledger.submit(transaction, client::Stage::kFinal);
-        if (answer) {
-            const auto& receipt = member_object(answer->body, "receipt");
-            return member_text(receipt, "code") == "OK"
-                       ? member_objects(receipt, "results")
-                       : std::vector<json::object>(
-                             count, json::object{{"code", member_text(receipt, "code")}});
-        }
-        const Code code = answer.error().code;
-        if ((code != Code::kRateLimited && code != Code::kPoolFull) || retries == kBusyRetriesMax) {
-            return tl::unexpected(answer.error());
-        }
-        std::this_thread::sleep_for(kBusyPause);
-    }
+    const auto send = [&] { return ledger.submit(transaction, client::Stage::kFinal); };
+    SANQUAN_TRY_ASSIGN(const auto answer, ask_patiently(send));
+    const auto& receipt = member_object(answer.body, "receipt");
+    return member_text(receipt, "code") == "OK"
+               ? member_objects(receipt, "results")
+               : std::vector<json::object>(count,
+                                           json::object{{"code", member_text(receipt, "code")}});
 }
 
 Status note_results(const Batch& batch, const Result<std::vector<json::object>>& results) {
-    if (results && results->size() == batch.size()) {
-        for (std::size_t i = 0; i < batch.size(); ++i) {
+    if (results && results->size() == batch.items.size()) {
+        for (std::size_t i = 0; i < batch.items.size(); ++i) {
             const json::object& result = (*results)[i];
-            batch[i].second(
+            batch.items[i](
                 member_text(result, "code") == "OK" ? Delivery::kDone : Delivery::kRefused, result);
         }
         return {};
@@ -225,7 +179,7 @@ Status note_results(const Batch& batch, const Result<std::vector<json::object>>&
     const Code code = results ? Code::kBadAnswer : results.error().code;
     const bool is_open =
         code == Code::kTimeout || code == Code::kUnreachable || code == Code::kBadAnswer;
-    for (const auto& [operation, on_result] : batch) {
+    for (const OnResult& on_result : batch.items) {
         on_result(is_open ? Delivery::kUnanswered : Delivery::kRefused, {{"code", text(code)}});
     }
     return fail(code, results ? "the receipt lacks results" : results.error().context);
@@ -241,7 +195,7 @@ Status write_differences(const CatalogueImport& job) {
             line["as"] = job.flags.as;
         }
         json::array& operations = line["operations"].emplace_array();
-        for (const auto& [operation, on_result] : batch) {
+        for (const wire::Operation& operation : batch.operations) {
             operations.push_back(to_json(operation));
         }
         stream << json::serialize(line) << '\n';
@@ -259,14 +213,15 @@ Status send_differences(const CatalogueImport& job) {
     return deliver_all(job, kSentBatch, [&](Batch batch) -> Status {
         client::TransactionBuilder builder(profile->chain, job.ledger.sender);
         builder.ledger_time(job.context.ledger_time());
-        for (auto& [operation, on_result] : batch) {
+        for (wire::Operation& operation : batch.operations) {
             builder.add(std::move(operation));
         }
         SANQUAN_TRY_ASSIGN(const auto body, builder.build());
         SANQUAN_TRY_ASSIGN(const auto transaction, client::sign_transaction(body, keys));
-        sent += batch.size();
+        sent += batch.items.size();
         progress.update(std::to_string(sent));
-        return note_results(batch, submit_batch(*job.ledger.client, transaction, batch.size()));
+        return note_results(batch,
+                            submit_batch(*job.ledger.client, transaction, batch.items.size()));
     });
 }
 

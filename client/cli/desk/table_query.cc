@@ -5,11 +5,10 @@
 #include <boost/json/serialize.hpp>
 #include <chrono>
 #include <iostream>
-#include <set>
-#include <thread>
 #include <utility>
 
 #include "client/cli/shell/directory.h"
+#include "client/cli/shell/patience.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
 #include "ledger/codec/strict_json.h"
@@ -22,7 +21,7 @@ namespace json = boost::json;
 constexpr std::size_t kTablePageRows = 5'000;
 // Six lines about the block, an empty line and the headings.
 constexpr std::size_t kCsvOpeningLines = 8;
-constexpr auto kBusyPause = std::chrono::milliseconds(100);
+
 constexpr auto kStalledMax = std::chrono::seconds(60);
 
 // A mistyped party, asset or sector must not look like a quiet day.
@@ -42,8 +41,8 @@ Result<std::string> period_value(Context& context, client::LedgerClient& ledger,
         // A number is a height, but 20261201 was meant as a date unless the ledger is that long.
         if (text.size() == 8 && text.starts_with("20") && !known_id(ledger, "/v1/time/", text)) {
             return fail(Code::kBadRequest,
-                        text + context.say(" is not a known height; write a date as 2026-12-01",
-                                           " 不是已知的高度；日期请写作 2026-12-01"));
+                        context.say("{0} is not a known height; write a date as 2026-12-01",
+                                    "{0} 不是已知的高度；日期请写作 2026-12-01", text));
         }
         return text;
     }
@@ -52,9 +51,9 @@ Result<std::string> period_value(Context& context, client::LedgerClient& ledger,
                    [&] { return context.ledger_time(); });
     if (!time) {
         return fail(Code::kBadRequest,
-                    "--" + name + ' ' + text +
-                        context.say(": write 2026-12-01, '2026-12-01 09:30', yesterday or -7d",
-                                    "：请写作 2026-12-01、'2026-12-01 09:30'、昨天或 -7d"));
+                    context.say("--{0} {1}: write 2026-12-01, '2026-12-01 09:30', yesterday or -7d",
+                                "--{0} {1}：请写作 2026-12-01、'2026-12-01 09:30'、昨天或 -7d",
+                                name, text));
     }
     return name == "day" ? date_text(*time, context.zone) : rfc3339_text(*time, context.zone);
 }
@@ -91,26 +90,11 @@ Result<std::string> table_target(Context& context, client::LedgerClient& ledger,
     return target;
 }
 
-// A node that is catching up says how far it is, so a new sentence means progress.
 Result<client::HttpResponse> load_table_page(const Context& context, client::LedgerClient& ledger,
                                              const std::string& target) {
     Progress progress(context, context.say("waiting for the node", "正在等待节点"));
-    std::set<std::string> heard;
-    for (auto advanced = std::chrono::steady_clock::now();;) {
-        auto page = ledger.get_response(target);
-        if (page ||
-            (page.error().code != Code::kTimeout && page.error().code != Code::kRateLimited)) {
-            return page;
-        }
-        const auto now = std::chrono::steady_clock::now();
-        if (heard.insert(page.error().context).second) {
-            advanced = now;
-        } else if (now - advanced > kStalledMax) {
-            return page;
-        }
-        progress.update(visible(page.error().context));
-        std::this_thread::sleep_for(kBusyPause);
-    }
+    return ask_patiently([&] { return ledger.get_response(target); },
+                         Patience(progress, kStalledMax));
 }
 
 std::size_t count_csv_lines(std::string_view csv) {

@@ -104,9 +104,8 @@ class TableScreen {
             }
         }
         if (items.size() > kListItemsShownMax) {
-            all += separator + context_.say("and ", "另有 ") +
-                   std::to_string(items.size() - kListItemsShownMax) +
-                   context_.say(" more (see --csv)", " 项（见 --csv）");
+            all += separator + context_.say("and {0} more (see --csv)", "另有 {0} 项（见 --csv）",
+                                            items.size() - kListItemsShownMax);
         }
         return all;
     }
@@ -115,9 +114,9 @@ class TableScreen {
     [[nodiscard]] std::string hidden(const json::object& row, const std::string& name) const {
         const auto moved = member_objects(row, "movements");
         if (name == "amount" && moved.size() == 1) {
-            return context_.say("your share: ", "本方分成：") +
-                   context_.directory().money(member_text(moved.front(), "amount"),
-                                              member_text(row, "currency"));
+            return context_.say("your share: {0}", "本方分成：{0}",
+                                context_.directory().money(member_text(moved.front(), "amount"),
+                                                           member_text(row, "currency")));
         }
         return context_.say("(hidden)", "（无权查看）");
     }
@@ -272,9 +271,8 @@ std::string period_line(const Context& context, const json::object& answer) {
     if (first > last) {
         return context.say("The ledger has no blocks in this period.\n", "该时段内没有区块。\n");
     }
-    return context.say("Blocks ", "区块 ") + std::to_string(first) + context.say(" to ", " 至 ") +
-           std::to_string(last) + context.say(", as of ", "，截至 ") +
-           time_text({member_number(answer, "time_ms")}, context.zone) + '\n';
+    return context.say("Blocks {0} to {1}, as of {2}\n", "区块 {0} 至 {1}，截至 {2}\n", first, last,
+                       time_text({member_number(answer, "time_ms")}, context.zone));
 }
 
 }  // namespace sanquan::cli

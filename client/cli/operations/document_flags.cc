@@ -18,11 +18,9 @@ void add_document_flags(CLI::App* command, const Context& context, SubmitDefault
                      context.say("Apply the operations atomically or independently",
                                  "全部成功或全不执行，或各自独立"))
         ->check(CLI::IsMember({"ATOMIC", "INDEPENDENT"}));
-    const std::string validity = std::to_string(defaults.valid_ms);
     command->add_option("--valid-ms", defaults.valid_ms,
-                        context.say("Validity from now, in milliseconds (default ",
-                                    "自现在起的有效期，毫秒（默认 ") +
-                            validity + context.say(")", "）"));
+                        context.say("Validity from now, in milliseconds (default {0})",
+                                    "自现在起的有效期，毫秒（默认 {0}）", defaults.valid_ms));
     command->add_option(
         "--file,file", file,
         context.say("One JSON document; - for standard input", "一个 JSON 文档；- 表示标准输入"));

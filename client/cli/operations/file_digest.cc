@@ -26,7 +26,7 @@ Result<Bytes> parse_salt(const std::string& hex) {
     return salt;
 }
 
-Result<std::string> load_file_digest(const std::string& path, const std::string& progress_label,
+Result<std::string> load_file_digest(const Context& context, const std::string& path,
                                      ByteView salt) {
     constexpr std::streamsize kMebibyte = 1'048'576;
     constexpr std::chrono::seconds kProgressInterval{2};
@@ -44,7 +44,8 @@ Result<std::string> load_file_digest(const std::string& path, const std::string&
                                         static_cast<std::size_t>(file.gcount())) == 1);
         if (const auto now = std::chrono::steady_clock::now();
             now - reported >= kProgressInterval) {
-            std::cerr << progress_label << chunks << " MiB\n";
+            std::cerr << context.say("Hashing the file: {0} MiB\n", "正在计算文件摘要：{0} MiB\n",
+                                     chunks);
             reported = now;
         }
     }

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "client/cli/shell/command.h"
 #include "ledger/base/bytes.h"
 #include "ledger/base/result.h"
 
@@ -12,7 +13,7 @@ namespace sanquan::cli {
 Result<Bytes> parse_salt(const std::string& hex);
 
 // SHA-256 of the salt and a file of any size, hexadecimal, with progress on standard error when it takes long; kIo.
-Result<std::string> load_file_digest(const std::string& path, const std::string& progress_label,
+Result<std::string> load_file_digest(const Context& context, const std::string& path,
                                      ByteView salt = {});
 
 }  // namespace sanquan::cli

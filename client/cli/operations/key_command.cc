@@ -23,8 +23,9 @@ json::object key_json(const client::Profile& profile, const std::string& organis
 }
 
 std::string key_text(const std::string& organisation, const SigningKey& key) {
-    return organisation + "  " + std::string(name(key.public_key().algorithm)) + "  key id " +
-           key.id().hex() + "  public key " + to_hex(key.public_key().bytes) + '\n';
+    return fmt::format("{0}  {1}  key id {2}  public key {3}\n", organisation,
+                       name(key.public_key().algorithm), key.id().hex(),
+                       to_hex(key.public_key().bytes));
 }
 
 Status show_keys(Context& context, const std::vector<std::string>& organisations) {

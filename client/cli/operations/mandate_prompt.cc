@@ -67,9 +67,9 @@ void ask_mandate_limits(Context& context, TypedFields& typed) {
             (limit.field == "total" && ledger_lacks_totals(context))) {
             continue;
         }
-        std::cerr << context.say(limit.question, limit.question_zh)
-                  << context.say(" (Enter, or a minute's silence: no limit): ",
-                                 "（直接回车或一分钟内未输入则不限）：");
+        std::cerr << context.say("{0} (Enter, or a minute's silence: no limit): ",
+                                 "{1}（直接回车或一分钟内未输入则不限）：", limit.question,
+                                 limit.question_zh);
         pollfd input{STDIN_FILENO, POLLIN, 0};
         std::string line;
         if (::poll(&input, 1, kPromptTimeoutMs) != 1 || !std::getline(std::cin, line)) {

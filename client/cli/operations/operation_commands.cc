@@ -42,23 +42,24 @@ RegistrationsOf registrations_in(const Context& context, const client::Profile& 
     return [&context, &profile, &ring](const std::string& organisation) -> Result<json::array> {
         const auto keys = ring.keys_of(organisation);
         if (!keys && keys.error().code == Code::kNoSigningKey) {
-            return fail(Code::kNoSigningKey,
-                        "this folder has no key of " + organisation +
-                            ". The member runs `sanquan key new " + organisation +
-                            " --json > key.json` on its own machine, and you give --key-file "
-                            "key.json instead of --keys-of; see `sanquan org register --help`");
+            return fail(
+                Code::kNoSigningKey,
+                fmt::format("this folder has no key of {0}. The member runs `sanquan key new {0} "
+                            "--json > key.json` on its own machine, and you give --key-file "
+                            "key.json instead of --keys-of; see `sanquan org register --help`",
+                            organisation));
         }
         if (!keys) {
             return tl::unexpected(keys.error());
         }
         if (std::error_code ignored;
             !context.json && !std::filesystem::exists(ring.file_of(organisation, 1), ignored)) {
-            std::cerr << organisation
-                      << context.say(
-                             ": this key comes from your wallet, so you can sign in the member's "
-                             "name. If the member keeps its own key, use --key-file.\n",
-                             "：该密钥由本方钱包派生，本方可以其名义签名。成员自行保管密钥的，请使"
-                             "用 --key-file。\n");
+            std::cerr << context.say(
+                "{0}: this key comes from your wallet, so you can sign in the member's name. If "
+                "the member keeps its own key, use --key-file.\n",
+                "{0}：该密钥由本方钱包派生，本方可以其名义签名。"
+                "成员自行保管密钥的，请使用 --key-file。\n",
+                organisation);
         }
         json::array list;
         for (const auto* key : *keys) {
@@ -75,10 +76,7 @@ Status fill_content(const Context& context, Typed& typed) {
             SANQUAN_TRY_ASSIGN(const Bytes salt, typed.salt.empty()
                                                      ? Result<Bytes>()
                                                      : parse_salt(typed.salt.front()));
-            SANQUAN_TRY_ASSIGN(
-                auto digest,
-                load_file_digest(typed.content_file,
-                                 context.say("Hashing the file: ", "正在计算文件摘要："), salt));
+            SANQUAN_TRY_ASSIGN(auto digest, load_file_digest(context, typed.content_file, salt));
             typed.fields.values[i] = {std::move(digest)};
         }
     }
@@ -121,11 +119,10 @@ void add_field(CLI::App* app, const Context& context, const std::shared_ptr<Type
     const OperationCommand& command = *typed->fields.command;
     const FieldFlag& field = command.fields[index];
     const std::string flag = "--" + std::string(field.flag);
-    const std::string about =
-        context.say(field.about, field.about_zh) +
-        std::string(is_observed(command, field)
-                        ? context.say(" (default: ask the node)", "（默认向该节点查询）")
-                        : "");
+    std::string about = context.say(field.about, field.about_zh);
+    if (is_observed(command, field)) {
+        about = context.say("{0} (default: ask the node)", "{0}（默认向该节点查询）", about);
+    }
     if (field.kind == FieldKind::kFlag) {
         app->add_flag_callback(flag, [typed, index] { typed->fields.flags[index] = 1; }, about);
         return;
@@ -146,9 +143,8 @@ void add_field(CLI::App* app, const Context& context, const std::shared_ptr<Type
     }
     if (field.kind == FieldKind::kContent) {
         app->add_option("--file", typed->content_file,
-                        context.say("The data itself; its SHA-256 replaces ",
-                                    "数据文件，以其 SHA-256 代替 ") +
-                            flag)
+                        context.say("The data itself; its SHA-256 replaces {0}",
+                                    "数据文件，以其 SHA-256 代替 {0}", flag))
             ->excludes(option)
             ->each([option](const std::string& /*path*/) { option->required(false); });
         app->add_option("--salt", typed->salt,
@@ -192,9 +188,8 @@ std::string footer_of(const Context& context, const OperationCommand& command) {
     const std::string example = example_of(command);
     const std::string words = placeholders_in(example);
     return (words.empty() ? std::string()
-                          : context.say("Replace these placeholders in the example: ",
-                                        "请将示例中的下列占位符替换为实际值：") +
-                                words + '\n') +
+                          : context.say("Replace these placeholders in the example: {0}\n",
+                                        "请将示例中的下列占位符替换为实际值：{0}\n", words)) +
            example_footer(context, example);
 }
 

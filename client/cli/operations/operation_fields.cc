@@ -113,9 +113,10 @@ Result<json::value> parse_leg(const Context& context, const std::string& text) {
         leg["kind"] = "REVENUE_LEG";
         leg["basis_points"] = rest;
     } else {
-        return fail(Code::kBadRequest,
-                    "'" + text + context.say("': write one of ", "'：请写作 ") +
-                        "licence:LISTING, money:LISTING:99.00:CNY, revenue:LISTING:BASIS_POINTS");
+        return fail(
+            Code::kBadRequest,
+            context.say("'{0}': write one of {1}", "'{0}'：请写作 {1}", text,
+                        "licence:LISTING, money:LISTING:99.00:CNY, revenue:LISTING:BASIS_POINTS"));
     }
     return json::value(std::move(leg));
 }
@@ -215,7 +216,8 @@ Result<std::uint64_t> parse_time_ms(Context& context, const std::string& text, D
     if (!time && context.chinese) {
         return fail(
             Code::kBadRequest,
-            "'" + text + "' 不是有效时间；请写作 2027-01-31、'2027-01-31 18:00'、+12h 或 +30d");
+            fmt::format("'{0}' 不是有效时间；请写作 2027-01-31、'2027-01-31 18:00'、+12h 或 +30d",
+                        text));
     }
     return time.map([](TimeMs moment) { return moment.value; });
 }

@@ -101,9 +101,8 @@ Status commit_bid(Context& context, const BidFlags& flags) {
     const Digest commitment =
         bid_commitment(profile->chain, profile->organisation_id(flags.bidder), reveal);
     show(context, {{"commitment", commitment.hex()}, {"salt", salt}},
-         std::string(context.say("commitment ", "承诺值 ")) + commitment.hex() + '\n' +
-             context.say("salt, to be kept until the reveal ", "盐值（请保存至开标） ") + salt +
-             '\n');
+         context.say("commitment {0}\nsalt, to be kept until the reveal {1}\n",
+                     "承诺值 {0}\n盐值（请保存至开标） {1}\n", commitment.hex(), salt));
     return {};
 }
 

@@ -39,8 +39,8 @@ std::string revoked_keys_text(const Context& context, const wire::TransactionBod
     std::string text;
     for (const auto& operation : body.operations()) {
         if (operation.has_revoke_node_key()) {
-            text += context.say("  revoked TLS key: ", "  已吊销的 TLS 密钥：") +
-                    to_hex(operation.revoke_node_key().tls_key()) + '\n';
+            text += context.say("  revoked TLS key: {0}\n", "  已吊销的 TLS 密钥：{0}\n",
+                                to_hex(operation.revoke_node_key().tls_key()));
         }
     }
     return text;
@@ -108,8 +108,9 @@ std::string command_for_signed(const Context& context, const wire::TransactionBo
                                const std::string& file) {
     if (std::any_of(body.operations().begin(), body.operations().end(),
                     [](const auto& one) { return one.has_restart_ledger(); })) {
-        return context.say("  start every validator with: ", "  请这样启动每个验证节点：") +
-               ("sanquan-node --config FILE --restart-order " + file) + '\n';
+        return context.say(
+            "  start every validator with: sanquan-node --config FILE --restart-order {0}\n",
+            "  请这样启动每个验证节点：sanquan-node --config FILE --restart-order {0}\n", file);
     }
     return "  sanquan submit " + file + '\n';
 }
@@ -124,10 +125,10 @@ Status write_for_signers(Context& context, const PartlySigned& partly,
     const std::string next =
         partly.missing.empty()
             ? command_for_signed(context, body_of(partly.transaction), file.string())
-            : context.say("  still to sign: ", "  尚待签名：") + joined(partly.missing) +
-                  context.say("; on their machines:\n  sanquan cosign ",
-                              "；在其机器上执行：\n  sanquan cosign ") +
-                  file.string() + " --as " + partly.missing.front() + '\n';
+            : context.say(
+                  "  still to sign: {0}; on their machines:\n  sanquan cosign {1} --as {2}\n",
+                  "  尚待签名：{0}；在其机器上执行：\n  sanquan cosign {1} --as {2}\n",
+                  joined(partly.missing), file.string(), partly.missing.front());
     show(context,
          {{"id", partly.transaction.id.hex()},
           {"file", file.string()},

@@ -57,8 +57,9 @@ Status sign(Context& context, const SignFlags& flags) {
     for (const auto& organisation : partly.missing) {
         missing.push_back(json::string(organisation));
         if (!context.json) {  // beside the bytes, which may go to a file
-            std::cerr << context.say("still to sign: ", "尚待签名：") << organisation
-                      << "   sanquan cosign FILE --as " << organisation << '\n';
+            std::cerr << context.say("still to sign: {0}   sanquan cosign FILE --as {0}\n",
+                                     "尚待签名：{0}   sanquan cosign FILE --as {0}\n",
+                                     organisation);
         }
     }
     show(context,
@@ -103,7 +104,7 @@ Status cosign(Context& context, const CosignFlags& flags) {
          signatures_text(context, states) +
              (missing.empty() ? context.say("Next:\n", "下一步：\n") +
                                     command_for_signed(context, transaction.body, flags.file)
-                              : context.say("still to sign: ", "尚待签名：") + missing + '\n'));
+                              : context.say("still to sign: {0}\n", "尚待签名：{0}\n", missing)));
     return {};
 }
 

@@ -77,20 +77,27 @@ bool leaves_price_open(const wire::GrantRight& grant, const std::string& sender)
            grant.holder() != sender && !grant.has_price_min();
 }
 
+std::string unchecked_sale_line(const Context& context, const std::string& asset) {
+    return term_line(context.say("content and grants not checked; run sanquan asset sale {0}",
+                                 "未核对内容与授权；请执行 sanquan asset sale {0}",
+                                 visible(asset)));
+}
+
 std::string burden_lines(const Context& context, const boost::json::object& sale) {
     const char* label = context.say("stays on the asset: ", "出售后仍然有效：");
     std::string text;
-    const auto add = [&](const char* name, const char* english, const char* chinese) {
+    using Sentence = fmt::format_string<const std::string&>;
+    const auto add = [&](const char* name, Sentence english, Sentence chinese) {
         if (const std::uint64_t until = member_number(sale, name); until != 0) {
             text +=
-                term_line(label, context.say(english, chinese) + time_text({until}, context.zone));
+                term_line(label, context.say(english, chinese, time_text({until}, context.zone)));
         }
     };
-    add("operation_until_ms", "operation rights until ", "经营管理权，至 ");
-    add("usage_until_ms", "usage rights until ", "使用权，至 ");
-    add("exclusive_until_ms", "EXCLUSIVE rights until ", "独占授权，至 ");
-    add("sold_until_ms", "paid licences that the buyer cannot revoke, until ",
-        "买方不得撤销的已付费许可，至 ");
+    add("operation_until_ms", "operation rights until {0}", "经营管理权，至 {0}");
+    add("usage_until_ms", "usage rights until {0}", "使用权，至 {0}");
+    add("exclusive_until_ms", "EXCLUSIVE rights until {0}", "独占授权，至 {0}");
+    add("sold_until_ms", "paid licences that the buyer cannot revoke, until {0}",
+        "买方不得撤销的已付费许可，至 {0}");
     if (member_is_true(sale, "open_exclusive_deliveries")) {
         text += term_line(label, context.say("a delivery that will become an EXCLUSIVE licence",
                                              "已交付的订单，结算后成为独占许可"));
@@ -184,10 +191,7 @@ std::string SigningTerms::text_of(const wire::TradeOwnership& sale) {
     }
     const auto* now = look_up(sale_target(sale));
     if (now == nullptr) {
-        return text +
-               term_line(context_.say("content and grants not checked; run sanquan asset sale ",
-                                      "未核对内容与授权；请执行 sanquan asset sale "),
-                         visible(sale.asset()));
+        return text + unchecked_sale_line(context_, sale.asset());
     }
     text +=
         term_line(context_.say("content: ", "内容指纹："), visible(member_text(*now, "content")));
@@ -217,10 +221,7 @@ std::string SigningTerms::text_of(const wire::TransferShares& transfer) {
     }
     const auto* now = look_up(sale_target(transfer));
     if (now == nullptr || to_hex(transfer.grants()) != member_text(*now, "grants")) {
-        return text +
-               term_line(context_.say("content and grants not checked; run sanquan asset sale ",
-                                      "未核对内容与授权；请执行 sanquan asset sale "),
-                         visible(transfer.asset()));
+        return text + unchecked_sale_line(context_, transfer.asset());
     }
     text +=
         term_line(context_.say("content: ", "内容指纹："), visible(member_text(*now, "content")));
@@ -235,9 +236,9 @@ std::string SigningTerms::text_of(const wire::SignAgreement& signature) {
     const auto* page =
         look_up("/v1/records?key=" + client::percent_encode("agreement/" + signature.agreement()));
     if (page == nullptr) {
-        return term_line(context_.say("legs not checked; run sanquan agreement show ",
-                                      "未核对各项给付；请执行 sanquan agreement show "),
-                         visible(signature.agreement()));
+        return term_line(context_.say("legs not checked; run sanquan agreement show {0}",
+                                      "未核对各项给付；请执行 sanquan agreement show {0}",
+                                      visible(signature.agreement())));
     }
     std::string text;
     for (const boost::json::object& item : member_objects(*page, "records")) {
@@ -257,9 +258,9 @@ std::string SigningTerms::text_of(const wire::SignDraft& signature) {
     if (terms == nullptr || !from_json(*terms, *drafted.mutable_submit_draft()) ||
         hash(HashAlgorithm::kSha256, {encode(drafted.submit_draft())}).view() !=
             signature.content()) {
-        return term_line(context_.say("draft not checked; run sanquan draft show ",
-                                      "未核对待签文件；请执行 sanquan draft show "),
-                         visible(signature.draft()));
+        return term_line(context_.say("draft not checked; run sanquan draft show {0}",
+                                      "未核对待签文件；请执行 sanquan draft show {0}",
+                                      visible(signature.draft())));
     }
     return record_text(context_, to_json(drafted.submit_draft()), 6) + text_of(drafted);
 }
@@ -360,14 +361,14 @@ void SigningTerms::print() {
     }
     const std::string terms = text();
     const int shown = std::min(body_.operations_size(), kOperationsShownMax);
-    std::cerr << context_.say("signing as ", "签名方 ")
-              << context_.directory().organisation(body_.sender()) << '\n';
+    std::cerr << context_.say("signing as {0}\n", "签名方 {0}\n",
+                              context_.directory().organisation(body_.sender()));
     for (int i = 0; i < shown; ++i) {
         std::cerr << operation_text(context_, body_.operations(i), i);
     }
     if (shown < body_.operations_size()) {
-        std::cerr << context_.say("  further operations: ", "  其余操作数：")
-                  << body_.operations_size() - shown << '\n';
+        std::cerr << context_.say("  further operations: {0}\n", "  其余操作数：{0}\n",
+                                  body_.operations_size() - shown);
     }
     std::cerr << terms;
 }

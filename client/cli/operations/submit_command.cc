@@ -122,14 +122,14 @@ Status submit_lines(Context& context, const SubmitFlags& flags, std::istream& in
     std::cout.flush();
     SANQUAN_TRY(feed.failure());
     if (!context.json) {
-        std::cerr << totals.sent << context.say(" sent, ", " 已发送，");
-        if (totals.admitted > 0) {
-            std::cerr << totals.admitted
-                      << context.say(" admitted (no receipt yet), ", " 已受理（尚无回执），");
-        }
-        std::cerr << totals.accepted << context.say(" accepted, ", " 已接受，") << totals.refused
-                  << context.say(" refused by rules, ", " 被规则拒绝，") << totals.failed
-                  << context.say(" failed\n", " 失败\n");
+        const std::string admitted = totals.admitted == 0
+                                         ? ""
+                                         : context.say("{0} admitted (no receipt yet), ",
+                                                       "{0} 已受理（尚无回执），", totals.admitted);
+        std::cerr << context.say("{0} sent, {1}{2} accepted, {3} refused by rules, {4} failed\n",
+                                 "{0} 已发送，{1}{2} 已接受，{3} 被规则拒绝，{4} 失败\n",
+                                 totals.sent, admitted, totals.accepted, totals.refused,
+                                 totals.failed);
         if (totals.admitted > 0 && feed.order().saw_conflict()) {
             std::cerr << context.say(
                 "warning: some lines depend on others; use --wait final to keep their order\n",
@@ -158,8 +158,9 @@ Status submit_signed(Context& context, const SubmitFlags& flags, const std::stri
             }
             return {};
         }
-        return fail(Code::kThresholdNotMet,
-                    "still to sign: " + missing + "; sanquan cosign " + flags.file + " --as ORG");
+        return fail(
+            Code::kThresholdNotMet,
+            fmt::format("still to sign: {0}; sanquan cosign {1} --as ORG", missing, flags.file));
     }
     return send_transaction(context, {transaction.raw, transaction.id}, flags.wait,
                             std::chrono::milliseconds(flags.timeout_ms));
@@ -167,10 +168,11 @@ Status submit_signed(Context& context, const SubmitFlags& flags, const std::stri
 
 Status submit_one(Context& context, const SubmitFlags& flags) {
     if (flags.file.ends_with(".csv") || flags.file.ends_with(".xlsx")) {
-        return fail(Code::kBadEncoding,
-                    context.say("submit reads JSON; for a spreadsheet, run sanquan import trades ",
-                                "submit 只读取 JSON；导入表格请执行 sanquan import trades ") +
-                        flags.file);
+        return fail(
+            Code::kBadEncoding,
+            context.say("submit reads JSON; for a spreadsheet, run sanquan import trades {0}",
+                        "submit 只读取 JSON；导入表格请执行 sanquan import trades {0}",
+                        flags.file));
     }
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(const std::string document, read_input(flags.file));
@@ -196,9 +198,8 @@ Status submit(Context& context, const SubmitFlags& flags) {
         show(context, document, text);
         // Beside the document, which may go to a file.
         if (const std::string words = placeholders_in(text); !words.empty()) {
-            std::cerr << context.say("Replace these placeholders before sending: ",
-                                     "发送前请替换下列占位符：")
-                      << words << '\n';
+            std::cerr << context.say("Replace these placeholders before sending: {0}\n",
+                                     "发送前请替换下列占位符：{0}\n", words);
         }
         return {};
     }
@@ -300,11 +301,11 @@ void add_submit(CLI::App& app, Context& context) {
         ->check(CLI::IsMember(operations))
         ->option_text("OPERATION");
     command->footer(
-        std::string(context.say("A document is an operation, a list of operations, or\n",
-                                "文档可以是一个操作、操作列表，或\n")) +
-        "  {\"as\": ORG, \"also\": [ORG…], \"mode\": \"ATOMIC\", \"operations\": […]}\n" +
-        context.say("A file from `sanquan sign` is sent unchanged once everyone has signed.\n",
-                    "`sanquan sign` 生成的文件在全部签名齐备后原样发送。\n") +
+        context.say("A document is an operation, a list of operations, or\n  {0}\n"
+                    "A file from `sanquan sign` is sent unchanged once everyone has signed.\n",
+                    "文档可以是一个操作、操作列表，或\n  {0}\n"
+                    "`sanquan sign` 生成的文件在全部签名齐备后原样发送。\n",
+                    R"({"as": ORG, "also": [ORG…], "mode": "ATOMIC", "operations": […]})") +
         example_footer(
             context,
             "sanquan submit --example issue_money > ops.json\n"

@@ -184,11 +184,11 @@ json::object transaction_json(const Transaction& transaction,
 
 std::string transaction_text(const Context& context, const Transaction& transaction) {
     const auto& body = transaction.body;
-    std::string text = context.say("transaction ", "提交编号 ") + transaction.id.hex() +
-                       context.say("\n  sender ", "\n  发送方 ") +
-                       context.directory().organisation(body.sender()) +
-                       context.say("\n  valid until ", "\n  有效期至 ") +
-                       time_text({body.valid_until_ms()}, context.zone) + '\n';
+    std::string text =
+        context.say("transaction {0}\n  sender {1}\n  valid until {2}\n",
+                    "提交编号 {0}\n  发送方 {1}\n  有效期至 {2}\n", transaction.id.hex(),
+                    context.directory().organisation(body.sender()),
+                    time_text({body.valid_until_ms()}, context.zone));
     if (body.operations_size() > 1) {
         text +=
             body.mode() == wire::ATOMIC

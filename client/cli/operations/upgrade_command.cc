@@ -50,7 +50,7 @@ Status propose_upgrade(Context& context, const UpgradeFlags& flags) {
                                ? "rules-" + version + "-" + std::to_string(ends_ms)
                                : flags.reference);
     proposal.set_reason(flags.reason.empty()
-                            ? context.say("Adopt rules version ", "采用规则版本 ") + version
+                            ? context.say("Adopt rules version {0}", "采用规则版本 {0}", version)
                             : flags.reason);
     proposal.set_voting_ends_ms(ends_ms);
     proposal.mutable_upgrade_rules()->set_version(flags.rules);

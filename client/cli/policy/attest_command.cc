@@ -39,8 +39,8 @@ Status fill_values(Context& context, const AttestFlags& flags, const wire::Form&
     for (const std::string& typed : flags.values) {
         const auto equals = typed.find('=');
         if (equals == std::string::npos) {
-            return fail(Code::kBadRequest,
-                        "--set " + typed + context.say(": write FIELD=VALUE", "：请写作 字段=值"));
+            return fail(Code::kBadRequest, context.say("--set {0}: write FIELD=VALUE",
+                                                       "--set {0}：请写作 字段=值", typed));
         }
         wire::Fact& value = *terms.add_values();
         value.set_name(typed.substr(0, equals));
@@ -93,9 +93,7 @@ Result<wire::RuleRow> load_form(client::LedgerClient& ledger, const std::string&
 
 Status attest(Context& context, AttestFlags flags) {
     if (!flags.file.empty()) {
-        SANQUAN_TRY_ASSIGN(
-            flags.evidence,
-            load_file_digest(flags.file, context.say("Hashing the file: ", "正在计算文件摘要：")));
+        SANQUAN_TRY_ASSIGN(flags.evidence, load_file_digest(context, flags.file));
     }
     // With --out, the sender's key may be on another machine.
     SANQUAN_TRY_ASSIGN(auto ledger,
@@ -107,13 +105,14 @@ Status attest(Context& context, AttestFlags flags) {
     const bool lacks_subject = terms.subject().empty() && terms.answers().empty();
     if (row.has_form() &&
         (lacks_subject || (terms.evidence().empty() && !row.form().evidence_optional()))) {
-        return fail(
-            Code::kMissingField,
-            (lacks_subject
-                 ? context.say("the subject is missing; write: ", "缺少对象，请写作：")
-                 : context.say("the evidence is missing; write: ", "缺少证据，请写作：")) +
-                visible(attest_command(row, lacks_subject ? "SUBJECT" : flags.subject,
-                                       flags.answers.empty() ? "STATEMENT" : flags.answers)));
+        const std::string example =
+            visible(attest_command(row, lacks_subject ? "SUBJECT" : flags.subject,
+                                   flags.answers.empty() ? "STATEMENT" : flags.answers));
+        return fail(Code::kMissingField, lacks_subject
+                                             ? context.say("the subject is missing; write: {0}",
+                                                           "缺少对象，请写作：{0}", example)
+                                             : context.say("the evidence is missing; write: {0}",
+                                                           "缺少证据，请写作：{0}", example));
     }
     return send_operation(context, std::move(operation), flags.sending);
 }
@@ -133,9 +132,9 @@ Status answer_statement(Context& context, AttestFlags flags) {
             Code::kBadRequest,
             all.empty()
                 ? context.say("this statement takes no answer", "该声明无需答复")
-                : context.say("use `sanquan attest FORM --answers ID` with one of these forms: ",
-                              "请用 `sanquan attest 表单 --answers 编号` 答复，可选表单：") +
-                      all);
+                : context.say("use `sanquan attest FORM --answers ID` with one of these forms: {0}",
+                              "请用 `sanquan attest 表单 --answers 编号` 答复，可选表单：{0}",
+                              all));
     }
     flags.form = names.front();
     return attest(context, std::move(flags));

@@ -31,8 +31,7 @@ Result<std::string> commitment_of(const Context& context, const CommitmentFlags&
     if (flags.file.empty()) {
         return hash(HashAlgorithm::kSha256, {salt, flags.text}).hex();
     }
-    return load_file_digest(flags.file, context.say("Hashing the file: ", "正在计算文件摘要："),
-                            salt);
+    return load_file_digest(context, flags.file, salt);
 }
 
 Status make_commitment(const Context& context, CommitmentFlags flags) {
@@ -45,12 +44,11 @@ Status make_commitment(const Context& context, CommitmentFlags flags) {
         return static_cast<char>(std::toupper(letter));
     });
     show(context, {{"commitment", commitment}, {"salt", flags.salt}, {"pseudonym", pseudonym}},
-         context.say("commitment  ", "承诺值  ") + commitment +
-             context.say("\npseudonym   ", "\n假名    ") + pseudonym +
-             context.say("\nsalt        ", "\n盐值    ") + flags.salt +
-             context.say(
-                 "\nKeep the salt off the ledger. You need it for `sanquan commitment check`.\n",
-                 "\n请妥善保管盐值，切勿写入账本；`sanquan commitment check` 核验时需要它。\n"));
+         context.say("commitment  {0}\npseudonym   {1}\nsalt        {2}\n"
+                     "Keep the salt off the ledger. You need it for `sanquan commitment check`.\n",
+                     "承诺值  {0}\n假名    {1}\n盐值    {2}\n"
+                     "请妥善保管盐值，切勿写入账本；`sanquan commitment check` 核验时需要它。\n",
+                     commitment, pseudonym, flags.salt));
     return {};
 }
 

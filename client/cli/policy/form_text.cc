@@ -36,25 +36,23 @@ std::string field_hint(const Context& context, const wire::FormField& field) {
     const auto* hint = std::ranges::find(kTypeHints, field.type(), &TypeHint::type);
     std::string text =
         hint == std::end(kTypeHints) ? "" : context.say(hint->english, hint->chinese);
-    const auto add = [&](bool applies, const char* english, const char* chinese,
-                         const std::string& value = {}) {
+    using Hint = fmt::format_string<const std::string&>;
+    const auto add = [&](bool applies, Hint english, Hint chinese, const std::string& value = {}) {
         if (applies) {
-            text.append(context.say("; ", "；"))
-                .append(context.say(english, chinese))
-                .append(value);
+            text = context.say("{0}; {1}", "{0}；{1}", text, context.say(english, chinese, value));
         }
     };
-    add(!field.list().empty(), "see ", "见 ",
-        field.list() == "sector" ? "`sanquan record show sector/`"
-                                 : "`sanquan code-lists show " + field.list() + '`');
-    add(field.least() > 0, "at least ", "不小于 ", std::to_string(field.least()));
-    add(field.most() > 0, "at most ", "不大于 ", std::to_string(field.most()));
-    add(!field.at_most().empty(), "at most ", "不大于 ", field.at_most());
+    add(!field.list().empty(), "see `sanquan {0}`", "见 `sanquan {0}`",
+        field.list() == "sector" ? "record show sector/" : "code-lists show " + field.list());
+    add(field.least() > 0, "at least {0}", "不小于 {0}", std::to_string(field.least()));
+    add(field.most() > 0, "at most {0}", "不大于 {0}", std::to_string(field.most()));
+    add(!field.at_most().empty(), "at most {0}", "不大于 {0}", field.at_most());
     add(field.past(), "not in the future", "不晚于今天");
-    add(!field.kinds().empty(), "one of: ", "限于：", comma_list(field.kinds()));
-    add(!field.actors().empty(), "it must be ", "须为",
+    add(!field.kinds().empty(), "one of: {0}", "限于：{0}", comma_list(field.kinds()));
+    add(!field.actors().empty(), "it must be {0}", "须为{0}",
         actors_text(field.actors(), context.chinese));
-    add(!field.form().empty(), "needs a statement in force: ", "须有有效声明：", field.form());
+    add(!field.form().empty(), "needs a statement in force: {0}", "须有有效声明：{0}",
+        field.form());
     add(field.summed(), "adds to the signer's total for the year", "计入签署方的年度累计数");
     add(field.many(), "repeatable", "可多次填写");
     add(field.optional(), "optional", "选填");
@@ -142,18 +140,17 @@ std::string form_text(const Context& context, const ListedRow& listed, const Lis
     if (form.has_answer()) {
         lines.add("answer due from", "答复方", actors_text(form.answer().by(), chinese));
         lines.add("within", "答复期限",
-                  std::to_string(form.answer().within_periods()) +
-                      context.say(" working days (seconds on a demo network)",
-                                  " 个工作日（演示网络以秒计）"));
+                  context.say("{0} working days (seconds on a demo network)",
+                              "{0} 个工作日（演示网络以秒计）", form.answer().within_periods()));
         lines.add("stand-in", "逾期代办方", actors_text(form.answer().stand_ins(), chinese));
     }
     lines.add("answered with", "答复表单", comma_list(answer_forms(forms, name, false)));
     lines.add("also ended by", "其他可终止方", actors_text(form.enders(), chinese));
     lines.add("visible to", "可查阅方",
-              context.say("those involved and supervisors", "当事各方和监管方") +
-                  (form.readers().empty()
-                       ? ""
-                       : context.say("; also ", "，以及") + actors_text(form.readers(), chinese)));
+              form.readers().empty()
+                  ? context.say("those involved and supervisors", "当事各方和监管方")
+                  : context.say("those involved and supervisors; also {0}",
+                                "当事各方和监管方，以及{0}", actors_text(form.readers(), chinese)));
     lines.add("requirements", "相关要求", comma_list(requirements_reading(requirements, name)));
     add_form_notes(context, form, lines);
     return lines.text() + '\n' + fields_table(context, form) +

@@ -47,10 +47,10 @@ Result<std::string> subject_key(Context& context, const std::string& typed,
     }
     return fail(
         Code::kBadRequest,
-        visible(typed) +
-            context.say(": give an asset code, an organisation, a sector, an id from a receipt, or "
-                        "a key such as node/NAME",
-                        "：请给出资产编码、机构、行业、回执中的编号，或形如 node/名称 的状态键"));
+        context.say("{0}: give an asset code, an organisation, a sector, an id from a receipt, or "
+                    "a key such as node/NAME",
+                    "{0}：请给出资产编码、机构、行业、回执中的编号，或形如 node/名称 的状态键",
+                    visible(typed)));
 }
 
 std::string subject_text(const Context& context, const std::string& key) {
@@ -118,8 +118,8 @@ Result<Bytes> typed_digest(const Context& context, const std::string& flag,
     auto digest = from_hex(hex);
     if (!digest || (!hex.empty() && digest->size() != kDigestBytes)) {
         return fail(Code::kBadHex,
-                    flag + context.say(" takes a SHA-256: 64 lower-case hexadecimal digits",
-                                       " 应为 SHA-256：64 位小写十六进制数"));
+                    context.say("{0} takes a SHA-256: 64 lower-case hexadecimal digits",
+                                "{0} 应为 SHA-256：64 位小写十六进制数", flag));
     }
     return digest;
 }

@@ -47,13 +47,14 @@ Status send_proposal(Context& context, const RowFlags& flags, wire::Operation op
     SANQUAN_TRY_ASSIGN(
         const auto ends_ms,
         parse_time_ms(context, flags.voting_ends.empty() ? usual_end : flags.voting_ends));
-    const char* verb =
-        flags.retire ? context.say("Retire ", "停用 ") : context.say("Adopt ", "采用 ");
+    const wire::RuleRow& row = flags.row;
+    const std::string usual_reason =
+        flags.retire ? context.say("Retire {0} {1}", "停用 {0} {1}", row.table(), row.key())
+                     : context.say("Adopt {0} {1}", "采用 {0} {1}", row.table(), row.key());
     auto& proposal = *operation.mutable_submit_proposal();
     proposal.set_reference(flags.reference.empty() ? "rule-" + to_hex(random_bytes(kReferenceBytes))
                                                    : flags.reference);
-    proposal.set_reason(flags.reason.empty() ? verb + flags.row.table() + ' ' + flags.row.key()
-                                             : flags.reason);
+    proposal.set_reason(flags.reason.empty() ? usual_reason : flags.reason);
     proposal.set_voting_ends_ms(ends_ms);
     return send_operation(context, std::move(operation), flags.sending);
 }

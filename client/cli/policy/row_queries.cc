@@ -27,9 +27,9 @@ struct RowQuery {
 
 std::string row_status(const Context& context, const ListedRow& listed) {
     if (listed.status == "pending") {
-        return (listed.row.retired() ? context.say("retires at height ", "停用高度 ")
-                                     : context.say("starts at height ", "生效高度 ")) +
-               std::to_string(member_number(listed.item, "activation_height"));
+        const std::uint64_t height = member_number(listed.item, "activation_height");
+        return listed.row.retired() ? context.say("retires at height {0}", "停用高度 {0}", height)
+                                    : context.say("starts at height {0}", "生效高度 {0}", height);
     }
     if (listed.status == "off") {
         return context.say("off", "未启用");

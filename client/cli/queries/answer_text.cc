@@ -117,9 +117,8 @@ std::string answer_text(const Context& context, json::object answer) {
     if (item.contains("freeze")) {
         head += record_text(context, item.at("freeze"), 2);
     } else if (!reason.empty()) {
-        head +=
-            context.say("  for the reason, run: sanquan explain ", "  查看原因：sanquan explain ") +
-            reason + '\n';
+        head += context.say("  for the reason, run: sanquan explain {0}\n",
+                            "  查看原因：sanquan explain {0}\n", reason);
     }
     if (json::object* asset = object_at(item, "asset")) {
         asset->stable_erase("status");
@@ -170,8 +169,8 @@ std::string rights_text(const Context& context, json::object answer) {
         grant.insert(terms.begin(), terms.end());
         text.append("\n").append(record_text(context, grant, 0));
     }
-    return text + context.say("\ngrants: ", "\n授权：") + std::to_string(grants.size()) +
-           context.say("; in force: ", "；当前有效：") + std::to_string(in_force) + '\n';
+    return text + context.say("\ngrants: {0}; in force: {1}\n", "\n授权：{0}；当前有效：{1}\n",
+                              grants.size(), in_force);
 }
 
 }  // namespace sanquan::cli

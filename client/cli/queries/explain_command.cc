@@ -88,10 +88,10 @@ void explain_code(const Context& context, Code code) {
           {"group", group_name(context, entry.group)},
           {"en", entry.english},
           {"zh", entry.chinese}},
-         paint(context, 'b', std::string(entry.text)) + "  " +
-             std::to_string(static_cast<std::uint32_t>(code)) + "\n  " +
-             std::string(context.chinese ? entry.chinese : entry.english) + "\n  " +
-             group_name(context, entry.group) + '\n' + refusal_advice(context, code, {}));
+         fmt::format("{0}  {1}\n  {2}\n  {3}\n{4}", paint(context, 'b', std::string(entry.text)),
+                     static_cast<std::uint32_t>(code),
+                     context.chinese ? entry.chinese : entry.english,
+                     group_name(context, entry.group), refusal_advice(context, code, {})));
 }
 
 Status explain(Context& context, const std::string& what, const std::string& as) {
@@ -100,18 +100,17 @@ Status explain(Context& context, const std::string& what, const std::string& as)
         return {};
     }
     if (what.size() != kTransactionIdDigits) {
-        return fail(Code::kBadRequest,
-                    "'" + what +
-                        context.say("' is neither a code nor a transaction id of 64 digits; try ",
-                                    "' 既不是结果代码，也不是 64 位的提交编号；请尝试 ") +
-                        command_for_id(what));
+        return fail(
+            Code::kBadRequest,
+            context.say("'{0}' is neither a code nor a transaction id of 64 digits; try {1}",
+                        "'{0}' 既不是结果代码，也不是 64 位的提交编号；请尝试 {1}", what,
+                        command_for_id(what)));
     }
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, as));
     const auto found = ledger.get("/v1/transactions/" + what);
     if (!found && found.error().code == Code::kNotFound) {
-        return fail(Code::kNotFound,
-                    context.say("transaction ", "提交 ") + what +
-                        context.say(" is not in any block yet", " 尚未写入任何区块"));
+        return fail(Code::kNotFound, context.say("transaction {0} is not in any block yet",
+                                                 "提交 {0} 尚未写入任何区块", what));
     }
     SANQUAN_TRY_ASSIGN(const auto answer, found);
     show(context, answer, receipt_text(context, answer));

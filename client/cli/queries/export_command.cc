@@ -61,10 +61,11 @@ Result<std::size_t> write_catalogue(Context& context, const ExportFlags& flags, 
         progress.update(std::to_string(count));
     } while (!cursor.empty() && out);
     if (!(out << "]}\n" << std::flush)) {
-        return fail(Code::kIo,
-                    context.say("cannot write the catalogue; check the folder and its free space: ",
-                                "无法写出目录，请检查文件夹及剩余空间：") +
-                        (flags.out.empty() ? "-" : flags.out));
+        return fail(
+            Code::kIo,
+            context.say("cannot write the catalogue; check the folder and its free space: {0}",
+                        "无法写出目录，请检查文件夹及剩余空间：{0}",
+                        flags.out.empty() ? "-" : flags.out));
     }
     return count;
 }
@@ -91,8 +92,8 @@ Status export_catalogue(Context& context, const ExportFlags& flags) {
     }
     SANQUAN_TRY_ASSIGN(const std::size_t count, std::move(written));
     show(context, {{"file", flags.out}, {"datasets", count}},
-         visible(flags.out) + context.say(": public datasets ", "：公开数据集 ") +
-             std::to_string(count) + '\n');
+         context.say("{0}: public datasets {1}\n", "{0}：公开数据集 {1}\n", visible(flags.out),
+                     count));
     return {};
 }
 

@@ -130,9 +130,10 @@ Status observe_readiness(Context& context, wire::ReportReadiness& report) {
         }
         witness = find_witness(profile->chain, ask_nodes(others, kStatusTimeout), state.height);
         if (witness && witness->state_root != state.state_root) {
-            return fail(Code::kDiverged, report.node() + " has a different state at height " +
-                                             std::to_string(state.height) + " than " +
-                                             witness->node + "; it must not vote");
+            return fail(
+                Code::kDiverged,
+                fmt::format("{0} has a different state at height {1} than {2}; it must not vote",
+                            report.node(), state.height, witness->node));
         }
         SANQUAN_TRY_ASSIGN(const Bytes root, from_hex(state.state_root));
         report.set_height(state.height);

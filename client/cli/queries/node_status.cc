@@ -121,21 +121,22 @@ std::string state_word(const Context& context, const NodeState& state, const cha
 std::string reasons(const Context& context, const std::vector<NodeState>& states) {
     std::string text;
     for (const NodeState& state : states) {
+        const std::string& name = state.address.name;
         if (!state.answered) {
-            text += state.address.name + context.say(" does not answer: ", " 未响应：") +
-                    visible(state.failure) + '\n';
+            text += context.say("{0} does not answer: {1}\n", "{0} 未响应：{1}\n", name,
+                                visible(state.failure));
         }
         if (state.diverged) {
-            text += state.address.name + context.say(" diverged: ", " 分歧：") +
-                    visible(state.divergence) + '\n';
+            text += context.say("{0} diverged: {1}\n", "{0} 分歧：{1}\n", name,
+                                visible(state.divergence));
         }
         if (!state.halted.empty()) {
-            text += state.address.name + context.say(" halted: ", " 停止签名：") +
-                    visible(state.halted) + '\n';
+            text += context.say("{0} halted: {1}\n", "{0} 停止签名：{1}\n", name,
+                                visible(state.halted));
         }
         if (!state.abstaining.empty()) {
-            text += state.address.name + context.say(" abstains: ", " 弃权：") +
-                    visible(state.abstaining) + '\n';
+            text += context.say("{0} abstains: {1}\n", "{0} 弃权：{1}\n", name,
+                                visible(state.abstaining));
         }
     }
     return text;

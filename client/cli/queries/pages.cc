@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <thread>
 
+#include "client/cli/shell/patience.h"
 #include "client/cli/shell/record_json.h"
 
 namespace sanquan::cli {
@@ -13,18 +14,16 @@ namespace {
 
 constexpr std::size_t kPageRecordsMax = 500;
 constexpr auto kPagePause = std::chrono::milliseconds(500);
-constexpr int kPageRetriesMax = 20;
 
 }  // namespace
 
 Result<boost::json::object> get_page(client::LedgerClient& ledger, const std::string& target) {
-    for (int retries = 0;; ++retries) {
-        auto answer = ledger.get(target);
-        if (answer || answer.error().code != Code::kRateLimited || retries == kPageRetriesMax) {
-            return answer;
-        }
-        std::this_thread::sleep_for(kPagePause);
-    }
+    return ask_patiently([&] { return ledger.get(target); });
+}
+
+std::string more_pages_line(const Context& context, const std::string& cursor) {
+    return context.say("more: --cursor {0}, or --all\n", "更多：--cursor {0}，或 --all\n",
+                       visible(cursor));
 }
 
 Status walk_pages(const Context& context, client::LedgerClient& ledger, PageWalk& walk,
@@ -49,7 +48,7 @@ Status walk_pages(const Context& context, client::LedgerClient& ledger, PageWalk
         first_height =
             std::min(first_height, member_number(member_object(answer, "stamp"), "height"));
         if (records.empty() && !walk.cursor.empty()) {
-            progress.update(std::to_string(walk.found) + context.say(" found", " 条"));
+            progress.update(context.say("{0} found", "{0} 条", walk.found));
             // The index of a busy node is always a little behind, so only blocks before the question count.
             if (answer.contains("indexed_to") &&
                 member_number(answer, "indexed_to") >= first_height) {

@@ -23,6 +23,9 @@ struct PageWalk {
 // GET `target`, waiting for a while when the node's rate limit is reached.
 Result<boost::json::object> get_page(client::LedgerClient& ledger, const std::string& target);
 
+// Tells the user how to read on from `cursor`.
+std::string more_pages_line(const Context& context, const std::string& cursor);
+
 // Hands over records until there are `wanted` or the list ends.
 Status walk_pages(const Context& context, client::LedgerClient& ledger, PageWalk& walk,
                   const std::function<void(const boost::json::object&)>& take);

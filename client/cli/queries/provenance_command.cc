@@ -46,17 +46,17 @@ class AssetFinder {
                                    : *assets_.begin();  // the node says what is wrong with a code
         }
         if (assets_.empty()) {
-            return fail(
-                Code::kNotFound,
-                subject + context_.say(" leads to no asset that you may see; ask with --as ORG as "
-                                       "a party or an auditor",
-                                       "：未找到可查看的资产；请用 --as 以当事方或审计方身份查询"));
+            return fail(Code::kNotFound,
+                        context_.say("{0} leads to no asset that you may see; ask with --as ORG as "
+                                     "a party or an auditor",
+                                     "{0}：未找到可查看的资产；请用 --as 以当事方或审计方身份查询",
+                                     subject));
         }
         if (assets_.size() == 1) {
             return *assets_.begin();
         }
-        std::string choices = subject + context_.say(" leads to several assets; choose one:",
-                                                     " 对应多个资产，请选择其一：");
+        std::string choices = context_.say(
+            "{0} leads to several assets; choose one:", "{0} 对应多个资产，请选择其一：", subject);
         for (const std::string& asset : assets_) {
             choices.append(" ").append(asset);
         }
@@ -105,10 +105,9 @@ class AssetFinder {
         if (!verified) {
             return fail(
                 verified.error().code,
-                file +
-                    context_.say(
-                        " is not a valid voucher of this network; for a data file, give its digest",
-                        " 不是本网络的有效凭证；若为数据文件，请提供其哈希值"));
+                context_.say(
+                    "{0} is not a valid voucher of this network; for a data file, give its digest",
+                    "{0} 不是本网络的有效凭证；若为数据文件，请提供其哈希值", file));
         }
         const VerifiedFact& fact = *verified;
         const json::value proven = fact.kind == FactKind::kReceipt
@@ -157,9 +156,9 @@ Status show_provenance(Context& context, const std::string& subject, const std::
                                       : provenance_svg(context, graph));
     }
     if (left_off == nullptr || *left_off == json::value(true)) {
-        std::cerr << context.say("Some products may be missing; run: ",
-                                 "衍生产品可能不全，请运行：")
-                  << "sanquan report descendants --asset " << visible(code) << '\n';
+        std::cerr << context.say(
+            "Some products may be missing; run: sanquan report descendants --asset {0}\n",
+            "衍生产品可能不全，请运行：sanquan report descendants --asset {0}\n", visible(code));
     }
     if (as.empty()) {
         std::cerr << context.say("Add --as ORG to see payments and assets that are not public.\n",

@@ -36,12 +36,13 @@ void add_trade_lines(const Context& context, const json::object& trade,
     }
     lines.push_back(line);
     if (trade.contains("buyer")) {
-        lines.push_back(context.say("  buyer: ", "  买方：") +
-                        graph_field(context, trade, "buyer"));
+        lines.push_back(
+            context.say("  buyer: {0}", "  买方：{0}", graph_field(context, trade, "buyer")));
     }
     for (const json::object& part : member_objects(trade, "paid")) {
-        lines.push_back("  " + graph_field(context, part, "money") + context.say(" to ", " 付给 ") +
-                        graph_field(context, part, "organisation"));
+        lines.push_back(context.say("  {0} to {1}", "  {0} 付给 {1}",
+                                    graph_field(context, part, "money"),
+                                    graph_field(context, part, "organisation")));
     }
 }
 
@@ -64,10 +65,8 @@ struct TreeWriter {
                 .append(is_last ? "└─ " : "├─ ")
                 .append(paint(context, 'b', lines.front()));
             text.append(is_new ? "\n" : context.say("  (see above)\n", "（见上文）\n"));
-            text.append(inner)
-                .append(context.say("under grant ", "依据授权 "))
-                .append(visible(child.grant))
-                .append("\n");
+            text += context.say("{0}under grant {1}\n", "{0}依据授权 {1}\n", inner,
+                                visible(child.grant));
             if (is_new) {
                 for (std::size_t i = 1; i < lines.size(); ++i) {
                     text.append(inner).append(lines[i]).append("\n");
@@ -114,38 +113,40 @@ std::vector<std::string> asset_lines(const Context& context, const GraphAsset& a
     }
     std::vector<std::string> lines{
         graph_field(context, entry, "title") + " (" + visible(asset.code) + ")",
-        context.say("status: ", "状态：") + status_text(context, entry)};
+        context.say("status: {0}", "状态：{0}", status_text(context, entry))};
     for (const json::object& share : member_objects(member_object(entry, "asset"), "owners")) {
-        lines.push_back(
-            context.say("owner: ", "所有权人：") + graph_field(context, share, "organisation") +
-            "  " + decimal_text(std::to_string(member_number(share, "basis_points")), 2) + "%");
+        lines.push_back(context.say(
+            "owner: {0}  {1}%", "所有权人：{0}  {1}%", graph_field(context, share, "organisation"),
+            decimal_text(std::to_string(member_number(share, "basis_points")), 2)));
     }
     for (const json::object& processing : member_objects(entry, "processings")) {
         for (const json::object& step : member_objects(processing, "steps")) {
-            lines.push_back(
-                context.say("processed: ", "加工：") + graph_field(context, step, "kind") + "  " +
-                graph_field(context, step, "tool") + "  " +
-                value_text(context, "organisation", json::string(member_text(step, "operator"))));
+            lines.push_back(context.say(
+                "processed: {0}  {1}  {2}", "加工：{0}  {1}  {2}",
+                graph_field(context, step, "kind"), graph_field(context, step, "tool"),
+                value_text(context, "organisation", json::string(member_text(step, "operator")))));
         }
     }
     const auto trades = member_objects(entry, "trades");
     for (std::size_t i = 0; i < std::min(trades.size(), trades_max); ++i) {
         add_trade_lines(context, trades[i], lines);
     }
-    const auto add_hint = [&](bool applies, const char* english, const char* chinese) {
-        if (applies) {
-            lines.push_back(context.say(english, chinese) + visible(asset.code));
-        }
-    };
+    const std::string code = visible(asset.code);
     const auto is_set = [&](const char* flag) {
         return entry.contains(flag) && entry.at(flag) == json::value(true);
     };
-    add_hint(trades.size() > trades_max || is_set("trades_left_off"),
-             "all trades: sanquan trades --asset ", "全部交易：sanquan trades --asset ");
-    add_hint(is_set("processings_left_off"), "earlier steps: sanquan asset history ",
-             "更早的加工：sanquan asset history ");
-    add_hint(is_set("sources_left_off"), "more sources: sanquan asset provenance ",
-             "更多来源：sanquan asset provenance ");
+    if (trades.size() > trades_max || is_set("trades_left_off")) {
+        lines.push_back(context.say("all trades: sanquan trades --asset {0}",
+                                    "全部交易：sanquan trades --asset {0}", code));
+    }
+    if (is_set("processings_left_off")) {
+        lines.push_back(context.say("earlier steps: sanquan asset history {0}",
+                                    "更早的加工：sanquan asset history {0}", code));
+    }
+    if (is_set("sources_left_off")) {
+        lines.push_back(context.say("more sources: sanquan asset provenance {0}",
+                                    "更多来源：sanquan asset provenance {0}", code));
+    }
     return lines;
 }
 

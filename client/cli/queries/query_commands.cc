@@ -64,20 +64,17 @@ Status ask_pages(Context& context, const QueryFlags& flags, const std::string& t
     print();
     SANQUAN_TRY(walked);
     if (!walk.indexed_from.empty()) {
-        std::cerr << context.say("this node has no records from blocks below ",
-                                 "该节点没有此高度之前的记录：")
-                  << walk.indexed_from
-                  << context.say("; ask another with --node\n", "；请用 --node 询问其他节点\n");
+        std::cerr << context.say(
+            "this node has no records from blocks below {0}; ask another with --node\n",
+            "该节点没有高度 {0} 之前的记录；请用 --node 询问其他节点\n", walk.indexed_from);
     }
     if (!context.json && walk.found == 0) {
-        std::cerr << context.say("nothing to show", "没有记录")
-                  << (flags.as.empty() ? context.say(" without --as ORG", "（未指定 --as 机构）")
-                                       : "")
-                  << '\n';
+        std::cerr << (flags.as.empty() ? context.say("nothing to show without --as ORG\n",
+                                                     "没有记录（未指定 --as 机构）\n")
+                                       : context.say("nothing to show\n", "没有记录\n"));
     }
     if (!walk.cursor.empty()) {
-        std::cerr << context.say("more: --cursor ", "更多：--cursor ") << walk.cursor
-                  << context.say(", or --all\n", "，或 --all\n");
+        std::cerr << more_pages_line(context, walk.cursor);
     }
     return {};
 }
@@ -140,8 +137,7 @@ Status ask_rights(Context& context, const QueryFlags& flags) {
     std::string text = context.json ? "" : rights_text(context, whole);
     if (!cursor.empty()) {
         whole["next_cursor"] = cursor;
-        text += context.say("more: --cursor ", "更多：--cursor ") + visible(cursor) +
-                context.say(", or --all\n", "，或 --all\n");
+        text += more_pages_line(context, cursor);
     }
     show(context, whole, text);
     return {};

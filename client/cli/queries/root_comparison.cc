@@ -90,16 +90,16 @@ std::vector<Disagreement> find_disagreements(const std::vector<NodeState>& state
 
 std::string disagreement_text(const Context& context, const Disagreement& disagreement) {
     std::string text = paint(context, 'r',
-                             context.say("State roots differ at height ", "状态根不一致，高度 ") +
-                                 std::to_string(disagreement.height)) +
+                             context.say("State roots differ at height {0}",
+                                         "状态根不一致，高度 {0}", disagreement.height)) +
                        '\n';
     for (const auto& [root, nodes] : disagreement.nodes_by_root) {
         text.append("  ").append(visible(root)).append("  ").append(node_names(nodes)).append("\n");
     }
     return text +
-           context.say("Keep the data directory, and run `sanquan-node verify-data` on: ",
-                       "请保留数据目录，并对以下节点运行 `sanquan-node verify-data`：") +
-           node_names(disagreement.dissenters()) + '\n';
+           context.say("Keep the data directory, and run `sanquan-node verify-data` on: {0}\n",
+                       "请保留数据目录，并对以下节点运行 `sanquan-node verify-data`：{0}\n",
+                       node_names(disagreement.dissenters()));
 }
 
 }  // namespace sanquan::cli

@@ -4,11 +4,11 @@
 #include <chrono>
 #include <iostream>
 #include <map>
-#include <thread>
 
 #include "client/cli/queries/catalogue_queries.h"
 #include "client/cli/queries/pages.h"
 #include "client/cli/shell/directory.h"
+#include "client/cli/shell/patience.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
@@ -19,7 +19,6 @@ namespace {
 namespace json = boost::json;
 
 constexpr auto kIndexWait = std::chrono::minutes(5);
-constexpr auto kIndexPause = std::chrono::milliseconds(250);
 
 struct SearchFilter {
     const char* name;
@@ -73,14 +72,7 @@ Result<json::object> get_hits(const Context& context, client::LedgerClient& ledg
                               const std::string& target) {
     Progress progress(
         context, context.say("waiting for the node's search index", "正在等待节点建立搜索索引"));
-    for (const auto end = std::chrono::steady_clock::now() + kIndexWait;;) {
-        auto page = get_page(ledger, target);
-        if (page || page.error().code != Code::kTimeout || std::chrono::steady_clock::now() > end) {
-            return page;
-        }
-        progress.update("");
-        std::this_thread::sleep_for(kIndexPause);
-    }
+    return ask_patiently([&] { return ledger.get(target); }, Patience(progress, kIndexWait));
 }
 
 void show_hits(const Context& context, const json::object& page) {
@@ -136,15 +128,14 @@ Status search_assets(Context& context, const SearchFlags& flags) {
         cursor = member_text(page, "next_cursor");
     } while (flags.all && !cursor.empty());
     if (!context.json) {
-        std::cerr << value_text(context, "count", page["total"]) << context.say(" found", " 条结果")
-                  << (flags.as.empty() ? context.say("; add --as ORG to include non-public assets",
-                                                     "；加上 --as 机构，可搜索未公开的资产")
-                                       : "")
-                  << '\n';
+        const std::string total = value_text(context, "count", page["total"]);
+        std::cerr << (flags.as.empty()
+                          ? context.say("{0} found; add --as ORG to include non-public assets\n",
+                                        "{0} 条结果；加上 --as 机构，可搜索未公开的资产\n", total)
+                          : context.say("{0} found\n", "{0} 条结果\n", total));
     }
     if (!cursor.empty()) {
-        std::cerr << context.say("more: --cursor ", "更多：--cursor ") << visible(cursor)
-                  << context.say(", or --all\n", "，或 --all\n");
+        std::cerr << more_pages_line(context, cursor);
     }
     return {};
 }

@@ -159,16 +159,16 @@ void report(Context& context, const Error& error) {
                   << std::endl;
         return;
     }
-    std::cerr << paint(context, 'r', std::string(code.text)) << ": ";
-    if (context.chinese) {  // the detail may come from a node, in English
-        std::cerr << code.chinese << (error.context.empty() ? "" : "\n  详情：")
-                  << visible_lines(error.context) << '\n';
-    } else {
-        std::cerr << visible_lines(error.context) << "\n  " << code.english << '\n';
-    }
+    // The detail may come from a node, in English, so in Chinese the code's meaning comes first.
+    const std::string name = paint(context, 'r', std::string(code.text));
+    const std::string_view meaning = context.chinese ? code.chinese : code.english;
+    std::cerr << (error.context.empty()
+                      ? context.say("{0}: \n  {1}\n", "{0}: {1}\n", name, meaning)
+                      : context.say("{0}: {2}\n  {1}\n", "{0}: {1}\n  详情：{2}\n", name, meaning,
+                                    visible_lines(error.context)));
     const bool has_own_advice = error.context.find("; see `sanquan ") != std::string::npos;
     if (const char* next = has_own_advice ? nullptr : advice(context, error.code)) {
-        std::cerr << context.say("  next: ", "  下一步：") << next << '\n';
+        std::cerr << context.say("  next: {0}\n", "  下一步：{0}\n", next);
     }
 }
 
@@ -196,7 +196,7 @@ std::string paint(const Context& context, char colour, const std::string& text) 
 }
 
 std::string example_footer(const Context& context, const std::string& lines) {
-    return std::string(context.say("Example:", "示例：")) + "\n  " + lines + "\n";
+    return context.say("Example:\n  {0}\n", "示例：\n  {0}\n", lines);
 }
 
 void on_call(CLI::App* app, Context& context, std::function<Status()> body) {

@@ -71,14 +71,15 @@ Result<std::string> code_named(const Context& context, const NamesById& entries,
     if (found.size() == 1) {
         return found.begin()->first;
     }
-    std::string message = "'" + text + "'";
     if (found.empty()) {
-        message += context.say(" is neither a code nor a known name; see ",
-                               " 既不是代码，也不是已知名称；请查看 ");
-        return fail(Code::kBadRequest, message.append("sanquan record show ").append(list));
+        return fail(
+            Code::kBadRequest,
+            context.say("'{0}' is neither a code nor a known name; see sanquan record show {1}",
+                        "'{0}' 既不是代码，也不是已知名称；请查看 sanquan record show {1}", text,
+                        list));
     }
-    message +=
-        context.say(" is ambiguous; give one of these codes:", " 对应多项，请填写其中一个代码：");
+    std::string message = context.say("'{0}' is ambiguous; give one of these codes:",
+                                      "'{0}' 对应多项，请填写其中一个代码：", text);
     std::size_t shown = 0;
     for (const auto& [code, name] : found) {
         if (shown++ == kCandidatesMax) {
@@ -214,9 +215,8 @@ Result<unsigned> Directory::exponent(const std::string& currency) {
     sources_->load_genesis();
     const auto found = sources_->exponents.find(currency);
     if (found == sources_->exponents.end()) {
-        return fail(Code::kBadAmount, context_.say("the profile's genesis lists no currency ",
-                                                   "创世文件中没有币种 ") +
-                                          currency);
+        return fail(Code::kBadAmount, context_.say("the profile's genesis lists no currency {0}",
+                                                   "创世文件中没有币种 {0}", currency));
     }
     return found->second;
 }
@@ -224,8 +224,9 @@ Result<unsigned> Directory::exponent(const std::string& currency) {
 std::string Directory::money(const std::string& minor_units, const std::string& currency) {
     const auto decimals = exponent(currency);
     return visible((currency.empty() ? "" : currency + ' ') +
-                   (decimals ? decimal_text(minor_units, *decimals)
-                             : minor_units + context_.say(" (minor units)", "（最小货币单位）")));
+                   (decimals
+                        ? decimal_text(minor_units, *decimals)
+                        : context_.say("{0} (minor units)", "{0}（最小货币单位）", minor_units)));
 }
 
 std::string Directory::organisation(const std::string& id) {
@@ -264,9 +265,8 @@ std::string Directory::region(const std::string& code) {
 Result<TypedMoney> Directory::parse_money(const std::string& text) {
     const auto gap = text.find_first_of(": ");
     if (gap == std::string::npos) {
-        return fail(
-            Code::kBadAmount,
-            "'" + text + context_.say("' needs an amount and a currency", "' 须包含金额和币种"));
+        return fail(Code::kBadAmount, context_.say("'{0}' needs an amount and a currency",
+                                                   "'{0}' 须包含金额和币种", text));
     }
     std::string number = text.substr(0, gap);
     std::string currency = text.substr(gap + 1);
@@ -281,9 +281,8 @@ Result<TypedMoney> Directory::parse_money(const std::string& text) {
     SANQUAN_TRY_ASSIGN(const Amount amount, parse_decimal(number, decimals));
     if (decimals > 0 && number.find('.') == std::string::npos) {
         return fail(Code::kBadAmount,
-                    "'" + text +
-                        context_.say("' could mean whole or minor units; add a decimal point",
-                                     "' 的单位不明确，请写出小数点"));
+                    context_.say("'{0}' could mean whole or minor units; add a decimal point",
+                                 "'{0}' 的单位不明确，请写出小数点", text));
     }
     return TypedMoney{amount, currency};
 }

@@ -127,16 +127,16 @@ std::string review_advice(const Context& context, const json::object& result) {
     std::string text;
     for (const Reviewer& reviewer : kReviewers) {
         if (kind.empty() || kind == reviewer.kind) {
-            text.append("      ")
-                .append(context.say(reviewer.english, reviewer.chinese))
-                .append(context.say(".\n", "。\n"));
+            text +=
+                context.say("      {0}.\n", "      {1}。\n", reviewer.english, reviewer.chinese);
         }
     }
-    text.append("      sanquan asset review --asset ")
-        .append(asset.empty() ? "ASSET" : visible(asset));
-    text.append(" --kind ").append(kind.empty() ? "KIND" : visible(kind));
-    text.append(sector.empty() ? "" : " --sector ").append(visible(sector));
-    return text + " --passed --evidence SHA256 --until DATE --as AUTHORITY\n";
+    return text + fmt::format(
+                      "      sanquan asset review --asset {0} --kind {1}{2} --passed --evidence "
+                      "SHA256 --until DATE --as AUTHORITY\n",
+                      asset.empty() ? "ASSET" : visible(asset),
+                      kind.empty() ? "KIND" : visible(kind),
+                      sector.empty() ? "" : " --sector " + visible(sector));
 }
 
 // Refusals that come from a form or a requirement name it, whatever their code.

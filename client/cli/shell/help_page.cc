@@ -2,9 +2,31 @@
 
 #include <cctype>
 
-#include "client/cli/shell/command.h"
+#include "client/cli/shell/command_groups.h"
 
 namespace sanquan::cli {
+
+// Programs read this list up to the first blank line, and take what is indented by two spaces for a command.
+// So the groups follow each other directly, and their labels are indented by one space.
+std::string HelpPage::make_subcommands(const CLI::App* app, CLI::AppFormatMode mode) const {
+    if (app->get_parent() != nullptr) {
+        return Formatter::make_subcommands(app, mode);
+    }
+    std::vector<const CLI::App*> left = app->get_subcommands({});
+    std::string text = '\n' + left.front()->get_group() + ":\n";
+    for (const CommandGroup& group : command_groups()) {
+        text += context_.say(" {0}:\n", " {1}：\n", group.english, group.chinese);
+        for (const char* name : group.commands) {
+            const CLI::App* command = app->get_subcommand(name);
+            text += make_subcommand(command);
+            std::erase(left, command);
+        }
+    }
+    for (const CLI::App* command : left) {  // a command that lacks a group must not be hidden
+        text += make_subcommand(command);
+    }
+    return text;
+}
 
 std::string HelpPage::make_option(const CLI::Option* option, bool is_positional) const {
     std::string line = "  " + make_option_name(option, is_positional) + make_option_opts(option);
@@ -46,9 +68,8 @@ std::string HelpPage::make_option_desc(const CLI::Option* option) const {
     const std::string value = option->get_default_str();
     // No word or number: nothing, an empty list, or a path, whose text tells it. Zero stands for something else.
     const bool tells = !value.empty() && value != "0" && std::isalnum(value.front()) != 0 &&
-                       about.find(chinese_ ? "默认" : "default") == std::string::npos;
-    return !tells ? about
-                  : about + (chinese_ ? "（默认 " + value + "）" : " (default " + value + ")");
+                       about.find(context_.say("default", "默认")) == std::string::npos;
+    return tells ? context_.say("{0} (default {1})", "{0}（默认 {1}）", about, value) : about;
 }
 
 }  // namespace sanquan::cli

@@ -1,21 +1,25 @@
 // A command's help page as CLI11 builds it, but for its options: their columns also fit Chinese, and each says its default.
+// The program's own page lists the commands in groups.
 #pragma once
 
 #include <CLI/CLI.hpp>
 #include <string>
 
+#include "client/cli/shell/command.h"
+
 namespace sanquan::cli {
 
 class HelpPage final : public CLI::Formatter {
   public:
-    explicit HelpPage(bool chinese) : chinese_(chinese) {}
+    explicit HelpPage(const Context& context) : context_(context) {}
+    std::string make_subcommands(const CLI::App* app, CLI::AppFormatMode mode) const override;
     std::string make_option(const CLI::Option* option, bool is_positional) const override;
     // " UINT:[1 - 500] REQUIRED": what follows the name.
     std::string make_option_opts(const CLI::Option* option) const override;
     std::string make_option_desc(const CLI::Option* option) const override;
 
   private:
-    bool chinese_;
+    const Context& context_;
 };
 
 }  // namespace sanquan::cli

@@ -1,5 +1,7 @@
 #include "client/cli/shell/money_text.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <array>
 #include <cstddef>
@@ -129,16 +131,15 @@ Result<Amount> parse_decimal(std::string_view text, unsigned exponent) {
     const std::string_view fraction = point == std::string_view::npos ? "" : text.substr(point + 1);
     std::string digits(whole);
     std::erase(digits, ',');
-    const std::string typed = std::string("'").append(text).append("'");
     // A comma anywhere else may be meant as the decimal sign.
     if (!has_only_digits(digits) ||
         (point != std::string_view::npos && !has_only_digits(fraction)) ||
         (digits != whole && with_thousands(without_leading_zeros(digits)) != whole)) {
-        return fail(Code::kBadAmount, typed + " is not a number such as 12,500.00");
+        return fail(Code::kBadAmount, fmt::format("'{0}' is not a number such as 12,500.00", text));
     }
     if (fraction.size() > exponent) {
         return fail(Code::kBadAmount,
-                    typed + " has more than " + std::to_string(exponent) + " decimals");
+                    fmt::format("'{0}' has more than {1} decimals", text, exponent));
     }
     digits.append(fraction).append(exponent - fraction.size(), '0');
     return Amount::parse(without_leading_zeros(digits));

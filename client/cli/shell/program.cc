@@ -46,8 +46,7 @@ std::string version_text(const Context& context) {
         return boost::json::serialize(boost::json::object{
             {"version", version()}, {"build", build_id()}, {"protocol", kProtocol}});
     }
-    return "sanquan " + std::string(build_id()) + context.say("  protocol ", "  协议 ") +
-           std::string(kProtocol);
+    return context.say("sanquan {0}  protocol {1}", "sanquan {0}  协议 {1}", build_id(), kProtocol);
 }
 
 void add_global_flags(CLI::App& app, Context& context) {
@@ -198,15 +197,12 @@ std::string unknown_command(const Context& context, const CLI::App& root, int ar
             }
         }
         if (chosen == nullptr) {
-            const std::string quoted = "`" + path + (nearest.empty() ? "" : " " + nearest) + "`";
-            std::string text = context.say("unknown command '", "'") + word + "'";
-            text.append(context.say(" for `", " 不是 `")).append(path);
-            text.append(context.say("`; ", "` 的命令；"));
-            return nearest.empty() ? text.append(context.say("available commands: ", "可用命令："))
-                                         .append(names)
-                                   : text.append(context.say("did you mean ", "是否想用 "))
-                                         .append(quoted)
-                                         .append(context.say("?", "？"));
+            return nearest.empty()
+                       ? context.say("unknown command '{0}' for `{1}`; available commands: {2}",
+                                     "'{0}' 不是 `{1}` 的命令；可用命令：{2}", word, path, names)
+                       : context.say("unknown command '{0}' for `{1}`; did you mean `{1} {2}`?",
+                                     "'{0}' 不是 `{1}` 的命令；是否想用 `{1} {2}`？", word, path,
+                                     nearest);
         }
         app = chosen;
         path += " " + word;
@@ -233,7 +229,8 @@ int usage_error(const Context& context, const CLI::App& app, const std::string& 
         deepest = deepest->get_subcommands().front();
         path += " " + deepest->get_name();
     }
-    std::cerr << what << context.say("\n  next: ", "\n  下一步：") << path << " --help\n";
+    std::cerr << context.say("{0}\n  next: {1} --help\n", "{0}\n  下一步：{1} --help\n", what,
+                             path);
     return static_cast<int>(ExitCode::kUsage);
 }
 
@@ -255,7 +252,7 @@ int parse_and_run(CLI::App& app, Context& context, int argc, const char* const* 
 }  // namespace
 
 void add_commands(CLI::App& app, Context& context) {
-    app.formatter(std::make_shared<HelpPage>(context.chinese));
+    app.formatter(std::make_shared<HelpPage>(context));
     app.option_defaults()->always_capture_default();  // the help page says them
     add_global_flags(app, context);
     app.footer(example_footer(context, kExamples) + context.say(kExitCodes, kExitCodesZh));

@@ -65,7 +65,7 @@ Result<Bytes> read_stream(std::istream& stream, const std::string& name, std::si
         content.append(piece, static_cast<std::size_t>(stream.gcount()));
         if (content.size() > bytes_max) {
             return fail(Code::kTooLong,
-                        name + " has more than " + std::to_string(bytes_max) + " bytes");
+                        fmt::format("{0} has more than {1} bytes", name, bytes_max));
         }
     }
     return stream.bad() ? fail(Code::kIo, "cannot read " + name)

@@ -79,9 +79,8 @@ std::string tally_line(const Context& context, const std::vector<json::object>& 
     }
     return results.size() == 1
                ? std::string()
-               : context.say("  ", "  已执行 ") + std::to_string(results.size() - refused) +
-                     context.say(" done, ", " 项，被拒绝 ") + std::to_string(refused) +
-                     context.say(" refused\n", " 项\n");
+               : context.say("  {0} done, {1} refused\n", "  已执行 {0} 项，被拒绝 {1} 项\n",
+                             results.size() - refused, refused);
 }
 
 // How far the transaction is.
@@ -113,13 +112,13 @@ std::optional<Code> find_code(std::string_view name_or_number) {
 std::string receipt_text(const Context& context, const json::object& answer) {
     std::string text;
     if (const std::string id = shown_text(answer, "id"); !id.empty()) {
-        text += context.say("transaction ", "提交编号 ") + id + '\n';
+        text += context.say("transaction {0}\n", "提交编号 {0}\n", id);
     }
     if (const std::string stage = stage_text(context, answer); !stage.empty()) {
-        text += "  " + stage;
-        if (const std::string height = shown_text(answer, "height"); !height.empty()) {
-            text += context.say(" at height ", "，高度 ") + height;
-        }
+        const std::string height = shown_text(answer, "height");
+        text += height.empty()
+                    ? "  " + stage
+                    : context.say("  {0} at height {1}", "  {0}，高度 {1}", stage, height);
         const auto* duplicate = answer.if_contains("duplicate");
         if (duplicate != nullptr && duplicate->is_bool() && duplicate->get_bool()) {
             text += context.say(" (sent before: this is the first receipt)",

@@ -4,13 +4,13 @@
 #include <array>
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>
-#include <charconv>
 
 #include "client/cli/shell/condition_text.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/fact_text.h"
 #include "client/cli/shell/money_text.h"
 #include "client/cli/shell/record_json.h"
+#include "ledger/base/number.h"
 
 namespace sanquan::cli {
 namespace {
@@ -111,10 +111,8 @@ bool is_listed(const auto& fields, std::string_view field) {
 }
 
 std::string scalar_text(const Context& context, std::string_view field, const std::string& text) {
-    std::uint64_t number = 0;
-    const char* end = text.data() + text.size();
-    if (const auto read = std::from_chars(text.data(), end, number);
-        read.ec == std::errc() && read.ptr == end) {
+    if (const auto whole = parse_whole<std::uint64_t>(text)) {
+        const std::uint64_t number = *whole;
         if (field.ends_with("_ms") || is_listed(kDurationFields, field)) {
             return number == 0                         ? "-"
                    : is_listed(kDurationFields, field) ? duration_text(number, context.chinese)
@@ -241,9 +239,8 @@ std::string stated_value(const Context& context, const json::object& stated) {
     if (const auto gap = value.find(' '); gap != std::string::npos && value.size() == gap + 4 &&
                                           Amount::parse(value.substr(0, gap)) &&
                                           context.directory().exponent(value.substr(gap + 1))) {
-        text.append(context.say(" (in a money field: ", "（金额字段中即 "))
-            .append(context.directory().money(value.substr(0, gap), value.substr(gap + 1)))
-            .append(context.say(")", "）"));
+        text += context.say(" (in a money field: {0})", "（金额字段中即 {0}）",
+                            context.directory().money(value.substr(0, gap), value.substr(gap + 1)));
     }
     return text;
 }

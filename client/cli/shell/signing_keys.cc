@@ -48,10 +48,10 @@ Result<SigningKeys> ask(Context& context, const std::string& organisation) {
         return live.empty() ? held : live;
     }
     if (entry.error().code != Code::kNotFound) {
-        std::cerr << context.say("no node could report which keys are registered, so all ",
-                                 "无节点可查询已登记密钥，故使用 ")
-                  << organisation << context.say(" key files sign: ", " 的全部密钥文件签名：")
-                  << held.size() << '\n';
+        std::cerr << context.say(
+            "no node could report which keys are registered, so all {0} key files sign: {1}\n",
+            "无节点可查询已登记密钥，故使用 {0} 的全部密钥文件签名：{1}\n", organisation,
+            held.size());
     }
     return held;
 }

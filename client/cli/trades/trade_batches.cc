@@ -3,6 +3,7 @@
 #include <map>
 #include <set>
 
+#include "client/cli/shell/patience.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/trades/node_answers.h"
 #include "ledger/base/limits.h"
@@ -10,22 +11,34 @@
 namespace sanquan::cli {
 namespace {
 
-template <typename Chosen>
-std::vector<TradeBatches::Batch> batches_of(std::vector<TradeRow>& trades, const Chosen& chosen) {
-    std::vector<TradeBatches::Batch> batches;
-    for (TradeRow& trade : trades) {
-        if (chosen(trade)) {
-            if (batches.empty() || batches.back().size() == limits::kOperationsPerTransactionMax) {
-                batches.emplace_back();
-            }
-            batches.back().push_back(&trade);
-        }
-    }
-    return batches;
+wire::Operation sale_operation(const TradeRow& trade) {
+    wire::Operation operation;
+    wire::TradeOwnership& sale = *operation.mutable_trade_ownership();
+    sale.set_asset(trade.asset);
+    sale.set_seller(trade.seller);
+    sale.set_buyer(trade.buyer);
+    sale.mutable_price()->set_currency(trade.price.currency);
+    sale.mutable_price()->set_amount(trade.price.amount.encode());
+    sale.set_client_reference(trade.reference);
+    return operation;
 }
 
-std::string rows_reached(const TradeBatches::Batch& batch, const std::vector<TradeRow>& trades) {
-    return std::to_string(batch.front()->number) + " / " + std::to_string(trades.back().number);
+// Hands the chosen rows to `deliver` batch by batch, and stops at its first failure.
+template <typename Chosen, typename Deliver>
+Status deliver_rows(std::vector<TradeRow>& trades, Progress& progress, const Chosen& chosen,
+                    const Deliver& deliver) {
+    Batcher<TradeRow*> batcher(
+        limits::kOperationsPerTransactionMax, [&](const TradeBatches::Batch& batch) {
+            progress.update(
+                fmt::format("{0} / {1}", batch.items.front()->number, trades.back().number));
+            return deliver(batch);
+        });
+    for (TradeRow& trade : trades) {
+        if (chosen(trade)) {
+            SANQUAN_TRY(batcher.add(sale_operation(trade), &trade));
+        }
+    }
+    return batcher.flush();
 }
 
 // The ledger's sentence. Of its facts, only those that name an organisation or an asset add to what the row says.
@@ -35,17 +48,17 @@ std::string refusal_sentence(const Context& context, const boost::json::object& 
         for (const auto& fact : objects_at(result, list)) {
             const std::string name =
                 std::string(list).append("/").append(member_text(fact, "name"));
-            const char* label = nullptr;
+            const std::string value = member_text(fact, "value");
             if (name == "/would_pass/seller") {
-                label = context.say(" Owner: ", "所有权人：");
-            } else if (name.ends_with("signature_of")) {
-                label = context.say(" If its key is on this machine, add --also ",
-                                    "如本机持有其密钥，可加 --also ");
-            } else if (name == "/facts/used_by") {
-                label = context.say(" It sold the asset ", "该编号已用于资产 ");
+                return context.say("{0} Owner: {1}", "{0}所有权人：{1}", sentence, value);
             }
-            if (label != nullptr) {
-                return sentence.append(label).append(member_text(fact, "value"));
+            if (name.ends_with("signature_of")) {
+                return context.say("{0} If its key is on this machine, add --also {1}",
+                                   "{0}如本机持有其密钥，可加 --also {1}", sentence, value);
+            }
+            if (name == "/facts/used_by") {
+                return context.say("{0} It sold the asset {1}", "{0}该编号已用于资产 {1}", sentence,
+                                   value);
             }
         }
     }
@@ -70,16 +83,8 @@ Result<client::UnsignedTransaction> TradeBatches::build(const Batch& batch) {
     for (const std::string& signer : signers_) {
         builder.cosigner(signer);
     }
-    for (const TradeRow* trade : batch) {
-        wire::Operation operation;
-        wire::TradeOwnership& sale = *operation.mutable_trade_ownership();
-        sale.set_asset(trade->asset);
-        sale.set_seller(trade->seller);
-        sale.set_buyer(trade->buyer);
-        sale.mutable_price()->set_currency(trade->price.currency);
-        sale.mutable_price()->set_amount(trade->price.amount.encode());
-        sale.set_client_reference(trade->reference);
-        builder.add(std::move(operation));
+    for (const wire::Operation& operation : batch.operations) {
+        builder.add(operation);
     }
     return builder.build();
 }
@@ -95,25 +100,25 @@ Result<SigningKeys> TradeBatches::keys(bool with_sender) {
     return all;
 }
 
-Status TradeBatches::read_receipt(const boost::json::object& answer, const Batch& batch,
-                                  TradeStatus accepted) {
+Status TradeBatches::read_receipt(const boost::json::object& answer,
+                                  const std::vector<TradeRow*>& rows, TradeStatus accepted) {
     const auto results = objects_at(answer, "/receipt/results");
-    if (results.size() != batch.size()) {
+    if (results.size() != rows.size()) {
         return fail(Code::kBadAnswer, "the receipt does not have one result per row");
     }
-    for (std::size_t i = 0; i < batch.size(); ++i) {
+    for (std::size_t i = 0; i < rows.size(); ++i) {
         const std::string code = member_text(results[i], "code");
         if (code == "OK") {
-            batch[i]->mark(accepted);
-        } else if (code == text(Code::kReferenceUsed) && was_booked_before(results[i], *batch[i])) {
-            batch[i]->mark(
+            rows[i]->mark(accepted);
+        } else if (code == text(Code::kReferenceUsed) && was_booked_before(results[i], *rows[i])) {
+            rows[i]->mark(
                 TradeStatus::kAlreadyDone,
                 context_.say(
                     "this reference already sold this asset; parties and price were not compared",
                     "该编号已用于出售此资产；未核对买卖双方及价格"));
-            batch[i]->transaction.clear();
+            rows[i]->transaction.clear();
         } else {
-            batch[i]->mark(TradeStatus::kRefused, refusal_sentence(context_, results[i]), code);
+            rows[i]->mark(TradeStatus::kRefused, refusal_sentence(context_, results[i]), code);
         }
     }
     return {};
@@ -132,18 +137,19 @@ Status TradeBatches::dry_run(const Batch& batch) {
                                       {"signatures", std::move(signatures)}};
     const auto ask = [&] { return ledger_.post("/v1/transactions:dry-run", request); };
     SANQUAN_TRY_ASSIGN(const auto answer, ask_patiently(ask));
-    return read_receipt(answer, batch, TradeStatus::kReady);
+    return read_receipt(answer, batch.items, TradeStatus::kReady);
 }
 
 Status TradeBatches::check(std::vector<TradeRow>& trades) {
     Progress progress(context_, context_.say("Checking rows", "逐行检查"));
     // A dry run sees the rows of its own batch, but not these sales of earlier ones.
     std::set<std::string> unseen;
-    for (const Batch& batch : batches_of(
-             trades, [](const TradeRow& trade) { return trade.status == TradeStatus::kNotSent; })) {
-        progress.update(rows_reached(batch, trades));
+    const auto is_unchecked = [](const TradeRow& trade) {
+        return trade.status == TradeStatus::kNotSent;
+    };
+    return deliver_rows(trades, progress, is_unchecked, [&](const Batch& batch) -> Status {
         SANQUAN_TRY(dry_run(batch));
-        for (TradeRow* trade : batch) {
+        for (TradeRow* trade : batch.items) {
             const bool is_settled = trade->status == TradeStatus::kAlreadyDone ||
                                     trade->code == text(Code::kReferenceUsed);
             const bool may_be_paid =
@@ -157,13 +163,13 @@ Status TradeBatches::check(std::vector<TradeRow>& trades) {
                 unseen.insert(trade->asset);
             }
         }
-        for (const TradeRow* trade : batch) {
+        for (const TradeRow* trade : batch.items) {
             if (trade->is_to_send()) {
                 unseen.insert(trade->asset);
             }
         }
-    }
-    return {};
+        return {};
+    });
 }
 
 Status TradeBatches::hold_overtaken(std::vector<TradeRow>& trades) {
@@ -178,11 +184,11 @@ Status TradeBatches::hold_overtaken(std::vector<TradeRow>& trades) {
         const std::size_t booked = last_booked[trade.asset];
         if (booked > trade.number && trade.is_to_send()) {
             trade.mark(TradeStatus::kHeld,
-                       context_.say("a later sale of this asset is already booked (row ",
-                                    "该资产排在其后的交易（第 ") +
-                           std::to_string(booked) +
-                           context_.say("); to send this one anyway, give --out-of-order",
-                                        " 行）已入账；如仍要发送本行，请加 --out-of-order"));
+                       context_.say("a later sale of this asset is already booked (row {0}); to "
+                                    "send this one anyway, give --out-of-order",
+                                    "该资产排在其后的交易（第 {0} 行）已入账；"
+                                    "如仍要发送本行，请加 --out-of-order",
+                                    booked));
             held_any = true;
         } else if (booked < trade.number && held_any &&
                    (trade.is_to_send() || trade.status == TradeStatus::kRefused)) {
@@ -204,7 +210,7 @@ Status TradeBatches::submit(const Batch& batch) {
     const auto answer =
         ask_patiently([&] { return ledger_.submit(transaction, client::Stage::kFinal); });
     if (answer || info(answer.error().code).group == CodeGroup::kOperating) {
-        for (TradeRow* trade : batch) {
+        for (TradeRow* trade : batch.items) {
             trade->mark(TradeStatus::kUnknown,
                         context_.say("no receipt arrived; run the same command again",
                                      "未收到回执；请重新执行同一命令"));
@@ -214,12 +220,13 @@ Status TradeBatches::submit(const Batch& batch) {
     if (!answer) {
         return tl::unexpected(answer.error());
     }
-    SANQUAN_TRY(read_receipt(answer->body, batch, TradeStatus::kDone));
+    const std::vector<TradeRow*>& rows = batch.items;
+    SANQUAN_TRY(read_receipt(answer->body, rows, TradeStatus::kDone));
     const auto* index = answer->body.if_contains("index");
-    for (std::size_t i = 0; i < batch.size() && index != nullptr && index->is_int64(); ++i) {
-        if (batch[i]->status == TradeStatus::kDone) {
-            batch[i]->id = std::to_string(answer->height) + "." +
-                           std::to_string(index->get_int64()) + "." + std::to_string(i) + ".0";
+    for (std::size_t i = 0; i < rows.size() && index != nullptr && index->is_int64(); ++i) {
+        if (rows[i]->status == TradeStatus::kDone) {
+            rows[i]->id = std::to_string(answer->height) + "." +
+                          std::to_string(index->get_int64()) + "." + std::to_string(i) + ".0";
         }
     }
     return {};
@@ -227,12 +234,9 @@ Status TradeBatches::submit(const Batch& batch) {
 
 Status TradeBatches::send(std::vector<TradeRow>& trades) {
     Progress progress(context_, context_.say("Sending rows", "发送中"));
-    for (const Batch& batch :
-         batches_of(trades, [](const TradeRow& trade) { return trade.is_to_send(); })) {
-        progress.update(rows_reached(batch, trades));
-        SANQUAN_TRY(submit(batch));
-    }
-    return {};
+    return deliver_rows(
+        trades, progress, [](const TradeRow& trade) { return trade.is_to_send(); },
+        [this](const Batch& batch) { return submit(batch); });
 }
 
 }  // namespace sanquan::cli

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/cli/operations/batcher.h"
 #include "client/cli/shell/signing_keys.h"
 #include "client/cli/trades/trade_rows.h"
 #include "client/lib/ledger_client.h"
@@ -14,7 +15,7 @@ namespace sanquan::cli {
 
 class TradeBatches {
   public:
-    using Batch = std::vector<TradeRow*>;
+    using Batch = OperationBatch<TradeRow*>;
 
     // `signers` are ids, the sender first.
     TradeBatches(Context& context, client::LedgerClient& ledger, std::vector<std::string> signers)
@@ -35,7 +36,7 @@ class TradeBatches {
     Result<SigningKeys> keys(bool with_sender);
     Status dry_run(const Batch& batch);
     Status submit(const Batch& batch);
-    Status read_receipt(const boost::json::object& answer, const Batch& batch,
+    Status read_receipt(const boost::json::object& answer, const std::vector<TradeRow*>& rows,
                         TradeStatus accepted);
 
     Context& context_;

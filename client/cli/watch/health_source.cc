@@ -12,36 +12,38 @@ constexpr std::uint64_t kStalledAfterMs = 30'000;
 
 struct Condition {
     const char* word;
-    const char* english;
-    const char* chinese;
+    fmt::format_string<const std::string&> english;  // {0} is the node's name
+    fmt::format_string<const std::string&> chinese;
     std::string detail = {};
 };
 
 Condition condition_of(const NodeState& node, bool is_stalled) {
     if (!node.answered) {
-        return {"down", " does not answer.", " 未响应。", node.failure};
+        return {"down", "Node {0} does not answer.", "节点 {0} 未响应。", node.failure};
     }
     if (node.diverged) {
-        return {"diverged", " disagrees with other nodes.", " 与其他节点不一致。", node.divergence};
+        return {"diverged", "Node {0} disagrees with other nodes.", "节点 {0} 与其他节点不一致。",
+                node.divergence};
     }
     if (!node.halted.empty()) {
-        return {"halted", " has stopped signing.", " 已停止签名。", node.halted};
+        return {"halted", "Node {0} has stopped signing.", "节点 {0} 已停止签名。", node.halted};
     }
     if (is_stalled) {
-        return {"stalled", " has work but adds no blocks.", " 有待处理的内容，但高度不再增长。"};
+        return {"stalled", "Node {0} has work but adds no blocks.",
+                "节点 {0} 有待处理的内容，但高度不再增长。"};
     }
     if (!node.abstaining.empty()) {
-        return {"abstaining", " may not vote for now.", " 暂时不能投票。", node.abstaining};
+        return {"abstaining", "Node {0} may not vote for now.", "节点 {0} 暂时不能投票。",
+                node.abstaining};
     }
-    return {"well", " is well again.", " 已恢复正常。"};
+    return {"well", "Node {0} is well again.", "节点 {0} 已恢复正常。"};
 }
 
 boost::json::object health_event(const Context& context, const NodeState& node,
                                  const Condition& condition, TimeMs now) {
     const std::string& name = node.address.name;
     const std::string time = std::to_string(now.value);
-    std::string text = context.say("Node ", "节点 ") + visible(name) +
-                       context.say(condition.english, condition.chinese);
+    std::string text = context.say(condition.english, condition.chinese, visible(name));
     text.append(condition.detail.empty() ? "" : "\n  ").append(visible(condition.detail));
     text.append(context.say("\n  next: sanquan status", "\n  下一步：sanquan status"));
     return {{"id", "node-health/" + name + '/' + time},

@@ -67,8 +67,8 @@ class Watcher {
     }
 
     void pause_after(const Error& error, std::chrono::seconds pause) const {
-        std::cerr << visible(error.context) << context_.say("; retrying in ", "；") << pause.count()
-                  << context_.say(" s\n", " 秒后重试\n");
+        std::cerr << context_.say("{0}; retrying in {1} s\n", "{0}；{1} 秒后重试\n",
+                                  visible(error.context), pause.count());
         std::this_thread::sleep_for(pause);
     }
 
@@ -177,9 +177,8 @@ Status run_watcher(Context& context, const WatchFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto lock, lock_watch_state(chosen.state));
     SANQUAN_TRY_ASSIGN(auto state, load_watch_state(chosen.state, reader));
     if (!flags.once) {
-        std::cerr << context.say("Watching; press Ctrl-C to stop. Progress is saved in ",
-                                 "正在监测，按 Ctrl-C 停止。进度保存在 ")
-                  << chosen.state << '\n';
+        std::cerr << context.say("Watching; press Ctrl-C to stop. Progress is saved in {0}\n",
+                                 "正在监测，按 Ctrl-C 停止。进度保存在 {0}\n", chosen.state);
     }
     return Watcher(context, std::move(chosen), std::move(destination), std::move(state)).run();
 }

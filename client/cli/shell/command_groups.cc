@@ -1,0 +1,28 @@
+#include "client/cli/shell/command_groups.h"
+
+namespace sanquan::cli {
+
+std::vector<CommandGroup> command_groups() {
+    return {
+        {"For everyday use",
+         "日常使用",
+         {"status", "console", "waiting", "asset", "right", "market", "trade", "trades",
+          "statement", "explain"}},
+        {"For members",
+         "成员机构",
+         {"org", "key", "agreement", "tender", "bid-commitment", "draft", "sign", "cosign"}},
+        {"For data stewards", "数据管理员", {"import", "catalogue", "export"}},
+        {"For authorities and assessors",
+         "主管部门与评估机构",
+         {"govern", "attest", "statements", "forms", "requirements", "code-lists", "commitment"}},
+        {"For regulators and auditors",
+         "监管方与审计方",
+         {"report", "journal", "refusals", "watch", "prove", "verify", "audit"}},
+        {"For node operators", "节点运维人员", {"network", "node", "doctor", "epoch", "bench"}},
+        {"For developers",
+         "开发者",
+         {"submit", "dry-run", "send", "get", "record", "events", "mirror", "completion"}},
+    };
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,24 @@
+#include "client/cli/shell/patience.h"
+
+#include "client/cli/shell/record_json.h"
+
+namespace sanquan::cli {
+
+bool Patience::allows_retry(const Error& error, Clock::time_point now) {
+    const bool is_busy = error.code == Code::kRateLimited || error.code == Code::kPoolFull;
+    if (!is_busy && (progress_ == nullptr || error.code != Code::kTimeout)) {
+        return false;
+    }
+    if (progress_ != nullptr) {
+        progress_->update(visible(error.context));
+        // A node that is catching up says how far it is, so a new sentence means progress.
+        if (heard_.insert(error.context).second) {
+            advanced_ = now;
+            busy_answers_ = 0;
+        }
+    }
+    busy_answers_ = is_busy ? busy_answers_ + 1 : 0;
+    return is_busy ? busy_answers_ <= kBusyRetriesMax : now - advanced_ <= stalled_max_;
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,62 @@
+// Goal: `sanquan --help` shows every command once, in a group, and programs still read the list.
+// Method: the groups are compared with the tree of commands, and the page is read as scripts read it.
+#include "client/cli/shell/command_groups.h"
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <sstream>
+#include <string>
+#include <vector>
+
+#include "client/cli/shell/command.h"
+#include "tests/support/catch.h"
+#include "tests/unit/client/run_program.h"
+
+namespace sanquan::cli {
+namespace {
+
+std::vector<std::string> grouped_commands() {
+    std::vector<std::string> names;
+    for (const CommandGroup& group : command_groups()) {
+        names.insert(names.end(), group.commands.begin(), group.commands.end());
+    }
+    return names;
+}
+
+TEST_CASE("every top-level command is in exactly one group", "[cli]") {
+    CLI::App app("test", "sanquan");
+    Context context;
+    add_commands(app, context);
+    const auto grouped = grouped_commands();
+    const auto commands = app.get_subcommands({});
+    for (const CLI::App* command : commands) {
+        INFO("list " << command->get_name() << " once in command_groups.cc");
+        CHECK(std::ranges::count(grouped, command->get_name()) == 1);
+    }
+    CHECK(grouped.size() == commands.size());
+}
+
+TEST_CASE("the labels of groups neither end the list nor look like commands", "[cli][chinese]") {
+    for (const std::string language : {"en", "zh"}) {
+        const std::string page = run({"--lang", language, "--help"}).out;
+        const std::string heading = language == "en" ? "\nSubcommands:\n" : "\n子命令:\n";
+        INFO(page);
+        REQUIRE(page.find(heading) != std::string::npos);
+        std::istringstream lines(page.substr(page.find(heading) + heading.size()));
+        std::vector<std::string> listed;
+        std::size_t labels = 0;
+        for (std::string line; std::getline(lines, line) && line.starts_with(' ');) {
+            if (line.starts_with("  ")) {
+                listed.push_back(line.substr(2, line.find(' ', 2) - 2));
+            } else {
+                CHECK(line.find_first_of("abcdefghijklmnopqrstuvwxyz") != 1);
+                ++labels;
+            }
+        }
+        CHECK(listed == grouped_commands());
+        CHECK(labels == command_groups().size());
+    }
+}
+
+}  // namespace
+}  // namespace sanquan::cli
