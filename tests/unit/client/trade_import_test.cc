@@ -7,6 +7,7 @@
 #include "client/cli/operations/line_order.h"
 #include "client/cli/trades/trade_rows.h"
 #include "client/formats/sheets/number_format.h"
+#include "ledger/display/csv_writer.h"
 
 namespace sanquan::cli {
 namespace {
@@ -77,6 +78,7 @@ TEST_CASE("the rest of the table decides what a price means", "[trades]") {
                    {"asset,buyer,price,note\n@,X-B,12,500.00,", "more cells"},
                    {"asset,buyer,price,ref\n@,X-B,1,a\n@,X-B,2,a", "in row 2"},
                    {"asset,buyer,price,ref\n@,X-B,1,2.02612E+17", "lost"},
+                   {"asset,buyer,price,ref\n@,X-B,1,x\x1By", "control character"},
                    {"asset,buyer,price\n@,X-B,1\n合计,,1", "a total"}}) {
         CAPTURE(csv);
         CHECK_THAT(last_price_in(csv), Catch::Contains(expected));
@@ -137,7 +139,7 @@ TEST_CASE("a workbook's numbers keep the meaning of their format", "[trades]") {
     CHECK(shown("5", "#,##0.00\\ _€") == "5");
     CHECK(shown("42", "00000") == "00042");
     CHECK(make_number_cell("0", make_number_format(14, ""), true).text == "1904-01-01");
-    CHECK(csv_row({"=1+1", "a\"b", ""}) == "'=1+1,\"a\"\"b\",\r\n");
+    CHECK(csv_row({"=1+1", "a\"b", ""}) == "\"'=1+1\",\"a\"\"b\",\r\n");
 }
 
 TEST_CASE("derived references never change, whatever the spelling", "[trades]") {
