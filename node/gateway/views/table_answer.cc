@@ -1,11 +1,9 @@
 #include "node/gateway/views/table_answer.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <unordered_set>
 
 #include "contracts/core/records.h"
-#include "ledger/base/rfc3339.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/state_keys.h"
 #include "node/gateway/http/problem.h"
@@ -58,11 +56,6 @@ std::vector<std::string_view> items_in(std::string_view cell) {
         cell.remove_prefix(std::min(cell.size(), items.back().size() + 1));
     }
     return items;
-}
-
-std::string zone_offset_text(std::int32_t minutes) {
-    return std::string(minutes < 0 ? "-" : "+")
-        .append(format_rfc3339(std::abs(minutes) * 60), 11, 5);
 }
 
 Answer table_answer(const Call& call, const ReadView& state, const Sheet& sheet) {

@@ -4,6 +4,7 @@
 #include <boost/json/object.hpp>
 #include <boost/json/serialize.hpp>
 
+#include "ledger/display/time_text.h"
 #include "node/gateway/views/table_text.h"
 
 namespace sanquan::node {
@@ -77,7 +78,7 @@ std::string sheet_json(const Sheet& sheet, const Legend& legend, Language langua
     body["time_ms"] = std::to_string(stamp.time.value);
     body["state_root"] = stamp.root.hex();
     body["header_digest"] = stamp.digest.hex();
-    body["zone"] = zone_offset_text(sheet.period.zone_minutes);
+    body["zone"] = zone_text({sheet.period.zone_minutes});
     json::array& tables = body["tables"].emplace_array();
     for (const journal::Table& table : sheet.tables) {
         put_table(tables.emplace_back(nullptr).emplace_object(), table, language);

@@ -24,8 +24,6 @@ struct Legend {
 
 // The items of a cell of type kList or kMovements.
 std::vector<std::string_view> items_in(std::string_view cell);
-// "+08:00"
-std::string zone_offset_text(std::int32_t minutes);
 
 std::string sheet_json(const Sheet& sheet, const Legend& legend, Language language);
 std::string sheet_csv(const Sheet& sheet, const Legend& legend, Language language,
