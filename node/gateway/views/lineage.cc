@@ -17,7 +17,6 @@ namespace {
 namespace json = boost::json;
 
 // BOUND: of one answer. /v1/journal and the report `descendants` have the rest.
-constexpr std::size_t kLineageDerivationsMax = 2'000;
 constexpr std::size_t kLineageTradesMax = 2'000;
 constexpr std::size_t kTradesPerAssetMax = 100;
 constexpr double kDerivationsPerToken = 50;
@@ -85,10 +84,11 @@ void Lineage::add_descendants(const std::string& code, json::object& body) {
     std::set<std::string> seen{code};
     json::array products;
     bool is_full = false;
+    // SECURITY: only products that the caller may list fill the answer; otherwise its end would count the hidden ones.
     const auto take = [&](const journal::Row& row) {
-        is_full = ++derivations_ > kLineageDerivationsMax;
-        if (is_full || !seen.insert(row.asset).second) {
-            return !is_full;
+        ++derivations_;
+        if (!seen.insert(row.asset).second) {
+            return true;
         }
         const auto asset = load_asset(now_, row.asset);
         if (!asset || !may_list(*asset, viewer_)) {
