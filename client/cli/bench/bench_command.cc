@@ -4,7 +4,6 @@
 // Two cores share all n nodes (docs/PERFORMANCE.md). Ceiling for signed transactions: L = 2V / n, where V is how many Ed25519
 // signatures one core of this machine verifies a second. Ceiling for operations in batches: what two cores could execute n
 // times over, by the processor time that the nodes report for this very load, and verify.
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json/array.hpp>
 #include <cstdio>
@@ -309,7 +308,7 @@ Status bench(Context& context, const BenchFlags& flags) {
     return {};
 }
 
-void add_workload_options(CLI::App& command, Context& context, BenchFlags& flags) {
+void add_workload_options(Subcommand& command, Context& context, BenchFlags& flags) {
     command
         .add_option(
             "--phases", flags.phases,
@@ -320,8 +319,7 @@ void add_workload_options(CLI::App& command, Context& context, BenchFlags& flags
                 "ndled：每笔交易单独发送请求"))
         ->delimiter(',')
         ->default_str("")
-        ->check(CLI::IsMember(
-            {"latency", "singles", "batches", "both-signed", "licences", "unbundled"}));
+        ->one_of({"latency", "singles", "batches", "both-signed", "licences", "unbundled"});
     command.add_flag(
         "--scatter", flags.sizes.scattered,
         context.say("Sell the assets in random order, instead of the order of registration",
@@ -330,7 +328,7 @@ void add_workload_options(CLI::App& command, Context& context, BenchFlags& flags
 
 }  // namespace
 
-void add_bench_command(CLI::App& app, Context& context) {
+void add_bench_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<BenchFlags>();
     auto* command = app.add_subcommand(
         "bench", context.say("Benchmark a demo network through its public API by registering "
@@ -344,35 +342,35 @@ void add_bench_command(CLI::App& app, Context& context) {
     command
         ->add_option("--transactions", flags->transactions,
                      context.say("Single-operation transactions", "单操作提交数"))
-        ->check(CLI::Range(1, 10'000'000));
+        ->in_range(1, 10'000'000);
     command
         ->add_option("--batches", flags->batches, context.say("Batch transactions", "批量提交数"))
-        ->check(CLI::Range(1, 1'000'000));
+        ->in_range(1, 1'000'000);
     command
         ->add_option("--batch-size", flags->sizes.batch,
                      context.say("Operations per batch", "每批操作数"))
-        ->check(CLI::Range(2, 200));
+        ->in_range(2, 200);
     command
         ->add_option("--assets", flags->sizes.assets,
                      context.say("Number of assets to trade back and forth", "往返买卖的资产数"))
-        ->check(CLI::Range(256, 1'000'000));
+        ->in_range(256, 1'000'000);
     command
         ->add_option("--light", flags->light,
                      context.say("Transactions for the latency figures", "用于测量时延的提交数"))
-        ->check(CLI::Range(1, 100'000));
+        ->in_range(1, 100'000);
     command
         ->add_option(
             "--light-rate", flags->light_per_second,
             context.say("Send rate for the latency test, per second", "测量时延时的每秒发送数"))
-        ->check(CLI::Range(1, 1'000));
+        ->in_range(1, 1'000);
     command
         ->add_option("--connections", flags->connections,
                      context.say("Concurrent transactions", "并发提交数"))
-        ->check(CLI::Range(1, 4'096));
+        ->in_range(1, 4'096);
     command
         ->add_option("--batch-connections", flags->batch_connections,
                      context.say("Concurrent batches", "并发批数"))
-        ->check(CLI::Range(1, 256));
+        ->in_range(1, 256);
     command
         ->add_option(
             "--rate", flags->rate,
@@ -380,11 +378,11 @@ void add_bench_command(CLI::App& app, Context& context) {
                 "Only send single sales, at this rate per second, without waiting for responses",
                 "仅按此速率每秒发送单笔交易，不等待此前交易的答复"))
         ->excludes("--phases")
-        ->check(CLI::Range(1, 100'000));
+        ->in_range(1, 100'000);
     command
         ->add_option("--cores", flags->cores,
                      context.say("Cores that all nodes share", "全部节点共用的核数"))
-        ->check(CLI::Range(1, 1'024));
+        ->in_range(1, 1'024);
     on_call(command, context, [&context, flags] {
         flags->sizes.signed_groups =
             flags->has("both-signed") ? std::min<std::size_t>(flags->batches / 2 + 1, 128) : 0;

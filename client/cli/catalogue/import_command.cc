@@ -1,5 +1,4 @@
 // `sanquan import catalogue` brings the ledger into line with a published catalogue; `sanquan catalogue check` only compares.
-#include <CLI/CLI.hpp>
 #include <fstream>
 #include <iostream>
 
@@ -124,7 +123,7 @@ Status import_catalogue(Context& context, ImportFlags& flags) {
     return sent;
 }
 
-void add_comparing_options(CLI::App& command, const Context& context, ImportFlags& flags) {
+void add_comparing_options(Subcommand& command, const Context& context, ImportFlags& flags) {
     add_harvest_options(command, context, flags.harvest);
     command.add_option("--as", flags.as,
                        context.say("Registering authority, or the data's owner (alias or id)",
@@ -158,7 +157,7 @@ void add_comparing_options(CLI::App& command, const Context& context, ImportFlag
         context.say("List every difference, not only the first ten", "列出全部差异，而非仅前十条"));
 }
 
-void add_sending_options(CLI::App& command, const Context& context, ImportFlags& flags) {
+void add_sending_options(Subcommand& command, const Context& context, ImportFlags& flags) {
     command.add_flag("--dry-run", flags.dry_run,
                      context.say("Show what would change; send nothing", "只预览，不提交"));
     command.add_flag("--update", flags.update,
@@ -178,14 +177,12 @@ void add_sending_options(CLI::App& command, const Context& context, ImportFlags&
         .add_option("--kind", flags.kind,
                     context.say("Kind of new owners, unless the catalogue states it",
                                 "目录未注明时，新所有权人的机构类型"))
-        ->transform(CLI::IsMember({"GOVERNMENT_BODY", "ASSOCIATION", "ENTERPRISE", "INSTITUTION"},
-                                  CLI::ignore_case));
+        ->one_of_any_case({"GOVERNMENT_BODY", "ASSOCIATION", "ENTERPRISE", "INSTITUTION"});
     command
         .add_option("--source-class", flags.source_class,
                     context.say("Source class, unless the catalogue states it",
                                 "目录未注明时的数据来源类别"))
-        ->transform(
-            CLI::IsMember({"PUBLIC_DATA", "ENTERPRISE_DATA", "PERSONAL_DATA"}, CLI::ignore_case));
+        ->one_of_any_case({"PUBLIC_DATA", "ENTERPRISE_DATA", "PERSONAL_DATA"});
     command.add_option("--region", flags.region,
                        context.say("Region to register in (default: the region of --as)",
                                    "登记所在行政区划（默认取 --as 机构）"));
@@ -197,14 +194,14 @@ void add_sending_options(CLI::App& command, const Context& context, ImportFlags&
         .add_option("--rules", flags.offline_rules,
                     context.say("Rules version for --out when no ledger is asked",
                                 "不查询账本时，--out 所用的规则版本"))
-        ->check(CLI::Range(kFirstRules, kNewestRules));
+        ->in_range(kFirstRules, kNewestRules);
     command
         .add_option("--batch", flags.batch,
                     context.say("Most operations per transaction", "每次提交的操作数量上限"))
-        ->check(CLI::Range(1, 500));
+        ->in_range(1, 500);
 }
 
-void add_catalogue_group(CLI::App& app, Context& context) {
+void add_catalogue_group(Subcommand& app, Context& context) {
     auto* group = app.add_subcommand(
         "catalogue", context.say("Read a catalogue file, or compare it with the ledger",
                                  "读取目录文件，或与账本比对"));
@@ -224,7 +221,7 @@ void add_catalogue_group(CLI::App& app, Context& context) {
 
 }  // namespace
 
-void add_import_commands(CLI::App& app, Context& context) {
+void add_import_commands(Subcommand& app, Context& context) {
     auto* importer = app.add_subcommand(
         "import",
         context.say("Import catalogues and trades into the ledger", "将目录或交易表格导入账本"));

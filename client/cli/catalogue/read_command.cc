@@ -2,7 +2,6 @@
 
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <iostream>
 #include <map>
 #include <memory>
@@ -180,7 +179,7 @@ Status show_catalogue(const Context& context, const HarvestOptions& options, boo
 
 }  // namespace
 
-void add_harvest_options(CLI::App& command, const Context& context, HarvestOptions& options) {
+void add_harvest_options(Subcommand& command, const Context& context, HarvestOptions& options) {
     options.chinese = context.chinese;
     command
         .add_option("file", options.files,
@@ -191,8 +190,8 @@ void add_harvest_options(CLI::App& command, const Context& context, HarvestOptio
         .add_option(
             "--format", options.format,
             context.say("Form of the file (default: recognised)", "文件格式（默认自动识别）"))
-        ->check(CLI::IsMember({"dcat-us", "dcat-jsonld", "turtle", "rdf-xml", "ckan", "schema-org",
-                               "sheet", "json-list", "firstdata"}));
+        ->one_of({"dcat-us", "dcat-jsonld", "turtle", "rdf-xml", "ckan", "schema-org", "sheet",
+                  "json-list", "firstdata"});
     command.add_option("--encoding", options.encoding,
                        context.say("Such as GB18030 or Big5 (default: recognised)",
                                    "文件编码，如 GB18030、Big5（默认自动识别）"));
@@ -211,7 +210,7 @@ void add_harvest_options(CLI::App& command, const Context& context, HarvestOptio
     command
         .add_option("--date-order", options.date_order,
                     context.say("How to read 01/02/2024", "01/02/2024 中日与月的顺序"))
-        ->check(CLI::IsMember({"dmy", "mdy"}));
+        ->one_of({"dmy", "mdy"});
 }
 
 std::string harvest_text(const Context& context, const Harvest& harvest) {
@@ -231,16 +230,15 @@ std::string harvest_text(const Context& context, const Harvest& harvest) {
     return text;
 }
 
-void add_catalogue_read_command(CLI::App& catalogue, Context& context) {
+void add_catalogue_read_command(Subcommand& catalogue, Context& context) {
     const auto options = std::make_shared<HarvestOptions>();
     auto* command = catalogue.add_subcommand(
         "read", context.say("Show each dataset as it would be registered; needs no ledger",
                             "显示每个数据集将如何登记；无需账本"));
     add_harvest_options(*command, context, *options);
-    const auto* strict =
-        command->add_flag("--strict")
-            ->description(context.say("Fail if a record is left out or a page is missing",
-                                      "有记录被略去或缺少分页时视为失败"));
+    const auto* strict = command->add_flag(
+        "--strict", context.say("Fail if a record is left out or a page is missing",
+                                "有记录被略去或缺少分页时视为失败"));
     command->footer(example_footer(
         context, "sanquan catalogue read inventory.xlsx --columns title=Name,publisher=Office"));
     on_call(command, context, [&context, options, strict] {

@@ -9,11 +9,11 @@
 namespace sanquan::cli {
 
 // FILE..., --format, --encoding, --sheet, --columns, --access, --publisher and --date-order.
-void add_harvest_options(CLI::App& command, const Context& context, HarvestOptions& options);
+void add_harvest_options(Subcommand& command, const Context& context, HarvestOptions& options);
 
 // Lines for people: the form, the columns as matched, and the warnings.
 std::string harvest_text(const Context& context, const Harvest& harvest);
 
-void add_catalogue_read_command(CLI::App& catalogue, Context& context);
+void add_catalogue_read_command(Subcommand& catalogue, Context& context);
 
 }  // namespace sanquan::cli

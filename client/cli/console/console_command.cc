@@ -2,7 +2,6 @@
 
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>
@@ -106,7 +105,7 @@ Status run_console(Context& context, const ConsoleFlags& flags) {
 
 }  // namespace
 
-void add_console_command(CLI::App& app, Context& context) {
+void add_console_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<ConsoleFlags>();
     auto* command = app.add_subcommand(
         "console",

@@ -8,7 +8,7 @@
 namespace sanquan::cli {
 
 // Adds the command to the program.
-void add_console_command(CLI::App& app, Context& context);
+void add_console_command(Subcommand& app, Context& context);
 
 // Tells a person how to open the console of the nodes in `directory`, if one is installed.
 void show_console_address(const Context& context, const std::filesystem::path& directory,

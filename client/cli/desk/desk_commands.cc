@@ -1,5 +1,4 @@
 // The flags and help of `journal`, `trades`, `refusals`, `statement`, `report` and `waiting`.
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cstdint>
 #include <memory>
@@ -129,7 +128,7 @@ std::vector<std::string> words_in(const std::string& text) {
     return words;
 }
 
-void add_row_flags(CLI::App& app, const Context& context, const DeskCommand& command,
+void add_row_flags(Subcommand& app, const Context& context, const DeskCommand& command,
                    TableQuery& query) {
     if (command.paging == Paging::kLimited) {
         auto* limit =
@@ -138,7 +137,7 @@ void add_row_flags(CLI::App& app, const Context& context, const DeskCommand& com
                    context.say(
                        "Stop after this many rows (default: 50 on a terminal, otherwise all)",
                        "最多列出的行数（终端默认 50，其余默认全部）"))
-                ->check(CLI::Range(1, 1'000'000'000));
+                ->in_range(1, 1'000'000'000);
         app.add_flag_callback(
                "--all", [&query] { query.limit = SIZE_MAX; },
                context.say("List all rows", "列出全部记录"))
@@ -153,7 +152,7 @@ void add_row_flags(CLI::App& app, const Context& context, const DeskCommand& com
                  context.say("Write CSV for Excel or WPS", "输出可用 Excel 或 WPS 打开的 CSV"));
 }
 
-void add_desk_command(CLI::App& parent, Context& context, const DeskCommand& command,
+void add_desk_command(Subcommand& parent, Context& context, const DeskCommand& command,
                       const std::string& route, const std::string& prefix) {
     const auto query = std::make_shared<TableQuery>();
     query->path = route + (*command.kind == '\0' ? command.name : "journal");
@@ -168,12 +167,14 @@ void add_desk_command(CLI::App& parent, Context& context, const DeskCommand& com
     for (const std::string& name : words_in(std::string("day from to at ") + command.flags)) {
         const DeskFlag& flag = *std::ranges::find(kDeskFlags, name, &DeskFlag::name);
         app->add_option("--" + name, query->typed[name], context.say(flag.english, flag.chinese))
-            ->check([&context](const std::string& value) -> std::string {
-                // An unset shell variable would otherwise widen the question silently.
-                return value.empty() ? context.say("the value is empty", "取值不能为空") : "";
-            });
+            ->check(
+                [&context](const std::string& value) -> std::string {
+                    // An unset shell variable would otherwise widen the question silently.
+                    return value.empty() ? context.say("the value is empty", "取值不能为空") : "";
+                },
+                /*kind=*/"");
     }
-    app->get_option("--day")->excludes("--from", "--to");
+    app->get_option("--day")->excludes("--from")->excludes("--to");
     add_row_flags(*app, context, command, *query);
     app->footer(example_footer(context, prefix + command.name + ' ' + command.example));
 
@@ -192,7 +193,7 @@ void add_desk_command(CLI::App& parent, Context& context, const DeskCommand& com
 
 }  // namespace
 
-void add_desk_commands(CLI::App& app, Context& context) {
+void add_desk_commands(Subcommand& app, Context& context) {
     for (const DeskCommand& command : kDeskCommands) {
         add_desk_command(app, context, command, "/v1/", "sanquan ");
     }

@@ -1,5 +1,4 @@
 // `sanquan doctor`: what is wrong with the profile and its nodes, and what to do about it.
-#include <CLI/CLI.hpp>
 #include <boost/json/array.hpp>
 
 #include "client/cli/health/doctor.h"
@@ -47,7 +46,7 @@ Status doctor(Context& context) {
 
 }  // namespace
 
-void add_doctor_command(CLI::App& app, Context& context) {
+void add_doctor_command(Subcommand& app, Context& context) {
     auto* command = app.add_subcommand(
         "doctor",
         context.say("Check the profile folder and its nodes for problems, and suggest fixes",

@@ -2,7 +2,6 @@
 
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <boost/json/array.hpp>
 
 #include "client/cli/shell/record_json.h"
@@ -72,7 +71,7 @@ Status show_evidence(Context& context) {
 
 }  // namespace
 
-void add_evidence_command(CLI::App& audit, Context& context) {
+void add_evidence_command(Subcommand& audit, Context& context) {
     auto* command = audit.add_subcommand(
         "evidence",
         context.say("List validators that signed conflicting messages; exit code 1 if there are "

@@ -5,6 +5,6 @@
 
 namespace sanquan::cli {
 
-void add_evidence_command(CLI::App& audit, Context& context);
+void add_evidence_command(Subcommand& audit, Context& context);
 
 }  // namespace sanquan::cli

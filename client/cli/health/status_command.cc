@@ -1,7 +1,6 @@
 // `sanquan status`, `sanquan audit status`, `sanquan events`.
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>
@@ -299,7 +298,7 @@ Status events(Context& context, const EventFlags& flags) {
 
 }  // namespace
 
-void add_status_commands(CLI::App& app, Context& context) {
+void add_status_commands(Subcommand& app, Context& context) {
     auto* plain = app.add_subcommand(
         "status",
         context.say("Show the status of every node in the profile", "配置中各节点的状态"));
@@ -321,12 +320,10 @@ void add_status_commands(CLI::App& app, Context& context) {
     add_evidence_command(*audit, context);
 
     // The parser of flags would take -1 for the largest number there is.
-    const CLI::Validator height(
-        [](const std::string& text) {
-            return parse_whole<std::uint64_t>(text) ? std::string()
-                                                    : fmt::format("'{}' is not a height", text);
-        },
-        "HEIGHT");
+    const auto height = [](const std::string& text) {
+        return parse_whole<std::uint64_t>(text) ? std::string()
+                                                : fmt::format("'{}' is not a height", text);
+    };
     const auto flags = std::make_shared<EventFlags>();
     auto* follower = app.add_subcommand(
         "events", context.say("Follow the ledger block by block", "逐块跟踪账本"));
@@ -334,12 +331,12 @@ void add_status_commands(CLI::App& app, Context& context) {
         ->add_option("--after", flags->after,
                      context.say("Resume after this height (default: from now)",
                                  "从该高度之后继续（默认从现在起）"))
-        ->check(height);
+        ->check(height, "HEIGHT");
     follower->add_option("--count", flags->count,
                          context.say("Stop after this many events", "收到指定数量的事件后停止"));
     follower
         ->add_option("--until", flags->until, context.say("Stop at this height", "到该高度停止"))
-        ->check(height);
+        ->check(height, "HEIGHT");
     follower->footer(
         example_footer(context, "sanquan events --after 0 --json | jq .data.transactions"));
     on_call(follower, context, [&context, flags] { return events(context, *flags); });

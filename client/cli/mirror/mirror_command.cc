@@ -1,5 +1,4 @@
 // `sanquan mirror`: copies the ledger into PostgreSQL and follows it. It may be killed at any moment.
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <array>
 #include <chrono>
@@ -165,7 +164,7 @@ class Follower {
 
 }  // namespace
 
-void add_mirror_command(CLI::App& app, Context& context) {
+void add_mirror_command(Subcommand& app, Context& context) {
     auto* command = app.add_subcommand(
         "mirror",
         context.say("Copy the journal and the state into PostgreSQL, and follow the ledger",

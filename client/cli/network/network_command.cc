@@ -1,7 +1,6 @@
 // `sanquan network create | start | stop | status`.
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json/array.hpp>
 
@@ -197,7 +196,7 @@ Status stop(Context& context, const fs::path& directory, std::chrono::seconds de
     return {};
 }
 
-void add_create(CLI::App& network, Context& context) {
+void add_create(Subcommand& network, Context& context) {
     auto* command = network.add_subcommand(
         "create",
         context.say("Generate the keys, genesis and node configurations for a new network",
@@ -214,21 +213,21 @@ void add_create(CLI::App& network, Context& context) {
         ->add_option("--kind", flags->kind,
                      context.say("demo: periods are seconds; production: working days",
                                  "demo：期限以秒计；production：以工作日计"))
-        ->check(CLI::IsMember({"demo", "production"}));
+        ->one_of({"demo", "production"});
     command
         ->add_option("--rules", flags->options.rules,
                      context.say("Rules version to start with", "初始规则版本"))
-        ->check(CLI::Range(kFirstRules, kNewestRules));
+        ->in_range(kFirstRules, kNewestRules);
     command->add_flag("--strict", flags->options.strict, context.say(kStrictHelp, kStrictHelpZh));
     command->add_option("--policy", flags->options.policy, context.say(kPolicyHelp, kPolicyHelpZh))
-        ->check(CLI::IsMember({"yunnan"}));
+        ->one_of({"yunnan"});
     command->add_option("--hash", flags->hash, context.say("Hash algorithm", "哈希算法"))
-        ->check(CLI::IsMember({"sha256", "sm3"}));
+        ->one_of({"sha256", "sm3"});
     command
         ->add_option("--template", flags->layout,
                      context.say("four: four organisations; single: one node",
                                  "four：四个机构；single：单节点"))
-        ->check(CLI::IsMember({"four", "single"}));
+        ->one_of({"four", "single"});
     command->add_option(
         "--name", flags->options.network_name,
         context.say("Network name: a-z, 0-9, hyphen", "网络名称：a-z、0-9、连字符"));
@@ -260,7 +259,7 @@ void add_create(CLI::App& network, Context& context) {
         context.say("Four organisations on four machines: sanquan network keys --help\n",
                     "四个机构各用一台机器：sanquan network keys --help\n"));
     on_call(command, context, [&context, flags, command] {
-        return create(context, *flags, command->count("--host") != 0);
+        return create(context, *flags, command->get_option("--host")->count() != 0);
     });
 }
 
@@ -270,8 +269,8 @@ struct RunFlags {
     std::vector<std::string> only;
 };
 
-CLI::App* add_runner(CLI::App& network, const Context& context, const char* name, const char* about,
-                     const std::shared_ptr<RunFlags>& flags) {
+Subcommand* add_runner(Subcommand& network, const Context& context, const char* name,
+                       const char* about, const std::shared_ptr<RunFlags>& flags) {
     auto* command = network.add_subcommand(name, about);
     command->add_option("--dir", flags->directory, context.say("Folder of the network", "网络目录"))
         ->required();
@@ -280,7 +279,7 @@ CLI::App* add_runner(CLI::App& network, const Context& context, const char* name
 
 }  // namespace
 
-void add_network_commands(CLI::App& app, Context& context) {
+void add_network_commands(Subcommand& app, Context& context) {
     auto* network = app.add_subcommand(
         "network",
         context.say("Create, start, stop and inspect a network", "创建、启动、停止和查看网络"));

@@ -2,7 +2,6 @@
 // their own.
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <boost/json/array.hpp>
 #include <iostream>
 
@@ -248,7 +247,7 @@ Status check_signatures(Context& context, const SignatureFlags& flags) {
     return {};
 }
 
-void add_keys(CLI::App& network, Context& context) {
+void add_keys(Subcommand& network, Context& context) {
     const auto flags = std::make_shared<KeysFlags>();
     PartOptions& part = flags->part;
     auto* keys = network.add_subcommand(
@@ -303,7 +302,7 @@ void add_keys(CLI::App& network, Context& context) {
     on_call(keys, context, [&context, flags] { return make_part(context, *flags); });
 }
 
-void add_assemble(CLI::App& network, Context& context) {
+void add_assemble(Subcommand& network, Context& context) {
     const auto assembly = std::make_shared<AssembleFlags>();
     auto* assembler = network.add_subcommand(
         "assemble", context.say("Assemble genesis from the parts of all organisations",
@@ -316,18 +315,18 @@ void add_assemble(CLI::App& network, Context& context) {
     assembler->add_option("--validators", assembly->options.validators,
                           context.say("Number of validators", "验证节点数"));
     assembler->add_option("--kind", assembly->kind, context.say("Kind of network", "网络类型"))
-        ->check(CLI::IsMember({"demo", "production"}));
+        ->one_of({"demo", "production"});
     assembler
         ->add_option("--rules", assembly->options.rules,
                      context.say("Rules version to start with", "初始规则版本"))
-        ->check(CLI::Range(kFirstRules, kNewestRules));
+        ->in_range(kFirstRules, kNewestRules);
     assembler->add_flag("--strict", assembly->options.strict,
                         context.say(kStrictHelp, kStrictHelpZh));
     assembler
         ->add_option("--policy", assembly->options.policy, context.say(kPolicyHelp, kPolicyHelpZh))
-        ->check(CLI::IsMember({"yunnan"}));
+        ->one_of({"yunnan"});
     assembler->add_option("--hash", assembly->hash, context.say("Hash algorithm", "哈希算法"))
-        ->check(CLI::IsMember({"sha256", "sm3"}));
+        ->one_of({"sha256", "sm3"});
     assembler->add_option("--name", assembly->options.network_name,
                           context.say("Name of the network in genesis", "创世文件中的网络名称"));
     assembler->add_option(
@@ -343,7 +342,7 @@ void add_assemble(CLI::App& network, Context& context) {
     on_call(assembler, context, [&context, assembly] { return assemble(context, *assembly); });
 }
 
-void add_join(CLI::App& network, Context& context) {
+void add_join(Subcommand& network, Context& context) {
     const auto joining = std::make_shared<JoinOptions>();
     auto* joiner = network.add_subcommand(
         "join", context.say("Join a network: check genesis against its digest and your keys, then "
@@ -392,7 +391,7 @@ void add_join(CLI::App& network, Context& context) {
     on_call(joiner, context, [&context, joining, plan] { return join(context, *joining, *plan); });
 }
 
-void add_signature_check(CLI::App& network, Context& context) {
+void add_signature_check(Subcommand& network, Context& context) {
     const auto signatures = std::make_shared<SignatureFlags>();
     auto* checker = network.add_subcommand(
         "signatures", context.say("Check which organisations have signed the genesis digest",
@@ -411,7 +410,7 @@ void add_signature_check(CLI::App& network, Context& context) {
 
 }  // namespace
 
-void add_network_part_commands(CLI::App& network, Context& context) {
+void add_network_part_commands(Subcommand& network, Context& context) {
     add_keys(network, context);
     add_assemble(network, context);
     add_join(network, context);

@@ -2,7 +2,6 @@
 // epoch, and keys that change. The plain operations of the same group come from operation_table.h.
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json/array.hpp>
 #include <iostream>
@@ -280,7 +279,7 @@ Status new_key(Context& context, const KeyFlags& flags) {
     return {};
 }
 
-void add_proposal_flags(CLI::App* command, const Context& context, ProposalFlags& flags) {
+void add_proposal_flags(Subcommand* command, const Context& context, ProposalFlags& flags) {
     command->add_option("--reason", flags.reason, context.say("Reason", "原因"))->required();
     command->add_option(
         "--voting-ends", flags.voting_ends,
@@ -293,7 +292,7 @@ void add_proposal_flags(CLI::App* command, const Context& context, ProposalFlags
     add_send_flags(command, context, flags.sending);
 }
 
-void add_admit(CLI::App& group, Context& context) {
+void add_admit(Subcommand& group, Context& context) {
     const auto flags = std::make_shared<AdmitFlags>();
     auto* command = group.add_subcommand(
         "admit",
@@ -313,7 +312,7 @@ void add_admit(CLI::App& group, Context& context) {
     on_call(command, context, [&context, flags] { return admit(context, *flags); });
 }
 
-void add_validators(CLI::App& group, Context& context) {
+void add_validators(Subcommand& group, Context& context) {
     const auto flags = std::make_shared<ValidatorFlags>();
     auto* command = group.add_subcommand(
         "validators", context.say("Leading group: propose the validators of the next epoch",
@@ -331,7 +330,7 @@ void add_validators(CLI::App& group, Context& context) {
     on_call(command, context, [&context, flags] { return set_validators(context, *flags); });
 }
 
-void add_new_key(CLI::App& group, Context& context) {
+void add_new_key(Subcommand& group, Context& context) {
     const auto flags = std::make_shared<KeyFlags>();
     auto* command =
         group.add_subcommand("new-key", context.say("Generate and register a new key for your node",
@@ -342,7 +341,7 @@ void add_new_key(CLI::App& group, Context& context) {
         ->add_option("--kind", flags->kind,
                      context.say("tls: for connections (default); vote: for a validator's votes",
                                  "tls：连接密钥（默认）；vote：验证节点的投票密钥"))
-        ->check(CLI::IsMember({"tls", "vote"}));
+        ->one_of({"tls", "vote"});
     command->add_flag("--print", flags->only_print,
                       context.say("Print the registration for a restart order instead of sending "
                                   "it (sanquan-node restart --help)",
@@ -360,16 +359,13 @@ void add_new_key(CLI::App& group, Context& context) {
 
 }  // namespace
 
-void add_node_commands(CLI::App& app, Context& context) {
-    CLI::App* group = nullptr;
-    for (CLI::App* known : app.get_subcommands([](const CLI::App*) { return true; })) {
-        group = known->get_name() == "node" ? known : group;
+void add_node_commands(Subcommand& app, Context& context) {
+    if (!app.has_subcommand("node")) {
+        app.add_subcommand("node", context.say("Nodes on the ledger", "账本上的节点"))
+            ->require_subcommand(1)
+            ->footer(example_footer(context, "sanquan node list"));
     }
-    if (group == nullptr) {
-        group = app.add_subcommand("node", context.say("Nodes on the ledger", "账本上的节点"));
-        group->require_subcommand(1);
-        group->footer(example_footer(context, "sanquan node list"));
-    }
+    Subcommand* group = app.get_subcommand("node");
     auto* lister = group->add_subcommand(
         "list", context.say("List the nodes on the ledger and show which ones vote",
                             "账本登记的全部节点及投票情况"));

@@ -2,7 +2,6 @@
 
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <memory>
 
 namespace sanquan::cli {
@@ -38,7 +37,7 @@ Status print_or_check_plan(const Context& context, const PlanCommandFlags& flags
 
 }  // namespace
 
-void add_plan_command(CLI::App& network, Context& context) {
+void add_plan_command(Subcommand& network, Context& context) {
     const auto flags = std::make_shared<PlanCommandFlags>();
     auto* command = network.add_subcommand(
         "plan",
@@ -55,7 +54,7 @@ void add_plan_command(CLI::App& network, Context& context) {
     on_call(command, context, [&context, flags] { return print_or_check_plan(context, *flags); });
 }
 
-void add_plan_option(CLI::App& command, const Context& context, fs::path& file) {
+void add_plan_option(Subcommand& command, const Context& context, fs::path& file) {
     auto* plan = command.add_option(
         "--plan", file,
         context.say(
@@ -63,8 +62,8 @@ void add_plan_option(CLI::App& command, const Context& context, fs::path& file) 
             "创始机构约定的组网方案，由 `sanquan network plan` 生成（默认为内置示例机构）"));
     for (const char* name : {"--validators", "--kind", "--rules", "--strict", "--policy", "--hash",
                              "--template", "--name", "--region", "--codes"}) {
-        if (auto* settled = command.get_option_no_throw(name)) {
-            plan->excludes(settled);
+        if (command.has_option(name)) {
+            plan->excludes(name);
         }
     }
 }

@@ -6,10 +6,10 @@
 
 namespace sanquan::cli {
 
-void add_plan_command(CLI::App& network, Context& context);
+void add_plan_command(Subcommand& network, Context& context);
 
 // Call it after the command's other options: --plan excludes those that a plan settles.
-void add_plan_option(CLI::App& command, const Context& context, fs::path& file);
+void add_plan_option(Subcommand& command, const Context& context, fs::path& file);
 
 // Replaces the options that a plan settles, if `file` names one.
 Status apply_plan(const fs::path& file, NetworkOptions& options);

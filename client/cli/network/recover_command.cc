@@ -2,7 +2,6 @@
 
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <iostream>
 
 #include "client/cli/founding/network_join.h"
@@ -142,7 +141,7 @@ Status recover_node(Context& context, const RecoverFlags& flags) {
 
 }  // namespace
 
-void add_recover_command(CLI::App& group, Context& context) {
+void add_recover_command(Subcommand& group, Context& context) {
     const auto flags = std::make_shared<RecoverFlags>();
     auto* command = group.add_subcommand(
         "recover", context.say("Set your node up again after losing its machine and keys",
@@ -156,9 +155,9 @@ void add_recover_command(CLI::App& group, Context& context) {
     require("--host", flags->node.host, "Host name or address of the new machine",
             "新机器的域名或地址");
     require("--peer-port", flags->node.peer_port, "Port for other nodes", "节点间端口")
-        ->check(CLI::Range(1, 65'535));
+        ->in_range(1, 65'535);
     require("--client-port", flags->node.client_port, "Port for clients", "客户端端口")
-        ->check(CLI::Range(1, 65'535));
+        ->in_range(1, 65'535);
     command->add_option(
         "--listen", flags->listen,
         context.say("IP address to bind to (default: --host, or 0.0.0.0 if that is a name)",

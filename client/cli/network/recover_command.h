@@ -7,6 +7,6 @@
 
 namespace sanquan::cli {
 
-void add_recover_command(CLI::App& group, Context& context);
+void add_recover_command(Subcommand& group, Context& context);
 
 }  // namespace sanquan::cli

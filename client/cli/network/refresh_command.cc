@@ -2,7 +2,6 @@
 
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json/array.hpp>
 #include <iterator>
@@ -230,7 +229,7 @@ Status refresh_profile(Context& context, const RefreshFlags& flags) {
 
 }  // namespace
 
-void add_refresh_command(CLI::App& network, Context& context) {
+void add_refresh_command(Subcommand& network, Context& context) {
     const auto flags = std::make_shared<RefreshFlags>();
     auto* command = network.add_subcommand(
         "refresh",

@@ -7,6 +7,6 @@
 
 namespace sanquan::cli {
 
-void add_refresh_command(CLI::App& network, Context& context);
+void add_refresh_command(Subcommand& network, Context& context);
 
 }  // namespace sanquan::cli

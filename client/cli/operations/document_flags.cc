@@ -1,10 +1,8 @@
 #include "client/cli/operations/document_flags.h"
 
-#include <CLI/CLI.hpp>
-
 namespace sanquan::cli {
 
-void add_document_flags(CLI::App* command, const Context& context, SubmitDefaults& defaults,
+void add_document_flags(Subcommand* command, const Context& context, SubmitDefaults& defaults,
                         std::string& file) {
     command->add_option(
         "--as", defaults.sender,
@@ -17,7 +15,7 @@ void add_document_flags(CLI::App* command, const Context& context, SubmitDefault
         ->add_option("--mode", defaults.mode,
                      context.say("Apply the operations atomically or independently",
                                  "全部成功或全不执行，或各自独立"))
-        ->check(CLI::IsMember({"ATOMIC", "INDEPENDENT"}));
+        ->one_of({"ATOMIC", "INDEPENDENT"});
     command->add_option("--valid-ms", defaults.valid_ms,
                         context.say("Validity from now, in milliseconds (default {0})",
                                     "自现在起的有效期，毫秒（默认 {0}）", defaults.valid_ms));

@@ -9,7 +9,7 @@
 namespace sanquan::cli {
 
 // --as, --also, --mode, --valid-ms, and the document as --file or alone.
-void add_document_flags(CLI::App* command, const Context& context, SubmitDefaults& defaults,
+void add_document_flags(Subcommand* command, const Context& context, SubmitDefaults& defaults,
                         std::string& file);
 
 }  // namespace sanquan::cli

@@ -1,5 +1,4 @@
 // `sanquan key new | show | list | wallet`.
-#include <CLI/CLI.hpp>
 #include <boost/json/array.hpp>
 
 #include "client/cli/operations/key_registration.h"
@@ -75,7 +74,7 @@ json::object key_registration(const Chain& chain, const std::string& organisatio
     return {{"key", to_json(to_wire(key.public_key()))}, {"possession", to_hex(possession)}};
 }
 
-void add_key_commands(CLI::App& app, Context& context) {
+void add_key_commands(Subcommand& app, Context& context) {
     auto* key =
         app.add_subcommand("key", context.say("Signing keys of organisations", "机构签名密钥"));
     key->require_subcommand(1);
@@ -93,7 +92,7 @@ void add_key_commands(CLI::App& app, Context& context) {
                      context.say("Organisation ids", "机构编号"))
         ->required();
     maker->add_option("--algorithm", flags->algorithm, context.say("Key algorithm", "密钥算法"))
-        ->check(CLI::IsMember({"ed25519", "sm2", "ecdsa-p256"}));
+        ->one_of({"ed25519", "sm2", "ecdsa-p256"});
     maker->footer(
         std::string(context.say(
             "The output of --json holds no secret. Send it to whoever registers you (`sanquan org "

@@ -3,7 +3,6 @@
 //
 // A table says which flag fills which field of which operation; the ledger's own strict JSON
 // mapping checks the rest.
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json/array.hpp>
 #include <iostream>
@@ -114,7 +113,7 @@ bool is_observed(const OperationCommand& command, const FieldFlag& field) {
            (field.path == "height" || field.path == "state_root");
 }
 
-void add_field(CLI::App* app, const Context& context, const std::shared_ptr<Typed>& typed,
+void add_field(Subcommand* app, const Context& context, const std::shared_ptr<Typed>& typed,
                std::size_t index) {
     const OperationCommand& command = *typed->fields.command;
     const FieldFlag& field = command.fields[index];
@@ -154,7 +153,7 @@ void add_field(CLI::App* app, const Context& context, const std::shared_ptr<Type
             ->needs("--file");
     }
     if (const auto choices = choices_of(command, field); !choices.empty()) {
-        option->check(CLI::IsMember(choices))->transform([choices](const std::string& word) {
+        option->one_of(choices)->transform([choices](const std::string& word) {
             const auto found = std::ranges::find(choices, std::string_view(word), chinese_word);
             return found == choices.end() || word.empty() ? word : *found;
         });
@@ -193,7 +192,7 @@ std::string footer_of(const Context& context, const OperationCommand& command) {
            example_footer(context, example);
 }
 
-void add_one(CLI::App& group, Context& context, const OperationCommand& command) {
+void add_one(Subcommand& group, Context& context, const OperationCommand& command) {
     auto* app = group.add_subcommand(std::string(command.name),
                                      context.say(command.about, command.about_zh));
     const auto typed = std::make_shared<Typed>();
@@ -220,14 +219,14 @@ std::string stages_in_files(const Context& context, const OperationGroup& group)
 
 }  // namespace
 
-void add_operation_commands(CLI::App& app, Context& context) {
+void add_operation_commands(Subcommand& app, Context& context) {
     for (const OperationGroup& one : operation_groups()) {
         auto* group =
             app.add_subcommand(std::string(one.name), context.say(one.about, one.about_zh));
         group->require_subcommand(1);
         for (const OperationCommand& command : operation_commands()) {
             if (command.group == one.name) {
-                if (group->get_subcommands({}).empty()) {
+                if (!group->has_subcommands()) {
                     group->footer(footer_of(context, command) + stages_in_files(context, one));
                 }
                 add_one(*group, context, command);

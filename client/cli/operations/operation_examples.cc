@@ -10,8 +10,8 @@
 
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/shell/money_text.h"
-#include "client/cli/shell/time_text.h"
 #include "ledger/base/assert.h"
+#include "ledger/display/time_text.h"
 
 namespace sanquan::cli {
 namespace {

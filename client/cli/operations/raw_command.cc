@@ -1,5 +1,4 @@
 // `sanquan get` and `bid-commitment`: plain building blocks for scripts and sealed bids.
-#include <CLI/CLI.hpp>
 #include <boost/json/serialize.hpp>
 #include <iostream>
 
@@ -106,7 +105,7 @@ Status commit_bid(Context& context, const BidFlags& flags) {
     return {};
 }
 
-void add_get(CLI::App& app, Context& context) {
+void add_get(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<GetFlags>();
     auto* command =
         app.add_subcommand("get", context.say("Read paths of the HTTP API (docs/openapi.yaml)",
@@ -129,7 +128,7 @@ void add_get(CLI::App& app, Context& context) {
 
 }  // namespace
 
-void add_raw_commands(CLI::App& app, Context& context) {
+void add_raw_commands(Subcommand& app, Context& context) {
     add_get(app, context);
     const auto flags = std::make_shared<BidFlags>();
     auto* command = app.add_subcommand(

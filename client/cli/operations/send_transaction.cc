@@ -1,6 +1,5 @@
 #include "client/cli/operations/send_transaction.h"
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json/array.hpp>
 
@@ -48,7 +47,7 @@ std::string revoked_keys_text(const Context& context, const wire::TransactionBod
 
 }  // namespace
 
-void add_send_flags(CLI::App* command, const Context& context, SendOptions& options) {
+void add_send_flags(Subcommand* command, const Context& context, SendOptions& options) {
     command
         ->add_option("--as", options.as,
                      context.say("Sending organisation (alias or id)", "发送方机构（别名或编号）"))
@@ -62,7 +61,7 @@ void add_send_flags(CLI::App* command, const Context& context, SendOptions& opti
             "--wait", options.wait,
             context.say("Return when the transaction is admitted, final or sealed",
                         "在提交已受理（admitted）、已确定（final）或已最终确认（sealed）后返回"))
-        ->check(CLI::IsMember({"admitted", "final", "sealed"}));
+        ->one_of({"admitted", "final", "sealed"});
     command->add_option(
         "--out", options.out,
         context.say("Write the transaction to this file instead of sending it, for signers on "

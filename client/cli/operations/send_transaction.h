@@ -10,10 +10,6 @@
 #include "client/cli/shell/command.h"
 #include "client/lib/transaction_builder.h"
 
-namespace CLI {
-class App;
-}
-
 namespace sanquan::cli {
 
 // How long a transaction stays valid that others sign as well: the ledger admits ten minutes from a block's time on
@@ -28,7 +24,7 @@ struct SendOptions {
 };
 
 // --as (required), --also, --wait and --out.
-void add_send_flags(CLI::App* command, const Context& context, SendOptions& options);
+void add_send_flags(Subcommand* command, const Context& context, SendOptions& options);
 
 // As sign_whole and send_transaction, or writes the file that the options name.
 Status send_operation(Context& context, wire::Operation operation, const SendOptions& options);

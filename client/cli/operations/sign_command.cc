@@ -1,5 +1,4 @@
 // `sanquan sign`, `cosign`, `send`: a transaction whose signers are not at one machine.
-#include <CLI/CLI.hpp>
 #include <boost/json/array.hpp>
 #include <iostream>
 
@@ -119,7 +118,7 @@ Status send(Context& context, const SendFlags& flags) {
                             flags.wait);
 }
 
-void add_sign(CLI::App& app, Context& context) {
+void add_sign(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<SignFlags>();
     flags->defaults.valid_ms = kCosignedValidityMs;
     auto* command = app.add_subcommand(
@@ -148,7 +147,7 @@ void add_sign(CLI::App& app, Context& context) {
     on_call(command, context, [&context, flags] { return sign(context, *flags); });
 }
 
-void add_cosign(CLI::App& app, Context& context) {
+void add_cosign(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<CosignFlags>();
     auto* command = app.add_subcommand(
         "cosign", context.say("Show a transaction that others have signed, and add your signature",
@@ -168,7 +167,7 @@ void add_cosign(CLI::App& app, Context& context) {
     on_call(command, context, [&context, flags] { return cosign(context, *flags); });
 }
 
-void add_send(CLI::App& app, Context& context) {
+void add_send(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<SendFlags>();
     auto* command = app.add_subcommand(
         "send",
@@ -185,7 +184,7 @@ void add_send(CLI::App& app, Context& context) {
             "--wait", flags->wait,
             context.say("Return when the transaction is admitted, final or sealed",
                         "在提交已受理（admitted）、已确定（final）或已最终确认（sealed）后返回"))
-        ->check(CLI::IsMember({"admitted", "final", "sealed"}));
+        ->one_of({"admitted", "final", "sealed"});
     command->footer(example_footer(
         context, "sanquan send \"$(sanquan sign ops.json --as settlement-bank)\" --wait final"));
     on_call(command, context, [&context, flags] { return send(context, *flags); });
@@ -193,7 +192,7 @@ void add_send(CLI::App& app, Context& context) {
 
 }  // namespace
 
-void add_sign_commands(CLI::App& app, Context& context) {
+void add_sign_commands(Subcommand& app, Context& context) {
     add_sign(app, context);
     add_cosign(app, context);
     add_send(app, context);

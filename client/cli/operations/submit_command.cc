@@ -1,5 +1,4 @@
 // `sanquan submit` and `sanquan dry-run`: operations from JSON files or lines, signed and sent.
-#include <CLI/CLI.hpp>
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>
 #include <fstream>
@@ -260,7 +259,7 @@ Status dry_run(Context& context, const SubmitFlags& flags) {
     return {};
 }
 
-void add_submit(CLI::App& app, Context& context) {
+void add_submit(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<SubmitFlags>();
     auto* command = app.add_subcommand(
         "submit", context.say("Sign operations and send them", "签名并发送操作"));
@@ -275,14 +274,14 @@ void add_submit(CLI::App& app, Context& context) {
             "--wait", flags->wait,
             context.say("Return when the transaction is admitted, final or sealed",
                         "在提交已受理（admitted）、已确定（final）或已最终确认（sealed）后返回"))
-        ->check(CLI::IsMember({"admitted", "final", "sealed"}));
+        ->one_of({"admitted", "final", "sealed"});
     command->add_option(
         "--timeout-ms", flags->timeout_ms,
         context.say("Maximum wait per transaction, in milliseconds", "每笔提交最长等待，毫秒"));
     command
         ->add_option("--connections", flags->connections,
                      context.say("Concurrent transactions", "并发提交数"))
-        ->check(CLI::Range(1, 1'000));
+        ->in_range(1, 1'000);
     command->add_flag("--stop-on-refusal", flags->stop_on_refusal,
                       context.say("Stop sending after a refusal", "遇拒绝即停止发送"));
     command->add_flag("--any-order", flags->any_order,
@@ -298,7 +297,7 @@ void add_submit(CLI::App& app, Context& context) {
                                  "without sending it (an unknown name lists all)",
                                  "打印该操作（如 issue_money）的示例文档；不发送"
                                  "（名称有误时列出全部）"))
-        ->check(CLI::IsMember(operations))
+        ->one_of(operations)
         ->option_text("OPERATION");
     command->footer(
         context.say("A document is an operation, a list of operations, or\n  {0}\n"
@@ -316,7 +315,7 @@ void add_submit(CLI::App& app, Context& context) {
 
 }  // namespace
 
-void add_submit_commands(CLI::App& app, Context& context) {
+void add_submit_commands(Subcommand& app, Context& context) {
     add_submit(app, context);
     const auto flags = std::make_shared<SubmitFlags>();
     auto* dry =

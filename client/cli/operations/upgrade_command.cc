@@ -1,5 +1,4 @@
 // `sanquan govern upgrade`: proposes the next rules version, with defaults for everything else that a proposal needs.
-#include <CLI/CLI.hpp>
 #include <chrono>
 #include <memory>
 #include <string>
@@ -64,7 +63,7 @@ Status propose_upgrade(Context& context, const UpgradeFlags& flags) {
 
 }  // namespace
 
-void add_upgrade_command(CLI::App& app, Context& context) {
+void add_upgrade_command(Subcommand& app, Context& context) {
     auto* command = app.get_subcommand("govern")->add_subcommand(
         "upgrade",
         context.say("Propose the next rules version; the leading group then decides with `sanquan "
@@ -81,7 +80,7 @@ void add_upgrade_command(CLI::App& app, Context& context) {
             context.say(
                 "Earliest activation height (default: as soon after the vote as the rules allow)",
                 "最早生效高度（默认：表决通过后尽早生效）"))
-        ->check(CLI::NonNegativeNumber.description(""));
+        ->not_negative();
     command->add_option("--voting-ends", flags->voting_ends,
                         context.say("End of voting (default: +7d, or +30m on a demo network)",
                                     "表决截止时间（默认 +7d，演示网络为 +30m）"));

@@ -1,5 +1,4 @@
 // `sanquan attest` and `statements answer`. They convert notation; the ledger judges everything else.
-#include <CLI/CLI.hpp>
 #include <memory>
 #include <string>
 #include <utility>
@@ -140,7 +139,7 @@ Status answer_statement(Context& context, AttestFlags flags) {
     return attest(context, std::move(flags));
 }
 
-void add_statement_flags(CLI::App* command, const Context& context, AttestFlags& flags) {
+void add_statement_flags(Subcommand* command, const Context& context, AttestFlags& flags) {
     command->add_option("--set", flags.values,
                         context.say("FIELD=VALUE; `sanquan forms show FORM` lists the fields",
                                     "字段=值；字段见 `sanquan forms show 表单`"));
@@ -177,7 +176,7 @@ void add_statement_flags(CLI::App* command, const Context& context, AttestFlags&
 
 }  // namespace
 
-void add_attest_commands(CLI::App& app, Context& context) {
+void add_attest_commands(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<AttestFlags>();
     auto* command = app.add_subcommand(
         "attest", context.say("Sign a statement, such as a valuation, a finding or a consent",

@@ -2,7 +2,7 @@
 
 namespace sanquan::cli {
 
-void add_policy_commands(CLI::App& app, Context& context) {
+void add_policy_commands(Subcommand& app, Context& context) {
     add_attest_commands(app, context);
     add_statement_queries(app, context);
     add_row_queries(app, context);

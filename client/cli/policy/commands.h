@@ -6,14 +6,14 @@
 namespace sanquan::cli {
 
 // `attest` and `statements answer`.
-void add_attest_commands(CLI::App& app, Context& context);
+void add_attest_commands(Subcommand& app, Context& context);
 // `statements list` and `statements show`.
-void add_statement_queries(CLI::App& app, Context& context);
+void add_statement_queries(Subcommand& app, Context& context);
 // `forms`, `requirements` and `code-lists`.
-void add_row_queries(CLI::App& app, Context& context);
+void add_row_queries(Subcommand& app, Context& context);
 // `govern require`, `govern code-list`, `govern form` and `govern policy`.
-void add_row_proposals(CLI::App& app, Context& context);
+void add_row_proposals(Subcommand& app, Context& context);
 // `commitment make` and `commitment check`.
-void add_commitment_commands(CLI::App& app, Context& context);
+void add_commitment_commands(Subcommand& app, Context& context);
 
 }  // namespace sanquan::cli

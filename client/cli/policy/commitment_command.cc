@@ -1,5 +1,4 @@
 // `sanquan commitment`: SHA-256(salt || data). Without a salt, anybody could find a name or an identity number by guessing.
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cctype>
 #include <memory>
@@ -66,7 +65,7 @@ Status check_commitment(Context& context, const CommitmentFlags& flags) {
 
 }  // namespace
 
-void add_commitment_commands(CLI::App& app, Context& context) {
+void add_commitment_commands(Subcommand& app, Context& context) {
     auto* group = app.add_subcommand(
         "commitment", context.say("Salted digests that stand for people and data on the ledger",
                                   "在账本上代表个人或数据的加盐摘要"));

@@ -1,5 +1,4 @@
 // Proposes a rule row or the policy's set of requirements, with defaults for everything else that a proposal needs.
-#include <CLI/CLI.hpp>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -135,7 +134,7 @@ Status propose_policy(Context& context, const RowFlags& flags) {
     return send_proposal(context, flags, std::move(operation));
 }
 
-void add_proposal_flags(CLI::App* command, const Context& context, RowFlags& flags) {
+void add_proposal_flags(Subcommand* command, const Context& context, RowFlags& flags) {
     command->add_flag("--retire", flags.retire,
                       context.say("Propose to end it instead", "改为提议停用"));
     command
@@ -143,7 +142,7 @@ void add_proposal_flags(CLI::App* command, const Context& context, RowFlags& fla
             "--at-height", flags.height,
             context.say("Activation height (default: as soon after the vote as the rules allow)",
                         "生效高度（默认：表决通过后尽早生效）"))
-        ->check(CLI::NonNegativeNumber.description(""));
+        ->not_negative();
     command->add_option("--voting-ends", flags.voting_ends,
                         context.say("End of voting (default: +7d, or +30m on a demo network)",
                                     "表决截止时间（默认 +7d，演示网络为 +30m）"));
@@ -155,7 +154,7 @@ void add_proposal_flags(CLI::App* command, const Context& context, RowFlags& fla
     add_send_flags(command, context, flags.sending);
 }
 
-void add_row_flags(CLI::App* command, Context& context, const SharedRowFlags& flags) {
+void add_row_flags(Subcommand* command, Context& context, const SharedRowFlags& flags) {
     wire::Text& title = *flags->row.mutable_title();
     command
         ->add_option("name", *flags->row.mutable_key(),
@@ -181,7 +180,7 @@ SharedRowFlags flags_for(const char* table_name) {
     return flags;
 }
 
-void add_require(CLI::App& govern, Context& context) {
+void add_require(Subcommand& govern, Context& context) {
     const auto flags = flags_for("requirement");
     auto* command = govern.add_subcommand(
         "require", context.say("Propose a requirement (docs/guides/policy.md)",
@@ -209,7 +208,7 @@ void add_require(CLI::App& govern, Context& context) {
                        "sector-authority"));
 }
 
-void add_code_list(CLI::App& govern, Context& context) {
+void add_code_list(Subcommand& govern, Context& context) {
     const auto flags = flags_for("");
     auto* command = govern.add_subcommand(
         "code-list", context.say("Propose an entry of a code list", "提议增设或修改代码表条目"));
@@ -229,7 +228,7 @@ void add_code_list(CLI::App& govern, Context& context) {
                                    "Hiking --as sector-authority"));
 }
 
-void add_form(CLI::App& govern, Context& context) {
+void add_form(Subcommand& govern, Context& context) {
     const auto flags = flags_for("form");
     auto* command = govern.add_subcommand(
         "form", context.say("Propose a form for statements", "提议增设或修改声明表单"));
@@ -242,7 +241,7 @@ void add_form(CLI::App& govern, Context& context) {
         context, "sanquan govern form site-visit --file form.json --as leading-group-1"));
 }
 
-void add_policy(CLI::App& govern, Context& context) {
+void add_policy(Subcommand& govern, Context& context) {
     const auto flags = flags_for("policy");
     auto* command = govern.add_subcommand(
         "policy", context.say("Propose to switch on all requirements of the policy",
@@ -251,7 +250,7 @@ void add_policy(CLI::App& govern, Context& context) {
         ->add_option("name", *flags->row.mutable_key(),
                      context.say("The set of requirements", "要求集名称"))
         ->required()
-        ->check(CLI::IsMember({"yunnan"}));
+        ->one_of({"yunnan"});
     add_proposal_flags(command, context, *flags);
     command->footer(example_footer(context, "sanquan govern policy yunnan --as leading-group-1"));
     on_call(command, context, [&context, flags] { return propose_policy(context, *flags); });
@@ -259,8 +258,8 @@ void add_policy(CLI::App& govern, Context& context) {
 
 }  // namespace
 
-void add_row_proposals(CLI::App& app, Context& context) {
-    CLI::App& govern = *app.get_subcommand("govern");
+void add_row_proposals(Subcommand& app, Context& context) {
+    Subcommand& govern = *app.get_subcommand("govern");
     add_require(govern, context);
     add_code_list(govern, context);
     add_form(govern, context);

@@ -1,5 +1,4 @@
 // `sanquan forms`, `requirements` and `code-lists`.
-#include <CLI/CLI.hpp>
 #include <boost/json/array.hpp>
 #include <memory>
 #include <string>
@@ -152,7 +151,7 @@ constexpr RowGroup kRowGroups[] = {
      "标签、分类、标准等代码表", "label"},
 };
 
-void add_row_group(CLI::App& app, Context& context, const RowGroup& kind) {
+void add_row_group(Subcommand& app, Context& context, const RowGroup& kind) {
     const auto query = std::make_shared<RowQuery>();
     query->table = kind.table;
     const bool is_lists = kind.table.empty();
@@ -189,7 +188,7 @@ void add_row_group(CLI::App& app, Context& context, const RowGroup& kind) {
 
 }  // namespace
 
-void add_row_queries(CLI::App& app, Context& context) {
+void add_row_queries(Subcommand& app, Context& context) {
     for (const RowGroup& kind : kRowGroups) {
         add_row_group(app, context, kind);
     }

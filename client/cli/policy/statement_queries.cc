@@ -1,5 +1,4 @@
 // `sanquan statements list` and `show`.
-#include <CLI/CLI.hpp>
 #include <cstdint>
 #include <iostream>
 #include <map>
@@ -158,14 +157,14 @@ Status show_statement(Context& context, const StatementFlags& flags) {
 
 }  // namespace
 
-void add_statement_queries(CLI::App& app, Context& context) {
+void add_statement_queries(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<StatementFlags>();
     auto* group = app.get_subcommand("statements");
     auto* list = group->add_subcommand(
         "list", context.say("List the statements that you may read", "列出本方可查阅的声明"));
     const auto filter = [&](const char* flag, const char* parameter, const char* english,
                             const char* chinese) {
-        list->add_option_function<std::string>(
+        list->add_option_function(
             flag,
             [flags, parameter](const std::string& value) { flags->filters[parameter] = value; },
             context.say(english, chinese));
@@ -179,7 +178,7 @@ void add_statement_queries(CLI::App& app, Context& context) {
     auto* limit = list->add_option("--limit", flags->limit,
                                    context.say("Stop after this many (default: 100)",
                                                "最多列出的条数（默认 100）"))
-                      ->check(CLI::Range(1, 1'000'000'000));
+                      ->in_range(1, 1'000'000'000);
     list->add_flag_callback(
             "--all", [flags] { flags->limit = SIZE_MAX; }, context.say("List them all", "列出全部"))
         ->excludes(limit);

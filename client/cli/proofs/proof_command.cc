@@ -1,7 +1,6 @@
 // `sanquan prove receipt | state | rights | trust | checkpoint`: files that `sanquan verify` checks offline.
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json/array.hpp>
 #include <filesystem>
@@ -219,8 +218,8 @@ Status prove_checkpoint(Context& context, const ProveFlags& flags) {
     return {};
 }
 
-CLI::App* add_prover(CLI::App& prove_app, const Context& context, const char* name,
-                     const char* about, const std::shared_ptr<ProveFlags>& flags) {
+Subcommand* add_prover(Subcommand& prove_app, const Context& context, const char* name,
+                       const char* about, const std::shared_ptr<ProveFlags>& flags) {
     auto* command = prove_app.add_subcommand(name, about);
     command->add_option("-o,--out", flags->out, context.say("Output file", "输出文件"))->required();
     command->add_option(
@@ -229,14 +228,14 @@ CLI::App* add_prover(CLI::App& prove_app, const Context& context, const char* na
     return command;
 }
 
-void add_html_flag(CLI::App& command, const Context& context, ProveFlags& flags) {
+void add_html_flag(Subcommand& command, const Context& context, ProveFlags& flags) {
     command.add_flag("--html", flags.html,
                      context.say("Write a readable cover sheet that encloses the voucher, and "
                                  "vouchers for its order, parties and dataset",
                                  "输出可阅读的网页封面，内含该凭证及相关订单、机构和数据集的凭证"));
 }
 
-void add_receipt_proof(CLI::App& prover, Context& context) {
+void add_receipt_proof(Subcommand& prover, Context& context) {
     const auto receipt = std::make_shared<ProveFlags>();
     auto* command = add_prover(
         prover, context, "receipt",
@@ -254,7 +253,7 @@ void add_receipt_proof(CLI::App& prover, Context& context) {
     });
 }
 
-void add_state_proof(CLI::App& prover, Context& context) {
+void add_state_proof(Subcommand& prover, Context& context) {
     const auto state = std::make_shared<ProveFlags>();
     auto* command =
         add_prover(prover, context, "state",
@@ -278,7 +277,7 @@ void add_state_proof(CLI::App& prover, Context& context) {
     });
 }
 
-void add_rights_proof(CLI::App& prover, Context& context) {
+void add_rights_proof(Subcommand& prover, Context& context) {
     const auto rights = std::make_shared<ProveFlags>();
     auto* command =
         add_prover(prover, context, "rights",
@@ -316,7 +315,7 @@ void add_rights_proof(CLI::App& prover, Context& context) {
     });
 }
 
-void add_anchor_proofs(CLI::App& prover, Context& context) {
+void add_anchor_proofs(Subcommand& prover, Context& context) {
     const auto trust = std::make_shared<ProveFlags>();
     auto* command = add_prover(prover, context, "trust",
                                context.say("Fetch the chain of validator sets since genesis",
@@ -340,7 +339,7 @@ void add_anchor_proofs(CLI::App& prover, Context& context) {
 
 }  // namespace
 
-void add_prove_command(CLI::App& app, Context& context) {
+void add_prove_command(Subcommand& app, Context& context) {
     auto* prover =
         app.add_subcommand("prove", context.say("Fetch a voucher that anyone can verify offline",
                                                 "取得任何人都可离线验证的凭证"));

@@ -1,7 +1,6 @@
 // The offline `sanquan verify FILE…`: what a voucher shows, and what its reader takes on trust.
 #include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <array>
 #include <boost/json/array.hpp>
@@ -426,7 +425,7 @@ Status verify_files(Context& context, const VerifyFlags& flags) {
 
 }  // namespace
 
-void add_verify_command(CLI::App& app, Context& context) {
+void add_verify_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<VerifyFlags>();
     auto* verifier = app.add_subcommand(
         "verify", context.say("Verify vouchers offline, without a node or network",

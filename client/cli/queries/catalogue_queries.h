@@ -6,8 +6,8 @@
 namespace sanquan::cli {
 
 // `sanquan asset search`.
-void add_search_command(CLI::App& asset, Context& context);
+void add_search_command(Subcommand& asset, Context& context);
 // `sanquan export catalogue`.
-void add_export_command(CLI::App& app, Context& context);
+void add_export_command(Subcommand& app, Context& context);
 
 }  // namespace sanquan::cli

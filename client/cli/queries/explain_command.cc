@@ -1,6 +1,5 @@
 // `sanquan explain CODE | TXID`: what a code means, or why a transaction was refused, in English
 // or 中文.
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <array>
 #include <boost/json/array.hpp>
@@ -119,7 +118,7 @@ Status explain(Context& context, const std::string& what, const std::string& as)
 
 }  // namespace
 
-void add_explain_command(CLI::App& app, Context& context) {
+void add_explain_command(Subcommand& app, Context& context) {
     struct Flags {
         std::string what;
         std::string as;

@@ -1,5 +1,4 @@
 // `sanquan export catalogue`: joins the pages of the public catalogue into one document, holding one page at a time.
-#include <CLI/CLI.hpp>
 #include <boost/json/serialize.hpp>
 #include <filesystem>
 #include <fstream>
@@ -99,7 +98,7 @@ Status export_catalogue(Context& context, const ExportFlags& flags) {
 
 }  // namespace
 
-void add_export_command(CLI::App& app, Context& context) {
+void add_export_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<ExportFlags>();
     const std::string example =
         example_footer(context, "sanquan export catalogue --format dcat-us --out data.json");
@@ -113,7 +112,7 @@ void add_export_command(CLI::App& app, Context& context) {
         ->add_option("--format", flags->format,
                      context.say("dcat (DCAT 3 JSON-LD, the default) or dcat-us (1.1)",
                                  "dcat（DCAT 3 JSON-LD，默认）或 dcat-us（1.1）"))
-        ->check(CLI::IsMember({"dcat", "dcat-us"}));
+        ->one_of({"dcat", "dcat-us"});
     command->add_option("--catalogue", flags->catalogue,
                         context.say("Only this source catalogue", "仅该来源目录"));
     command->add_option("--sector", flags->sector,

@@ -1,6 +1,5 @@
 // Reading: `sanquan org show | list | balance`, `asset show | list | history | provenance`, `right list`,
 // `market show | list`, `trade show | list`, `draft show | list`, `epoch list`, `record show`.
-#include <CLI/CLI.hpp>
 #include <boost/json/array.hpp>
 #include <cstdint>
 #include <iostream>
@@ -156,13 +155,13 @@ Status ask_agreement(Context& context, const QueryFlags& flags) {
     return {};
 }
 
-void add_at_flag(CLI::App* command, const Context& context, QueryFlags& flags) {
+void add_at_flag(Subcommand* command, const Context& context, QueryFlags& flags) {
     command->add_option("--at", flags.at,
                         context.say("Height, time, or the end of a date (default: now)",
                                     "高度、时间或某日日终（默认当前）"));
 }
 
-CLI::App* group_of(CLI::App& app, const char* name) { return app.get_subcommand(name); }
+Subcommand* group_of(Subcommand& app, const char* name) { return app.get_subcommand(name); }
 
 using Target = std::function<std::string(const QueryFlags&, const client::Profile&)>;
 
@@ -177,9 +176,9 @@ struct Query {
     Status (*run)(Context&, const QueryFlags&) = nullptr;  // instead of showing `target`
 };
 
-void add_page_flags(CLI::App* command, const Context& context, QueryFlags& flags) {
+void add_page_flags(Subcommand* command, const Context& context, QueryFlags& flags) {
     command->add_option("--limit", flags.limit, context.say("Records per page", "每页记录数"))
-        ->check(CLI::Range(1, 500));
+        ->in_range(1, 500);
     command->add_option("--cursor", flags.cursor,
                         context.say("Continue from the previous page", "从上一页结束处继续"));
     command->add_flag("--all", flags.all, context.say("Fetch all pages", "获取所有页"));
@@ -193,8 +192,8 @@ const char* argument_text(const Context& context, std::string_view argument) {
                                : context.say("Id", "编号");
 }
 
-CLI::App* add_query(CLI::App& app, Context& context, const Query& query,
-                    const std::shared_ptr<QueryFlags>& flags = std::make_shared<QueryFlags>()) {
+Subcommand* add_query(Subcommand& app, Context& context, const Query& query,
+                      const std::shared_ptr<QueryFlags>& flags = std::make_shared<QueryFlags>()) {
     auto* command = group_of(app, query.group)->add_subcommand(query.name, query.about);
     command->add_option(query.argument, flags->first, argument_text(context, query.argument))
         ->required();
@@ -229,7 +228,7 @@ struct List {
     bool by_owner = false;
 };
 
-void add_list(CLI::App& app, Context& context, const List& list) {
+void add_list(Subcommand& app, Context& context, const List& list) {
     const auto flags = std::make_shared<QueryFlags>();
     auto* command = group_of(app, list.group)->add_subcommand("list", list.about);
     if (list.has_past) {
@@ -261,7 +260,7 @@ void add_list(CLI::App& app, Context& context, const List& list) {
 }
 
 // Groups of which no operation may have made one yet.
-void add_groups(CLI::App& app, const Context& context) {
+void add_groups(Subcommand& app, const Context& context) {
     struct Group {
         const char* name;
         const char* about;
@@ -275,8 +274,7 @@ void add_groups(CLI::App& app, const Context& context) {
         {"record", context.say("Any record of the ledger's state", "账本状态中的任意记录"),
          "sanquan record show tender/"}};
     for (const Group& group : groups) {
-        const auto is_it = [&](const CLI::App* one) { return one->get_name() == group.name; };
-        if (app.get_subcommands(is_it).empty()) {
+        if (!app.has_subcommand(group.name)) {
             auto* made = app.add_subcommand(group.name, group.about);
             made->require_subcommand(1);
             made->footer(example_footer(context, group.example));
@@ -284,7 +282,7 @@ void add_groups(CLI::App& app, const Context& context) {
     }
 }
 
-void add_lists(CLI::App& app, Context& context) {
+void add_lists(Subcommand& app, Context& context) {
     add_list(app, context,
              {"epoch",
               context.say("List validators by epoch, newest first", "各纪元的验证节点，最新在前"),
@@ -315,7 +313,7 @@ void add_lists(CLI::App& app, Context& context) {
 }
 
 // What is asked for by an id alone, at the end of `path`.
-void add_record_queries(CLI::App& app, Context& context) {
+void add_record_queries(Subcommand& app, Context& context) {
     const auto at = [](const char* path) {
         return [path](const QueryFlags& flags, const client::Profile&) {
             return path + client::percent_encode(flags.first);
@@ -353,7 +351,7 @@ void add_record_queries(CLI::App& app, Context& context) {
                "records"});
 }
 
-void add_provenance_query(CLI::App& app, Context& context) {
+void add_provenance_query(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<QueryFlags>();
     auto* command =
         add_query(app, context,
@@ -372,12 +370,12 @@ void add_provenance_query(CLI::App& app, Context& context) {
         ->add_option("--format", flags->format,
                      context.say("tree, dot (Graphviz), svg or prov (W3C PROV-JSON)",
                                  "tree（树形）、dot（Graphviz）、svg 或 prov（W3C PROV-JSON）"))
-        ->check(CLI::IsMember({"tree", "dot", "svg", "prov"}));
+        ->one_of({"tree", "dot", "svg", "prov"});
 }
 
 }  // namespace
 
-void add_query_commands(CLI::App& app, Context& context) {
+void add_query_commands(Subcommand& app, Context& context) {
     add_groups(app, context);
     const auto asset_path = [](const char* tail) {
         return [tail](const QueryFlags& flags, const client::Profile&) {

@@ -1,5 +1,4 @@
 // `sanquan asset search`: finds datasets by words and filters, and counts them.
-#include <CLI/CLI.hpp>
 #include <boost/json/array.hpp>
 #include <chrono>
 #include <iostream>
@@ -142,7 +141,7 @@ Status search_assets(Context& context, const SearchFlags& flags) {
 
 }  // namespace
 
-void add_search_command(CLI::App& asset, Context& context) {
+void add_search_command(Subcommand& asset, Context& context) {
     const auto flags = std::make_shared<SearchFlags>();
     auto* command = asset.add_subcommand(
         "search",
@@ -157,7 +156,7 @@ void add_search_command(CLI::App& asset, Context& context) {
                       context.say("Count the matches by each filter", "按各筛选项统计结果数量"));
     command->add_option("--as", flags->as, context.say("Organisation to query as", "查询方机构"));
     command->add_option("--limit", flags->limit, context.say("Records per page", "每页记录数"))
-        ->check(CLI::Range(1, 500));
+        ->in_range(1, 500);
     command->add_option("--cursor", flags->cursor,
                         context.say("Continue from the previous page", "从上一页结束处继续"));
     command->add_flag("--all", flags->all, context.say("Fetch all pages", "获取所有页"));

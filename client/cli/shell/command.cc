@@ -2,7 +2,6 @@
 
 #include <unistd.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json/serialize.hpp>
 #include <cstdio>
@@ -199,7 +198,7 @@ std::string example_footer(const Context& context, const std::string& lines) {
     return context.say("Example:\n  {0}\n", "示例：\n  {0}\n", lines);
 }
 
-void on_call(CLI::App* app, Context& context, std::function<Status()> body) {
+void on_call(Subcommand* app, Context& context, std::function<Status()> body) {
     app->callback([&context, body = std::move(body)] {
         const Status status = body();
         if (!status) {

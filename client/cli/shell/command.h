@@ -16,15 +16,12 @@
 #include <string>
 #include <vector>
 
-#include "client/cli/shell/time_text.h"
+#include "client/cli/shell/subcommand.h"
+#include "client/cli/shell/zone_option.h"
 #include "client/lib/http_client.h"
 #include "client/lib/key_ring.h"
 #include "client/lib/profile.h"
 #include "ledger/base/result.h"
-
-namespace CLI {
-class App;
-}
 
 namespace sanquan::cli {
 
@@ -104,7 +101,7 @@ std::string table(const Context& context, const std::vector<std::vector<std::str
 std::string example_footer(const Context& context, const std::string& lines);
 
 // Runs `body` when the subcommand is chosen and reports what it refuses.
-void on_call(CLI::App* app, Context& context, std::function<Status()> body);
+void on_call(Subcommand* app, Context& context, std::function<Status()> body);
 
 // A line that is rewritten while something lasts longer than two seconds; silent with --json or
 // without a terminal.
@@ -124,29 +121,29 @@ class Progress {
     bool drawn_once_ = false;
 };
 
-void add_network_commands(CLI::App& app, Context& context);
-void add_network_part_commands(CLI::App& network, Context& context);
-void add_submit_commands(CLI::App& app, Context& context);
-void add_status_commands(CLI::App& app, Context& context);
-void add_desk_commands(CLI::App& app, Context& context);
-void add_watch_command(CLI::App& app, Context& context);
-void add_doctor_command(CLI::App& app, Context& context);
-void add_key_commands(CLI::App& app, Context& context);
-void add_raw_commands(CLI::App& app, Context& context);
-void add_sign_commands(CLI::App& app, Context& context);
-void add_explain_command(CLI::App& app, Context& context);
-void add_operation_commands(CLI::App& app, Context& context);
-void add_prove_command(CLI::App& app, Context& context);
-void add_verify_command(CLI::App& app, Context& context);
-void add_import_commands(CLI::App& app, Context& context);
-void add_import_trades_command(CLI::App& importer, Context& context);
-void add_bench_command(CLI::App& app, Context& context);
-void add_mirror_command(CLI::App& app, Context& context);
-void add_completion_command(CLI::App& app, Context& context);
+void add_network_commands(Subcommand& app, Context& context);
+void add_network_part_commands(Subcommand& network, Context& context);
+void add_submit_commands(Subcommand& app, Context& context);
+void add_status_commands(Subcommand& app, Context& context);
+void add_desk_commands(Subcommand& app, Context& context);
+void add_watch_command(Subcommand& app, Context& context);
+void add_doctor_command(Subcommand& app, Context& context);
+void add_key_commands(Subcommand& app, Context& context);
+void add_raw_commands(Subcommand& app, Context& context);
+void add_sign_commands(Subcommand& app, Context& context);
+void add_explain_command(Subcommand& app, Context& context);
+void add_operation_commands(Subcommand& app, Context& context);
+void add_prove_command(Subcommand& app, Context& context);
+void add_verify_command(Subcommand& app, Context& context);
+void add_import_commands(Subcommand& app, Context& context);
+void add_import_trades_command(Subcommand& importer, Context& context);
+void add_bench_command(Subcommand& app, Context& context);
+void add_mirror_command(Subcommand& app, Context& context);
+void add_completion_command(const CLI::App& parser, Subcommand& app, Context& context);
 // After add_operation_commands, whose groups it extends.
-void add_query_commands(CLI::App& app, Context& context);
-void add_node_commands(CLI::App& app, Context& context);
-void add_policy_commands(CLI::App& app, Context& context);
-void add_upgrade_command(CLI::App& app, Context& context);
+void add_query_commands(Subcommand& app, Context& context);
+void add_node_commands(Subcommand& app, Context& context);
+void add_policy_commands(Subcommand& app, Context& context);
+void add_upgrade_command(Subcommand& app, Context& context);
 
 }  // namespace sanquan::cli

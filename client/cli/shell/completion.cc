@@ -70,7 +70,7 @@ constexpr const char* kFunction =
 
 }  // namespace
 
-void add_completion_command(CLI::App& app, Context& context) {
+void add_completion_command(const CLI::App& parser, Subcommand& app, Context& context) {
     auto* completion = app.add_subcommand(
         "completion", context.say("Print a shell completion script", "命令行补全脚本"));
     completion->require_subcommand(1);
@@ -79,10 +79,10 @@ void add_completion_command(CLI::App& app, Context& context) {
         "bash",
         context.say("Completion of commands and flags for bash", "bash 的命令、选项与取值补全"));
     bash->footer(example_footer(context, "source <(sanquan completion bash)"));
-    on_call(bash, context, [&app]() -> Status {
+    on_call(bash, context, [&parser]() -> Status {
         std::ostringstream words;
         std::ostringstream values;
-        add_paths(app, "sanquan", "--json --lang --profile --node --help", words, values);
+        add_paths(parser, "sanquan", "--json --lang --profile --node --help", words, values);
         std::cout << "_sanquan() {\n  local -A words=(\n"
                   << words.str() << "  )\n  local -A values=(\n"
                   << values.str() << kFunction;

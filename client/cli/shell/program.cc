@@ -251,13 +251,15 @@ int parse_and_run(CLI::App& app, Context& context, int argc, const char* const* 
 
 }  // namespace
 
-void add_commands(CLI::App& app, Context& context) {
-    app.formatter(std::make_shared<HelpPage>(context));
-    app.option_defaults()->always_capture_default();  // the help page says them
-    add_global_flags(app, context);
-    app.footer(example_footer(context, kExamples) + context.say(kExitCodes, kExitCodesZh));
-    app.require_subcommand(1);
-    app.fallthrough();
+std::unique_ptr<Subcommand> add_commands(CLI::App& parser, Context& context) {
+    parser.formatter(std::make_shared<HelpPage>(context));
+    parser.option_defaults()->always_capture_default();  // the help page says them
+    add_global_flags(parser, context);
+    parser.footer(example_footer(context, kExamples) + context.say(kExitCodes, kExitCodesZh));
+    parser.require_subcommand(1);
+    parser.fallthrough();
+    auto root = std::make_unique<Subcommand>(parser);
+    Subcommand& app = *root;
     add_network_commands(app, context);
     add_key_commands(app, context);
     add_submit_commands(app, context);
@@ -278,8 +280,9 @@ void add_commands(CLI::App& app, Context& context) {
     add_mirror_command(app, context);
     add_bench_command(app, context);
     add_raw_commands(app, context);
-    add_completion_command(app, context);
-    name_headings(app, context);
+    add_completion_command(parser, app, context);
+    name_headings(parser, context);
+    return root;
 }
 
 int run_program(int argc, const char* const* argv) {
@@ -293,7 +296,7 @@ int run_program(int argc, const char* const* argv) {
         context.columns = size.ws_col;
     }
     try {
-        add_commands(app, context);
+        const auto commands = add_commands(app, context);
         if (argc <= 1) {
             std::cout << app.help();
             return static_cast<int>(ExitCode::kUsage);

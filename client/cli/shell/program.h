@@ -1,6 +1,7 @@
 // The whole command line as one function, so that tests run it as a person does.
 #pragma once
 
+#include <memory>
 #include <string_view>
 
 namespace CLI {
@@ -10,13 +11,14 @@ class App;
 namespace sanquan::cli {
 
 struct Context;
+class Subcommand;
 
 // What `sanquan --version` tells: the release, and the release with its commit.
 std::string_view version();
 std::string_view build_id();
 
-// Adds the global flags and every command; `context` outlives the app.
-void add_commands(CLI::App& app, Context& context);
+// Adds the global flags and every command. `context` and the result must live while the parser runs.
+std::unique_ptr<Subcommand> add_commands(CLI::App& parser, Context& context);
 
 // Runs one command line and answers its exit code (command.h, ExitCode); 1 for what no command foresaw.
 int run_program(int argc, const char* const* argv);

@@ -16,7 +16,7 @@ std::string field_label(const Context& context, std::string_view field);
 // An enum's value, a role, or an operation's name in the reader's language: "LISTED" is "已挂牌".
 std::string word_text(const Context& context, std::string_view word);
 
-// The Chinese for such a word; empty if words.def lacks it.
+// The Chinese for such a word; empty if ledger/display/words/records.tsv lacks it.
 std::string_view chinese_word(std::string_view word);
 
 // One value on one line. The field's name and the value's shape say what it is.

@@ -1,7 +1,6 @@
 // `sanquan import trades`: reads a spreadsheet, checks its sales, sends them and writes a result file.
 #include <unistd.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <filesystem>
 #include <iostream>
@@ -177,7 +176,7 @@ Status import_trades(Context& context, const TradeFlags& flags) {
     return finish_import(context, flags, sheet, batches, trades);
 }
 
-void add_sheet_flags(CLI::App& command, const Context& context, TradeFlags& flags) {
+void add_sheet_flags(Subcommand& command, const Context& context, TradeFlags& flags) {
     command.add_option("file", flags.file, context.say("CSV or .xlsx file", "CSV 或 .xlsx 文件"))
         ->required();
     command
@@ -201,16 +200,16 @@ void add_sheet_flags(CLI::App& command, const Context& context, TradeFlags& flag
         .add_option("--decimal", flags.decimal,
                     context.say("Decimal sign, if the prices do not show it",
                                 "小数点写法（无法从价格判断时）"))
-        ->check(CLI::IsMember({"point", "comma"}));
+        ->one_of({"point", "comma"});
     command
         .add_option("--date-order", flags.date_order,
                     context.say("How to read 01/02/2026", "01/02/2026 中日和月的顺序"))
-        ->check(CLI::IsMember({"dmy", "mdy"}));
+        ->one_of({"dmy", "mdy"});
 }
 
 }  // namespace
 
-void add_import_trades_command(CLI::App& importer, Context& context) {
+void add_import_trades_command(Subcommand& importer, Context& context) {
     const auto flags = std::make_shared<TradeFlags>();
     auto* command = importer.add_subcommand(
         "trades", context.say("Book the ownership sales of a spreadsheet, each once and in order",

@@ -4,8 +4,8 @@
 
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/record_json.h"
-#include "client/cli/shell/time_text.h"
 #include "client/cli/watch/sources.h"
+#include "ledger/display/time_text.h"
 
 namespace sanquan::cli {
 namespace {

@@ -1,11 +1,10 @@
 // The flags and help of `sanquan watch`.
-#include <CLI/CLI.hpp>
 
 #include "client/cli/watch/watcher.h"
 
 namespace sanquan::cli {
 
-void add_watch_command(CLI::App& app, Context& context) {
+void add_watch_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<WatchFlags>();
     auto* watch = app.add_subcommand(
         "watch", context.say("Send alerts, tasks and node failures to a webhook or a command",
@@ -35,12 +34,12 @@ void add_watch_command(CLI::App& app, Context& context) {
     flag("--once", flags->once, "Deliver what is new, then exit", "推送完新事件后退出");
     flag("--skip-past", flags->skip_past, "On the first run, skip earlier alerts",
          "首次运行时跳过已有的预警");
-    const CLI::Range seconds(1U, 86'400U);
+    constexpr unsigned kDaySeconds = 86'400;
     option("--interval", flags->interval_seconds, "Seconds between polls", "轮询间隔（秒）")
-        ->check(seconds);
+        ->in_range(1U, kDaySeconds);
     option("--timeout", flags->timeout_seconds, "Seconds that one delivery may take",
            "单次推送的时限（秒）")
-        ->check(seconds);
+        ->in_range(1U, kDaySeconds);
     watch->footer(example_footer(
         context,
         "sanquan watch --as regulator --alerts --waiting --node-health --once\n"

@@ -124,7 +124,7 @@ TEST_CASE("every field and value of operations and records has a Chinese name", 
             for (int k = 0; k < file->message_type(i)->field_count(); ++k) {
                 const std::string label =
                     field_label(context, file->message_type(i)->field(k)->name());
-                INFO("client/cli/shell/words.def lacks " << label);
+                INFO("ledger/display/words/records.tsv lacks " << label);
                 CHECK(
                     std::ranges::none_of(label, [](char one) { return one >= 'a' && one <= 'z'; }));
             }

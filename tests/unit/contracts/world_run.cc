@@ -33,7 +33,7 @@ void check_names(const std::vector<Fact>& facts) {
         const std::string chinese = chinese_fact_name(fact.name);
         if (chinese == fact.name ||
             (chinese.starts_with("规则参数 ") && !find_parameter(fact.name, kNewestRules))) {
-            FAIL_CHECK("ledger/model/fact_names.cc has no Chinese name for " << fact.name);
+            FAIL_CHECK("ledger/display/words/facts.tsv has no Chinese name for " << fact.name);
         }
     }
 }
