@@ -3,7 +3,8 @@
 find_program(CCACHE ccache)
 if(CCACHE)
   # Paths below this checkout count by where they stand in it, so that every checkout of a machine takes from one cache.
-  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=true ${CCACHE})
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=true
+                                  CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE})
 endif()
 find_program(MOLD mold)
 if(MOLD)
@@ -37,7 +38,7 @@ option(SANQUAN_UNITY "Compile the files of a folder together" OFF)
 # differ within a folder.
 function(sanquan_unite target)
   file(RELATIVE_PATH folder ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR})
-  if(NOT SANQUAN_UNITY OR NOT folder MATCHES "^(ledger/state|consensus|contracts|node|client|tests)")
+  if(NOT SANQUAN_UNITY)
     return()
   endif()
   set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 20)
@@ -51,17 +52,21 @@ function(sanquan_unite target)
   endif()
 endfunction()
 
+set(SANQUAN_UNOPTIMISED -O0 -U_FORTIFY_SOURCE)
+
 # For code that takes longer to optimise than to run. Keep it out of what is measured: the linker takes the first copy
 # of an inline function that it meets, and that may be the slow one.
 function(sanquan_unoptimised target)
-  target_compile_options(${target} PRIVATE -O0 -U_FORTIFY_SOURCE)
+  target_compile_options(${target} PRIVATE ${SANQUAN_UNOPTIMISED})
 endfunction()
 
-# sanquan_library(NAME [SOURCES files...] [FOLDERS folders... [EXCEPT files...]] [DEPENDS targets...] [PURE]): a static
+# sanquan_library(NAME [SOURCES files...] [FOLDERS folders... [EXCEPT files...]] [DEPENDS targets...] [PURE] [HEADERS list]): a static
 # library `sanquan_NAME` over the source root. It holds every .cc file of FOLDERS; each folder is one unit of a unity build.
 # PURE libraries are compiled without exceptions; scripts/check_purity.sh inspects their symbols.
+# ALONE names files that stay out of a unity build, because their private names clash with a neighbour's.
+# HEADERS names the precompiled headers that the library starts from (SanquanQuickBuild.cmake).
 function(sanquan_library name)
-  cmake_parse_arguments(ARG "PURE" "" "SOURCES;FOLDERS;EXCEPT;DEPENDS;PRIVATE_DEPENDS" ${ARGN})
+  cmake_parse_arguments(ARG "PURE" "HEADERS" "SOURCES;FOLDERS;EXCEPT;ALONE;DEPENDS;PRIVATE_DEPENDS" ${ARGN})
   foreach(folder ${ARG_FOLDERS})
     get_filename_component(path ${folder} ABSOLUTE)
     get_filename_component(group ${path} NAME)
@@ -71,12 +76,16 @@ function(sanquan_library name)
     list(APPEND ARG_SOURCES ${files})
   endforeach()
   add_library(sanquan_${name} STATIC ${ARG_SOURCES})
+  set_source_files_properties(${ARG_ALONE} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   target_include_directories(sanquan_${name} PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>
                                                     $<INSTALL_INTERFACE:include/sanquan>)
   target_compile_options(sanquan_${name} PRIVATE ${SANQUAN_WARNINGS})
   target_link_libraries(sanquan_${name} PUBLIC ${ARG_DEPENDS} PRIVATE ${ARG_PRIVATE_DEPENDS})
   if(ARG_PURE)
     target_compile_options(sanquan_${name} PRIVATE -fno-exceptions)
+  endif()
+  if(ARG_HEADERS)
+    sanquan_headers(sanquan_${name} ${ARG_HEADERS})
   endif()
   sanquan_unite(sanquan_${name})
   if(ARG_FOLDERS)
@@ -101,7 +110,18 @@ function(sanquan_protobuf target)
       DEPENDS ${PROJECT_SOURCE_DIR}/${relative})
     list(APPEND outputs ${out}.cc ${out}.h)
   endforeach()
+  add_custom_target(${target}_sources DEPENDS ${outputs})
   add_library(${target} STATIC ${outputs})
+  add_dependencies(${target} ${target}_sources)
+  sanquan_headers(${target} hot)
+  sanquan_unite(${target})
+  # protoc gives two tables the same name in every file.
+  set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE 8 UNITY_BUILD_UNIQUE_ID SANQUAN_FILE UNITY_BUILD_CODE_BEFORE_INCLUDE [[
+#include <google/protobuf/generated_message_reflection.h>
+#define SANQUAN_JOIN(name, file) name##file
+#define SANQUAN_OF(name, file) SANQUAN_JOIN(name, file)
+#define schemas SANQUAN_OF(schemas, SANQUAN_FILE)
+#define file_default_instances SANQUAN_OF(instances, SANQUAN_FILE)]])
   target_include_directories(${target} SYSTEM PUBLIC $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/generated>
                                                      $<INSTALL_INTERFACE:include/sanquan>)
   target_link_libraries(${target} PUBLIC protobuf::libprotobuf)
@@ -113,4 +133,24 @@ function(sanquan_program name)
   add_executable(${name} ${ARG_SOURCES})
   target_compile_options(${name} PRIVATE ${SANQUAN_WARNINGS})
   target_link_libraries(${name} PRIVATE ${ARG_DEPENDS})
+endfunction()
+
+# sanquan_closure(OUT TARGETS...): our own targets that TARGETS link, directly or not.
+function(sanquan_closure out)
+  set(open ${ARGN})
+  set(closed)
+  while(open)
+    list(POP_FRONT open target)
+    if(target IN_LIST closed)
+      continue()
+    endif()
+    list(APPEND closed ${target})
+    get_target_property(linked ${target} LINK_LIBRARIES)
+    foreach(item ${linked})
+      if(item MATCHES "^sanquan_" AND TARGET ${item})
+        list(APPEND open ${item})
+      endif()
+    endforeach()
+  endwhile()
+  set(${out} ${closed} PARENT_SCOPE)
 endfunction()

@@ -4,4 +4,4 @@ sanquan_library(
   contracts
   FOLDERS . core odrl parties money tenders rights policy governance assets market agreements invariants quotas
   DEPENDS sanquan_model sanquan_state_view
-  PURE)
+  PURE HEADERS pure)

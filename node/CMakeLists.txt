@@ -1,10 +1,10 @@
-sanquan_library(node_config SOURCES base/config.cc base/log.cc DEPENDS sanquan_base
-                PRIVATE_DEPENDS spdlog::spdlog)
+sanquan_library(node_config SOURCES base/config.cc DEPENDS sanquan_base HEADERS commands)
+sanquan_library(node_log SOURCES base/log.cc DEPENDS sanquan_base PRIVATE_DEPENDS spdlog::spdlog)
 # Peers' and clients' listeners alike.
 sanquan_library(address_count SOURCES net/address_count.cc DEPENDS sanquan_base PRIVATE_DEPENDS Threads::Threads)
-sanquan_library(handler_loop SOURCES net/handler_loop.cc DEPENDS sanquan_node_config PRIVATE_DEPENDS Threads::Threads)
+sanquan_library(handler_loop SOURCES net/handler_loop.cc DEPENDS sanquan_node_log PRIVATE_DEPENDS Threads::Threads)
 sanquan_library(node_net SOURCES net/announced_rules.cc net/framing.cc net/name_lookup.cc net/tls.cc net/penalty_box.cc net/peer_session.cc net/stream_opener.cc net/peer_network.cc net/peer_message.cc net/snapshot_wire.cc
-                DEPENDS sanquan_address_count sanquan_handler_loop sanquan_node_config sanquan_consensus sanquan_model OpenSSL::SSL Threads::Threads
+                DEPENDS sanquan_address_count sanquan_handler_loop sanquan_node_config sanquan_node_log sanquan_consensus sanquan_model OpenSSL::SSL Threads::Threads
                 HEADERS hot)
 # gcc 12 takes Asio's recycling of coroutine frames for a mismatched delete.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")

@@ -3,7 +3,8 @@ sanquan_library(
   client
   SOURCES bulk_submitter.cc bundles.cc connection.cc event_parser.cc host_port.cc http_client.cc key_ring.cc ledger_client.cc profile.cc toml_text.cc transaction_builder.cc
   DEPENDS sanquan_model sanquan_json_format sanquan_json sanquan_voucher
-  PRIVATE_DEPENDS OpenSSL::SSL Threads::Threads)
+  PRIVATE_DEPENDS OpenSSL::SSL Threads::Threads
+  HEADERS hot)
 # gcc 12 takes Asio's recycling of coroutine frames for a mismatched delete.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(sanquan_client PRIVATE -Wno-mismatched-new-delete)

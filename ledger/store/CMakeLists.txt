@@ -3,5 +3,7 @@ sanquan_library(store
           memory_kv_store.cc posix_env.cc state_checkpoint.cc state_import.cc state_log.cc
           state_recovery.cc state_store.cc storage_faults.cc sync_witness.cc tombstone_store.cc
           verify_data.cc vote_log.cc
+  ALONE data_directory.cc state_checkpoint.cc state_log.cc state_store.cc
   DEPENDS sanquan_state sanquan_proof
-  PRIVATE_DEPENDS leveldb Threads::Threads)
+  PRIVATE_DEPENDS leveldb Threads::Threads
+  HEADERS hot)

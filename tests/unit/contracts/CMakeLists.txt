@@ -9,6 +9,8 @@ add_library(sanquan_contract_script STATIC asset_words.cc market_words.cc node_w
 target_link_libraries(sanquan_contract_script PUBLIC sanquan_contract_world sanquan_test_main)
 sanquan_unite(sanquan_contract_script)
 sanquan_unoptimised(sanquan_contract_script)
+sanquan_headers(sanquan_contract_script tests)
+sanquan_headers(sanquan_contract_world hot)
 sanquan_test(unit_asset_contracts SOURCES asset_invariants_test.cc asset_table_test.cc reads_test.cc
                      rights_in_contracts_test.cc rights_query_test.cc sources_test.cc
              DEPENDS sanquan_contract_script LABELS unit)

@@ -1,0 +1,74 @@
+# The option SANQUAN_QUICK_BUILD: precompiled headers, and no optimisation for code that takes longer to optimise than to run.
+# The preset `ci` sets it, so that ./demo and ./check start sooner. Packages and the preset `release` optimise everything.
+
+cmake_dependent_option(SANQUAN_QUICK_BUILD "Precompile library headers and leave cold code unoptimised" OFF
+                       "SANQUAN_PROGRAMS;CMAKE_CXX_COMPILER_ID STREQUAL GNU" OFF)
+
+# Only libraries and generated code belong in these lists. With one of our own headers, an edit would rebuild everything.
+set(SANQUAN_HEADERS_pure algorithm array charconv functional map memory optional set span string variant vector tl/expected.hpp)
+foreach(message agreement block genesis proof state_asset state_market state_party state_policy transaction)
+  list(APPEND SANQUAN_HEADERS_pure ledger/codec/${message}.pb.h)
+endforeach()
+set(SANQUAN_HEADERS_hot ${SANQUAN_HEADERS_pure} chrono condition_variable deque filesystem fstream mutex shared_mutex sstream thread
+    ledger/codec/peer.pb.h boost/json/array.hpp boost/json/object.hpp boost/json/serialize.hpp)
+set(SANQUAN_HEADERS_commands ${SANQUAN_HEADERS_hot} iostream fmt/core.h)
+set(SANQUAN_HEADERS_tests ${SANQUAN_HEADERS_hot} future random google/protobuf/text_format.h catch2/catch.hpp)
+
+# gcc accepts a precompiled header only with the flags that made it, so each list goes with one way of compiling.
+set(SANQUAN_FLAGS_pure -fno-exceptions)
+set(SANQUAN_FLAGS_commands ${SANQUAN_UNOPTIMISED})
+set(SANQUAN_FLAGS_tests ${SANQUAN_UNOPTIMISED})
+
+if(SANQUAN_QUICK_BUILD)
+  # gcc would otherwise collect its garbage from 128 MB on, which takes a tenth of the time.
+  add_compile_options(--param=ggc-min-heapsize=786432)
+endif()
+
+# sanquan_headers(TARGET pure|hot|commands|tests): TARGET starts from that list of headers. The last two also leave it
+# unoptimised; see sanquan_hot_first.
+function(sanquan_headers target list)
+  if(NOT SANQUAN_QUICK_BUILD)
+    return()
+  endif()
+  set(maker sanquan_headers_${list})
+  if(NOT TARGET ${maker})
+    file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/empty.cc CONTENT "")
+    add_library(${maker} OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/empty.cc)
+    list(TRANSFORM SANQUAN_HEADERS_${list} REPLACE ".+" "<\\0>" OUTPUT_VARIABLE headers)
+    target_precompile_headers(${maker} PRIVATE ${headers})
+    add_dependencies(${maker} sanquan_wire_sources)
+    sanquan_compile_as(${maker} ${list})
+  endif()
+  target_precompile_headers(${target} REUSE_FROM ${maker})
+  sanquan_compile_as(${target} ${list})
+  get_target_property(type ${target} TYPE)
+  if(type STREQUAL "EXECUTABLE")
+    target_compile_options(${target} PRIVATE -fPIC) # as the headers were compiled; CMake chooses -fPIE
+  endif()
+  set_target_properties(${target} PROPERTIES SANQUAN_HEADERS ${list})
+endfunction()
+
+# -Wpedantic changes a predefined macro, and ccache needs -fpch-preprocess.
+function(sanquan_compile_as target list)
+  target_compile_options(${target} PRIVATE ${SANQUAN_FLAGS_${list}} -Wpedantic -fpch-preprocess)
+  target_include_directories(${target} SYSTEM PRIVATE ${PROJECT_BINARY_DIR}/generated)
+  foreach(library Boost::json Boost::container fmt::fmt)
+    target_compile_definitions(${target} PRIVATE $<TARGET_PROPERTY:${library},INTERFACE_COMPILE_DEFINITIONS>)
+  endforeach()
+endfunction()
+
+# The linker keeps the first copy of an inline function that it meets. This names PROGRAM's optimised libraries ahead of all
+# other code; otherwise they would call the slow copies of the unoptimised files. Only mold takes libraries in any order.
+function(sanquan_hot_first program)
+  if(NOT SANQUAN_QUICK_BUILD OR NOT MOLD)
+    return()
+  endif()
+  sanquan_closure(libraries ${program})
+  list(REMOVE_ITEM libraries ${program})
+  foreach(library ${libraries})
+    get_target_property(headers ${library} SANQUAN_HEADERS)
+    if(NOT headers STREQUAL "commands")
+      target_link_options(${program} PRIVATE $<TARGET_FILE:${library}>)
+    endif()
+  endforeach()
+endfunction()
