@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Sourced by ./demo and install_deps.sh: tells every 15 seconds that a step without output is still under way.
+# Sourced by the scripts that install packages: tells every 15 seconds that a step without output is still under way.
 
 # tell_elapsed WHAT COMMAND…: runs the command in the foreground; its exit code is the answer.
 tell_elapsed() {

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the Debian packages that building, testing or sanitizing needs; returns at once when all are there.
-# Usage: scripts/install_deps.sh [--test] [--sanitize] [--long] [--list]
+# Usage: scripts/install_deps.sh [--test] [--all] [--sanitize] [--long] [--list]
 # Called by ./demo, ./check and .ci/run, so that the list in packages.txt is the only one.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -11,8 +11,9 @@ list_only=false
 for argument in "$@"; do
     case $argument in
         --test) groups+=(test) ;;
-        --sanitize) groups+=(test sanitize) ;;
-        --long) groups+=(test sanitize long) ;;
+        --all) groups+=(test all) ;;
+        --sanitize) groups+=(test all sanitize) ;;
+        --long) groups+=(test all sanitize long) ;;
         --list) list_only=true ;;
         -h | --help)
             sed -n '2,4s/^# //p' "${BASH_SOURCE[0]}"

@@ -1,7 +1,7 @@
 # Real processes; each case makes its own networks on free loopback ports. Two processors: one case at a time.
 foreach(case agree kill_loop restart_all late_audit quorum_lost abstaining idle snapshot walk catalogue_search rules_upgrade guarantees policy alerts
              usage bad_config bad_keys bad_directory wrong_network torn_and_flipped altered_state queries console cover_sheet
-             disk_full disk_faults read_only clock_skew clocks_corrected split_in_half split_off_one import_trades import_catalogue journal desk statement_views policy_guide guides reports mirror
+             disk_full disk_faults read_only clock_skew clocks_corrected split_in_half split_off_one import_trades import_catalogue journal desk statement_views policy_guide guides reports mirror mirror_limits
              clocks_step_back slow_clock power_cut common_pause early_transaction http_standards second_address
              plan_on_one_machine plan_on_several_machines member_keeps_its_key node_keys_rotate machine_lost reloading
              backup_restore snapshot_after_epochs all_validators_lost
@@ -17,7 +17,7 @@ foreach(case agree kill_loop restart_all late_audit quorum_lost abstaining idle 
   endif()
 endforeach()
 # These mostly wait for one command after another, so two can run side by side.
-foreach(case guarantees alerts queries import_trades import_catalogue journal desk statement_views policy_guide guides reports mirror notation console cover_sheet
+foreach(case guarantees alerts queries import_trades import_catalogue journal desk statement_views policy_guide guides reports mirror mirror_limits notation console cover_sheet
              usage bad_config bad_keys bad_directory printed_examples quick_start catalogue_search
              quorum_margin old_vote_key key_used_twice clock_majority monitoring bench
              slow_clock early_transaction http_standards second_address)
@@ -26,9 +26,16 @@ endforeach()
 set_tests_properties(e2e_guarantees e2e_policy PROPERTIES TIMEOUT 480)
 # Where this user may mount nothing, not even in a namespace of its own.
 set_tests_properties(e2e_disk_full e2e_read_only e2e_second_address PROPERTIES SKIP_RETURN_CODE 77)
-if(DEFINED ENV{SANQUAN_LONG})
+if(SANQUAN_LONG OR DEFINED ENV{SANQUAN_LONG})
   set_tests_properties(e2e_kill_loop e2e_power_cut e2e_idle PROPERTIES TIMEOUT 1800)
 endif()
+
+# ./check takes one real path through every feature. The other cases are mostly faults, and wait for ./check --all.
+set(everyday agree walk quick_start usage queries api_contract guides policy_guide desk journal reports alerts statement_views console
+             catalogue_search import_catalogue import_trades mirror monitoring plan_on_one_machine backup_restore snapshot
+             restart_all validators_change node_keys_rotate rules_upgrade)
+list(TRANSFORM everyday PREPEND e2e_)
+sanquan_thorough_except(${everyday})
 
 # Preloaded by the cases with wrong clocks.
 add_library(skewed_clock MODULE skewed_clock.cc)

@@ -8,6 +8,7 @@ function(sanquan_gate name)
            WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
   set_tests_properties(gate_${name} gate_${name}_is_red PROPERTIES LABELS gate TIMEOUT 300
                        ENVIRONMENT "PYTHONDONTWRITEBYTECODE=1;CXX=${CMAKE_CXX_COMPILER};SANQUAN_BUILD_DIR=${PROJECT_BINARY_DIR}")
+  sanquan_thorough(gate_${name}_is_red)
 endfunction()
 
 sanquan_gate(includes ${Python3_EXECUTABLE} scripts/check_includes.py)
@@ -26,6 +27,7 @@ sanquan_gate(docs ${Python3_EXECUTABLE} scripts/check_docs.py)
 sanquan_gate(commands ${Python3_EXECUTABLE} scripts/check_commands.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 sanquan_gate(format scripts/check_format.sh)
 sanquan_gate(shell scripts/check_shell.sh)
+sanquan_thorough(gate_format gate_shell)
 if(TARGET sanquan_consensus AND TARGET sanquan_contracts AND NOT CMAKE_CXX_FLAGS MATCHES "sanitize|coverage")
   # Instrumented code calls its runtime everywhere; purity is judged on plain builds.
   sanquan_gate(purity scripts/check_purity.sh $<TARGET_FILE:sanquan_consensus> $<TARGET_FILE:sanquan_contracts>
@@ -35,11 +37,13 @@ endif()
 foreach(tool exempt ruff mypy eslint prettier tsc clang-tidy)
   add_test(NAME gate_lint_${tool} COMMAND ${Python3_EXECUTABLE} -B ${PROJECT_SOURCE_DIR}/scripts/check_lint.py
                                           --only ${tool} --build ${PROJECT_BINARY_DIR})
-  set_tests_properties(gate_lint_${tool} PROPERTIES LABELS "gate;lint" TIMEOUT 600)
+  set_tests_properties(gate_lint_${tool} PROPERTIES LABELS "gate;lint;thorough" TIMEOUT 600)
 endforeach()
 set_tests_properties(gate_lint_clang-tidy PROPERTIES TIMEOUT 1800 RUN_SERIAL ON) # it uses every core
 add_test(NAME gate_lint_is_red COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/lint_test.py)
-set_tests_properties(gate_lint_is_red PROPERTIES LABELS "gate;lint" TIMEOUT 600)
+set_tests_properties(gate_lint_is_red PROPERTIES LABELS "gate;lint;thorough" TIMEOUT 600)
+add_test(NAME gate_lint_java COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/java_test.py)
+set_tests_properties(gate_lint_java PROPERTIES LABELS "gate;lint;thorough" TIMEOUT 900)
 
 add_test(NAME install COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/install_test.py)
 set_tests_properties(install PROPERTIES LABELS gate TIMEOUT 60)

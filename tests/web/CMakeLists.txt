@@ -14,7 +14,5 @@ file(GLOB page_tests CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/client/console/test
 foreach(file ${page_tests})
   get_filename_component(name ${file} NAME_WE)
   sanquan_web_test(${name} console node --test ${file})
-  if(NOT name MATCHES "^(verify|views|desk)$")
-    set_property(TEST web_${name} APPEND PROPERTY LABELS long)
-  endif()
 endforeach()
+sanquan_thorough_except(web_client web_verify web_desk)
