@@ -24,9 +24,9 @@ bool would_lose_digits(std::string_view text) {
 
 bool is_control(char c) { return static_cast<unsigned char>(c) < ' '; }
 
-}  // namespace
+enum class CsvControls { kBlanked, kKept };
 
-void append_csv_cell(std::string& out, std::string_view text, CsvDigits digits) {
+void append_cell(std::string& out, std::string_view text, CsvDigits digits, CsvControls controls) {
     const bool is_guarded =
         begins_like_formula(text) || (digits == CsvDigits::kText && would_lose_digits(text));
     if (!is_guarded && std::ranges::none_of(text, [](char c) {
@@ -37,17 +37,24 @@ void append_csv_cell(std::string& out, std::string_view text, CsvDigits digits) 
     }
     out.append(is_guarded ? "\"'" : "\"");
     for (const char c : text) {
-        // SECURITY: CSV is also printed on terminals, which obey control characters.
-        out.append(c == '"' ? 2 : 1, is_control(c) && c != '\n' ? ' ' : c);
+        const bool is_blanked = controls == CsvControls::kBlanked && is_control(c) && c != '\n';
+        out.append(c == '"' ? 2 : 1, is_blanked ? ' ' : c);
     }
     out.push_back('"');
+}
+
+}  // namespace
+
+// SECURITY: these cells are also printed on terminals, which obey control characters.
+void append_csv_cell(std::string& out, std::string_view text, CsvDigits digits) {
+    append_cell(out, text, digits, CsvControls::kBlanked);
 }
 
 std::string csv_row(const std::vector<std::string>& cells) {
     std::string line;
     for (const std::string& cell : cells) {
         line.append(&cell == cells.data() ? "" : ",");
-        append_csv_cell(line, cell, CsvDigits::kNumber);
+        append_cell(line, cell, CsvDigits::kNumber, CsvControls::kKept);
     }
     return line + "\r\n";
 }

@@ -1,4 +1,4 @@
-// Writes CSV (RFC 4180) that is safe to open in a spreadsheet and to print on a terminal. Pure; any thread.
+// Writes CSV (RFC 4180) that is safe to open in a spreadsheet. Pure; any thread.
 #pragma once
 
 #include <string>
@@ -20,7 +20,8 @@ enum class CsvDigits {
 // Control characters other than the line feed become blanks.
 void append_csv_cell(std::string& out, std::string_view text, CsvDigits digits);
 
-// One line of such cells, with its line end. Digits stay as they are, because programs read these lines back.
+// One line of a file that is imported again, with its line end. Digits and control characters stay as they are, because a
+// changed reference would book its trade a second time.
 std::string csv_row(const std::vector<std::string>& cells);
 
 }  // namespace sanquan

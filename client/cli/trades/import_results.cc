@@ -171,8 +171,6 @@ std::string trades_result_csv(const Context& context, const SheetTable& sheet,
         for (std::size_t i = 0; i < row.cells.size(); ++i) {
             if (i < width) {
                 cells[i] = row.cells[i].text;
-                // An import ignores these two, but not the blank that csv_row would write for them.
-                std::erase_if(cells[i], [](char c) { return c == '\0' || c == '\x1A'; });
             } else if (i >= sheet.header.cells.size()) {
                 cells.push_back(row.cells[i].text);
             }

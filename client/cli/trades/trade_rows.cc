@@ -132,11 +132,6 @@ class TradeReader {
                                              "column as text and enter it again",
                                              "表格软件已丢失该值；请将此列设为文本格式后重新填写"));
         }
-        // The result file holds a blank instead, so importing it would book the trade under a second reference.
-        if (std::ranges::any_of(cell, [](unsigned char c) { return c < ' '; })) {
-            return fail(Code::kBadText, say_("the value contains a control character; remove it",
-                                             "该值含有控制字符，请将其删除"));
-        }
         if (const auto [first, is_new] = row_of_reference_.try_emplace(cell, number); !is_new) {
             return fail(Code::kReferenceUsed,
                         fmt::format(fmt::runtime(say_("the same reference is in row {0}",

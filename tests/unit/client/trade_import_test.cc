@@ -78,7 +78,6 @@ TEST_CASE("the rest of the table decides what a price means", "[trades]") {
                    {"asset,buyer,price,note\n@,X-B,12,500.00,", "more cells"},
                    {"asset,buyer,price,ref\n@,X-B,1,a\n@,X-B,2,a", "in row 2"},
                    {"asset,buyer,price,ref\n@,X-B,1,2.02612E+17", "lost"},
-                   {"asset,buyer,price,ref\n@,X-B,1,x\x1By", "control character"},
                    {"asset,buyer,price\n@,X-B,1\n合计,,1", "a total"}}) {
         CAPTURE(csv);
         CHECK_THAT(last_price_in(csv), Catch::Contains(expected));
@@ -140,6 +139,18 @@ TEST_CASE("a workbook's numbers keep the meaning of their format", "[trades]") {
     CHECK(shown("42", "00000") == "00042");
     CHECK(make_number_cell("0", make_number_format(14, ""), true).text == "1904-01-01");
     CHECK(csv_row({"=1+1", "a\"b", ""}) == "\"'=1+1\",\"a\"\"b\",\r\n");
+}
+
+TEST_CASE("a reference is the same when its result file is imported", "[trades]") {
+    const auto reference_in = [](const std::string& row) {
+        return trades_in("asset,buyer,price,ref\n" + row).value().back().reference;
+    };
+    for (const std::string cell : {"x\x1By", "a\001b", "a\tb", "＝1", "-7"}) {
+        CAPTURE(cell);
+        const std::string first = reference_in("@,X-B,1," + cell);
+        CHECK_FALSE(first.empty());
+        CHECK(reference_in("@,X-B,1," + csv_row({cell})) == first);
+    }
 }
 
 TEST_CASE("derived references never change, whatever the spelling", "[trades]") {

@@ -6,11 +6,16 @@
 namespace sanquan {
 namespace {
 
-TEST_CASE("csv: formulas stay text and control characters become blanks", "[display]") {
+TEST_CASE("csv: formulas stay text and only printed cells lose their control characters",
+          "[display]") {
     for (const std::string start : {"=", "+", "-", "@", "＝", "＋", "－", "＠", "  =", "\n"}) {
         CHECK(csv_row({start + "A1"}) == std::string("\"'").append(start).append("A1\"\r\n"));
     }
-    CHECK(csv_row({"\t=A1", "a\x1B[2Jb"}) == "\"' =A1\",\"a [2Jb\"\r\n");
+    std::string printed;
+    append_csv_cell(printed, "\t=A1", CsvDigits::kNumber);
+    append_csv_cell(printed, "a\x1B[2Jb", CsvDigits::kNumber);
+    CHECK(printed == "\"' =A1\"\"a [2Jb\"");
+    CHECK(csv_row({"a\x1B[2Jb"}) == "\"a\x1B[2Jb\"\r\n");
     CHECK(csv_row({"", "a,b", "a;b", "a\"b", "1=1"}) == ",\"a,b\",\"a;b\",\"a\"\"b\",1=1\r\n");
 }
 
