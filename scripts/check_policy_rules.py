@@ -35,7 +35,7 @@ def named_in_rules(root: pathlib.Path) -> set[str]:
     for row in _REQUIREMENT.finditer(read(root, REQUIREMENTS)):
         names.update(_NAME.findall(f"{row['when']} {row['needs']}"))
     for name in tree_files(root, CPP):
-        if name.startswith("contracts/"):
+        if name.startswith(("contracts/", "node/reports/")):
             names.update(re.findall(r'(?<!fact\()"([a-z-]+)"', without_comments(root, name)))
     return names
 

@@ -111,7 +111,8 @@ TEST_CASE("Reports follow the ledger step by step", "[reports]") {
                                      Words(given.begin() + 1, given.end())));
         };
     }
-    CHECK_FALSE(run_script(SANQUAN_SOURCE_DIR "/tests/unit/node/reports.table", words).empty());
+    CHECK_FALSE(
+        run_script(SANQUAN_SOURCE_DIR "/tests/unit/contracts/reports.table", words).empty());
 }
 
 TEST_CASE("The market report counts each completed trade of its period once", "[reports]") {
