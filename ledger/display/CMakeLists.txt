@@ -1,4 +1,4 @@
-file(GLOB word_files CONFIGURE_DEPENDS words/*.tsv)
+set(word_files words/access_levels.tsv words/access_questions.tsv words/fact_endings.tsv words/facts.tsv words/inventory_headings.tsv words/languages.tsv words/licences.tsv words/media_types.tsv words/periods.tsv words/records.tsv)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${word_files})
 foreach(file ${word_files})
   get_filename_component(name ${file} NAME_WE)
