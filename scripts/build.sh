@@ -30,7 +30,7 @@ progress() {
         read -r finished total < <(sed -n 's/^\[\([0-9]*\)\/\([0-9]*\)\].*/\1 \2/p' "$log" | tail -n 1) || finished=0 total=0
         ((SECONDS > 10)) || early=$finished
         if ((finished == 0)); then
-            show "Configuring $folder, $(clock $SECONDS) so far"
+            show "Building $folder: $(clock $SECONDS) so far"
             continue
         fi
         left="estimating the time"
