@@ -20,7 +20,7 @@ set(SANQUAN_FLAGS_commands ${SANQUAN_UNOPTIMISED})
 set(SANQUAN_FLAGS_tests ${SANQUAN_UNOPTIMISED})
 
 if(SANQUAN_QUICK_BUILD)
-  # gcc would otherwise collect its garbage from 128 MB on, which takes a tenth of the time.
+  # gcc would otherwise collect its garbage from 128 MB on, again and again in a large unit.
   add_compile_options(--param=ggc-min-heapsize=786432)
 endif()
 
