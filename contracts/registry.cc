@@ -7,6 +7,7 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
+#include "contracts/doors/doors.h"
 #include "contracts/governance/equivocation.h"
 #include "contracts/market/dispute_steps.h"
 #include "contracts/parties/identity.h"
@@ -52,21 +53,16 @@ Verdict apply_common_rules(const wire::Operation& operation, const Outcome& outc
     return track_open_items(operation, outcome.subject, context, overlay);
 }
 
-}  // namespace
-
-std::span<const Registration> all_contracts() { return kContracts; }
-
-const Registration* find_contract(wire::Operation::KindCase kind) {
-    const auto* found = std::ranges::find(kContracts, kind, &Registration::kind);
-    return found == kContracts.end() ? nullptr : found;
+Verdict pass_doors(Passage passage) {
+    SANQUAN_TRY_PASS(pass_office_door(passage));
+    SANQUAN_TRY_PASS(pass_content_door(passage));
+    SANQUAN_TRY_PASS(pass_ownership_door(passage));
+    SANQUAN_TRY_PASS(pass_stop_door(passage));
+    SANQUAN_TRY_PASS(pass_right_door(passage));
+    return pass_payment_door(passage);
 }
 
-Verdict preflight(const wire::Operation& operation, const Context& context) {
-    const Registration* contract = find_contract(operation.kind_case());
-    return contract == nullptr ? unsupported(operation) : contract->preflight(operation, context);
-}
-
-Execution execute(const wire::Operation& operation, const Context& context, Overlay& overlay) {
+Execution run_contract(const wire::Operation& operation, const Context& context, Overlay& overlay) {
     const Registration* contract = find_contract(operation.kind_case());
     if (contract == nullptr) {
         return {kSenderRule, unsupported(operation)};
@@ -90,6 +86,39 @@ Execution execute(const wire::Operation& operation, const Context& context, Over
             execution.result = std::move(common.refusal());
         }
     }
+    return execution;
+}
+
+}  // namespace
+
+std::span<const Registration> all_contracts() { return kContracts; }
+
+const Registration* find_contract(wire::Operation::KindCase kind) {
+    const auto* found = std::ranges::find(kContracts, kind, &Registration::kind);
+    return found == kContracts.end() ? nullptr : found;
+}
+
+Verdict preflight(const wire::Operation& operation, const Context& context) {
+    const Registration* contract = find_contract(operation.kind_case());
+    return contract == nullptr ? unsupported(operation) : contract->preflight(operation, context);
+}
+
+Execution execute(const wire::Operation& operation, const Context& context, Overlay& overlay) {
+    if (!context.has(Change::kDoors)) {
+        return run_contract(operation, context, overlay);
+    }
+    overlay.begin();  // the overlay remembers earlier values only inside a savepoint
+    const Overlay::Position start = overlay.position();
+    Execution execution = run_contract(operation, context, overlay);
+    if (auto* outcome = std::get_if<Outcome>(&execution.result)) {
+        Verdict verdict = pass_doors({operation, context, overlay, start, *outcome});
+        if (verdict.refused()) {
+            execution.result = std::move(verdict.refusal());
+        }
+    }
+    // A step of a draft or an agreement has its own signers, so the doors must not judge it again with those of the whole.
+    overlay.check_off(start);
+    overlay.commit();
     return execution;
 }
 

@@ -11,6 +11,12 @@ sanquan_protobuf(
   state_asset.proto
   state_market.proto
   state_party.proto
+  state_right.proto
+  state_ownership.proto
+  state_stop.proto
+  state_content.proto
+  state_payment.proto
+  state_office.proto
   block.proto
   genesis.proto
   peer.proto proof.proto)

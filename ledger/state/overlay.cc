@@ -132,6 +132,36 @@ Changes Overlay::changes() const {
     return changes;
 }
 
+SharedValue Overlay::value_at(Position position, ByteView key) const {
+    const Slot* slot = find_written(key);
+    if (slot == nullptr) {
+        return parent_.share(key);
+    }
+    for (const Undo& undo : std::span(journal_).subspan(position)) {
+        if (&slots_[undo.slot] == slot) {
+            return undo.was_written ? undo.value : in_parent(*slot);
+        }
+    }
+    return slot->value;
+}
+
+std::vector<ByteView> Overlay::unchecked_keys(Position position) const {
+    std::vector<ByteView> keys;
+    keys.reserve(journal_.size() - position);
+    for (const Undo& undo : std::span(journal_).subspan(position)) {
+        if (!undo.is_checked) {
+            keys.emplace_back(slots_[undo.slot].entry->first);
+        }
+    }
+    return keys;
+}
+
+void Overlay::check_off(Position position) {
+    for (Undo& undo : std::span(journal_).subspan(position)) {
+        undo.is_checked = true;
+    }
+}
+
 void Overlay::watch(std::span<const ByteView> prefixes) {
     SANQUAN_ASSERT(slots_.empty() && watched_.empty());
     watched_ = prefixes;

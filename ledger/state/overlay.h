@@ -56,6 +56,14 @@ class Overlay final : public ReadView {
     // What was written since the innermost begin() (everything when none is open).
     [[nodiscard]] Changes changes() const;
 
+    // A place in the writes. It is valid while the savepoint that was innermost at the time stays open.
+    using Position = std::size_t;
+    [[nodiscard]] Position position() const { return journal_.size(); }
+    [[nodiscard]] SharedValue value_at(Position position, ByteView key) const;
+    // The key of each write since `position`, in order, unless it was made in a stretch that was checked off.
+    [[nodiscard]] std::vector<ByteView> unchecked_keys(Position position) const;
+    void check_off(Position position);
+
     // Counts the writes and rollbacks of keys with these prefixes. Call it once, before the first write.
     void watch(std::span<const ByteView> prefixes);
     // While this number stays the same, so does every watched key.
@@ -74,6 +82,7 @@ class Overlay final : public ReadView {
         std::uint32_t slot = 0;
         bool was_written = false;  // false: the key was not in writes_
         SharedValue value;
+        bool is_checked = false;
     };
     [[nodiscard]] const Slot* find_written(ByteView key) const;
     [[nodiscard]] const SharedValue& in_parent(const Slot& slot) const;

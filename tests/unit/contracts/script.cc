@@ -76,14 +76,15 @@ class Runner {
         RulesVersion version = 0;
         std::string line;
         std::getline(words >> command >> version >> std::ws, line);
-        if (command != "rules" && command != "under") {
+        if (command != "rules" && command != "under" && command != "from" && command != "until") {
             execute_command(raw);
             return;
         }
         REQUIRE((version >= kFirstRules && version <= kNewestRules));
         if (command == "rules") {
             world_->set_rules(version);
-        } else if (world_->rules() == version) {
+        } else if (world_->rules() == version ||
+                   command == (world_->rules() > version ? "from" : "until")) {
             execute(line);
         }
     }

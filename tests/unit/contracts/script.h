@@ -5,6 +5,7 @@
 //   call NAME
 //   rules VERSION                         from here on: `rules 1` … `rules 2` upgrades midway
 //   under VERSION LINE                    LINE runs only while that version is in force
+//   from VERSION LINE                     … while that version or a later one is; `until`: or an earlier one
 //   tick MILLISECONDS
 //   franchise SECTOR PLATFORM UNTIL       UNTIL: milliseconds after the start of the world
 //   balance ORGANISATION CURRENCY AMOUNT
