@@ -3,6 +3,7 @@
 
 A form counts as read when a requirement names it, another form answers or cites it, it closes a question, or a rule
 or report names it. A test line ends with `= CODE for REQUIREMENT`, and the test checks that a refusal names that row.
+The rows of later rules versions count too, and their lines may stand in any table.
 """
 
 import pathlib
@@ -11,14 +12,19 @@ from collections.abc import Iterator
 
 from gate_lib import CPP, finish, line_of, parse_root, read, tree_files
 
-FORMS = "contracts/forms.def"
-REQUIREMENTS = "contracts/requirements.def"
-TABLE = "tests/unit/contracts/requirements.table"
+ROWS = ("contracts/forms.def", "contracts/requirements.def", "contracts/rows/*.def")
+TABLES = "tests/unit/contracts"
 
 _FORM = re.compile(r'^SANQUAN_FORM\("(?P<name>[^"]+)".*?R"\((?P<body>.*?)\)"\)', re.MULTILINE | re.DOTALL)
 _REQUIREMENT = re.compile(
     r'^SANQUAN_REQUIREMENT\("(?P<name>[^"]+)",\s*\d+,\s*"[^"]*",\s*"(?P<when>[^"]*)",\s*"(?P<needs>[^"]*)"', re.MULTILINE)
 _NAME = re.compile(r"[a-z][a-z0-9_-]*")
+
+
+def rows_like(root: pathlib.Path, pattern: re.Pattern[str]) -> list[tuple[str, re.Match[str]]]:
+    """Each match with its place, oldest rules version first."""
+    names = [file.relative_to(root).as_posix() for files in ROWS for file in sorted(root.glob(files))]
+    return [(f"{name}:{line_of(row.string, row.start())}", row) for name in names for row in pattern.finditer(read(root, name))]
 
 
 def without_comments(root: pathlib.Path, name: str) -> str:
@@ -32,7 +38,7 @@ def answered_by(body: str) -> set[str]:
 
 def named_in_rules(root: pathlib.Path) -> set[str]:
     names: set[str] = set()
-    for row in _REQUIREMENT.finditer(read(root, REQUIREMENTS)):
+    for _, row in rows_like(root, _REQUIREMENT):
         names.update(_NAME.findall(f"{row['when']} {row['needs']}"))
     for name in tree_files(root, CPP):
         if name.startswith(("contracts/", "node/reports/")):
@@ -41,19 +47,17 @@ def named_in_rules(root: pathlib.Path) -> set[str]:
 
 
 def form_problems(root: pathlib.Path) -> Iterator[str]:
-    text = read(root, FORMS)
-    forms = list(_FORM.finditer(text))
+    forms = rows_like(root, _FORM)
     used = named_in_rules(root)
     closed: set[str] = set()
-    for form in forms:
+    for _, form in forms:
         body = form["body"]
         cited = set(re.findall(r'\b(?:form: "|holder:|named:)([a-z0-9-]+)', body))
         used |= (answered_by(body) | cited) - {form["name"]}
         if "ANSWER_CLOSES" in body:
             closed |= answered_by(body)
             used.add(form["name"])
-    for form in forms:
-        place = f"{FORMS}:{line_of(text, form.start())}"
+    for place, form in forms:
         if form["name"] not in used:
             yield f"{place}: nothing reads the form {form['name']}; add a requirement, an answer or a report, or delete it"
         if "answer {" in form["body"] and form["name"] not in closed:
@@ -61,20 +65,29 @@ def form_problems(root: pathlib.Path) -> Iterator[str]:
 
 
 def requirement_problems(root: pathlib.Path) -> Iterator[str]:
-    lines = re.findall(r" = ([A-Z_]+)(?: as \w+)? for ([a-z0-9-]+)", without_comments(root, TABLE))
+    tables = "".join(without_comments(root, file.relative_to(root).as_posix()) for file in (root / TABLES).rglob("*.table"))
+    lines = re.findall(r" = ([A-Z_]+)(?: as \w+)? for ([a-z0-9-]+)", tables)
     tested = {(name, "accepted" if code == "OK" else "refused") for code, name in lines}
-    text = read(root, REQUIREMENTS)
-    for row in re.finditer(r'^SANQUAN_REQUIREMENT\(\s*"([^"]+)"', text, re.MULTILINE):
+    for place, row in rows_like(root, re.compile(r'^SANQUAN_REQUIREMENT\(\s*"([^"]+)"', re.MULTILINE)):
         for outcome in ("accepted", "refused"):
             if (row[1], outcome) not in tested:
-                yield f"{REQUIREMENTS}:{line_of(text, row.start())}: {row[1]} has no {outcome} line in {TABLE}"
+                yield f"{place}: {row[1]} has no {outcome} line in a table of {TABLES}"
+
+
+def repeated_rows(root: pathlib.Path) -> Iterator[str]:
+    """A rules version that gave one key twice would stop every node."""
+    seen: dict[tuple[str, ...], str] = {}
+    for place, row in rows_like(root, re.compile(r'^SANQUAN_(?:(FORM|REQUIREMENT)\(|(?:ENTRY|RETIRED)\("([^"]+)",)\s*"([^"]+)"', re.MULTILINE)):
+        key = ("".join(re.findall(r"_(\d+)\.def", place)), (row[1] or row[2]).lower(), row[3])
+        if seen.setdefault(key, place) != place:
+            yield f"{place}: the row {row[3]} already stands at {seen[key]}"
 
 
 def main() -> None:
     root = parse_root(__doc__).root
-    forms = len(_FORM.findall(read(root, FORMS)))
-    requirements = len(_REQUIREMENT.findall(read(root, REQUIREMENTS)))
-    finish("policy rules", [*form_problems(root), *requirement_problems(root)], f"{forms} forms and {requirements} requirements")
+    forms, requirements = (len({row["name"] for _, row in rows_like(root, kind)}) for kind in (_FORM, _REQUIREMENT))
+    problems = [*form_problems(root), *requirement_problems(root), *repeated_rows(root)]
+    finish("policy rules", problems, f"{forms} forms and {requirements} requirements")
 
 
 if __name__ == "__main__":

@@ -17,12 +17,16 @@ _TABLE = re.compile(re.escape(HEAD) + r"(?:\|.*\n)*")
 
 
 def load_gates(root: pathlib.Path) -> dict[str, list[str]]:
-    """The operands of each gate. The source gives them as a literal, or as a constant that several gates share."""
+    """The operands of each gate. The source gives them as a literal, or as a constant that several gates share.
+
+    A second literal holds the operands that rules version 3 adds.
+    """
     text = read(root, GATES)
     constants = dict(re.findall(r'std::string_view (k\w+) =\s*"([^"]*)"', text))
     rows = text.partition("std::to_array<GateInfo>")[2].partition("});")[0]
-    return {gate: (literal or constants[constant]).split()
-            for gate, literal, constant in re.findall(r'\{"([\w-]+)",\s*(?:"([^"]*)"|(k\w+))\}', rows)}
+    row = r'\{"([\w-]+)",\s*(?:"([^"]*)"|(k\w+))(?:,\s*"([^"]*)")?(?:,\s*\d+)?\}'
+    return {gate: (literal or constants.get(constant, "")).split() + [f"{name}³" for name in later.split()]
+            for gate, literal, constant, later in re.findall(row, rows)}
 
 
 def load_gate_columns(root: pathlib.Path) -> dict[str, str]:

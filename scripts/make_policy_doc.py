@@ -35,8 +35,8 @@ ARGUMENTS = {
 }
 DEFINITIONS = {
     "operation": ("ledger/model/operations.def", r"^SANQUAN_OPERATION\(\w+,\s*(\w+)"),
-    "form": ("contracts/forms.def", r'^SANQUAN_FORM\("([\w-]+)"'),
-    "requirement": ("contracts/requirements.def", r'^SANQUAN_REQUIREMENT\("([\w-]+)"'),
+    "form": ("contracts/**/*.def", r'^SANQUAN_FORM\("([\w-]+)"'),
+    "requirement": ("contracts/**/*.def", r'^SANQUAN_REQUIREMENT\("([\w-]+)"'),
     "code": ("ledger/base/codes/*.def", r'^SANQUAN_CODE\(\w+,\s*\d+,\s*"(\w+)"'),
 }
 INTRODUCTION = """\

@@ -2,6 +2,7 @@
 #include <google/protobuf/text_format.h>
 
 #include <array>
+#include <span>
 
 #include "contracts/core/ethics_purposes.h"
 #include "contracts/core/rows.h"
@@ -20,26 +21,41 @@ struct DefaultRow {
     std::string_view gate = {};
     std::string_view when = {};
     std::string_view needs = {};
+    bool retires = false;
 };
 
-constexpr auto kDefaultRows = std::to_array<DefaultRow>({
 #define SANQUAN_ENTRY(table, key, sector, en, zh) {table, key, en, zh, sector},
 #define SANQUAN_FORM(key, en, zh, form) {kFormTable, key, en, zh, {}, form},
 #define SANQUAN_REQUIREMENT(key, clause, gate, when, needs, en, zh) \
     {kRequirementTable, key, en, zh, {}, {}, clause, gate, when, needs},
+#define SANQUAN_RETIRED(table, key) {table, key, {}, {}, {}, {}, 0, {}, {}, {}, true},
+
+// Ledgers replay with these rows, so they never change.
+constexpr auto kRowsOf2 = std::to_array<DefaultRow>({
 #include "contracts/forms.def"
 #include "contracts/lists.def"
 #include "contracts/requirements.def"
+});
+
+constexpr auto kRowsOf3 = std::to_array<DefaultRow>({
+#include "contracts/rows/content_3.def"
+#include "contracts/rows/offices_3.def"
+#include "contracts/rows/policy_3.def"
+#include "contracts/rows/rights_3.def"
+#include "contracts/rows/stops_3.def"
+});
+
 #undef SANQUAN_ENTRY
 #undef SANQUAN_FORM
 #undef SANQUAN_REQUIREMENT
-});
+#undef SANQUAN_RETIRED
 
 void add_default(const DefaultRow& entry, RowsByTable& tables) {
     wire::RuleRow& row = tables[std::string(entry.table)][std::string(entry.key)];
     SANQUAN_ASSERT(row.key().empty());
     row.set_table(std::string(entry.table));
     row.set_key(std::string(entry.key));
+    row.set_retired(entry.retires);
     row.set_sector(std::string(entry.sector));
     row.mutable_title()->set_en(std::string(entry.en));
     row.mutable_title()->set_zh(std::string(entry.zh));
@@ -56,26 +72,62 @@ void add_default(const DefaultRow& entry, RowsByTable& tables) {
     }
 }
 
+RowsByTable tables_of(std::span<const DefaultRow> entries) {
+    RowsByTable tables;
+    for (const DefaultRow& entry : entries) {
+        add_default(entry, tables);
+    }
+    return tables;
+}
+
+const RowsByTable& changes_of_3() {
+    static const RowsByTable kChanges = tables_of(kRowsOf3);
+    return kChanges;
+}
+
+RowsByTable with_changes(RowsByTable tables, const RowsByTable& changes) {
+    for (const auto& [table, rows] : changes) {
+        for (const auto& [key, change] : rows) {
+            wire::RuleRow& row = tables[table][key];
+            if (change.retired()) {
+                // A retired row keeps its content, which old records still refer to.
+                SANQUAN_ASSERT(!row.key().empty());
+                row.set_retired(true);
+            } else {
+                row = change;
+            }
+        }
+    }
+    return tables;
+}
+
 }  // namespace
 
-const RowsByTable& default_rows() {
-    static const RowsByTable kTables = [] {
-        RowsByTable tables;
+const RowsByTable& default_rows(RulesVersion rules) {
+    static const RowsByTable kTablesOf2 = [] {
+        RowsByTable tables = tables_of(kRowsOf2);
         for (const EthicsPurpose& purpose : kEthicsPurposes) {
             add_default({kPurposeTable, purpose.code, purpose.en, purpose.zh}, tables);
         }
-        for (const DefaultRow& entry : kDefaultRows) {
-            add_default(entry, tables);
-        }
         return tables;
     }();
-    return kTables;
+    if (rules <= kFirstRowRules) {
+        return kTablesOf2;
+    }
+    static const RowsByTable kTablesOf3 = with_changes(kTablesOf2, changes_of_3());
+    return kTablesOf3;
 }
 
-const RowsByKey& default_rows(std::string_view table) {
+const RowsByKey& default_rows(RulesVersion rules, std::string_view table) {
     static const RowsByKey kNoRows;
-    const auto found = default_rows().find(table);
-    return found == default_rows().end() ? kNoRows : found->second;
+    const RowsByTable& tables = default_rows(rules);
+    const auto found = tables.find(table);
+    return found == tables.end() ? kNoRows : found->second;
+}
+
+bool default_changes(std::string_view table, std::string_view key) {
+    const auto found = changes_of_3().find(table);
+    return found != changes_of_3().end() && found->second.contains(key);
 }
 
 }  // namespace sanquan::contracts

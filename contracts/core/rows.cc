@@ -1,5 +1,6 @@
 #include "contracts/core/rows.h"
 
+#include <algorithm>
 #include <set>
 
 #include "contracts/core/explain.h"
@@ -20,7 +21,63 @@ std::set<std::string> names_in(const Defaults& defaults, const wire::RuleIndexRe
     return names;
 }
 
+// A vote can only tune a default form. The tuning carries over to the form that a later rules version puts in its place.
+void carry_tuning_over(const wire::Form& replacement, wire::Form& enacted) {
+    wire::Form form = replacement;
+    if (const std::uint64_t term = enacted.term_ms_max(); term != 0) {
+        form.set_term_ms_max(form.term_ms_max() == 0 ? term : std::min(term, form.term_ms_max()));
+    }
+    if (form.has_answer() && enacted.has_answer()) {
+        form.mutable_answer()->set_within_periods(enacted.answer().within_periods());
+    }
+    enacted = std::move(form);
+}
+
+wire::RuleRowVersion as_enacted(wire::RuleRowVersion version, const ReadView& view, Height height) {
+    const wire::RuleRow& row = version.row();
+    if (row.table() == kFormTable && default_changes(kFormTable, row.key()) &&
+        default_rows(kFirstRowRules, kFormTable).contains(row.key()) &&
+        rules_at(view, height) > kFirstRowRules) {
+        carry_tuning_over(find_default(view, height, kFormTable, row.key())->form(),
+                          *version.mutable_row()->mutable_form());
+    }
+    return version;
+}
+
 }  // namespace
+
+const wire::RuleRow* find_default(const ReadView& view, Height height, std::string_view table,
+                                  std::string_view key) {
+    // Most defaults are the same in all versions, which saves reading the version.
+    const RowsByKey& defaults =
+        default_rows(default_changes(table, key) ? rules_at(view, height) : kFirstRowRules, table);
+    const auto found = defaults.find(key);
+    return found == defaults.end() ? nullptr : &found->second;
+}
+
+bool has_same_shape(const wire::Form& original, wire::Form form) {
+    form.set_term_ms_max(original.term_ms_max());
+    if (form.has_answer()) {
+        form.mutable_answer()->set_within_periods(original.answer().within_periods());
+    }
+    return encode(form) == encode(original);
+}
+
+bool is_own_form(const ReadView& view, Height height, std::string_view name) {
+    if (default_rows(kFirstRowRules, kFormTable).contains(name)) {
+        return false;
+    }
+    const auto record = peek<wire::RuleRowRecord>(view, keys::rule_row(kFormTable, name));
+    if (!record) {
+        return false;
+    }
+    const wire::RuleRow* original = find_default(view, height, kFormTable, name);
+    return original == nullptr ||
+           std::ranges::any_of(record->versions(), [&](const wire::RuleRowVersion& version) {
+               return version.row().retired() ||
+                      !has_same_shape(original->form(), version.row().form());
+           });
+}
 
 bool policy_applies(const ReadView& view, Height height) {
     // Both profiles have the same default.
@@ -37,17 +94,16 @@ std::optional<wire::RuleRowVersion> find_row_version(const ReadView& view, Heigh
     if (const auto record = peek<wire::RuleRowRecord>(view, keys::rule_row(table, key))) {
         for (int i = record->versions_size() - 1; i >= 0; --i) {
             if (record->versions(i).activation_height() <= height.value) {
-                return record->versions(i);
+                return as_enacted(record->versions(i), view, height);
             }
         }
     }
-    const RowsByKey& defaults = default_rows(table);
-    const auto found = defaults.find(key);
-    if (found == defaults.end() || (table == kRequirementTable && !policy_applies(view, height))) {
+    const wire::RuleRow* found = find_default(view, height, table, key);
+    if (found == nullptr || (table == kRequirementTable && !policy_applies(view, height))) {
         return std::nullopt;
     }
     wire::RuleRowVersion version;
-    *version.mutable_row() = found->second;
+    *version.mutable_row() = *found;
     return version;
 }
 
@@ -63,7 +119,8 @@ std::optional<wire::RuleRow> find_row(const ReadView& view, Height height, std::
 std::vector<wire::RuleRowVersion> rows_of(const ReadView& view, Height height,
                                           std::string_view table) {
     std::vector<wire::RuleRowVersion> rows;
-    for (const std::string& key : names_in(default_rows(table), load_rule_index(view, table))) {
+    const RowsByKey& defaults = default_rows(rules_at(view, height), table);
+    for (const std::string& key : names_in(defaults, load_rule_index(view, table))) {
         if (auto version = find_row_version(view, height, table, key)) {
             rows.push_back(std::move(*version));
         }
@@ -71,8 +128,9 @@ std::vector<wire::RuleRowVersion> rows_of(const ReadView& view, Height height,
     return rows;
 }
 
-std::vector<std::string> row_tables(const ReadView& view) {
-    const auto names = names_in(default_rows(), load_rule_index(view, kTablesIndex));
+std::vector<std::string> row_tables(const ReadView& view, Height height) {
+    const auto names =
+        names_in(default_rows(rules_at(view, height)), load_rule_index(view, kTablesIndex));
     return {names.begin(), names.end()};
 }
 

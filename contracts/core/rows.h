@@ -1,6 +1,7 @@
 // Rule rows: code lists, forms and requirements, versioned by activation height like parameters (docs/FORMS.md).
 //
-// The defaults are version 0. They are part of the program, and the state holds only what proposals have enacted.
+// The defaults are version 0 of their row. They are part of the program, and each rules version has its own set.
+// The state holds only what proposals have enacted, and that hides a default with the same key.
 #pragma once
 
 #include <map>
@@ -10,6 +11,7 @@
 #include <vector>
 
 #include "contracts/core/contract.h"
+#include "contracts/core/versions.h"
 #include "ledger/codec/state_policy.pb.h"
 
 namespace sanquan::contracts {
@@ -25,9 +27,23 @@ inline constexpr std::string_view kTablesIndex = "all.tables";
 using RowsByKey = std::map<std::string, wire::RuleRow, std::less<>>;
 using RowsByTable = std::map<std::string, RowsByKey, std::less<>>;
 
-// The rows of lists.def, forms.def and requirements.def.
-const RowsByTable& default_rows();
-const RowsByKey& default_rows(std::string_view table);
+// The first rules version with rows. A key that has a default there has one in every later version.
+inline constexpr RulesVersion kFirstRowRules = 2;
+
+// The rows of lists.def, forms.def and requirements.def, and from version 3 on those of rows/*_3.def.
+const RowsByTable& default_rows(RulesVersion rules);
+const RowsByKey& default_rows(RulesVersion rules, std::string_view table);
+// Whether a later rules version adds, replaces or retires this default.
+bool default_changes(std::string_view table, std::string_view key);
+// The default at that height, whatever proposals have enacted, or nullptr.
+const wire::RuleRow* find_default(const ReadView& view, Height height, std::string_view table,
+                                  std::string_view key);
+
+// Whether `form` differs from `original` only in its term and its answer period.
+bool has_same_shape(const wire::Form& original, wire::Form form);
+// Whether the network enacted a form of this name before a rules version brought a default with it. A rule that relies
+// on the signers or fields of the default must then leave the statements on that form alone.
+bool is_own_form(const ReadView& view, Height height, std::string_view name);
 
 // Whether the default requirements apply.
 bool policy_applies(const ReadView& view, Height height);
@@ -42,7 +58,7 @@ std::optional<wire::RuleRow> find_row(const ReadView& view, Height height, std::
 std::vector<wire::RuleRowVersion> rows_of(const ReadView& view, Height height,
                                           std::string_view table);
 // The names of all tables, ascending.
-std::vector<std::string> row_tables(const ReadView& view);
+std::vector<std::string> row_tables(const ReadView& view, Height height);
 
 wire::RuleIndexRecord load_rule_index(const ReadView& view, std::string_view name);
 

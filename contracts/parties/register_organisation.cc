@@ -89,7 +89,7 @@ Verdict RegisterOrganisationContract::check(const Preflighted<Operation>& prefli
                        fact("keys", static_cast<std::uint64_t>(operation.keys_size()))});
     }
     if (!context.has(Change::kRuleRows) ||
-        !default_rows(kRegionTable).contains(operation.region())) {
+        !default_rows(context.rules, kRegionTable).contains(operation.region())) {
         SANQUAN_TRY_PASS(require_region(view, operation.region()));
     }
     if (operation.kind() == wire::INDIVIDUAL && !has_digest_shape(operation.id()) &&

@@ -12,11 +12,11 @@ namespace sanquan::contracts::policy {
 namespace {
 
 // A proposal cannot change how a default form is indexed, so those need no read.
+// A network may have its own form under the name of a later default.
 const wire::Form& indexed_form(const ReadView& view, Height height, const std::string& name,
                                wire::Form& storage) {
-    const RowsByKey& defaults = default_rows(kFormTable);
-    if (const auto found = defaults.find(name); found != defaults.end()) {
-        return found->second.form();
+    if (default_rows(kFirstRowRules, kFormTable).contains(name)) {
+        return find_default(view, height, kFormTable, name)->form();
     }
     storage = find_row_version(view, height, kFormTable, name)
                   .value_or(wire::RuleRowVersion())

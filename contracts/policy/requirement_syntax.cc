@@ -61,8 +61,8 @@ std::vector<Grade> spared_grades(const Condition& when) {
 
 class ClauseParser {
   public:
-    ClauseParser(const GateInfo& gate, std::string_view text)
-        : gate_(gate), words_(words_of(text)) {}
+    ClauseParser(const GateInfo& gate, RulesVersion rules, std::string_view text)
+        : gate_(gate), rules_(rules), words_(words_of(text)) {}
 
     Status read_when(Requirement& out) {
         return words_.empty() ? Status() : read_condition(out.when, false);
@@ -102,7 +102,7 @@ class ClauseParser {
 
     [[nodiscard]] Result<Term> named(std::string_view word, bool is_subject) const {
         const OperandInfo* operand = find_operand(word);
-        if (operand == nullptr || !knows(gate_, *operand) ||
+        if (operand == nullptr || !knows(gate_, *operand, rules_) ||
             (is_subject && operand->subject.empty())) {
             return bad_word(word, std::string(is_subject ? "a subject" : "an operand")
                                       .append(" of the gate ")
@@ -196,13 +196,14 @@ class ClauseParser {
     }
 
     const GateInfo& gate_;
+    RulesVersion rules_;
     std::vector<std::string_view> words_;
     std::size_t next_ = 0;
 };
 
 }  // namespace
 
-Result<Requirement> parse_requirement(const wire::RuleRow& row) {
+Result<Requirement> parse_requirement(const wire::RuleRow& row, RulesVersion rules) {
     const wire::Requirement& text = row.requirement();
     for (const std::string* clause : {&text.gate(), &text.when(), &text.needs()}) {
         if (clause->size() > kClauseBytesMax ||
@@ -218,12 +219,12 @@ Result<Requirement> parse_requirement(const wire::RuleRow& row) {
     // Every gate must know the operands, and the result is the same for each.
     for (const std::string_view name : gates) {
         const GateInfo* gate = find_gate(name);
-        if (gate == nullptr) {
+        if (gate == nullptr || gate->since > rules) {
             return bad_word(name, "a gate, such as register, certify, list, order or deliver");
         }
         requirement = Requirement();
-        SANQUAN_TRY(ClauseParser(*gate, text.when()).read_when(requirement));
-        SANQUAN_TRY(ClauseParser(*gate, text.needs()).read_needs(requirement));
+        SANQUAN_TRY(ClauseParser(*gate, rules, text.when()).read_when(requirement));
+        SANQUAN_TRY(ClauseParser(*gate, rules, text.needs()).read_needs(requirement));
     }
     requirement.row = row;
     requirement.gates.assign(gates.begin(), gates.end());

@@ -8,6 +8,7 @@
 
 #include "contracts/policy/comparison.h"
 #include "ledger/codec/operations_policy.pb.h"
+#include "ledger/model/rules_version.h"
 
 namespace sanquan::contracts::policy {
 
@@ -38,7 +39,7 @@ struct Requirement {
     Condition condition;  // after "where" or "that"
 };
 
-// kRowMalformed, with what to write instead.
-Result<Requirement> parse_requirement(const wire::RuleRow& row);
+// kRowMalformed, with what to write instead. `rules` selects the grammar, the gates and the operands.
+Result<Requirement> parse_requirement(const wire::RuleRow& row, RulesVersion rules);
 
 }  // namespace sanquan::contracts::policy

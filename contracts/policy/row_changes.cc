@@ -33,14 +33,14 @@ wire::RuleRowRecord load_row_record(const ReadView& view, std::string_view table
 }
 
 // The newest version, even if it is pending, retired, or a default that does not apply yet.
-std::optional<wire::RuleRow> latest_row(const ReadView& view, const wire::RuleRow& row) {
+std::optional<wire::RuleRow> latest_row(const ReadView& view, Height height,
+                                        const wire::RuleRow& row) {
     const auto record = load_row_record(view, row.table(), row.key());
     if (!record.versions().empty()) {
         return record.versions().rbegin()->row();
     }
-    const RowsByKey& defaults = default_rows(row.table());
-    const auto found = defaults.find(row.key());
-    return found == defaults.end() ? std::nullopt : std::optional(found->second);
+    const wire::RuleRow* found = find_default(view, height, row.table(), row.key());
+    return found == nullptr ? std::nullopt : std::optional(*found);
 }
 
 // Regions and currencies put no duty on anybody and never change, so they need no delay.
@@ -70,7 +70,8 @@ wire::RuleRowRecord record_after(const wire::SetRuleRow& change, const ReadView&
     }
     wire::RuleRowVersion& added = *after.add_versions();
     // A retired row keeps its content, which old records still refer to.
-    *added.mutable_row() = row.retired() ? latest_row(view, row).value_or(row) : row;
+    *added.mutable_row() =
+        row.retired() ? latest_row(view, context.height, row).value_or(row) : row;
     added.mutable_row()->set_retired(row.retired());
     added.set_version(latest + 1);
     added.set_activation_height(begins);
@@ -78,23 +79,19 @@ wire::RuleRowRecord record_after(const wire::SetRuleRow& change, const ReadView&
 }
 
 // Contracts rely on who signs a default form and on what it holds.
-bool only_tunes(const wire::Form& original, wire::Form form) {
+bool only_tunes(const wire::Form& original, const wire::Form& form) {
     const bool longer = original.term_ms_max() != 0 &&
                         (form.term_ms_max() == 0 || form.term_ms_max() > original.term_ms_max());
-    form.set_term_ms_max(original.term_ms_max());
-    if (form.has_answer()) {
-        form.mutable_answer()->set_within_periods(original.answer().within_periods());
-    }
-    return !longer && encode(form) == encode(original);
+    return !longer && has_same_shape(original, form);
 }
 
-Verdict check_built_in(const wire::RuleRow& row) {
-    const RowsByKey& defaults = default_rows(row.table());
-    const auto original = defaults.find(row.key());
-    if (original == defaults.end() && row.table() == "stand-in") {
+Verdict check_built_in(const wire::RuleRow& row, const ReadView& view, Height height) {
+    const wire::RuleRow* original = find_default(view, height, row.table(), row.key());
+    if (original == nullptr && row.table() == "stand-in") {
         return row_malformed("key", "a new stand-in would allow what the rules refuse");
     }
-    if (original == defaults.end()) {
+    if (original == nullptr ||
+        (row.table() == kFormTable && is_own_form(view, height, row.key()))) {
         return row.form().review() == wire::REVIEW_KIND_UNSPECIFIED
                    ? kPass
                    : row_malformed("review", "only default forms stand for reviews");
@@ -107,19 +104,19 @@ Verdict check_built_in(const wire::RuleRow& row) {
         return row_malformed("retired",
                              "default forms, ethics purposes and this stand-in cannot be retired");
     }
-    if (row.table() == kFormTable && !only_tunes(original->second.form(), row.form())) {
+    if (row.table() == kFormTable && !only_tunes(original->form(), row.form())) {
         return row_malformed("form",
                              "a default form can only get a shorter term or another answer period");
     }
     return kPass;
 }
 
-Verdict check_succession(const wire::RuleRow& row, const ReadView& view) {
+Verdict check_succession(const wire::RuleRow& row, const ReadView& view, Height height) {
     if (is_permanent(row) && (exists(view, keys::join({row.table(), row.key()})) ||
-                              default_rows(row.table()).contains(row.key()))) {
+                              find_default(view, height, row.table(), row.key()) != nullptr)) {
         return row_malformed("key", "it exists already, and regions and currencies never change");
     }
-    const auto latest = latest_row(view, row);
+    const auto latest = latest_row(view, height, row);
     if (!latest) {
         return row.retired() ? row_malformed("key", "there is no such row to retire") : kPass;
     }
@@ -162,7 +159,8 @@ std::map<std::string, std::string> gate_neighbours(const wire::RuleRow& row, std
         const auto record = load_row_record(view, kRequirementTable, key);
         const wire::RuleRowVersion& last = *record.versions().rbegin();
         const bool gone = last.row().retired() && last.activation_height() <= height.value;
-        if (!gone && key != row.key() && !default_rows(kRequirementTable).contains(key)) {
+        if (!gone && key != row.key() &&
+            find_default(view, height, kRequirementTable, key) == nullptr) {
             sectors[key] = last.row().sector();
         }
     }
@@ -201,7 +199,7 @@ void enter_at_gate(const wire::RuleRow& row, std::string_view gate, Height heigh
     wire::RuleIndexRecord kept;
     for (const std::string& key : all.keys()) {
         if (key == row.key() || others.contains(key) ||
-            default_rows(kRequirementTable).contains(key)) {
+            find_default(overlay, height, kRequirementTable, key) != nullptr) {
             kept.add_keys(key);
         }
     }
@@ -221,8 +219,8 @@ Verdict check_row_change(const wire::SetRuleRow& change, const ReadView& view,
                          const Context& context) {
     const wire::RuleRow& row = change.row();
     SANQUAN_TRY_PASS(check_row(row, view, context.height));
-    SANQUAN_TRY_PASS(check_built_in(row));
-    SANQUAN_TRY_PASS(check_succession(row, view));
+    SANQUAN_TRY_PASS(check_built_in(row, view, context.height));
+    SANQUAN_TRY_PASS(check_succession(row, view, context.height));
     if (is_calendar_list(row.table())) {
         SANQUAN_TRY_PASS(check_calendar_change(change, context.time));
     }
@@ -243,7 +241,7 @@ Verdict check_row_change(const wire::SetRuleRow& change, const ReadView& view,
         return refuse(Code::kRowsFull, {fact("list", row.table())},
                       {fact("at_most", std::uint64_t{kIndexKeysMax})});
     }
-    if (!default_rows(row.table()).contains(row.key())) {
+    if (find_default(view, context.height, row.table(), row.key()) == nullptr) {
         const wire::RuleRow& stored = after.versions().rbegin()->row();
         for (const std::string_view gate : policy::words_of(stored.requirement().gate())) {
             SANQUAN_TRY_PASS(check_gate_room(stored, gate, view, context.height));

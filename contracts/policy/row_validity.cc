@@ -113,7 +113,7 @@ class RowReferences {
         }
         const bool lists = requirement.need == policy::Need::kListed ||
                            requirement.need == policy::Need::kSomeListed;
-        if (lists && !std::ranges::binary_search(row_tables(view_), requirement.list)) {
+        if (lists && !std::ranges::binary_search(row_tables(view_, height_), requirement.list)) {
             return row_malformed("needs", "no such list; see `sanquan code-lists list`");
         }
         return kPass;
@@ -186,7 +186,7 @@ Verdict check_row(const wire::RuleRow& row, const ReadView& view, Height height)
         return kPass;
     }
     if (row.table() == kRequirementTable) {
-        const auto requirement = policy::parse_requirement(row);
+        const auto requirement = policy::parse_requirement(row, rules_at(view, height));
         return requirement ? RowReferences(view, height).check(*requirement)
                            : refuse(requirement.error(), "requirement");
     }
@@ -198,7 +198,8 @@ Verdict check_form_still_serves(const wire::RuleRow& form, Height begins, const 
     const wire::RuleIndexRecord enacted = load_rule_index(view, kRequirementTable);
     for (const std::string& key : enacted.keys()) {
         for (const wire::RuleRow& row : versions_from(view, begins, kRequirementTable, key)) {
-            if (!row.retired() && references.check(*policy::parse_requirement(row)).refused()) {
+            if (!row.retired() &&
+                references.check(*policy::parse_requirement(row, kNewestRules)).refused()) {
                 return row_malformed(
                     "form", std::string("first change or retire the requirement that needs it: ")
                                 .append(key));

@@ -1,7 +1,6 @@
 #include "contracts/policy/rule_book.h"
 
 #include <algorithm>
-#include <iterator>
 
 #include "contracts/core/rows.h"
 #include "contracts/policy/requirement_syntax.h"
@@ -9,22 +8,35 @@
 namespace sanquan::contracts {
 namespace {
 
+// A later grammar reads every row of an earlier one in the same way.
 RuleBook::Rows::value_type parse_enacted(const wire::RuleRow& row, std::uint64_t version) {
-    auto requirement = policy::parse_requirement(row);
+    auto requirement = policy::parse_requirement(row, kNewestRules);
     SANQUAN_ASSERT(requirement.has_value());
     requirement->version = version;
     return std::make_shared<const policy::Requirement>(std::move(*requirement));
 }
 
-const RuleBook::Rows& default_requirements() {
-    static const RuleBook::Rows kParsed = [] {
-        RuleBook::Rows rows;
-        for (const auto& entry : default_rows(kRequirementTable)) {
+RuleBook::Rows parse_defaults(RulesVersion rules) {
+    RuleBook::Rows rows;
+    for (const auto& entry : default_rows(rules, kRequirementTable)) {
+        if (!entry.second.retired()) {
             rows.push_back(parse_enacted(entry.second, 0));
         }
-        return rows;
-    }();
-    return kParsed;
+    }
+    return rows;
+}
+
+const RuleBook::Rows& default_requirements(RulesVersion rules) {
+    if (rules <= kFirstRowRules) {
+        static const RuleBook::Rows kParsedOf2 = parse_defaults(kFirstRowRules);
+        return kParsedOf2;
+    }
+    static const RuleBook::Rows kParsedOf3 = parse_defaults(3);
+    return kParsedOf3;
+}
+
+bool stands_at(const policy::Requirement& requirement, std::string_view gate) {
+    return std::ranges::count(requirement.gates, gate) != 0;
 }
 
 }  // namespace
@@ -34,20 +46,25 @@ const RuleBook::Rows& RuleBook::at(const ReadView& view, Height height, std::str
         return known->second;
     }
     Rows& rows = gates_[std::string(gate)];
-    const wire::RuleIndexRecord enacted = load_rule_index(view, policy::gate_index(gate));
-    for (const std::string& key : enacted.keys()) {
+    const wire::RuleIndexRecord at_gate = load_rule_index(view, policy::gate_index(gate));
+    for (const std::string& key : at_gate.keys()) {
         const auto version = find_row_version(view, height, kRequirementTable, key);
-        if (version && !version->row().retired()) {
+        if (version && version->version() != 0 && !version->row().retired()) {
             rows.push_back(parse_enacted(version->row(), version->version()));
         }
     }
     if (policy_applies(view, height)) {
-        std::ranges::copy_if(
-            default_requirements(), std::back_inserter(rows), [&](const auto& one) {
-                return std::find(one->gates.begin(), one->gates.end(), gate) != one->gates.end() &&
-                       !std::binary_search(enacted.keys().begin(), enacted.keys().end(),
-                                           one->row.key());
-            });
+        // An enacted row hides the default with its key, even if a later rules version gave that default other gates.
+        const wire::RuleIndexRecord enacted = load_rule_index(view, kRequirementTable);
+        const auto is_hidden = [&](const std::string& key) {
+            return std::binary_search(enacted.keys().begin(), enacted.keys().end(), key) &&
+                   find_row_version(view, height, kRequirementTable, key)->version() != 0;
+        };
+        for (const auto& one : default_requirements(rules_at(view, height))) {
+            if (stands_at(*one, gate) && !is_hidden(one->row.key())) {
+                rows.push_back(one);
+            }
+        }
     }
     std::ranges::sort(rows,
                       [](const auto& a, const auto& b) { return a->row.key() < b->row.key(); });

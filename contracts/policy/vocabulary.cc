@@ -81,9 +81,12 @@ const OperandInfo* find_operand(std::string_view name) {
     return found == kOperandInfos.end() ? nullptr : found;
 }
 
-bool knows(const GateInfo& gate, const OperandInfo& operand) {
-    return operand.source == "sender" || has_word(gate.operands, operand.name) ||
-           has_word(gate.operands, operand.source);
+bool knows(const GateInfo& gate, const OperandInfo& operand, RulesVersion rules) {
+    const auto is_among = [&](std::string_view operands) {
+        return has_word(operands, operand.name) || has_word(operands, operand.source);
+    };
+    return operand.since <= rules && (operand.source == "sender" || is_among(gate.operands) ||
+                                      (rules >= 3 && is_among(gate.operands_3)));
 }
 
 std::vector<std::string_view> words_of(std::string_view text) {

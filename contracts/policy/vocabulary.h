@@ -5,12 +5,16 @@
 #include <string_view>
 #include <vector>
 
+#include "ledger/model/rules_version.h"
+
 namespace sanquan::contracts::policy {
 
 struct GateInfo {
     std::string_view name;
     std::string_view
         operands;  // besides the sender's; "asset" brings those that describe the asset
+    std::string_view operands_3 = {};  // those that it also knows from rules version 3 on
+    RulesVersion since = 2;
 };
 
 struct OperandInfo {
@@ -19,6 +23,7 @@ struct OperandInfo {
     std::string_view subject =
         {};  // the kind of subject that it names, if statements can be about it
     std::string_view values = {};  // all that it can be; empty: anything
+    RulesVersion since = 2;
 };
 
 // The subject of a statement, which is a whole state key of any kind.
@@ -29,7 +34,7 @@ std::span<const GateInfo> all_gates();
 const GateInfo* find_gate(std::string_view name);
 const OperandInfo* find_operand(std::string_view name);
 
-bool knows(const GateInfo& gate, const OperandInfo& operand);
+bool knows(const GateInfo& gate, const OperandInfo& operand, RulesVersion rules);
 
 // Splits at spaces.
 std::vector<std::string_view> words_of(std::string_view text);

@@ -50,13 +50,12 @@ void add_row_versions(const StateSnapshot& state, const std::string& table, cons
         rows.push_back(std::move(item));
     };
     const Height next = state.height.next();
-    const auto& defaults = contracts::default_rows(table);
     if (const auto present = contracts::find_row_version(*state.view, next, table, key)) {
         add(*present, present->row().retired() ? "retired" : "in-force");
-    } else if (const auto unused = defaults.find(key); unused != defaults.end()) {
+    } else if (const auto* unused = contracts::find_default(*state.view, next, table, key)) {
         wire::RuleRowVersion version;
-        *version.mutable_row() = unused->second;
-        add(version, "off");
+        *version.mutable_row() = *unused;
+        add(version, unused->retired() ? "retired" : "off");
     }
     if (const auto record =
             contracts::load<wire::RuleRowRecord>(*state.view, keys::rule_row(table, key))) {
@@ -80,7 +79,7 @@ Result<StateSnapshot> state_with_rows(const RouteContext& context) {
 Result<Answer> list_rule_tables(const RouteContext& context, const Call& /*call*/) {
     SANQUAN_TRY_ASSIGN(const auto state, state_with_rows(context));
     json::array tables;
-    for (const std::string& name : contracts::row_tables(*state.view)) {
+    for (const std::string& name : contracts::row_tables(*state.view, state.height.next())) {
         tables.emplace_back(name);
     }
     return json_answer(stamp_of(state), {{"tables", std::move(tables)}});
@@ -90,7 +89,8 @@ Result<Answer> list_rule_tables(const RouteContext& context, const Call& /*call*
 Result<Answer> list_rule_rows(const RouteContext& context, const Call& call) {
     SANQUAN_TRY_ASSIGN(const auto state, state_with_rows(context));
     const std::string& table = call.value("table");
-    if (std::ranges::count(contracts::row_tables(*state.view), table) == 0) {
+    const Height next = state.height.next();
+    if (std::ranges::count(contracts::row_tables(*state.view, next), table) == 0) {
         const bool is_in_genesis = table == "sector" || table == contracts::kRegionTable ||
                                    table == contracts::kCurrencyTable;
         return fail(Code::kNotFound,
@@ -99,7 +99,8 @@ Result<Answer> list_rule_rows(const RouteContext& context, const Call& call) {
     }
     const auto index = contracts::load_rule_index(*state.view, table);
     std::set<std::string> row_keys(index.keys().begin(), index.keys().end());
-    for (const auto& entry : contracts::default_rows(table)) {
+    for (const auto& entry :
+         contracts::default_rows(contracts::rules_at(*state.view, next), table)) {
         row_keys.insert(entry.first);
     }
     const auto wanted = call.parameter("key");

@@ -98,8 +98,8 @@ TEST_CASE("Each default form is bilingual and names only lists that exist", "[co
     const auto is_bilingual = [](const wire::Text& text) {
         return !text.en().empty() && !text.zh().empty();
     };
-    REQUIRE_FALSE(default_rows(kFormTable).empty());
-    for (const auto& entry : default_rows(kFormTable)) {
+    REQUIRE_FALSE(default_rows(kNewestRules, kFormTable).empty());
+    for (const auto& entry : default_rows(kNewestRules, kFormTable)) {
         INFO(entry.first);
         const wire::Form& form = entry.second.form();
         CHECK(check_form(form).passed());
@@ -107,7 +107,7 @@ TEST_CASE("Each default form is bilingual and names only lists that exist", "[co
         for (const wire::FormField& field : form.fields()) {
             CHECK(is_bilingual(field.title()));
             CHECK((field.list().empty() || field.list() == "sector" ||
-                   !default_rows(field.list()).empty()));
+                   !default_rows(kNewestRules, field.list()).empty()));
         }
     }
 }

@@ -25,11 +25,13 @@ Code code_of_requirement(const std::string& gate, const std::string& when,
 }  // namespace
 
 TEST_CASE("Every default row passes the checks of a proposed one", "[contracts][rows]") {
-    REQUIRE_FALSE(default_rows(kRequirementTable).empty());
-    for (const auto& table : default_rows()) {
+    const RulesVersion rules = GENERATE(range(kFirstRowRules, kNewestRules + 1));
+    const World world(rules);
+    REQUIRE_FALSE(default_rows(rules, kRequirementTable).empty());
+    for (const auto& table : default_rows(rules)) {
         for (auto entry : table.second) {
             entry.second.clear_sector();  // the empty state has none
-            const Verdict verdict = check_row(entry.second, EmptyView(), Height{1});
+            const Verdict verdict = check_row(entry.second, world.state(), Height{1});
             INFO(entry.first << ": "
                              << (verdict.passed() ? "" : verdict.refusal().facts.back().value));
             CHECK(verdict.passed());
