@@ -5,10 +5,25 @@
 #include "contracts/core/records.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/bought.h"
+#include "contracts/rights/consideration.h"
 #include "ledger/base/limits.h"
+#include "ledger/codec/state_right.pb.h"
+#include "ledger/model/right_keys.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
+namespace {
+
+// The seller cannot take back the right to publish that was part of what the buyer paid for.
+bool was_public_when_paid(const ReadView& view, const Context& context,
+                          const wire::OrderRecord& order) {
+    const auto was_public = peek<wire::WasPublicRecord>(view, keys::was_public(order.asset()));
+    return was_public && order.placed_ms() <= was_public->until_ms() &&
+           is_paid_for(view, context, order);
+}
+
+}  // namespace
 
 Verdict RecordApplicationContract::preflight(const Operation& operation,
                                              const Context& /*context*/) {
@@ -44,7 +59,8 @@ Verdict RecordApplicationContract::check(const Preflighted<Operation>& stage,
     SANQUAN_TRY_PASS(
         may_act_under(view, context, order.usage_grant(), order.buyer(), order.asset(), wire::USE));
     const auto asset = load_existing<wire::AssetRecord>(view, keys::asset(order.asset()));
-    if (operation.published() && asset.access() != wire::PUBLIC) {
+    if (operation.published() && asset.access() != wire::PUBLIC &&
+        !was_public_when_paid(view, context, order)) {
         return refuse(Code::kRestrictedPublication,
                       {fact("asset.access", wire::AccessLevel_Name(asset.access()))},
                       {fact("asset.access", "PUBLIC")});
@@ -59,7 +75,11 @@ Verdict RecordApplicationContract::check(const Preflighted<Operation>& stage,
     }
     // The order named no purpose, so nobody has asked for the reviews of this one yet.
     if (order.purpose().empty() && !operation.purpose().empty()) {
-        SANQUAN_TRY_PASS(tradable(view, context, order.asset(), {operation.purpose()}));
+        const bool is_bought =
+            context.has(Change::kRightsUsable) && is_paid_for(view, context, order);
+        SANQUAN_TRY_PASS(is_bought
+                             ? usable_by_buyer(view, context, order.asset(), operation.purpose())
+                             : tradable(view, context, order.asset(), {operation.purpose()}));
     }
     return require_new(view, keys::application(make_id("A", context)));
 }

@@ -109,7 +109,7 @@ class ActorCandidate {
                              has_word(subject_.parties, id_);
         }
         return (word == "subject" && id_ == subject_.organisation) ||
-               (word == "seller" && id_ == subject_.seller) ||
+               (word == "seller" && (id_ == subject_.seller || id_ == subject_.second_seller)) ||
                (word == "buyer" && id_ == subject_.buyer) ||
                (word == "venue" && id_ == subject_.exchange) ||
                (word == "owner" && share_of(asset_, id_) > 0) ||

@@ -3,6 +3,8 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/operation_rows.h"
 #include "contracts/core/records.h"
+#include "contracts/policy/places.h"
+#include "contracts/rights/content_ties.h"
 #include "contracts/rights/content_verdicts.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_policy.pb.h"
@@ -49,6 +51,23 @@ Occasion::Occasion(const ReadView& view, const Context& context, std::string_vie
     }
 }
 
+Occasion::Occasion(const ReadView& view, const Context& context, std::string_view gate,
+                   const Licensing& licensing)
+    : view_(view), context_(context) {
+    set("sender", gate == "order" ? licensing.buyer : licensing.seller);
+    set_deal(licensing.asset, licensing.seller, licensing.buyer);
+    set("sector", sector_of(licensing.asset));
+    set("listing", licensing.listing);
+    set("order", licensing.order);
+    set("mode", wire::AgreementMode_Name(licensing.mode));
+    set_price(licensing.price);
+    values_["purpose"] = licensing.purposes;
+    if (!licensing.place.empty()) {
+        read("destination");
+        add_destination(licensing.place);
+    }
+}
+
 const Values& Occasion::values(std::string_view operand) {
     const auto [entry, is_new] = values_.try_emplace(operand);
     if (is_new) {
@@ -87,6 +106,18 @@ void Occasion::set_deal(std::string_view asset, std::string_view seller, std::st
     set("buyer", buyer);
 }
 
+// Every region lies within CN, so one outside the mainland gets its ISO code as well.
+void Occasion::add_destination(std::string_view place) {
+    Values& places = values_["destination"];
+    if (!place.empty()) {
+        places.emplace_back(place);
+    }
+    if (const std::string_view code = code_outside_mainland(place);
+        !code.empty() && context_.has(Change::kRightsUsable)) {
+        places.emplace_back(code);
+    }
+}
+
 void Occasion::set_listing(std::string_view id) {
     const auto listing = record_or_blank<wire::ListingRecord>(view_, keys::listing(id));
     const wire::CreateListing& terms = listing.terms();
@@ -115,7 +146,7 @@ void Occasion::describe(const wire::RecordUse& use) {
     if (!use.spatial().empty()) {
         // The stated place adds to the holder's region, so that naming one at home hides no export.
         read("destination");
-        values_["destination"].push_back(use.spatial());
+        add_destination(use.spatial());
     }
 }
 
@@ -205,8 +236,11 @@ void Occasion::read(std::string_view operand) {
     } else if (operand == "destination" || operand.ends_with("_kind")) {
         const auto party = record_or_blank<wire::OrganisationRecord>(
             view_, keys::organisation(first(operand == "sender_kind" ? "sender" : "buyer")));
-        set(operand,
-            operand == "destination" ? party.region() : wire::OrganisationKind_Name(party.kind()));
+        if (operand == "destination") {
+            add_destination(party.region());
+        } else {
+            set(operand, wire::OrganisationKind_Name(party.kind()));
+        }
     } else if (operand == "real_time" || operand == "label" || operand == "class" ||
                operand == "schema") {
         read_dataset();
@@ -218,6 +252,10 @@ void Occasion::read(std::string_view operand) {
             // Data of unknown class has the duties of public data, so that silence saves nothing.
             set(operand,
                 wire::SourceClass_Name(std::max(asset->source_class(), wire::PUBLIC_DATA)));
+            if (asset->source_class() == wire::PERSONAL_DATA &&
+                is_also_public_data(view_, context_, first("asset"))) {
+                values_[operand].push_back(wire::SourceClass_Name(wire::PUBLIC_DATA));
+            }
         } else if (operand == "access") {
             set(operand, wire::AccessLevel_Name(asset->access()));
         } else if (operand == "derived") {

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "contracts/policy/comparison.h"
+#include "contracts/policy/licensing.h"
 #include "ledger/codec/transaction.pb.h"
 
 namespace sanquan::contracts::policy {
@@ -15,6 +16,9 @@ class Occasion {
     // `created` is the subject of the operation's outcome.
     Occasion(const ReadView& view, const Context& context, std::string_view gate,
              const wire::Operation& operation, std::string_view created);
+    // The sender is the buyer at the gate `order`, and the seller at every other.
+    Occasion(const ReadView& view, const Context& context, std::string_view gate,
+             const Licensing& licensing);
 
     // Empty when the operation has no such thing.
     const Values& values(std::string_view operand);
@@ -22,12 +26,15 @@ class Occasion {
     [[nodiscard]] std::string_view first(std::string_view operand) const;
 
     void set_step(const wire::ProcessingStep& step);
+    // Gives the operand `subject` a value at a gate that has none of its own.
+    void set_subject(std::string_view key) { set("subject", key); }
 
   private:
     void set(std::string_view operand, std::string_view value);
     void set_flag(std::string_view operand, bool value) { set(operand, value ? "true" : "false"); }
     void set_price(const wire::Money& price);
     void set_deal(std::string_view asset, std::string_view seller, std::string_view buyer);
+    void add_destination(std::string_view place);
     void set_listing(std::string_view id);
     void set_order(std::string_view id);
 

@@ -9,6 +9,7 @@
 #include "contracts/policy/requirement_check.h"
 #include "contracts/policy/rule_book.h"
 #include "ledger/base/limits.h"
+#include "ledger/model/agreement_keys.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/model/weight.h"
 
@@ -73,6 +74,86 @@ bool is_spared(const RuleBook::Rows& rows, const wire::AssetRecord& asset, const
            !exists(view, keys::content_verdicts(asset.content()));
 }
 
+bool needs_statement_about(const policy::Requirement& requirement, std::string_view operand) {
+    return requirement.need == policy::Need::kStatement && requirement.operand.name == operand;
+}
+
+bool needs_export_declaration(const policy::Requirement& requirement) {
+    return needs_statement_about(requirement, "order") &&
+           requirement.forms.front() == "export-declaration";
+}
+
+// An agreement places and delivers its orders in one step, so a statement about the agreement counts for them.
+Verdict check_row(const policy::Requirement& requirement, policy::RequirementCheck& checker,
+                  policy::Occasion& occasion, const Context& context, const ReadView& view) {
+    Verdict verdict = checker.check(requirement);
+    if (verdict.passed() || !context.has(Change::kRightsUsable) ||
+        !needs_statement_about(requirement, "order") ||
+        verdict.refusal().code != Code::kStatementMissing) {
+        return verdict;
+    }
+    const auto link =
+        peek<wire::ReferenceRecord>(view, keys::order_agreement(occasion.first("order")));
+    if (!link) {
+        return verdict;
+    }
+    occasion.set_subject(keys::agreement(link->subject()));
+    policy::Requirement of_agreement = requirement;
+    of_agreement.operand.name = "subject";
+    if (needs_export_declaration(requirement)) {
+        // Both parties may be sellers, and each counts its own people.
+        policy::Comparison& by_seller = of_agreement.condition.emplace_back();
+        by_seller.left.name = "signer";
+        by_seller.constants = {std::string(occasion.first("seller"))};
+    }
+    return checker.check(of_agreement);
+}
+
+// Nobody can make a statement about a listing or an order that does not exist, so such a row sends the seller to the market.
+Verdict check_row_without_order(const policy::Requirement& requirement,
+                                policy::RequirementCheck& checker) {
+    if (needs_export_declaration(requirement)) {
+        return kPass;  // the gate `grant` asks for a security assessment instead
+    }
+    if (!needs_statement_about(requirement, "listing") &&
+        !needs_statement_about(requirement, "order")) {
+        return checker.check(requirement);
+    }
+    policy::Requirement never = requirement;
+    never.need = policy::Need::kNever;
+    never.forms.clear();
+    Verdict verdict = checker.check(never);
+    if (verdict.refused()) {
+        verdict.refusal().would_pass.push_back(fact("operation", "create_listing"));
+    }
+    return verdict;
+}
+
+template <typename Selects>
+Verdict present_licensing(const Licensing& licensing, std::initializer_list<std::string_view> gates,
+                          const Selects& selects, const wire::Operation& operation,
+                          const Context& context, const ReadView& view) {
+    RuleBook own_book;
+    RuleBook& book = context.rule_book == nullptr ? own_book : *context.rule_book;
+    for (const std::string_view gate : gates) {
+        const RuleBook::Rows& rows = book.at(view, context.height, gate);
+        if (rows.empty()) {
+            continue;
+        }
+        policy::Occasion occasion(view, context, gate, licensing);
+        policy::RequirementCheck checker(view, context, occasion,
+                                         kReadsPerWeight * weight_of(operation));
+        for (const auto& row : rows) {
+            if (selects(row->row.requirement())) {
+                SANQUAN_TRY_PASS(licensing.listing.empty()
+                                     ? check_row_without_order(*row, checker)
+                                     : check_row(*row, checker, occasion, context, view));
+            }
+        }
+    }
+    return kPass;
+}
+
 Verdict pass_gate(std::string_view gate, const RuleBook::Rows& rows,
                   const wire::Operation& operation, std::string_view created,
                   const Context& context, const ReadView& view) {
@@ -87,7 +168,7 @@ Verdict pass_gate(std::string_view gate, const RuleBook::Rows& rows,
             occasion.set_step(steps[round]);
         }
         for (const auto& requirement : rows) {
-            SANQUAN_TRY_PASS(checker.check(*requirement));
+            SANQUAN_TRY_PASS(check_row(*requirement, checker, occasion, context, view));
         }
     }
     return kPass;
@@ -117,6 +198,11 @@ Verdict pass_gates(columns::Moment moment, const wire::Operation& operation,
 
 Verdict check_requirements(const wire::Operation& operation, std::string_view created,
                            const Context& context, const ReadView& view) {
+    // Only the company itself gives up a franchise this way, and that is no sanction.
+    if (context.has(Change::kFranchisesEnd) &&
+        operation.revoke_role().role() == wire::PLATFORM_COMPANY) {
+        return kPass;
+    }
     return pass_gates(columns::Moment::kAfter, operation, created, context, view);
 }
 
@@ -139,6 +225,22 @@ Verdict check_sale_requirements(const wire::TradeOwnership& sale, const wire::As
     wire::Operation operation;
     *operation.mutable_trade_ownership() = sale;
     return pass_gate("sell", rows, operation, {}, context, view);
+}
+
+Verdict check_licensing(const Licensing& licensing, std::initializer_list<std::string_view> gates,
+                        const wire::Operation& operation, const Context& context,
+                        const ReadView& view) {
+    const auto every_row = [](const wire::Requirement& /*row*/) { return true; };
+    return present_licensing(licensing, gates, every_row, operation, context, view);
+}
+
+Verdict check_export(const Licensing& licensing, const wire::Operation& operation,
+                     const Context& context, const ReadView& view) {
+    const auto asks_for_destination = [](const wire::Requirement& row) {
+        return (row.when() + row.needs()).find("destination") != std::string::npos;
+    };
+    return present_licensing(licensing, {"grant", "deliver"}, asks_for_destination, operation,
+                             context, view);
 }
 
 }  // namespace sanquan::contracts

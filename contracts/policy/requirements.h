@@ -1,9 +1,11 @@
 // Holds an operation against the requirements of its gates. It only reads, and it can only refuse.
 #pragma once
 
+#include <initializer_list>
 #include <string_view>
 
 #include "contracts/core/contract.h"
+#include "contracts/policy/licensing.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/transaction.pb.h"
 
@@ -22,5 +24,14 @@ Verdict check_requirements_before(const wire::Operation& operation, const Contex
 // clear most sales.
 Verdict check_sale_requirements(const wire::TradeOwnership& sale, const wire::AssetRecord& asset,
                                 const Context& context, const ReadView& view);
+
+// Presents a licence or a use at gates that its operation does not name. The operation's weight bounds the reads.
+Verdict check_licensing(const Licensing& licensing, std::initializer_list<std::string_view> gates,
+                        const wire::Operation& operation, const Context& context,
+                        const ReadView& view);
+
+// As above, with those requirements of a grant and a delivery that ask for the destination.
+Verdict check_export(const Licensing& licensing, const wire::Operation& operation,
+                     const Context& context, const ReadView& view);
 
 }  // namespace sanquan::contracts

@@ -5,6 +5,7 @@
 
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/grant_chain.h"
+#include "ledger/codec/agreement.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/codec/state_policy.pb.h"
@@ -20,6 +21,17 @@ constexpr auto kSubjectKinds = std::to_array<std::string_view>({
 #undef SANQUAN_ACTOR
 #undef SANQUAN_SUBJECT
 });
+
+void describe_agreement(const wire::AgreementRecord& agreement, StatementSubject& subject) {
+    subject.parties = {agreement.proposer(), agreement.counterparty()};
+    subject.seller = agreement.licences(0).seller();
+    subject.buyer = agreement.licences(0).holder();
+    for (const wire::AgreedLicence& licence : agreement.licences()) {
+        if (licence.seller() != subject.seller) {
+            subject.second_seller = licence.seller();
+        }
+    }
+}
 
 }  // namespace
 
@@ -56,6 +68,8 @@ std::optional<StatementSubject> find_subject(const ReadView& view, std::string_v
         subject.asset = grant.asset();
         subject.seller = grant.grantor();
         subject.buyer = grant.holder();
+    } else if (kind == "agreement") {
+        describe_agreement(load_existing<wire::AgreementRecord>(view, key), subject);
     } else if (kind == "franchise") {
         const auto franchise = load_existing<wire::FranchiseRecord>(view, key);
         subject.organisation = franchise.platform();

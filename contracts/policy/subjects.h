@@ -18,7 +18,8 @@ struct StatementSubject {
     std::string seller;
     std::string buyer;
     std::string exchange;
-    std::vector<std::string> parties;  // of a statement: its signer and its addressees
+    std::string second_seller;         // of an agreement in which both parties give a licence
+    std::vector<std::string> parties;  // of an agreement; of a statement, its signer and addressees
 };
 
 // The first word of a state key.

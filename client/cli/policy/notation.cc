@@ -15,9 +15,9 @@ namespace sanquan::cli {
 namespace {
 
 constexpr std::pair<std::string_view, const char*> kIdKinds[] = {
-    {"L-", "listing/"},   {"O-", "order/"},       {"G-", "grant/"},
-    {"F-", "franchise/"}, {"ST-", "statement/"},  {"T-", "tender/"},
-    {"GP-", "proposal/"}, {"A-", "application/"}, {"V-", "voucher/"}};
+    {"L-", "listing/"},    {"O-", "order/"},     {"G-", "grant/"},     {"F-", "franchise/"},
+    {"ST-", "statement/"}, {"T-", "tender/"},    {"GP-", "proposal/"}, {"A-", "application/"},
+    {"V-", "voucher/"},    {"AG-", "agreement/"}};
 
 }  // namespace
 

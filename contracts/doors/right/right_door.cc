@@ -1,7 +1,21 @@
+// The door "A right is given or used". Orders, grants, agreements, contributions and uses all pass the same guards.
+#include "contracts/core/explain.h"
 #include "contracts/doors/doors.h"
+#include "contracts/doors/right/guards.h"
 
 namespace sanquan::contracts {
 
-Verdict pass_right_door(Passage& /*passage*/) { return kPass; }
+Verdict pass_right_door(Passage& passage) {
+    const auto guard_grant = [](Passage& through, const Written<wire::GrantRecord>& grant) {
+        return grant.before ? right_door::guard_changed_grant(through, grant)
+                            : right_door::guard_new_grant(through, grant);
+    };
+    SANQUAN_TRY_PASS(passage.each<wire::ListingRecord>("listing", right_door::guard_listing));
+    SANQUAN_TRY_PASS(passage.each<wire::OrderRecord>("order", right_door::guard_order));
+    SANQUAN_TRY_PASS(passage.each<wire::GrantRecord>("grant", guard_grant));
+    SANQUAN_TRY_PASS(passage.each<wire::UsageRecord>("use", right_door::guard_use));
+    SANQUAN_TRY_PASS(passage.each<wire::ChannelRecord>("channel", right_door::guard_channel));
+    return passage.each<wire::DatasetRecord>("dataset", right_door::note_narrowed_access);
+}
 
 }  // namespace sanquan::contracts

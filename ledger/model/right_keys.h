@@ -1,0 +1,11 @@
+// The state keys of the door for rights.
+#pragma once
+
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::keys {
+
+inline Bytes was_public(ByteView asset) { return join({"was-public", asset}); }
+inline Bytes reserved_uses(ByteView grant) { return join({"reserved-uses", grant}); }
+
+}  // namespace sanquan::keys
