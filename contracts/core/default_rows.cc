@@ -4,6 +4,7 @@
 #include <array>
 #include <span>
 
+#include "contracts/core/checks.h"
 #include "contracts/core/ethics_purposes.h"
 #include "contracts/core/rows.h"
 
@@ -22,6 +23,7 @@ struct DefaultRow {
     std::string_view when = {};
     std::string_view needs = {};
     bool retires = false;
+    std::string_view threshold = {};
 };
 
 #define SANQUAN_ENTRY(table, key, sector, en, zh) {table, key, en, zh, sector},
@@ -29,6 +31,9 @@ struct DefaultRow {
 #define SANQUAN_REQUIREMENT(key, clause, gate, when, needs, en, zh) \
     {kRequirementTable, key, en, zh, {}, {}, clause, gate, when, needs},
 #define SANQUAN_RETIRED(table, key) {table, key, {}, {}, {}, {}, 0, {}, {}, {}, true},
+#define SANQUAN_THRESHOLD(currency, amount)                                                      \
+    {kThresholdTable, currency, "Counts as 100,000 yuan", "视同 10 万元", {}, {}, 0, {}, {}, {}, \
+     false,           amount},
 
 // Ledgers replay with these rows, so they never change.
 constexpr auto kRowsOf2 = std::to_array<DefaultRow>({
@@ -40,15 +45,18 @@ constexpr auto kRowsOf2 = std::to_array<DefaultRow>({
 constexpr auto kRowsOf3 = std::to_array<DefaultRow>({
 #include "contracts/rows/content_3.def"
 #include "contracts/rows/offices_3.def"
+#include "contracts/rows/payments_3.def"
 #include "contracts/rows/policy_3.def"
 #include "contracts/rows/rights_3.def"
 #include "contracts/rows/stops_3.def"
+#include "contracts/rows/thresholds_3.def"
 });
 
 #undef SANQUAN_ENTRY
 #undef SANQUAN_FORM
 #undef SANQUAN_REQUIREMENT
 #undef SANQUAN_RETIRED
+#undef SANQUAN_THRESHOLD
 
 void add_default(const DefaultRow& entry, RowsByTable& tables) {
     wire::RuleRow& row = tables[std::string(entry.table)][std::string(entry.key)];
@@ -69,6 +77,8 @@ void add_default(const DefaultRow& entry, RowsByTable& tables) {
         requirement.set_gate(std::string(entry.gate));
         requirement.set_when(std::string(entry.when));
         requirement.set_needs(std::string(entry.needs));
+    } else if (!entry.threshold.empty()) {
+        *row.mutable_threshold() = make_money(entry.key, Amount::parse(entry.threshold).value());
     }
 }
 

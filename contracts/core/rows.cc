@@ -84,6 +84,15 @@ bool policy_applies(const ReadView& view, Height height) {
     return parameter(view, ChainProfile::kDemo, height, Parameter::kPolicyYunnan).value != 0;
 }
 
+bool evidence_applies(const ReadView& view, Height height) {
+    return policy_applies(view, height) &&
+           parameter(view, ChainProfile::kDemo, height, Parameter::kPolicyEvidence).value != 0;
+}
+
+bool is_switched_on(const ReadView& view, Height height, std::string_view requirement) {
+    return requirement != "sale-valuation" || evidence_applies(view, height);
+}
+
 wire::RuleIndexRecord load_rule_index(const ReadView& view, std::string_view name) {
     return load<wire::RuleIndexRecord>(view, keys::rule_index(name))
         .value_or(wire::RuleIndexRecord());
@@ -99,7 +108,8 @@ std::optional<wire::RuleRowVersion> find_row_version(const ReadView& view, Heigh
         }
     }
     const wire::RuleRow* found = find_default(view, height, table, key);
-    if (found == nullptr || (table == kRequirementTable && !policy_applies(view, height))) {
+    if (found == nullptr || (table == kRequirementTable && !(policy_applies(view, height) &&
+                                                             is_switched_on(view, height, key)))) {
         return std::nullopt;
     }
     wire::RuleRowVersion version;

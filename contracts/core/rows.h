@@ -21,6 +21,7 @@ inline constexpr std::string_view kRequirementTable = "requirement";
 inline constexpr std::string_view kPurposeTable = "purpose";  // those that need an ethics review
 inline constexpr std::string_view kRegionTable = "region";
 inline constexpr std::string_view kCurrencyTable = "currency";
+inline constexpr std::string_view kThresholdTable = "price-threshold";
 // The index of the tables that proposals have touched. No table can have this name.
 inline constexpr std::string_view kTablesIndex = "all.tables";
 
@@ -47,6 +48,10 @@ bool is_own_form(const ReadView& view, Height height, std::string_view name);
 
 // Whether the default requirements apply.
 bool policy_applies(const ReadView& view, Height height);
+// Whether the duties apply that a program written for the first policy set would not meet: policy.evidence.
+bool evidence_applies(const ReadView& view, Height height);
+// Whether this default requirement applies, given that the policy set does.
+bool is_switched_on(const ReadView& view, Height height, std::string_view requirement);
 
 // The version in force, even if it retires the row.
 std::optional<wire::RuleRowVersion> find_row_version(const ReadView& view, Height height,

@@ -1,6 +1,7 @@
 // One comparison of a requirement, such as "level gteq IMPORTANT", decided by the evaluator of licences.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -20,11 +21,15 @@ struct Term {
     bool yearly = false;
 };
 
+// Which side is the price of a comparison that ends with `converted`.
+enum class Converted : std::uint8_t { kNone, kLeft, kRight };
+
 struct Comparison {
     Term left;  // after "where", the name of a field
     odrl::Operator relation = odrl::Operator::kEq;
     Values constants;
     std::optional<Term> right;  // instead of constants
+    Converted converted = Converted::kNone;
 };
 
 // All of them must hold.

@@ -48,6 +48,10 @@ bool is_actor_text(std::string_view actor) {
            });
 }
 
+bool is_subject_kind_of_2(std::string_view kind) {
+    return kind != "agreement" && is_subject_kind(kind);
+}
+
 Verdict check_form_list(std::string_view field, const Actors& words,
                         bool (*is_valid)(std::string_view)) {
     SANQUAN_TRY_PASS(form_needs(words.size() <= kFormListMax, field, "at most 16 entries"));
@@ -129,12 +133,13 @@ const wire::FormField* find_field(const wire::Form& form, std::string_view name)
     return nullptr;
 }
 
-Verdict check_form(const wire::Form& form) {
+Verdict check_form(const wire::Form& form, RulesVersion rules) {
     SANQUAN_TRY_PASS(form_needs(!form.subjects().empty() || !form.answers().empty(), "subjects",
                                 "at least one kind of subject"));
     SANQUAN_TRY_PASS(form_needs(!form.signers().empty() || form.effect() == wire::ANSWER_CLOSES,
                                 "signers", "at least one actor"));
-    SANQUAN_TRY_PASS(check_form_list("subjects", form.subjects(), &is_subject_kind));
+    SANQUAN_TRY_PASS(check_form_list("subjects", form.subjects(),
+                                     rules < 3 ? &is_subject_kind_of_2 : &is_subject_kind));
     SANQUAN_TRY_PASS(check_form_list("signers", form.signers(), &is_actor_text));
     SANQUAN_TRY_PASS(check_form_list("cosigners", form.cosigners(), &is_actor_text));
     SANQUAN_TRY_PASS(check_form_list("addressees", form.addressees(), &is_actor_text));

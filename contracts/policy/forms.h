@@ -26,7 +26,7 @@ inline bool binds_signer(const wire::Form& form) {
 }
 
 // The shape of a proposed form, without the state: kFormMalformed.
-Verdict check_form(const wire::Form& form);
+Verdict check_form(const wire::Form& form, RulesVersion rules = kNewestRules);
 
 // The field of that name, or nullptr.
 const wire::FormField* find_field(const wire::Form& form, std::string_view name);

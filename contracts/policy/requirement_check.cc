@@ -5,7 +5,9 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/rows.h"
 #include "contracts/policy/actors.h"
+#include "contracts/policy/dates.h"
 #include "contracts/policy/statements.h"
+#include "contracts/policy/thresholds.h"
 #include "contracts/policy/vocabulary.h"
 
 namespace sanquan::contracts::policy {
@@ -58,6 +60,12 @@ Verdict statement_in_the_way(Need need, const std::string& form, const wire::Sta
                   {fact("command", "sanquan statements answer " + mark.id())});
 }
 
+bool have_same_unit(std::string_view one, std::string_view other) {
+    const auto left = quantity_of(one);
+    const auto right = quantity_of(other);
+    return left && right && left->unit == right->unit;
+}
+
 }  // namespace
 
 Values RequirementCheck::subjects(const Term& term) {
@@ -87,6 +95,11 @@ Values RequirementCheck::field_values(const wire::StatementMark& mark, const std
 }
 
 Values RequirementCheck::values(const Term& term) {
+    if (term.name == "this_year" || term.name == "accounts_year") {
+        const TimeMs now = context_.time;
+        return {
+            std::to_string(term.name == "this_year" ? statement_year(now) : accounts_year(now))};
+    }
     if (term.form.empty()) {
         return occasion_.values(term.name);
     }
@@ -112,11 +125,36 @@ Values RequirementCheck::bounds(const Comparison& comparison) {
     return comparison.right ? values(*comparison.right) : comparison.constants;
 }
 
+Truth RequirementCheck::decide(const Comparison& comparison, const std::string& value,
+                               const Values& right) {
+    const auto is_yuan = [](const std::string& amount) { return amount.ends_with(" CNY"); };
+    if (comparison.converted == Converted::kNone || right.empty() ||
+        (is_yuan(value) && std::ranges::all_of(right, is_yuan))) {
+        return compare(comparison, value, right);
+    }
+    Truth all = Truth::kTrue;
+    for (const std::string& bound : right) {
+        const Truth one = may_read()
+                              ? compare_converted(view_, context_.height, comparison, value, bound)
+                              : Truth::kUnknown;
+        if (one == Truth::kFalse) {
+            return one;
+        }
+        all = one == Truth::kUnknown ? one : all;
+    }
+    return all;
+}
+
 bool RequirementCheck::any_holds(const Comparison& comparison, const Values& left,
                                  bool if_unknown) {
     const Values right = left.empty() ? Values() : bounds(comparison);
+    const auto is_alike = [&](const std::string& value) { return have_same_unit(value, right[0]); };
+    // An amount that is stated in the price's own currency sets aside the one in yuan.
+    const bool only_alike = comparison.converted == Converted::kRight && !right.empty() &&
+                            std::ranges::any_of(left, is_alike);
     return std::ranges::any_of(left, [&](const std::string& value) {
-        const Truth result = compare(comparison, value, right);
+        const Truth result =
+            only_alike && !is_alike(value) ? Truth::kFalse : decide(comparison, value, right);
         return result == Truth::kUnknown ? if_unknown : result == Truth::kTrue;
     });
 }
@@ -125,7 +163,7 @@ bool RequirementCheck::all_hold(const Comparison& comparison) {
     const Values left = values(comparison.left);
     const Values right = bounds(comparison);
     return !left.empty() && std::ranges::all_of(left, [&](const std::string& value) {
-        return compare(comparison, value, right) == Truth::kTrue;
+        return decide(comparison, value, right) == Truth::kTrue;
     });
 }
 
@@ -223,18 +261,28 @@ Verdict RequirementCheck::check_need(const Requirement& requirement) {
         return met ? kPass : refuse(Code::kRequirementUnmet);
     }
     for (const std::string& subject : subjects(requirement.operand)) {
-        SANQUAN_TRY_PASS(check_statements(requirement, subject));
+        const bool stops_end = context_.has(Change::kStopsEnd);
+        if (!stops_end || requirement.need == Need::kStatement) {
+            SANQUAN_TRY_PASS(check_statements(requirement, subject));
+        }
+        if (stops_end) {
+            SANQUAN_TRY_PASS(check_stops(requirement, subject));
+        }
     }
     return kPass;
 }
 
+bool RequirementCheck::applies(const Requirement& requirement) {
+    const std::string& sector = requirement.row.sector();
+    return (sector.empty() || sector == occasion_.first("sector")) &&
+           std::ranges::all_of(requirement.when, [&](const Comparison& one) {
+               return any_holds(one, values(one.left), true);
+           });
+}
+
 Verdict RequirementCheck::check(const Requirement& requirement) {
     const wire::RuleRow& row = requirement.row;
-    const bool applies = (row.sector().empty() || row.sector() == occasion_.first("sector")) &&
-                         std::ranges::all_of(requirement.when, [&](const Comparison& one) {
-                             return any_holds(one, values(one.left), true);
-                         });
-    Verdict verdict = applies ? check_need(requirement) : kPass;
+    Verdict verdict = applies(requirement) ? check_need(requirement) : kPass;
     if (reads_ > reads_max_) {
         verdict =
             refuse(Code::kRequirementsTooHeavy, {}, {fact("at_most", std::uint64_t{reads_max_})});

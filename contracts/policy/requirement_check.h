@@ -8,6 +8,7 @@
 
 #include "contracts/policy/occasion.h"
 #include "contracts/policy/requirement_syntax.h"
+#include "contracts/policy/statement_stops.h"
 #include "ledger/codec/state_policy.pb.h"
 
 namespace sanquan::contracts::policy {
@@ -20,6 +21,8 @@ class RequirementCheck {
         : view_(view), context_(context), occasion_(occasion), reads_max_(reads_max) {}
 
     Verdict check(const Requirement& requirement);
+    // The statements that stand in its way, whether or not a favourable one exists (requirement_stops.cc).
+    std::vector<StatementStop> stops(const Requirement& requirement);
 
   private:
     bool may_read() { return ++reads_ <= reads_max_; }
@@ -27,6 +30,7 @@ class RequirementCheck {
     Values values(const Term& term);
     Values bounds(const Comparison& comparison);
     Values field_values(const wire::StatementMark& mark, const std::string& field);
+    Truth decide(const Comparison& comparison, const std::string& value, const Values& right);
     bool any_holds(const Comparison& comparison, const Values& left, bool if_unknown);
     bool all_hold(const Comparison& comparison);
     std::vector<wire::StatementMark> candidates(const Requirement& requirement,
@@ -36,7 +40,11 @@ class RequirementCheck {
     std::optional<wire::StatementMark> find(const Requirement& requirement, const std::string& form,
                                             const std::string& subject);
     Verdict check_statements(const Requirement& requirement, const std::string& subject);
+    std::optional<StatementStop> find_stop(const Requirement& requirement,
+                                           const std::string& subject);
+    Verdict check_stops(const Requirement& requirement, const std::string& subject);
     Verdict check_listed(const Requirement& requirement);
+    bool applies(const Requirement& requirement);
     Verdict check_need(const Requirement& requirement);
 
     const ReadView& view_;

@@ -166,9 +166,22 @@ class ClauseParser {
         return {};
     }
 
+    Status read_conversion(Comparison& out, bool of_fields) {
+        if (rules_ < 3 || !accept("converted")) {
+            return {};
+        }
+        const bool is_left = !of_fields && out.left.name == "price";
+        if (!is_ordering(out.relation) || !(is_left || (out.right && out.right->name == "price"))) {
+            return bad_word("converted", "it only after gt, gteq, lt or lteq with the price");
+        }
+        out.converted = is_left ? Converted::kLeft : Converted::kRight;
+        return {};
+    }
+
     Status read_condition(Condition& out, bool of_fields) {
         while (out.empty() || (out.size() < kComparisonsMax && accept("and"))) {
             SANQUAN_TRY(read_comparison(out.emplace_back(), of_fields));
+            SANQUAN_TRY(read_conversion(out.back(), of_fields));
         }
         return end();
     }

@@ -10,6 +10,7 @@
 #include "contracts/core/rows.h"
 #include "contracts/policy/forms.h"
 #include "contracts/policy/requirement_syntax.h"
+#include "contracts/policy/thresholds.h"
 #include "contracts/policy/vocabulary.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/policy_keys.h"
@@ -182,6 +183,9 @@ Verdict check_row(const wire::RuleRow& row, const ReadView& view, Height height)
     if (!row.sector().empty()) {
         SANQUAN_TRY_PASS(require_sector(view, row.sector()));
     }
+    if (const std::string_view why = policy::threshold_mistake(row); !why.empty()) {
+        return row_malformed("threshold", why);
+    }
     if (row.retired()) {
         return kPass;
     }
@@ -190,7 +194,7 @@ Verdict check_row(const wire::RuleRow& row, const ReadView& view, Height height)
         return requirement ? RowReferences(view, height).check(*requirement)
                            : refuse(requirement.error(), "requirement");
     }
-    return row.table() == kFormTable ? check_form(row.form()) : kPass;
+    return row.table() == kFormTable ? check_form(row.form(), rules_at(view, height)) : kPass;
 }
 
 Verdict check_form_still_serves(const wire::RuleRow& form, Height begins, const ReadView& view) {

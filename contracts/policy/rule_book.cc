@@ -61,7 +61,8 @@ const RuleBook::Rows& RuleBook::at(const ReadView& view, Height height, std::str
                    find_row_version(view, height, kRequirementTable, key)->version() != 0;
         };
         for (const auto& one : default_requirements(rules_at(view, height))) {
-            if (stands_at(*one, gate) && !is_hidden(one->row.key())) {
+            if (stands_at(*one, gate) && is_switched_on(view, height, one->row.key()) &&
+                !is_hidden(one->row.key())) {
                 rows.push_back(one);
             }
         }

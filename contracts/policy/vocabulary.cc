@@ -65,6 +65,8 @@ constexpr auto kOperandInfos = std::to_array<OperandInfo>({
     {"form"},
     {"sender_kind", "sender"},
     {"buyer_kind", "buyer"},
+    {"this_year", "sender", "", "", 3},
+    {"accounts_year", "sender", "", "", 3},
 });
 
 }  // namespace

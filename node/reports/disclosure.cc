@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "contracts/market/market_rules.h"
+#include "contracts/policy/dates.h"
+#include "contracts/policy/forms.h"
 #include "contracts/rights/asset_records.h"
 #include "node/reports/reports.h"
 #include "node/reports/statement_rows.h"
@@ -14,15 +16,21 @@ namespace sanquan::reports {
 namespace {
 
 // Amount and currency. Both are empty when a later version of the form has given the field another type.
-std::pair<std::string_view, std::string_view> stated_money(const Statement& statement,
-                                                           std::string_view field) {
-    const std::string_view value = statement.value(field);
+std::pair<std::string_view, std::string_view> stated_money(std::string_view value) {
     const auto gap = value.find(' ');
     if (gap == std::string_view::npos || value.size() != gap + 4 ||
         !Amount::parse(value.substr(0, gap))) {
         return {};
     }
     return {value.substr(0, gap), value.substr(gap + 1)};
+}
+
+// From rules version 3 on, the accounts of another year than those that are due disclose nothing.
+bool is_recent(const Source& source, const Statement& accounts) {
+    const std::uint64_t year = contracts::field_number(accounts.value("year")).value_or(0);
+    const TimeMs now = source.context.time;
+    return !source.context.has(contracts::Change::kRequirementsCompareValues) ||
+           (year >= contracts::accounts_year(now) && year <= contracts::statement_year(now));
 }
 
 Result<Table> undisclosed_sellers(const Source& source, const std::set<std::string>& disclosed) {
@@ -54,16 +62,18 @@ Result<Tables> disclosure(const Source& source, const Options& options) {
     SANQUAN_TRY(
         each_statement(source, {"public-disclosure", "fee-ceiling"}, [&](const Statement& one) {
             if (one.is("fee-ceiling") && one.holds()) {
-                const auto [amount, currency] = stated_money(one, "amount");
-                ceilings.add(one, {one.record.sector(), currency, amount, one.record.id()});
+                for (const wire::Fact& value : one.record.terms().values()) {
+                    const auto [amount, currency] = stated_money(value.value());
+                    ceilings.add(one, {one.record.sector(), currency, amount, one.record.id()});
+                }
             } else if (one.is("public-disclosure") && !one.is_withdrawn()) {
                 // Each figure has its own currency, and therefore its own row.
                 for (const Cell& figure : {Cell("revenue", "收入"), Cell("cost", "成本")}) {
-                    const auto [amount, currency] = stated_money(one, figure.text);
+                    const auto [amount, currency] = stated_money(one.value(figure.text));
                     figures.add(one, {one.value("year"), one.record.signer(), figure, currency,
                                       amount, one.record.id()});
                 }
-                if (one.holds()) {
+                if (one.holds() && is_recent(source, one)) {
                     disclosed.insert(one.subject_id());
                 }
             }

@@ -1,4 +1,5 @@
 // The report `targets`.
+#include <algorithm>
 #include <charconv>
 #include <map>
 #include <set>
@@ -7,6 +8,7 @@
 #include <vector>
 
 #include "contracts/core/checks.h"
+#include "contracts/policy/batches.h"
 #include "ledger/base/rfc3339.h"
 #include "node/reports/census.h"
 #include "node/reports/reports.h"
@@ -32,7 +34,8 @@ std::uint64_t heartbeats(const Statement& summary, std::string_view field) {
 }
 
 // The assets whose collectors all met the objective on the latest recent day that they reported.
-Result<std::set<std::string>> punctual_assets(const Source& source) {
+// With `recorded_only`, a heartbeat counts only if the ledger recorded a batch for it on that day.
+Result<std::set<std::string>> punctual_assets(const Source& source, bool recorded_only) {
     const std::string oldest =
         format_rfc3339(
             static_cast<std::int64_t>(shortfall(kSummaryAgeMs, source.context.time.value) / 1'000))
@@ -44,8 +47,13 @@ Result<std::set<std::string>> punctual_assets(const Source& source) {
             return;
         }
         const std::uint64_t expected = heartbeats(summary, "expected");
-        const bool is_met = expected > 0 && shortfall(heartbeats(summary, "on_time"), expected) <=
-                                                expected / kHeartbeatsPerMiss;
+        std::uint64_t on_time = heartbeats(summary, "on_time");
+        if (recorded_only) {
+            on_time =
+                std::min(on_time, contracts::batches_on(source.state, summary.record.asset(), day));
+        }
+        const bool is_met =
+            expected > 0 && shortfall(on_time, expected) <= expected / kHeartbeatsPerMiss;
         if (LatestDay& known = latest[summary.record.asset()]; day >= known.day) {
             known = {day, is_met && (day > known.day || known.is_met)};
         }
@@ -59,21 +67,33 @@ Result<std::set<std::string>> punctual_assets(const Source& source) {
     return assets;
 }
 
-Status add_dataset_targets(const Source& source, Table& goals) {
-    SANQUAN_TRY_ASSIGN(const auto punctual, punctual_assets(source));
+Result<Datasets> all_datasets(const Source& source, bool recorded_only) {
+    SANQUAN_TRY_ASSIGN(const auto punctual, punctual_assets(source, recorded_only));
     SANQUAN_TRY_ASSIGN(const auto sectors, count_datasets(source, punctual));
     Datasets all;
     for (const auto& entry : sectors) {
         all.active += entry.second.active;
         all.punctual += entry.second.punctual;
     }
+    return all;
+}
+
+std::vector<Cell> real_time_row(const char* measure, const Cell& name, const Datasets& all) {
     const std::uint64_t share = all.active == 0 ? 0 : all.punctual * 10'000 / all.active;
+    return {measure,
+            name,
+            hundredths(share),
+            kRealTimePercentTarget,
+            yes_or_no(share >= kRealTimePercentTarget * 100),
+            std::to_string(all.punctual) + '/' + std::to_string(all.active)};
+}
+
+Status add_dataset_targets(const Source& source, Table& goals) {
+    SANQUAN_TRY_ASSIGN(const Datasets all, all_datasets(source, /*recorded_only=*/false));
     goals.rows.push_back({"datasets", Cell("Active datasets", "有效数据集"), all.active,
                           kDatasetsTarget, yes_or_no(all.active >= kDatasetsTarget), Cell()});
-    goals.rows.push_back({"real-time", Cell("Collected in real time (%)", "实时采集率（%）"),
-                          hundredths(share), kRealTimePercentTarget,
-                          yes_or_no(share >= kRealTimePercentTarget * 100),
-                          std::to_string(all.punctual) + '/' + std::to_string(all.active)});
+    goals.rows.push_back(
+        real_time_row("real-time", Cell("Collected in real time (%)", "实时采集率（%）"), all));
     return {};
 }
 
@@ -133,7 +153,17 @@ Result<Tables> targets(const Source& source, const Options& /*options*/) {
     for (const auto& entry : newest) {
         monitoring.rows.push_back(entry.second.second);
     }
-    return Tables{goals, monitoring};
+    Tables tables{goals, monitoring};
+    if (source.context.has(contracts::Change::kRequirementsCompareValues)) {
+        SANQUAN_TRY_ASSIGN(const Datasets all, all_datasets(source, /*recorded_only=*/true));
+        Table& recorded = tables.emplace_back(Table{"recorded", "有账本记录的目标", goals.columns});
+        recorded.rows.push_back(
+            real_time_row("real-time-recorded",
+                          Cell("Collected in real time, with recorded batches (%)",
+                               "有批次记录的实时采集率（%）"),
+                          all));
+    }
+    return tables;
 }
 
 }  // namespace sanquan::reports

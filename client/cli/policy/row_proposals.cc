@@ -30,6 +30,7 @@ struct RowFlags {
     std::string needs;
     std::string file;
     std::string document;
+    std::string amount;
     std::uint32_t exponent = 0;
     bool retire = false;
     std::uint64_t height = 0;
@@ -123,6 +124,16 @@ Status propose_row(Context& context, const RowFlags& flags) {
     SANQUAN_TRY(fill_row(context, flags, *change.mutable_row()));
     change.set_activation_height(flags.height);
     return send_proposal(context, flags, std::move(operation));
+}
+
+Status propose_threshold(Context& context, RowFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto money, context.directory().parse_money(flags.amount));
+    flags.row.set_key(money.currency);
+    flags.row.mutable_title()->set_en("Counts as 100,000 yuan");
+    flags.row.mutable_title()->set_zh("视同 10 万元");
+    flags.row.mutable_threshold()->set_currency(money.currency);
+    flags.row.mutable_threshold()->set_amount(money.amount.encode());
+    return propose_row(context, flags);
 }
 
 Status propose_policy(Context& context, const RowFlags& flags) {
@@ -228,6 +239,23 @@ void add_code_list(Subcommand& govern, Context& context) {
                                    "Hiking --as sector-authority"));
 }
 
+void add_threshold(Subcommand& govern, Context& context) {
+    const auto flags = flags_for("price-threshold");
+    auto* command = govern.add_subcommand(
+        "threshold", context.say("Propose the policy's price thresholds for a currency",
+                                 "提议某币种适用的政策价格门槛"));
+    command
+        ->add_option("amount", flags->amount,
+                     context.say("The amount that counts as 100,000 yuan; the other thresholds and "
+                                 "fee ceilings follow in proportion",
+                                 "视同 10 万元的金额；其他门槛和收费上限按同一比例折算"))
+        ->required();
+    add_proposal_flags(command, context, *flags);
+    command->footer(
+        example_footer(context, "sanquan govern threshold 14000.00:USD --as leading-group-1"));
+    on_call(command, context, [&context, flags] { return propose_threshold(context, *flags); });
+}
+
 void add_form(Subcommand& govern, Context& context) {
     const auto flags = flags_for("form");
     auto* command = govern.add_subcommand(
@@ -247,10 +275,14 @@ void add_policy(Subcommand& govern, Context& context) {
         "policy", context.say("Propose to switch on all requirements of the policy",
                               "提议启用政策规定的全部要求"));
     command
-        ->add_option("name", *flags->row.mutable_key(),
-                     context.say("The set of requirements", "要求集名称"))
+        ->add_option(
+            "name", *flags->row.mutable_key(),
+            context.say("The set of requirements; `evidence` adds to `yunnan` a valuation for "
+                        "dear sales of ownership, and batches for collection summaries",
+                        "要求集名称；evidence 在 yunnan 之上另要求：高价所有权转让须经评估，"
+                        "采集日报须有批次记录"))
         ->required()
-        ->one_of({"yunnan"});
+        ->one_of({"yunnan", "evidence"});
     add_proposal_flags(command, context, *flags);
     command->footer(example_footer(context, "sanquan govern policy yunnan --as leading-group-1"));
     on_call(command, context, [&context, flags] { return propose_policy(context, *flags); });
@@ -262,6 +294,7 @@ void add_row_proposals(Subcommand& app, Context& context) {
     Subcommand& govern = *app.get_subcommand("govern");
     add_require(govern, context);
     add_code_list(govern, context);
+    add_threshold(govern, context);
     add_form(govern, context);
     add_policy(govern, context);
 }

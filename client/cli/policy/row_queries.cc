@@ -46,6 +46,9 @@ std::string rows_table(const Context& context, const std::string& name, const Li
         {context.say("name", "名称"), context.say("status", "状态"), context.say("sector", "行业"),
          has_gate ? context.say("gate", "环节") : context.say("version", "版本"),
          context.say("title", "标题")}};
+    if (name == "price-threshold") {
+        cells[0].emplace_back(context.say("amount", "金额"));
+    }
     const char* advice = "";
     for (const ListedRow& one : rows) {
         const wire::RuleRow& row = one.row;
@@ -54,7 +57,21 @@ std::string rows_table(const Context& context, const std::string& name, const Li
              row.sector().empty() ? context.say("all", "全部") : visible(row.sector()),
              visible(has_gate ? row.requirement().gate() : member_text(one.item, "version")),
              local_text(context, row.title())});
-        if (one.status == "off") {
+        if (name == "price-threshold") {
+            const Amount amount = Amount::decode(row.threshold().amount()).value_or(Amount());
+            cells.back().push_back(row.has_threshold()
+                                       ? context.directory().money(amount.to_string(), row.key())
+                                       : "");
+        }
+        if (one.status == "off" && row.key() == "sale-valuation") {
+            advice =
+                *advice != 0
+                    ? advice
+                    : context.say(
+                          "To switch sale-valuation on, propose `sanquan govern policy "
+                          "evidence`.\n",
+                          "如需启用 sale-valuation，请提案：`sanquan govern policy evidence`。\n");
+        } else if (one.status == "off") {
             advice = context.say(
                 "To switch the policy's requirements on, propose `sanquan govern policy yunnan`.\n",
                 "如需启用政策规定的各项要求，请提案：`sanquan govern policy yunnan`。\n");

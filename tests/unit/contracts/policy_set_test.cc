@@ -1,5 +1,6 @@
 // The default forms and requirements do what the policy asks: requirements.table and forms.table play each of them.
 #include <algorithm>
+#include <fstream>
 #include <string>
 #include <vector>
 
@@ -14,6 +15,7 @@ namespace {
 Vocabulary policy_set_words() {
     using Arguments = std::vector<std::string>;
     Vocabulary words = party_words();
+    words.functions.merge(market_words().functions);
     // FIELD=VALUE…: a statement's values and evidence. A tilde stands for a space.
     words.functions["with"] = [](const World& /*world*/, const Arguments& arguments) {
         std::string text = R"(evidence: ")";
@@ -30,12 +32,14 @@ Vocabulary policy_set_words() {
         return text;
     };
     const auto price = [](const World& /*world*/, const Arguments& arguments) {
-        return std::string(R"(price { currency: "CNY" amount: ")")
+        return std::string(R"(price { currency: ")")
+            .append(arguments.size() > 1 ? arguments[1] : "CNY")
+            .append(R"(" amount: ")")
             .append(escaped(Amount::parse(arguments.at(0)).value().encode()))
             .append(R"(" })");
     };
     words.functions["price"] = price;
-    // PRICE: the remaining terms of a listing by OW1, or of an order.
+    // PRICE [CURRENCY]: the remaining terms of a listing by OW1, or of an order.
     words.functions["offer"] = [price](const World& world, const Arguments& arguments) {
         return price(world, arguments)
             .append(R"( reference: ")")
@@ -92,6 +96,52 @@ TEST_CASE("Each default requirement accepts and refuses", "[contracts][policy]")
 TEST_CASE("Default forms and stand-ins work as their table says", "[contracts][policy]") {
     CHECK(run_script(SANQUAN_SOURCE_DIR "/tests/unit/contracts/forms.table", policy_set_words())
               .contains("STATEMENT_SIGNER"));
+}
+
+TEST_CASE("Statements are compared with the ledger", "[contracts][policy]") {
+    CHECK(run_script(SANQUAN_SOURCE_DIR "/tests/unit/contracts/substance.table", policy_set_words())
+              .contains("CITATION_UNRELATED"));
+}
+
+TEST_CASE("An upgrade changes the default rows and leaves enacted ones alone",
+          "[contracts][rows]") {
+    CHECK(run_script(SANQUAN_SOURCE_DIR "/tests/unit/contracts/row_versions.table",
+                     policy_set_words())
+              .contains("ROW_MALFORMED"));
+}
+
+TEST_CASE("A replaced default form still serves old statements and requirements",
+          "[contracts][rows]") {
+    for (const auto& entry : default_rows(kFirstRowRules, kFormTable)) {
+        INFO(entry.first);
+        const wire::Form& before = entry.second.form();
+        const wire::RuleRow& after = default_rows(kNewestRules, kFormTable).at(entry.first);
+        CHECK_FALSE(after.retired());
+        CHECK(after.form().key_field() == before.key_field());
+        CHECK(after.form().review() == before.review());
+        for (const wire::FormField& field : before.fields()) {
+            CHECK(find_field(after.form(), field.name()) != nullptr);
+        }
+    }
+}
+
+TEST_CASE("Each currency of a new network has a threshold", "[contracts][policy]") {
+    std::ifstream file(SANQUAN_SOURCE_DIR "/network-config/codes/currencies.csv");
+    std::string line;
+    REQUIRE(std::getline(file, line));
+    while (std::getline(file, line)) {
+        const std::string code = line.substr(0, 3);
+        const bool is_money = line.find(",,") == std::string::npos || code == "XTS";
+        INFO(code);
+        CHECK(default_rows(kNewestRules, kThresholdTable).contains(code) ==
+              (is_money && code != "CNY"));
+    }
+}
+
+TEST_CASE("Every way of giving a right meets the requirements of an order", "[contracts][right]") {
+    CHECK(
+        run_script(SANQUAN_SOURCE_DIR "/tests/unit/contracts/right_gates.table", policy_set_words())
+            .contains("STATEMENT_MISSING"));
 }
 
 TEST_CASE("Each default form is bilingual and names only lists that exist", "[contracts][policy]") {
