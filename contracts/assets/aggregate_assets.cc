@@ -15,6 +15,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"
+#include "contracts/rights/pledges.h"
 #include "contracts/rights/reservation.h"
 #include "contracts/rights/sources.h"
 #include "ledger/base/limits.h"
@@ -106,7 +107,7 @@ Verdict check_franchises_of_sources(const Inputs& inputs, const Context& context
     SANQUAN_ASSERT(sources.has_value());  // sources_granted() has asked
     for (const wire::AggregationInput& source : *sources) {
         SANQUAN_TRY_PASS(
-            chain_in_force(view, context, {{source.grant(), load_term(view, source.grant())}}));
+            chain_in_force(view, context, {source_chain(view, source.grant()).front()}));
     }
     return kPass;
 }

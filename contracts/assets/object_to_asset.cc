@@ -2,12 +2,14 @@
 //
 // During the notice anybody on the ledger may object; afterwards an owner or an authority only, so
 // that nobody can stop the trade of everything. An owner waits until what was sold of the asset has run out.
+// An owner that one office displaced before it had keys could not object in time, so it may do so later.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/former_owners.h"
 #include "contracts/rights/majority.h"
 #include "contracts/rights/standing.h"
 #include "ledger/base/limits.h"
@@ -31,7 +33,8 @@ bool may_object_late(const ReadView& view, const Context& context, std::string_v
     if (share_of(asset, sender) > 0) {
         return !is_sold(view, context, code);
     }
-    return holds_role(view, context, sender, wire::INFORMATISATION_AUTHORITY) ||
+    return was_displaced(view, code, sender) ||
+           holds_role(view, context, sender, wire::INFORMATISATION_AUTHORITY) ||
            holds_role(view, context, sender, wire::SECRECY_AUTHORITY) ||
            holds_role(view, context, sender, wire::CYBER_SECURITY_AUTHORITY) ||
            authority_of_sector(view, context, sender, sector_of(code)).passed();

@@ -9,6 +9,7 @@
 #include "contracts/money/balances.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/grant_chain.h"
+#include "contracts/rights/pledges.h"
 #include "ledger/crypto/digest.h"
 
 namespace sanquan::contracts {
@@ -64,13 +65,16 @@ std::uint64_t end_unordered(Overlay& overlay, const Context& context,
 
 }  // namespace
 
-SaleTerms sale_terms(const ReadView& view, const std::string& code) {
+SaleTerms sale_terms(const ReadView& view, const std::string& code, const std::string& buyer) {
     const auto revision = peek<wire::RevisionRecord>(view, keys::revision(code));
-    const Bytes content = load_asset(view, code).content();
+    const wire::AssetRecord asset = load_asset(view, code);
+    const Bytes& content = asset.content();
     const Bytes state = keys::join({"sale", code, to_hex(content),
                                     std::to_string(revision ? revision->number() : 0),
                                     view.get(keys::grants(code)).value_or(Bytes())});
-    return {content, Bytes(hash(HashAlgorithm::kSha256, {state}).view())};
+    // Empty until the door for ownership has written, so a draft that was signed before the upgrade stays good.
+    const Bytes sources = state_of_sources(view, code, asset, buyer);
+    return {content, Bytes(hash(HashAlgorithm::kSha256, {state + sources}).view())};
 }
 
 Verdict check_as_signed(const ReadView& view, const Context& context,
@@ -80,7 +84,9 @@ Verdict check_as_signed(const ReadView& view, const Context& context,
     if (!sale.content().empty() && sale.content() != asset.content()) {
         facts = {hex_fact("content", sale.content())};
     } else if (!sale.grants().empty()) {
-        if (sale.grants() != sale_terms(view, sale.asset()).grants) {
+        // Somebody who buys a product and then its source knows of the pledge that it has just received.
+        if (sale.grants() != sale_terms(view, sale.asset()).grants &&
+            sale.grants() != sale_terms(view, sale.asset(), sale.buyer()).grants) {
             facts = {hex_fact("grants", sale.grants())};
         }
     } else if (changed.value != 0) {

@@ -15,6 +15,7 @@
 #include "contracts/rights/exclusive_scan.h"
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/offers.h"
+#include "contracts/rights/pledges.h"
 #include "contracts/rights/reservation.h"
 #include "contracts/rights/revenue_terms.h"
 #include "contracts/rights/revision.h"
@@ -166,7 +167,7 @@ Verdict check_source_terms(const wire::GrantRight& terms, const Inputs& inputs,
     SANQUAN_TRY_PASS(sources_granted(view, context, inputs));
     const auto sources = sources_of(view, inputs);
     for (const wire::AggregationInput& source : *sources) {
-        const std::uint64_t until = effective_term(view, source.grant()).until;
+        const std::uint64_t until = chain_end_ms(source_chain(view, source.grant()));
         if (terms.valid_until_ms() > until) {
             return refuse(Code::kTermWidened,
                           {fact("input", source.asset()), fact("grant", source.grant()),

@@ -12,6 +12,10 @@
 namespace sanquan::contracts {
 namespace {
 
+std::string payee_for(const Payout& payout, const std::string& seller) {
+    return payout.former.contains(seller) ? std::string() : seller;
+}
+
 std::map<std::string, Dues> dues_by_seller(const Payout& payout, const wire::AssetRecord& asset,
                                            std::vector<Stake> stakes, const Context& context,
                                            const ReadView& view) {
@@ -28,11 +32,16 @@ std::map<std::string, Dues> dues_by_seller(const Payout& payout, const wire::Ass
             by_seller[seller].erase(seller);
         }
     }
-    if (owners_sell) {
+    if (owners_sell || !payout.former.empty()) {
         std::erase_if(stakes, [](const Stake& stake) { return !stake.is_source; });
         const std::string sole_owner =
             asset.owners_size() == 1 ? asset.owners(0).organisation() : "";
-        by_seller[""] = dues_of(view, context, asset, stakes, sole_owner);
+        const Dues dues = dues_of(view, context, asset, stakes, sole_owner);
+        for (const std::string& seller : payout.sellers) {
+            if (payee_for(payout, seller).empty()) {
+                by_seller[seller] = dues;
+            }
+        }
     }
     return by_seller;
 }
@@ -76,7 +85,8 @@ std::vector<Fact> make_payout(const Payout& payout, const Context& context, Over
     std::map<std::string, Amount> paid;
     for (const auto& [seller, dues] : dues_by_seller(
              payout, asset, stakes_in(overlay, payout.asset, payout.grant), context, overlay)) {
-        add_parts(paid, amount_of(payout.price), portions_of(overlay, context, dues, seller));
+        add_parts(paid, amount_of(payout.price),
+                  portions_of(overlay, context, dues, payee_for(payout, seller)));
     }
     if (const auto together = paid.extract("")) {
         std::vector<Portion> owners;

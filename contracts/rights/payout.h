@@ -11,9 +11,10 @@ namespace sanquan::contracts {
 
 struct Payout {
     std::string asset;
-    std::string grant;              // the owners' grant that the sellers act under, if any
-    std::set<std::string> sellers;  // the empty id stands for the asset's owners together
-    wire::Money price;              // of each seller
+    std::string grant;                  // the owners' grant that the sellers act under, if any
+    std::set<std::string> sellers;      // the empty id stands for the asset's owners together
+    wire::Money price;                  // of each seller
+    std::set<std::string> former = {};  // sellers whose part goes to the owners (former_owners.h)
 };
 
 // kBelowLeastPrice, kSharesExceedPrice, kShareRoundedAway, and kNoOwnerShare for too many owners.

@@ -76,7 +76,8 @@ std::vector<Stake> stakes_in(const ReadView& view, const std::string& asset,
     const auto stake = [&](const std::string& code, const std::string& under) {
         return Stake{code, load_asset(view, code), code != asset,
                      under.empty() ? std::nullopt
-                                   : load<wire::RevenueTermsRecord>(view, keys::revenue(under))};
+                                   : load<wire::RevenueTermsRecord>(view, keys::revenue(under)),
+                     under};
     };
     // BOUND: the inputs that sources_of() finds, but with one read fewer for each that is not derived.
     std::vector<Stake> stakes{stake(asset, grant)};

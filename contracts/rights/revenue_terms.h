@@ -17,6 +17,7 @@ struct Stake {
     wire::AssetRecord record;
     bool is_source = false;
     std::optional<wire::RevenueTermsRecord> terms;  // absent for a grant of rules version 1
+    std::string grant = {};
 };
 
 // The stakes in a sale of `asset` under `grant`: the asset itself and its sources of every depth.

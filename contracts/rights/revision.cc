@@ -7,6 +7,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"
+#include "contracts/rights/pledges.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -77,7 +78,10 @@ TimeMs last_unseen_change(const ReadView& view, const Context& context, const st
     const wire::RevisionRecord revision = load_revision(view, context, code);
     const bool signed_it =
         std::binary_search(revision.signers().begin(), revision.signers().end(), party);
-    return TimeMs{signed_it ? revision.earlier_ms() : revision.changed_ms()};
+    const TimeMs last{signed_it ? revision.earlier_ms() : revision.changed_ms()};
+    return context.has(Change::kSaleShowsBurdens)
+               ? std::max(last, last_change_of_sources(view, code, asset, party))
+               : last;
 }
 
 }  // namespace sanquan::contracts

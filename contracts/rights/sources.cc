@@ -7,6 +7,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"
+#include "contracts/rights/pledges.h"
 
 namespace sanquan::contracts {
 
@@ -67,7 +68,7 @@ Verdict sources_granted(const ReadView& view, const Context& context,
                         std::size_t grants_max) {
     std::size_t grants = 0;
     for (const wire::AggregationInput& source : sources) {
-        const auto chain = term_chain(view, source.grant());
+        const auto chain = source_chain(view, source.grant());
         grants += chain.size();
         if (grants > grants_max) {
             return refuse(Code::kBadInputs, {fact("sources", sources.size())},

@@ -10,6 +10,8 @@
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/bought.h"
+#include "contracts/rights/former_owners.h"
 #include "contracts/rights/payout.h"
 #include "contracts/rights/sources.h"
 #include "ledger/base/limits.h"
@@ -90,6 +92,9 @@ Verdict check_sale(const wire::RecordUse& operation, const std::vector<GrantLink
     }
     if (grant.right() == wire::OPERATION_MANAGEMENT && asks_for_payment(chain)) {
         return ownership_tradable(view, context, grant.asset());
+    }
+    if (pays_agreed_fee(view, context, chain.front(), operation.paid())) {
+        return usable_by_buyer(view, context, grant.asset(), operation.purpose());
     }
     // A price that the licence names was judged when it was granted, perhaps before the franchise.
     if (grant.right() == wire::USAGE && !asks_for_payment(chain)) {
@@ -182,8 +187,10 @@ void pay_with_pooled_share(const wire::RecordUse& operation, const std::vector<G
     }
 }
 
-Payout payout_of(const wire::RecordUse& operation, const std::vector<GrantLink>& chain) {
-    return {chain.front().record.asset(), chain.back().id, payees_of(chain), operation.paid()};
+Payout payout_of(const wire::RecordUse& operation, const std::vector<GrantLink>& chain,
+                 const ReadView& view) {
+    return {chain.front().record.asset(), chain.back().id, payees_of(chain), operation.paid(),
+            former_sellers(view, chain)};
 }
 
 // The holder's own licence lies within all above it, so it alone decides the price.
@@ -264,7 +271,7 @@ Verdict check_payment(const wire::RecordUse& operation, const std::vector<GrantL
         require_funds(view, context.sender, make_money(operation.paid().currency(), payment->now)));
     SANQUAN_TRY_PASS(check_sale(operation, chain, context, view));
     if (context.has(Change::kOwnShares)) {
-        return check_payout(payout_of(operation, chain), context, view);
+        return check_payout(payout_of(operation, chain, view), context, view);
     }
     return check_other_owners(chain.front().record.asset(), payees_of(chain), view);
 }
@@ -306,7 +313,7 @@ std::vector<Fact> pay(const wire::RecordUse& operation, const std::vector<GrantL
         pay_with_pooled_share(operation, chain, context, overlay);
         return {};
     }
-    std::vector<Fact> facts = make_payout(payout_of(operation, chain), context, overlay);
+    std::vector<Fact> facts = make_payout(payout_of(operation, chain, overlay), context, overlay);
     facts.insert(facts.begin(), fact("paid", currency + " " + payment->now.to_string()));
     return facts;
 }

@@ -8,6 +8,7 @@
 
 #include "client/cli/operations/mandate_prompt.h"
 #include "client/cli/operations/transaction_file.h"
+#include "client/cli/queries/sale_words.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/money_text.h"
 #include "client/cli/shell/reader.h"
@@ -86,24 +87,8 @@ std::string unchecked_sale_line(const Context& context, const std::string& asset
 std::string burden_lines(const Context& context, const boost::json::object& sale) {
     const char* label = context.say("stays on the asset: ", "出售后仍然有效：");
     std::string text;
-    using Sentence = fmt::format_string<const std::string&>;
-    const auto add = [&](const char* name, Sentence english, Sentence chinese) {
-        if (const std::uint64_t until = member_number(sale, name); until != 0) {
-            text +=
-                term_line(label, context.say(english, chinese, time_text({until}, context.zone)));
-        }
-    };
-    add("operation_until_ms", "operation rights until {0}", "经营管理权，至 {0}");
-    add("usage_until_ms", "usage rights until {0}", "使用权，至 {0}");
-    add("exclusive_until_ms", "EXCLUSIVE rights until {0}", "独占授权，至 {0}");
-    add("sold_until_ms", "paid licences that the buyer cannot revoke, until {0}",
-        "买方不得撤销的已付费许可，至 {0}");
-    if (member_is_true(sale, "open_exclusive_deliveries")) {
-        text += term_line(label, context.say("a delivery that will become an EXCLUSIVE licence",
-                                             "已交付的订单，结算后成为独占许可"));
-    } else if (member_is_true(sale, "open_deliveries")) {
-        text += term_line(label, context.say("deliveries that will become licences",
-                                             "已交付的订单，结算后成为许可"));
+    for (const std::string& sentence : burden_sentences(context, sale)) {
+        text += term_line(label, sentence);
     }
     return text.empty() ? term_line(label, context.say("nothing", "无")) : text;
 }
@@ -219,17 +204,25 @@ std::string SigningTerms::text_of(const wire::TransferShares& transfer) {
     if (transfer.asset().empty()) {
         return text;
     }
-    const auto* now = look_up(sale_target(transfer));
+    // An older node knows only the sale of the whole asset.
+    const auto* exact =
+        look_up(sale_target(transfer) + "?seller=" + client::percent_encode(transfer.seller()) +
+                "&buyer=" + client::percent_encode(transfer.buyer()) +
+                "&basis_points=" + std::to_string(transfer.basis_points()));
+    const auto* now = exact != nullptr ? exact : look_up(sale_target(transfer));
     if (now == nullptr || to_hex(transfer.grants()) != member_text(*now, "grants")) {
         return text + unchecked_sale_line(context_, transfer.asset());
     }
     text +=
         term_line(context_.say("content: ", "内容指纹："), visible(member_text(*now, "content")));
+    const char* own_grants =
+        exact != nullptr
+            ? context_.say("the seller's own grants that end with the sale: ",
+                           "随出售终止的卖方自有授权数：")
+            : context_.say("besides, owners' own grants, which stay while they own a share: ",
+                           "另有所有权人自有授权（持有份额期间继续有效）：");
     return text + burden_lines(context_, *now) +
-           term_line(
-               context_.say("besides, owners' own grants, which stay while they own a share: ",
-                            "另有所有权人自有授权（持有份额期间继续有效）："),
-               visible(member_text(*now, "grants_ending")));
+           term_line(own_grants, visible(member_text(*now, "grants_ending")));
 }
 
 std::string SigningTerms::text_of(const wire::SignAgreement& signature) {

@@ -10,6 +10,7 @@
 #include "client/cli/queries/catalogue_queries.h"
 #include "client/cli/queries/pages.h"
 #include "client/cli/queries/provenance_command.h"
+#include "client/cli/queries/sale_words.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/reader.h"
@@ -29,6 +30,7 @@ struct QueryFlags {
     std::string holder;
     std::string sector;
     std::string owner;
+    std::string basis_points;
     std::string as;
     std::string at;
     std::string cursor;
@@ -351,6 +353,37 @@ void add_record_queries(Subcommand& app, Context& context) {
                "records"});
 }
 
+Status ask_sale(Context& context, const QueryFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
+    std::string target = "/v1/assets/" + client::percent_encode(flags.first) + "/sale";
+    if (!flags.owner.empty() || !flags.basis_points.empty()) {
+        target += "?" + query_part("seller=", profile->organisation_id(flags.owner)) +
+                  query_part("buyer=", profile->organisation_id(flags.as)) +
+                  "basis_points=" + client::percent_encode(flags.basis_points);
+    }
+    SANQUAN_TRY_ASSIGN(const auto answer, ledger.get(target));
+    show(context, answer, context.json ? "" : sale_text(context, answer));
+    return {};
+}
+
+void add_sale_query(Subcommand& app, Context& context) {
+    const auto flags = std::make_shared<QueryFlags>();
+    auto* command = add_query(
+        app, context,
+        {"asset", "sale",
+         context.say("Show what a buyer of the asset would get",
+                     "查看买方将获得的内容及资产上的授权"),
+         "asset", "530000S0100000001S --as platform-company", nullptr, nullptr, &ask_sale},
+        flags);
+    command->add_option(
+        "--seller", flags->owner,
+        context.say("The owner that sells only some shares", "仅出售部分份额的所有权人"));
+    command->add_option(
+        "--basis-points", flags->basis_points,
+        context.say("The shares that it sells, out of 10000", "出售的份额（万分比）"));
+}
+
 void add_provenance_query(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<QueryFlags>();
     auto* command =
@@ -396,11 +429,7 @@ void add_query_commands(Subcommand& app, Context& context) {
                      "目录信息的修订记录：修订方、时间和原因"),
          "asset", "530000S0100000001S --as regulator", asset_path("/revisions?"), "revisions"});
     add_provenance_query(app, context);
-    add_query(app, context,
-              {"asset", "sale",
-               context.say("Show what a buyer of the asset would get",
-                           "查看买方将获得的内容及资产上的授权"),
-               "asset", "530000S0100000001S --as platform-company", asset_path("/sale")});
+    add_sale_query(app, context);
     add_query(
         app, context,
         {"org", "show",

@@ -3,7 +3,10 @@
 #include <boost/json/object.hpp>
 
 #include "contracts/assets/provenance.h"
+#include "contracts/rights/asset_rules.h"
+#include "contracts/rights/named_officer.h"
 #include "ledger/base/limits.h"
+#include "ledger/base/number.h"
 #include "ledger/codec/block.pb.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/json_format.h"
@@ -13,6 +16,7 @@
 #include "node/gateway/catalogue/search_page.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/asset_access.h"
+#include "node/gateway/views/copy_view.h"
 #include "node/gateway/views/effective_status.h"
 #include "node/gateway/views/grant_terms.h"
 #include "node/gateway/views/history_entry.h"
@@ -110,6 +114,10 @@ Result<Answer> show_asset(const RouteContext& context, const Call& call,
     body["sector"] = std::string(sector_of(code));
     body["region"] = std::string(region_of(code));
     body["asset"] = to_json(asset);
+    if (const auto officer = contracts::waiting_officer(*state.view, code, asset);
+        !officer.empty() && viewer) {
+        body["officer_must_sign"] = officer;
+    }
     EffectiveStatus effective(context.ledger.chain(), viewer);
     effective.add(state, code, asset, body);
     effective.add_freeze(state, code, viewer, body);
@@ -122,6 +130,7 @@ Result<Answer> show_asset(const RouteContext& context, const Call& call,
     const auto dataset = load<wire::DatasetRecord>(state, keys::dataset(code));
     body["dataset"] = dataset ? json::value(to_json(*dataset)) : json::value(json::object());
     add_dataset_details(state, code, viewer, body);
+    add_copies(state, context.ledger.chain(), code, asset, viewer, body);
     return json_answer(stamp_of(state), std::move(body));
 }
 
@@ -318,12 +327,30 @@ Result<Answer> show_provenance(const RouteContext& context, const Call& call,
     return answer;
 }
 
-Result<Answer> show_sale(const RouteContext& context, const std::string& code) {
+Result<SharesOnSale> shares_on_sale(const Call& call, const wire::AssetRecord& asset) {
+    SharesOnSale shares{call.parameter("seller").value_or(""),
+                        call.parameter("buyer").value_or("")};
+    const auto points = call.parameter("basis_points");
+    if (shares.seller.empty() && !points) {
+        return shares;
+    }
+    shares.basis_points = parse_whole<std::uint32_t>(points.value_or("")).value_or(0);
+    if (shares.basis_points == 0 ||
+        shares.basis_points > contracts::share_of(asset, shares.seller)) {
+        return fail(Code::kBadRequest,
+                    "seller must be an owner, and basis_points between 1 and its share");
+    }
+    return shares;
+}
+
+Result<Answer> show_sale(const RouteContext& context, const Call& call) {
+    const std::string& code = call.value("code");
     const StateSnapshot state = context.ledger.state();
     SANQUAN_TRY_ASSIGN(const auto asset, load_asset(state, code));
     const auto block =
         contracts::block_on(*state.view, context.ledger.chain(), state.height.next(), state.time);
-    return json_answer(stamp_of(state), sale_json(*state.view, block, code, asset));
+    SANQUAN_TRY_ASSIGN(const SharesOnSale shares, shares_on_sale(call, asset));
+    return json_answer(stamp_of(state), sale_json(*state.view, block, code, asset, shares));
 }
 
 }  // namespace
@@ -348,9 +375,9 @@ void add_asset_routes(Router& router, const RouteContextPtr& context) {
     route("/v1/assets/{code}/history", {"only", "cursor", "limit"}, &show_history);
     route("/v1/assets/{code}/revisions", {"cursor", "limit"}, &show_revisions);
     route("/v1/assets/{code}/provenance", {}, &show_provenance);
-    router.add("GET", "/v1/assets/{code}/sale", {},
+    router.add("GET", "/v1/assets/{code}/sale", {"seller", "buyer", "basis_points"},
                member_read(context, [context](const Call& call, const Viewer&) {
-                   return show_sale(*context, call.value("code"));
+                   return show_sale(*context, call);
                }));
 }
 

@@ -1,0 +1,41 @@
+// The parts of the door for ownership. Internal to this folder.
+#pragma once
+
+#include <set>
+#include <string>
+
+#include "contracts/doors/passage.h"
+#include "ledger/codec/agreement.pb.h"
+#include "ledger/codec/state_asset.pb.h"
+
+namespace sanquan::contracts {
+
+// A change of an asset's owners, by whatever operation.
+struct Handover {
+    std::string code;
+    const wire::AssetRecord& before;
+    const wire::AssetRecord& after;
+    std::set<std::string> sellers;  // their shares fell
+    std::string buyer;              // the largest of the owners whose shares rose
+};
+
+// displacement.cc: none of the sellers has keys, so an office has moved the asset.
+Verdict check_displacement(Passage& passage, const Handover& handover);
+
+// sellers.cc: they lose the rights, the income and the post that their shares no longer justify.
+void take_sellers_rights(Passage& passage, const Handover& handover);
+void pass_officers_post(Passage& passage, const Handover& handover);
+Verdict guard_sold_cooperation(Passage& passage, const Written<wire::AgreementRecord>& agreement);
+
+// product_sale.cc: the sale of a product pledges its sources, and a later revocation spares it.
+void pledge_sources(Passage& passage, const Handover& handover);
+void spare_products(Passage& passage, const std::string& id, const wire::GrantRecord& revoked);
+// The new grant of a source takes over the pledges of the old one.
+void renew_pledge(Passage& passage, const std::string& old_grant, const std::string& new_grant);
+
+// pledged_source.cc: nobody takes a pledged source away from the products that were sold.
+Verdict guard_source_state(Passage& passage, const Written<wire::AssetRecord>& asset);
+Verdict guard_source_owners(Passage& passage, const Handover& handover);
+Verdict guard_source_renewal(Passage& passage, const Written<wire::DerivationRecord>& derivation);
+
+}  // namespace sanquan::contracts
