@@ -1,10 +1,11 @@
 // SubmitProposal: a member of the leading group, or its office, puts one action to the vote.
-// A sector's authority may do so with a rule row for its own sector.
+// A sector's authority may do so with a rule row for its own sector, or with a franchise that it has decided to revoke.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/governance/franchise_revocation.h"
 #include "contracts/governance/governance.h"
 #include "contracts/governance/nodes.h"
 #include "contracts/parties/roles.h"
@@ -17,7 +18,7 @@ namespace {
 constexpr ByteView kProposalReference = "proposal";
 
 // Exactly one action, of the right shape.
-Verdict check_actions(const wire::SubmitProposal& proposal) {
+Verdict check_actions(const wire::SubmitProposal& proposal, const Context& context) {
     std::uint64_t actions = proposal.has_set_rule_parameter() ? 1 : 0;
     actions += proposal.has_upgrade_rules() ? 1U : 0U;
     actions += proposal.has_set_rule_row() ? 1U : 0U;
@@ -29,7 +30,10 @@ Verdict check_actions(const wire::SubmitProposal& proposal) {
         }
     };
     add(proposal.has_grant_role(), proposal.grant_role());
-    add(proposal.has_revoke_role(), proposal.revoke_role());
+    if (proposal.has_revoke_role()) {
+        ++actions;
+        verdict = check_shape(proposal.revoke_role(), context);
+    }
     add(proposal.has_admit_node(), proposal.admit_node());
     add(proposal.has_remove_node(), proposal.remove_node());
     add(proposal.has_set_validators(), proposal.set_validators());
@@ -41,7 +45,7 @@ Verdict check_actions(const wire::SubmitProposal& proposal) {
 Verdict SubmitProposalContract::preflight(const Operation& operation, const Context& context) {
     SANQUAN_TRY_PASS(check_reference(operation.reference()));
     SANQUAN_TRY_PASS(check_reason(operation.reason()));
-    SANQUAN_TRY_PASS(check_actions(operation));
+    SANQUAN_TRY_PASS(check_actions(operation, context));
     if (operation.voting_ends_ms() <= context.time.value) {
         return refuse(Code::kBadPeriod, {fact("voting_ends", TimeMs{operation.voting_ends_ms()}),
                                          fact("now", context.time)});
@@ -52,7 +56,8 @@ Verdict SubmitProposalContract::preflight(const Operation& operation, const Cont
 Verdict SubmitProposalContract::check(const Preflighted<Operation>& preflighted,
                                       const ReadView& view) {
     const auto& [operation, context] = preflighted;
-    if (!proposes_for_own_sector(operation.set_rule_row(), view, context)) {
+    if (!proposes_for_own_sector(operation.set_rule_row(), view, context) &&
+        !proposes_own_revocation(operation.revoke_role(), view, context)) {
         SANQUAN_TRY_PASS(require_any_role(view, context, {wire::LEADING_GROUP, wire::OFFICE}));
     }
     SANQUAN_TRY_PASS(

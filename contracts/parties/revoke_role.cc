@@ -1,4 +1,4 @@
-// RevokeRole: by whoever may grant the role.
+// RevokeRole: by whoever may grant the role. A platform company gives up its own, and its franchise with it.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
@@ -7,8 +7,8 @@
 
 namespace sanquan::contracts {
 
-Verdict RevokeRoleContract::preflight(const Operation& operation, const Context& /*context*/) {
-    return check_shape(operation);
+Verdict RevokeRoleContract::preflight(const Operation& operation, const Context& context) {
+    return check_shape(operation, context);
 }
 
 Verdict RevokeRoleContract::check(const Preflighted<Operation>& preflighted, const ReadView& view) {

@@ -51,8 +51,9 @@ constexpr auto kIncompatible = std::to_array<Incompatible>({
 // The role's scope in its state key.
 template <typename Operation>
 ByteView scope_of(const Operation& operation) {
-    return operation.role() == wire::SECTOR_AUTHORITY ? ByteView(operation.sector())
-                                                      : keys::word(operation.provider_kind());
+    const bool has_sector =
+        operation.role() == wire::SECTOR_AUTHORITY || operation.role() == wire::PLATFORM_COMPANY;
+    return has_sector ? ByteView(operation.sector()) : keys::word(operation.provider_kind());
 }
 
 template <typename Operation>
@@ -182,8 +183,14 @@ Verdict check_shape(const wire::GrantRole& grant) {
     return kPass;
 }
 
-Verdict check_shape(const wire::RevokeRole& revocation) {
-    SANQUAN_TRY_PASS(check_scope(revocation));
+Verdict check_shape(const wire::RevokeRole& revocation, const Context& context) {
+    if (revocation.role() != wire::PLATFORM_COMPANY || !context.has(Change::kFranchisesEnd)) {
+        SANQUAN_TRY_PASS(check_scope(revocation));
+    } else if (revocation.sector().empty() ||
+               revocation.provider_kind() != wire::PROVIDER_KIND_UNSPECIFIED) {
+        return refuse(Code::kRoleScopeWrong, {fact("role", keys::word(revocation.role()))},
+                      {fact("field", "sector")});
+    }
     return check_reason(revocation.reason());
 }
 
@@ -220,6 +227,15 @@ Verdict check_grant(const wire::GrantRole& grant, Authority authority, const Rea
 
 Verdict check_revocation(const wire::RevokeRole& revocation, Authority authority,
                          const ReadView& view, const Context& context) {
+    // This ends a franchise, and the door for offices decides who may do that.
+    if (revocation.role() == wire::PLATFORM_COMPANY) {
+        return holds_role(view, context, revocation.organisation(), revocation.role(),
+                          revocation.sector())
+                   ? kPass
+                   : refuse(Code::kRoleNotHeld, {fact("organisation", revocation.organisation()),
+                                                 fact("role", keys::word(revocation.role())),
+                                                 fact("sector", revocation.sector())});
+    }
     if (authority == Authority::kSender) {
         SANQUAN_TRY_PASS(
             check_grantor(revocation.role(), revocation.organisation(), view, context));

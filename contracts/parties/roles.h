@@ -16,14 +16,14 @@ enum class Authority : std::uint8_t {
 // Sector, provider kind and lead stand where the role needs them and nowhere else: kRoleScopeWrong,
 // kMissingField.
 Verdict check_shape(const wire::GrantRole& grant);
-Verdict check_shape(const wire::RevokeRole& revocation);
+Verdict check_shape(const wire::RevokeRole& revocation, const Context& context);
 
 // Whether the role can be granted now: kNotGrantor, kRoleFollowsFranchise, kPartyUnknown,
 // kPartyUnclaimed, kPartyFrozen, kSectorUnknown, kLeadExists, kRoleHeld, kRolesIncompatible,
 // kBadPeriod.
 Verdict check_grant(const wire::GrantRole& grant, Authority authority, const ReadView& view,
                     const Context& context);
-// kNotGrantor, kRoleFollowsFranchise, kRoleNotHeld, kQuorumUnreachable.
+// kNotGrantor, kRoleNotHeld, kQuorumUnreachable.
 Verdict check_revocation(const wire::RevokeRole& revocation, Authority authority,
                          const ReadView& view, const Context& context);
 

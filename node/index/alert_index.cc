@@ -111,8 +111,9 @@ Follower::Clock::duration AlertIndex::take_turn() {
 // Inspects a bounded number of rows, and returns the last block that is complete.
 Result<Height> AlertIndex::advance(Height from, Height to) {
     using enum journal::Kind;
-    journal::Filter filter{
-        .from = from, .to = to, .kinds = {kSale, kSettlement, kPaidUse, kShares, kVote}};
+    journal::Filter filter{.from = from,
+                           .to = to,
+                           .kinds = {kSale, kSettlement, kPaidUse, kShares, kOrder, kGrant, kVote}};
     if (inspected_ && inspected_->height >= from) {
         filter.after = inspected_;
     }

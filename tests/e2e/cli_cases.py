@@ -181,6 +181,9 @@ def asset(cli):
     cli.run("asset", "change-status", SUSPEND="RESUME")
     cli.ids["GRANT"] = cli.run("right", "grant")["subject"]
     cli.run("asset", "license")
+    cli.run("govern", "freeze")
+    cli.run("stops", "appeal")
+    cli.run("stops", "decide")
     cli.run("asset", "skip-stage")
     cli.submit("process_asset")
     cli.run("asset", "review")
@@ -286,6 +289,16 @@ def bids(cli):
     cli.when_due("tender", "award")
 
 
+def franchise_ends(cli):
+    """The authority moves to revoke the awarded franchise, and the company surrenders it before the vote."""
+    def attest(*words):
+        answer = cli.answer(["attest", *words, "--set", "summary=no service", "--evidence", "ab" * 32, "--as", "sector-authority"])
+        return cli.accepted(words[0], answer)["subject"]
+    finding = attest("finding", "--answers", attest("inspection", "--of", "platform-company", "--set", "sector=S02"))
+    cli.shown("tender", "revoke", STATEMENT=finding)
+    cli.run("tender", "surrender")
+
+
 def catalogue(cli):
     """A catalogue is imported twice: the second time nothing is left to register."""
     file = cli.network.directory / "catalogue.json"
@@ -336,6 +349,7 @@ def printed_examples(bin_dir):
         network.cli("prove", "receipt", settlement, "--as", "data-exchange", "-o", voucher)
         node_register(cli)
         drafts(cli)
+        franchise_ends(cli)
         commands = set()
         for group in ("org", "govern", "node", "draft", "tender", "asset", "right", "market", "trade", "agreement"):
             page = network.cli(group, "--help", profile=False).stdout

@@ -33,8 +33,8 @@ constexpr DeskFlag kDeskFlags[] = {
     {"order", "asc for oldest first (default), desc for newest first",
      "asc 从早到晚（默认），desc 从晚到早"},
     {"currency", "Only this currency, such as CNY", "仅限该币种，如 CNY"},
-    {"rule", "Only this rule, such as return, circle or price-jump",
-     "仅限该规则，如 return、circle、price-jump"},
+    {"rule", "Only this rule, such as return or price-jump; combination is shown only when named",
+     "仅限该规则，如 return、price-jump；combination 仅在指定时显示"},
     {"within", "Days to look ahead (default: 30)", "提前提示的天数（默认 30）"},
     {"top", "Rows to list of each kind", "每类列出的条数"},
 };

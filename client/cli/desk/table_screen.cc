@@ -144,6 +144,10 @@ class TableScreen {
         if (column.type == "party") {
             return directory.organisation(value);
         }
+        // An alert about a combination lists all its datasets.
+        if (name == "asset" && value.find(' ') != std::string::npos) {
+            return visible(value);
+        }
         if (name == "asset" && !row.contains("title") && rows_.size() <= kTitledRowsMax) {
             return directory.asset(value);
         }

@@ -17,8 +17,14 @@ void add_watch_command(Subcommand& app, Context& context) {
         return watch->add_option(name, value, context.say(english, chinese));
     };
     auto* as = option("--as", flags->as, "Watch as this organisation", "以该机构的身份监测");
-    flag("--alerts", flags->alerts, "Suspicious trades (for supervisors)", "可疑交易（限监管方）")
-        ->needs(as);
+    auto* alerts = flag("--alerts", flags->alerts, "Suspicious trades (for supervisors)",
+                        "可疑交易（限监管方）")
+                       ->needs(as);
+    flag("--combinations", flags->combinations,
+         "Buyers that collect many datasets (for the secrecy authority and supervisors)",
+         "汇聚大量数据集的买方（限保密主管部门和监管方）")
+        ->needs(as)
+        ->excludes(alerts);
     flag("--waiting", flags->waiting, "Tasks that wait for you", "本机构的待办事项")->needs(as);
     flag("--node-health", flags->node_health, "Nodes that fail or recover", "节点故障与恢复");
     auto* webhook = option("--webhook", flags->webhook, "POST each event to this URL",

@@ -79,10 +79,11 @@ class Watcher {
             SANQUAN_TRY_ASSIGN(const auto answer, ledger_->get("/v1/waiting" + language));
             SANQUAN_TRY(note_waiting(context_, answer, state_));
         }
-        if (!flags_.alerts) {
+        if (!flags_.alerts && !flags_.combinations) {
             return false;
         }
-        std::string target = "/v1/alerts" + language;
+        std::string target =
+            "/v1/alerts" + language + (flags_.combinations ? "&rule=combination" : "");
         if (!state_.alerts_cursor.empty()) {
             target.append("&cursor=").append(client::percent_encode(state_.alerts_cursor));
         } else if (flags_.skip_past) {
@@ -158,14 +159,16 @@ Result<Destination> open_destination(const WatchFlags& flags) {
 }  // namespace
 
 Status run_watcher(Context& context, const WatchFlags& flags) {
-    if (!flags.alerts && !flags.waiting && !flags.node_health) {
+    if (!flags.alerts && !flags.combinations && !flags.waiting && !flags.node_health) {
         return fail(Code::kBadRequest,
                     context.say("choose what to watch: --alerts, --waiting or --node-health",
                                 "请指定关注内容：--alerts、--waiting 或 --node-health"));
     }
     SANQUAN_TRY_ASSIGN(auto destination, open_destination(flags));
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
-    const std::string reader = profile->chain.id.hex() + '/' + profile->organisation_id(flags.as);
+    // The two feeds of alerts must not share a cursor.
+    const std::string reader = profile->chain.id.hex() + '/' + profile->organisation_id(flags.as) +
+                               (flags.combinations ? "/combination" : "");
     WatchFlags chosen = flags;
     if (chosen.state.empty()) {
         // Each destination has its own file, so a trial on the terminal takes no events away from a webhook.

@@ -10,6 +10,7 @@ namespace sanquan::cli {
 struct WatchFlags {
     std::string as;
     bool alerts = false;
+    bool combinations = false;  // the alerts of that rule instead
     bool waiting = false;
     bool node_health = false;
     std::string webhook;

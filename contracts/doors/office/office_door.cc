@@ -1,7 +1,59 @@
+// The door for offices: who may hold one, how a franchise ends and a pilot sector begins, and who collects many datasets.
+#include "contracts/core/explain.h"
 #include "contracts/doors/doors.h"
+#include "contracts/doors/office/combination.h"
+#include "contracts/doors/office/confirmation.h"
+#include "contracts/doors/office/franchise_end.h"
+#include "contracts/doors/office/officer.h"
+#include "contracts/doors/office/pilot.h"
+#include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
+namespace {
 
-Verdict pass_office_door(Passage& /*passage*/) { return kPass; }
+Verdict guard_office_of_asset(Passage& passage, const Written<wire::AssetRecord>& asset) {
+    SANQUAN_TRY_PASS(office::guard_officer(passage, asset));
+    return office::count_new_owners(passage, asset);
+}
+
+Verdict guard_office_of_role(Passage& passage, const Written<wire::RoleRecord>& role) {
+    // The id is ORGANISATION/ROLE, or ORGANISATION/ROLE/SCOPE.
+    const std::string_view organisation = role.id.substr(0, role.id.find('/'));
+    const std::string_view rest = role.id.substr(organisation.size() + 1);
+    const std::string_view word = rest.substr(0, rest.find('/'));
+    if (role.after) {
+        return office::guard_appointment(passage, organisation, word);
+    }
+    return word == keys::word(wire::PLATFORM_COMPANY)
+               ? office::end_franchises(passage, organisation, rest.substr(word.size() + 1))
+               : kPass;
+}
+
+Verdict guard_office_of_statement(Passage& passage, const Written<wire::StatementRecord>& written) {
+    if (written.before || !written.after) {
+        return kPass;
+    }
+    const wire::StatementRecord& statement = *written.after;
+    SANQUAN_TRY_PASS(office::guard_statement_signer(passage, statement));
+    SANQUAN_TRY_PASS(office::guard_revocation_decision(passage, statement));
+    SANQUAN_TRY_PASS(office::guard_combination_review(passage, statement));
+    SANQUAN_TRY_PASS(office::guard_pilot_application(passage, statement));
+    return office::change_officer(passage, statement);
+}
+
+}  // namespace
+
+Verdict pass_office_door(Passage& passage) {
+    SANQUAN_TRY_PASS(passage.each<wire::AssetRecord>("asset", guard_office_of_asset));
+    SANQUAN_TRY_PASS(passage.each<wire::OrderRecord>("order", office::count_order));
+    SANQUAN_TRY_PASS(passage.each<wire::GrantRecord>("grant", office::count_grant));
+    SANQUAN_TRY_PASS(passage.each<wire::RoleRecord>("role", guard_office_of_role));
+    SANQUAN_TRY_PASS(passage.each<wire::NodeRecord>("node", office::guard_node_keeper));
+    SANQUAN_TRY_PASS(passage.each<wire::StatementRecord>("statement", guard_office_of_statement));
+    SANQUAN_TRY_PASS(passage.each<wire::DisputeRecord>("dispute", office::guard_panels));
+    SANQUAN_TRY_PASS(
+        passage.each<wire::ProposalRecord>("proposal", office::guard_revocation_proposal));
+    return passage.each<wire::SectorRecord>("sector", office::guard_pilot);
+}
 
 }  // namespace sanquan::contracts

@@ -22,6 +22,7 @@ constexpr double kAlertsPerToken = 1'000;
 
 struct AlertQuery {
     std::set<std::string> supervised;  // empty: all sectors
+    bool only_combinations = false;
     std::optional<alerts::Rule> rule;
     std::optional<std::string> sector;
     std::optional<std::string> party;
@@ -29,11 +30,14 @@ struct AlertQuery {
     std::size_t limit = kAlertsPerPageMax;
 
     [[nodiscard]] bool may_see(const Alert& alert) const {
-        return supervised.empty() || supervised.contains(alert.sector);
+        // Programs that do not know the rule `combination` get the pages and cursors that they always got.
+        return (alert.rule != alerts::Rule::kCombination || rule == alert.rule) &&
+               (supervised.empty() || supervised.contains(alert.sector)) &&
+               (!only_combinations || alert.rule == alerts::Rule::kCombination);
     }
     [[nodiscard]] bool matches(const Alert& alert) const {
         return (!rule || alert.rule == *rule) && (!sector || alert.sector == *sector) &&
-               (!asset || alert.asset == *asset) && (!party || alert.names(*party));
+               (!asset || alert.concerns(*asset)) && (!party || alert.names(*party));
     }
 };
 
@@ -58,7 +62,8 @@ Result<std::set<std::string>> supervised_sectors(const LedgerService& ledger,
     if (sectors.empty()) {
         return fail(
             Code::kForbidden,
-            "only auditors, the informatisation authority and sector authorities see alerts");
+            "only auditors, the informatisation authority and sector authorities see alerts; "
+            "a secrecy authority sees those of rule=combination");
     }
     return sectors;
 }
@@ -66,7 +71,10 @@ Result<std::set<std::string>> supervised_sectors(const LedgerService& ledger,
 Result<AlertQuery> read_alert_query(const LedgerService& ledger, const Call& call,
                                     const Viewer& viewer) {
     AlertQuery query;
-    if (!viewer.sees_everything) {
+    query.only_combinations =
+        call.parameter("rule") == alerts::word_of(alerts::Rule::kCombination) &&
+        has_role(ledger.state(), viewer.organisation, wire::SECRECY_AUTHORITY);
+    if (!viewer.sees_everything && !query.only_combinations) {
         SANQUAN_TRY_ASSIGN(query.supervised, supervised_sectors(ledger, viewer));
     }
     if (const auto rule = call.parameter("rule")) {

@@ -71,6 +71,10 @@ bool Alert::names(const std::string& organisation) const {
     return (' ' + parties + ' ').find(' ' + organisation + ' ') != std::string::npos;
 }
 
+bool Alert::concerns(const std::string& code) const {
+    return (' ' + asset + ' ').find(' ' + code + ' ') != std::string::npos;
+}
+
 Bytes encode_alert(const Alert& alert) {
     Bytes bytes = text_of(alert.id);
     bytes.append("\n").append(std::to_string(alert.time.value));

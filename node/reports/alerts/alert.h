@@ -39,7 +39,7 @@ struct Alert {
     AlertId id;
     TimeMs time;
     Rule rule = Rule::kReturn;
-    std::string asset;   // if all its trades share one
+    std::string asset;   // if all its trades share one; for a combination, the list of its datasets
     std::string party;   // if the rule singles one out
     std::string sector;  // SECURITY: empty unless this sector's trades alone reveal the alert
     std::string parties;
@@ -54,6 +54,7 @@ struct Alert {
 
     bool operator==(const Alert&) const = default;
     [[nodiscard]] bool names(const std::string& organisation) const;
+    [[nodiscard]] bool concerns(const std::string& code) const;
 };
 
 Bytes encode_alert(const Alert& alert);

@@ -4,6 +4,8 @@
 #include <charconv>
 #include <set>
 
+#include "ledger/model/asset_code.h"
+
 namespace sanquan::alerts {
 namespace {
 
@@ -23,8 +25,16 @@ Name common_name(const Trades& trades, Name Trade::* field) {
 // SECURITY: a running number would show a reader that the trade has alerts which they may not see.
 std::uint16_t number_of(const Finding& finding) {
     const int side = finding.party == finding.trades.back().seller ? 1 : 2;
-    return static_cast<std::uint16_t>(10 * (static_cast<int>(finding.rule) + 1) +
+    const int scope = finding.threshold == &Thresholds::region_datasets ? 5 : 0;
+    return static_cast<std::uint16_t>(10 * (static_cast<int>(finding.rule) + 1) + scope +
                                       (finding.party == 0 ? 0 : side));
+}
+
+// Whether the row gives its buyer a dataset, for money or not.
+bool is_acquisition(const journal::Row& row) {
+    using enum journal::Kind;
+    return (row.kind == kOrder || row.kind == kGrant || row.kind == kSale || row.kind == kShares) &&
+           !row.asset.empty() && row.buyer != row.seller;
 }
 
 }  // namespace
@@ -37,7 +47,8 @@ std::vector<Alert> Detector::inspect(const journal::Row& row, const Thresholds& 
         const Name seller = name_of(row.seller);
         relations_.transfer(company, seller, name_of(row.buyer), basis_points);
     }
-    if (!row.is_trade() || (!row.amount && row.kind != journal::Kind::kSale)) {
+    const bool is_trade = row.is_trade() && (row.amount || row.kind == journal::Kind::kSale);
+    if (!is_trade && !is_acquisition(row)) {
         return {};
     }
     const Trade trade{row.amount.value_or(Amount()),
@@ -51,15 +62,12 @@ std::vector<Alert> Detector::inspect(const journal::Row& row, const Thresholds& 
                       name_of(row.buyer),
                       name_of(row.currency)};
     Inspection now{trade, limits, reported_};
-    if (now.age_ms(swept_) > kSweepIntervalMs) {
-        swept_ = trade.time;
-        round_trips_.forget(now);
-        std::erase_if(reported_, [&](const auto& one) { return !now.is_recent(one.second); });
+    if (is_trade) {
+        inspect_trade(now);
     }
-    round_trips_.inspect(now);
-    prices_.inspect(now);
-    dormancy_.inspect(now);
-    relations_.inspect(now);
+    if (is_acquisition(row)) {
+        inspect_acquisition(now, row);
+    }
 
     std::vector<Alert> alerts;
     alerts.reserve(now.findings.size());
@@ -68,6 +76,25 @@ std::vector<Alert> Detector::inspect(const journal::Row& row, const Thresholds& 
     }
     std::ranges::sort(alerts, {}, &Alert::id);
     return alerts;
+}
+
+void Detector::inspect_trade(Inspection& now) {
+    if (now.age_ms(swept_) > kSweepIntervalMs) {
+        swept_ = now.trade.time;
+        round_trips_.forget(now);
+        std::erase_if(reported_, [&](const auto& one) { return !now.is_recent(one.second); });
+    }
+    round_trips_.inspect(now);
+    prices_.inspect(now);
+    dormancy_.inspect(now);
+    relations_.inspect(now);
+}
+
+void Detector::inspect_acquisition(Inspection& now, const journal::Row& row) {
+    if (const std::string region(region_of(row.asset)); is_region_shape(region)) {
+        combination_.inspect(now, relations_, now.trade.sector, &Thresholds::sector_datasets);
+        combination_.inspect(now, relations_, name_of(region), &Thresholds::region_datasets);
+    }
 }
 
 Name Detector::name_of(const std::string& id) {
@@ -90,10 +117,17 @@ Alert Detector::make_alert(const Inspection& now, const Finding& finding) const 
     if (finding.rule != Rule::kDormant || finding.party == 0) {
         alert.sector = ids_[common_name(finding.trades, &Trade::sector)];
     }
-    alert.currency = ids_[now.trade.currency];
-    alert.amount = finding.amount.value_or(now.trade.price).to_string();
-    if (first.currency == now.trade.currency && finding.rule != Rule::kDormant) {
-        alert.compared = finding.compared.value_or(first.price).to_string();
+    if (finding.rule == Rule::kCombination) {
+        // SECURITY: the secrecy authority reads these. It needs the datasets, and has no claim to their prices.
+        for (const Trade& trade : finding.trades) {
+            add_to_list(alert.asset, ids_[trade.asset]);
+        }
+    } else {
+        alert.currency = ids_[now.trade.currency];
+        alert.amount = finding.amount.value_or(now.trade.price).to_string();
+        if (first.currency == now.trade.currency && finding.rule != Rule::kDormant) {
+            alert.compared = finding.compared.value_or(first.price).to_string();
+        }
     }
     alert.count = std::to_string(finding.count);
     alert.span_ms = std::to_string(now.age_ms(first.time));

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "node/reports/alerts/combination.h"
 #include "node/reports/alerts/dormancy.h"
 #include "node/reports/alerts/prices.h"
 #include "node/reports/alerts/relations.h"
@@ -18,6 +19,8 @@ class Detector {
     std::vector<Alert> inspect(const journal::Row& row, const Thresholds& limits);
 
   private:
+    void inspect_trade(Inspection& now);
+    void inspect_acquisition(Inspection& now, const journal::Row& row);
     Name name_of(const std::string& id);
     [[nodiscard]] Alert make_alert(const Inspection& now, const Finding& finding) const;
 
@@ -27,6 +30,7 @@ class Detector {
     Prices prices_;
     Dormancy dormancy_;
     Relations relations_;
+    Combination combination_;
     Reported reported_;
     TimeMs swept_;
 };

@@ -54,6 +54,10 @@ struct Inspection {
     }
     [[nodiscard]] bool is_recent(TimeMs then) const { return age_ms(then) <= limits.period_ms; }
 
+    [[nodiscard]] bool has_claimed(Rule rule, Name first, Name second) const {
+        const auto entry = reported.find({rule, first, second});
+        return entry != reported.end() && is_recent(entry->second);
+    }
     // Succeeds once per period, so that a pattern that goes on does not bury the other alerts.
     bool claim(Rule rule, Name first, Name second) {
         const auto [entry, is_new] = reported.try_emplace({rule, first, second}, trade.time);

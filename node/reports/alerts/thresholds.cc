@@ -32,6 +32,9 @@ constexpr auto kThresholdSources = std::to_array<ThresholdSource>({
     {&Thresholds::dormant_ms, Parameter::kAlertDormantMs},
     {&Thresholds::busy_trades, Parameter::kAlertBusyTrades},
     {&Thresholds::busy_ms, Parameter::kAlertBusyMs},
+    {&Thresholds::sector_datasets, Parameter::kCombinationSectorDatasets},
+    {&Thresholds::region_datasets, Parameter::kCombinationRegionDatasets},
+    {&Thresholds::combination_ms, Parameter::kCombinationPeriodMs},
 });
 
 }  // namespace

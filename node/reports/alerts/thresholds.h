@@ -1,4 +1,4 @@
-// The rule parameters "alert.*" at one height; docs/PARAMETERS.md describes them. Pure.
+// The rule parameters "alert.*" and "combination.*" at one height; docs/PARAMETERS.md describes them. Pure.
 #pragma once
 
 #include <cstdint>
@@ -24,6 +24,9 @@ struct Thresholds {
     std::uint64_t dormant_ms = 0;
     std::uint64_t busy_trades = 0;
     std::uint64_t busy_ms = 0;
+    std::uint64_t sector_datasets = 0;
+    std::uint64_t region_datasets = 0;
+    std::uint64_t combination_ms = 0;
     Height next_change{UINT64_MAX};  // among the changes enacted so far
 };
 

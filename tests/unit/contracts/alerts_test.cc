@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <random>
 
+#include "ledger/model/asset_code.h"
 #include "node/reports/alerts/detector.h"
 #include "tests/support/catch.h"
 
@@ -221,6 +222,64 @@ TEST_CASE_METHOD(WatchedMarket, "a burst is suspicious only after a silence") {
     sell("abcdef", 100, "map");
     CHECK(found(Rule::kDormant, &Alert::party) == "S;;");
     CHECK(found(Rule::kDormant, &Alert::sector) == ";S01;");
+}
+
+// Datasets with real codes, which one-letter buyers acquire from S.
+struct CollectedMarket : WatchedMarket {
+    CollectedMarket() {
+        limits.sector_datasets = 2;
+        limits.region_datasets = 3;
+    }
+    void acquire(journal::Kind kind, const std::string& buyer, const std::string& sector,
+                 std::uint64_t serial, const std::string& region = "530100") {
+        row.kind = kind;
+        row.sector = sector;
+        sell("S" + buyer, 100, format({region, sector, serial}));
+    }
+    void hold(const char* company, const char* holder, const char* part) {
+        journal::Row shares;
+        shares.kind = journal::Kind::kShares;
+        shares.subject = shares.seller = company;
+        shares.buyer = holder;
+        shares.detail = part;
+        CHECK(detector.inspect(shares, limits).empty());
+    }
+};
+
+TEST_CASE_METHOD(CollectedMarket, "orders, licences and purchases add up to a combination") {
+    using enum journal::Kind;
+    acquire(kOrder, "A", "S01", 1);
+    acquire(kOrder, "A", "S01", 1);
+    acquire(kGrant, "A", "S01", 2);
+    acquire(kRefusal, "A", "S01", 3);
+    acquire(kOrder, "B", "S01", 3);
+    acquire(kOrder, "A", "S02", 1);
+    CHECK(all.empty());
+    acquire(kSale, "A", "S01", 3);
+    acquire(kShares, "A", "S01", 4);
+    CHECK(found(Rule::kCombination, &Alert::threshold) ==
+          "combination.sector_datasets=2;combination.region_datasets=3;");
+    CHECK(found(Rule::kCombination, &Alert::sector) == "S01;;");
+    CHECK(found(Rule::kCombination, &Alert::amount) == ";;");
+    CHECK(all.at(0).rows == "2.0.0.0 3.0.0.0 7.0.0.0");
+    CHECK(all.at(0).concerns(format({"530100", "S01", 2})));
+    CHECK_FALSE(all.at(0).concerns(format({"530100", "S02", 1})));
+}
+
+TEST_CASE_METHOD(CollectedMarket, "related buyers collect together, within the period") {
+    using enum journal::Kind;
+    acquire(kOrder, "A", "S01", 9);
+    wait(limits.combination_ms + 1);
+    acquire(kOrder, "A", "S01", 1);
+    acquire(kOrder, "C", "S01", 2);
+    hold("A", "H", "2001/10000");
+    hold("M", "H", "9000/10000");
+    hold("B", "M", "9000/10000");
+    hold("C", "H", "2000/10000");
+    acquire(kOrder, "H", "S01", 3, "530300");
+    CHECK(all.empty());
+    acquire(kOrder, "B", "S01", 4);
+    CHECK(found(Rule::kCombination) == "S A H B;");
 }
 
 TEST_CASE("an alert id has one spelling") {

@@ -98,6 +98,9 @@ OperationEntry approve_pilot_sector() {
                        {"name-en", "name.en", K::kText, kMust, "Name in English", "英文名称"},
                        {"lead", "lead", K::kOrganisation, kMust, "Lead authority for the sector",
                         "该行业的牵头部门"},
+                       {"application", "application", K::kText, kMay,
+                        "Id of the lead's application; see `sanquan forms show pilot-application`",
+                        "牵头部门试点申请的编号；见 `sanquan forms show pilot-application`"},
                        kReason}};
 }
 

@@ -93,8 +93,8 @@ OperationEntry cancel_tender() {
 
 OperationGroup tender() {
     return {"tender",
-            "Tenders, sealed bids, awards",
-            "招标、密封投标、定标",
+            "Tenders, sealed bids, awards, the end of a franchise",
+            "招标、密封投标、定标、终止特许经营",
             {open_tender(), submit_bid(), reveal_bid(), award_tender(), cancel_tender()}};
 }
 
