@@ -333,6 +333,18 @@ paths:
                   asset: {$ref: "#/components/schemas/AssetRecord"}
                   effective_status: {type: string, description: "The status as the rules see it now, which may be ASSET_FROZEN or ASSET_BLOCKED (docs/QUERIES.md)"}
                   blocked_by: {type: string, description: "For members: the code that stops the asset"}
+                  stops: {type: array, items: {$ref: "#/components/schemas/Stop"}, description: "For members, from rules version 3: the stops in force"}
+                  copy:
+                    type: object
+                    description: "For members, from rules version 3: an earlier certified asset has or had this content"
+                    required: [copy_of, copy_title]
+                    properties:
+                      copy_of: {type: string}
+                      copy_title: {type: string, enum: [COPY_NEEDS_CONSENT, COPY_TWIN, COPY_CONSENTED, COPY_DECIDED, COPY_SUCCESSOR]}
+                      owners_consent: {type: string, description: "The command by which the earlier asset's owners consent"}
+                      authority_decides: {type: string, description: "The command by which an authority decides"}
+                  consented_copies: {type: array, items: {type: string}, description: "For members: the copies that the owners consented to"}
+                  officer_must_sign: {type: string, description: "For members: the responsible officer that the registration named, until it signs `officer-acceptance`"}
                   channel: {type: string, enum: [CHANNEL_EXCHANGE, CHANNEL_SHARE, CHANNEL_OPEN], description: "Absent for an asset that may be traded"}
                   bodies: {type: array, items: {type: string}, description: "The authorised bodies of a shared asset; for them, its owners and its supervisors"}
                   freeze: {$ref: "#/components/schemas/ActiveFreeze"}
@@ -438,10 +450,15 @@ paths:
         Copy `content` and `grants` into a `trade_ownership`, and the ledger refuses it if either has changed. The dates say how
         long grants stay on the asset after a sale; "0" means that none does. Beyond 32 grants they also count revoked ones.
         `sold_until_ms` is for paid licences, and `grants_ending` counts the owners' own grants, which a sale ends.
-      parameters: [{$ref: "#/components/parameters/AssetCode"}]
+        For a `transfer_shares`, name the seller and the basis points: the answer then keeps the owners' grants that would stay.
+      parameters:
+        - {$ref: "#/components/parameters/AssetCode"}
+        - {name: seller, in: query, description: "the owner that sells shares; needs basis_points", schema: {type: string}}
+        - {name: basis_points, in: query, schema: {type: integer, minimum: 1, maximum: 10000}}
+        - {name: buyer, in: query, description: "matters only if it owns a share already", schema: {type: string}}
       responses:
         "200":
-          description: The terms, without holders or prices
+          description: The terms, without holders or the prices that they paid
           content:
             application/json:
               schema:
@@ -461,6 +478,41 @@ paths:
                   grants_ending: {$ref: "#/components/schemas/Number64"}
                   open_deliveries: {type: boolean}
                   open_exclusive_deliveries: {type: boolean}
+                  irrevocable_until_ms: {$ref: "#/components/schemas/Number64"}
+                  agreements_until_ms: {$ref: "#/components/schemas/Number64"}
+                  offered_until_ms: {$ref: "#/components/schemas/Number64"}
+                  owners_operation_until_ms: {$ref: "#/components/schemas/Number64"}
+                  owners_exclusive_until_ms: {$ref: "#/components/schemas/Number64"}
+                  pledged_until_ms: {$ref: "#/components/schemas/Number64"}
+                  rights:
+                    type: array
+                    description: the operation rights and exclusive rights that stay
+                    items:
+                      type: object
+                      properties:
+                        right: {type: string}
+                        actions: {type: array, items: {type: string}}
+                        exclusive: {type: boolean}
+                        valid_from_ms: {$ref: "#/components/schemas/Number64"}
+                        valid_until_ms: {$ref: "#/components/schemas/Number64"}
+                        revocable: {type: boolean, description: "by the asset's owners"}
+                        held_by_owner: {type: boolean}
+                  rights_left_off: {type: boolean, description: "older grants were not read; exclusive ones always are"}
+                  sources:
+                    type: array
+                    description: of a product, at every depth
+                    items:
+                      type: object
+                      properties:
+                        asset: {type: string}
+                        valid_until_ms: {$ref: "#/components/schemas/Number64"}
+                        owners_basis_points: {type: integer}
+                        price_min: {$ref: "#/components/schemas/Money"}
+                        revocable: {type: boolean, description: "somebody other than the sellers can end the product, unless it signs the sale"}
+                  sources_basis_points: {type: integer, description: "what the sources' owners take of every price"}
+                  constraints: {type: array, items: {type: object}, description: "every licence of a product must keep to these"}
+                  shares_content: {type: boolean, description: "the asset is a copy, or its owners consented to one"}
+                  former_owner_may_object: {type: boolean}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -566,10 +618,10 @@ paths:
         - {$ref: "#/components/parameters/Lang"}
         - {$ref: "#/components/parameters/Cursor"}
         - {name: limit, in: query, description: "Alerts per page; more than 1,000 counts as 1,000", schema: {type: integer, minimum: 1, default: 1000}}
-        - {name: rule, in: query, description: "The rule that raised the alert", schema: {type: string, enum: [return, to-and-fro, mutual, circle, price-jump, price-outlier, concentration, dormant, related]}}
+        - {name: rule, in: query, description: "The rule that raised the alert. Alerts of `combination` come only when it is named here, and a secrecy authority may read them too", schema: {type: string, enum: [return, to-and-fro, mutual, circle, price-jump, price-outlier, concentration, dormant, related, combination]}}
         - {name: sector, in: query, description: "The sector that its trades share", schema: {type: string}}
         - {name: party, in: query, description: "A buyer or seller in its trades", schema: {type: string}}
-        - {name: asset, in: query, description: "The asset that its trades share", schema: {type: string}}
+        - {name: asset, in: query, description: "The asset that its trades share, or one of the datasets of a combination", schema: {type: string}}
       responses:
         "200": {$ref: "#/components/responses/Tables"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -592,10 +644,10 @@ paths:
         - {$ref: "#/components/parameters/Lang"}
         - {name: cursor, in: query, description: "The last next_cursor, or the id of the last alert handled", schema: {type: string}}
         - {name: limit, in: query, description: "Alerts per page; more than 1,000 counts as 1,000", schema: {type: integer, minimum: 1, default: 1000}}
-        - {name: rule, in: query, description: "The rule that raised the alert", schema: {type: string, enum: [return, to-and-fro, mutual, circle, price-jump, price-outlier, concentration, dormant, related]}}
+        - {name: rule, in: query, description: "The rule that raised the alert. Alerts of `combination` come only when it is named here, and a secrecy authority may read them too", schema: {type: string, enum: [return, to-and-fro, mutual, circle, price-jump, price-outlier, concentration, dormant, related, combination]}}
         - {name: sector, in: query, description: "The sector that its trades share", schema: {type: string}}
         - {name: party, in: query, description: "A buyer or seller in its trades", schema: {type: string}}
-        - {name: asset, in: query, description: "The asset that its trades share", schema: {type: string}}
+        - {name: asset, in: query, description: "The asset that its trades share, or one of the datasets of a combination", schema: {type: string}}
       responses:
         "200": {$ref: "#/components/responses/Tables"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1014,6 +1066,7 @@ paths:
                 required: [listing, stamp]
                 properties:
                   listing: {$ref: "#/components/schemas/Listing"}
+                  acceptance_ms_min: {type: string, description: "The buyer's least time to complain after a paid delivery; from rules version 3"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -1046,6 +1099,38 @@ paths:
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
+  /v1/market/complaints:
+    get:
+      operationId: listComplaints
+      tags: [market]
+      summary: The open complaints about orders that the caller may read; all of them for the leading group and its office
+      parameters:
+        - {$ref: "#/components/parameters/Cursor"}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: A page of complaints
+          content:
+            application/json:
+              schema:
+                title: ComplaintPage
+                type: object
+                required: [complaints, stamp]
+                properties:
+                  complaints:
+                    type: array
+                    items:
+                      title: OpenComplaint
+                      type: object
+                      required: [order, decision_deadline_ms]
+                      properties:
+                        order: {type: string}
+                        decision_deadline_ms: {type: string, description: "The last moment for a first decision. Under rules version 1, the one that version 2 would set"}
+                  next_cursor: {type: string}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
   /v1/market/orders/{id}:
     get:
       operationId: getOrder
@@ -1072,6 +1157,16 @@ paths:
                     properties:
                       refund_basis_points: {type: integer}
                       appeal_ends_ms: {type: string, description: "The ruling is final from then on"}
+                  complaint_deadline_ms: {type: string, description: "Until when the buyer can complain of the delivery; from rules version 3"}
+                  hold:
+                    title: PriceHold
+                    description: An objection keeps the price in escrow
+                    type: object
+                    required: [asset, then]
+                    properties:
+                      asset: {type: string, description: "The order's asset, or a source of it"}
+                      until_ms: {type: string, description: "Absent once the buyer can cancel the order"}
+                      then: {type: string, enum: [SELLER_PAID, BUYER_REFUNDED], description: "What follows if nobody decides by then"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -1316,6 +1411,30 @@ paths:
                 required: [rows, stamp]
                 properties:
                   rows: {type: array, items: {$ref: "#/components/schemas/RuleRowEntry"}}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/stops:
+    get:
+      operationId: listStops
+      tags: [policy]
+      summary: The stops on a subject that the caller may read, including questions that are not yet overdue
+      security: [{challenge: []}, {certificate: []}]
+      parameters:
+        - {name: subject, in: query, required: true, description: "A state key, such as asset/CODE", schema: {type: string}}
+      responses:
+        "200":
+          description: Empty before rules version 3
+          content:
+            application/json:
+              schema:
+                title: StopList
+                type: object
+                required: [stops, stamp]
+                properties:
+                  stops: {type: array, items: {$ref: "#/components/schemas/Stop"}}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -2226,6 +2345,7 @@ components:
           properties:
             effective_status: {type: string}
             blocked_by: {type: string}
+            stops: {type: array, items: {$ref: "#/components/schemas/Stop"}, description: "For members, from rules version 3: the stops in force"}
             acceptance_ms_max: {$ref: "#/components/schemas/Number64"}
             split_hidden: {type: boolean, description: "The caller may not see the split"}
     AssetEntry:
@@ -2236,6 +2356,7 @@ components:
         asset: {$ref: "#/components/schemas/AssetRecord"}
         effective_status: {type: string}
         blocked_by: {type: string}
+        stops: {type: array, items: {$ref: "#/components/schemas/Stop"}, description: "For members, from rules version 3: the stops in force"}
         title: {$ref: "#/components/schemas/Text"}
         catalogue: {type: string}
         identifier: {type: string}
@@ -2269,6 +2390,22 @@ components:
         fingerprint: {type: string, description: SHA-256 of the encoded Dataset followed by the encoded DatasetDetails}
         revisions: {type: integer}
         gone: {type: boolean}
+    Stop:
+      type: object
+      description: "Only its parties, their supervisors and those who decide on it see the members after `until_ms`"
+      required: [stop, kind]
+      properties:
+        stop: {type: string, description: "The subject of appeal_stop and decide_stop"}
+        kind: {type: string, enum: [FREEZE, SUSPENSION, NEGATIVE_REVIEW, CORE_GRADING, PROHIBITION, ADVERSE_FINDING, CLOSURE_AWAITED]}
+        form: {type: string}
+        until_ms: {$ref: "#/components/schemas/Number64"}
+        due_ms: {$ref: "#/components/schemas/Number64"}
+        by: {type: string}
+        since_ms: {$ref: "#/components/schemas/Number64"}
+        reason: {type: string}
+        evidence: {type: string}
+        appeal: {$ref: "#/components/schemas/StopAppeal"}
+        decision: {$ref: "#/components/schemas/StopDecision"}
     ActiveFreeze:
       type: object
       description: "Shown to those who may read the freeze"
@@ -2289,6 +2426,7 @@ components:
         publisher: {type: string}
         effective_status: {type: string}
         blocked_by: {type: string}
+        stops: {type: array, items: {$ref: "#/components/schemas/Stop"}, description: "For members, from rules version 3: the stops in force"}
         derivation: {$ref: "#/components/schemas/DerivationRecord"}
         processings: {type: array, items: {$ref: "#/components/schemas/ProcessingRecord"}}
         processings_left_off: {type: boolean}

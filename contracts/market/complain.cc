@@ -3,6 +3,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
+#include "contracts/market/complaint_time.h"
 #include "contracts/market/disputes.h"
 #include "contracts/market/market_rules.h"
 #include "ledger/model/state_keys.h"
@@ -21,7 +22,7 @@ Verdict ComplainContract::check(const Preflighted<Operation>& stage, const ReadV
     }
     SANQUAN_TRY_PASS(require_buyer(order, stage.context));
     SANQUAN_TRY_PASS(require_order_status(order, wire::DELIVERED));
-    return require_before("acceptance_deadline", TimeMs{order.acceptance_deadline_ms()},
+    return require_before("acceptance_deadline", complaint_deadline(view, stage.context, order),
                           stage.context.time);
 }
 

@@ -55,9 +55,28 @@ Verdict require_undecided(const ReadView& view, const Context& context,
     return require_before("deadline", hearing_ends(view, context, order, dispute), context.time);
 }
 
+bool is_side(const Hearing& hearing) {
+    const std::string& sender = hearing.context.sender;
+    return sender == hearing.order.buyer() || sender == hearing.order.seller();
+}
+
+// A refund comes out of every part of the price, so the owners are heard too.
+Verdict require_standing(const ReadView& view, const Context& context,
+                         const wire::OrderRecord& order) {
+    const auto listing = find_listing(view, order.listing()).record;
+    const auto& split = listing.terms().split();
+    const bool was_owner = std::any_of(split.begin(), split.end(), [&](const auto& share) {
+        return share.part() == wire::OWNER && share.organisation() == context.sender;
+    });
+    return was_owner || is_party(view, order, context.sender)
+               ? kPass
+               : refuse(Code::kStatementSigner, {fact("sender", context.sender)},
+                        {fact("signers", "buyer, seller, owner")});
+}
+
 Verdict enter_plea(const Hearing& hearing, wire::Plea& plea) {
     const std::string& sender = hearing.context.sender;
-    if (sender != hearing.order.buyer() && sender != hearing.order.seller()) {
+    if (!is_side(hearing) && !hearing.context.has(Change::kPeriodsKept)) {
         return refuse(Code::kStatementSigner, {fact("sender", sender)},
                       {fact("signers", "buyer, seller")});
     }
@@ -70,6 +89,9 @@ Verdict enter_plea(const Hearing& hearing, wire::Plea& plea) {
 
 Verdict hear_evidence(const Hearing& hearing, wire::DisputeRecord& dispute) {
     SANQUAN_TRY_PASS(require_undecided(hearing.view, hearing.context, hearing.order, dispute));
+    if (!is_side(hearing) && hearing.context.has(Change::kPeriodsKept)) {
+        return kPass;  // the panel reads an owner's evidence in its statement
+    }
     return enter_plea(hearing, hearing.context.sender == hearing.order.buyer()
                                    ? *dispute.mutable_buyer_evidence()
                                    : *dispute.mutable_seller_evidence());
@@ -82,6 +104,14 @@ Verdict hear_appeal(const Hearing& hearing, wire::DisputeRecord& dispute) {
     if (status != DisputeStatus::kDecided) {
         return refuse(Code::kDisputeStatus, {fact("status", name_of(status))},
                       {fact("status", name_of(DisputeStatus::kDecided))});
+    }
+    const auto ruling = standing_ruling(hearing.view, dispute, context.chain.profile, context.time);
+    if (context.has(Change::kPeriodsKept) && !is_side(hearing) &&
+        ruling.value_or(Ruling()).refund_basis_points == 0) {
+        return refuse(
+            Code::kStatementSigner,
+            {fact("sender", context.sender), fact("refund_basis_points", std::uint64_t{0})},
+            {fact("signers", "buyer, seller")});
     }
     dispute.set_appeal_lapses_ms(hearing.after(Parameter::kComplaintPeriods).value);
     return enter_plea(hearing, *dispute.mutable_appeal());
@@ -185,6 +215,11 @@ Verdict enter_in_dispute(const wire::MakeStatement& terms, const Outcome& outcom
         find_order(overlay, terms.subject().substr(terms.subject().find('/') + 1));
     if (verdict.refused()) {
         return verdict;
+    }
+    // SECURITY: this comes first, so that a stranger does not learn where the order stands.
+    if (context.has(Change::kPeriodsKept) &&
+        (step->take == hear_evidence || step->take == hear_appeal)) {
+        SANQUAN_TRY_PASS(require_standing(overlay, context, order));
     }
     SANQUAN_TRY_PASS(require_order_status(order, wire::COMPLAINED));
     wire::DisputeRecord dispute = dispute_of(overlay, order);

@@ -7,6 +7,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
+#include "contracts/market/complaint_time.h"
 #include "contracts/market/disputes.h"
 #include "contracts/market/fair_split.h"
 #include "contracts/market/market_rules.h"
@@ -22,7 +23,7 @@
 namespace sanquan::contracts {
 namespace {
 
-Verdict check_ripe(const wire::OrderRecord& order, const Context& context) {
+Verdict check_ripe(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
     const TimeMs time = context.time;
     // A free delivery has no money to wait for, and binds the owners while it is open.
     const bool is_gift = context.has(Change::kAcceptanceBounded) && !order.has_price() &&
@@ -31,9 +32,9 @@ Verdict check_ripe(const wire::OrderRecord& order, const Context& context) {
         return kPass;
     }
     SANQUAN_TRY_PASS(require_order_status(order, wire::DELIVERED));
-    if (time.value <= order.acceptance_deadline_ms()) {
+    if (const TimeMs deadline = complaint_deadline(view, context, order); time <= deadline) {
         return refuse(Code::kOrderTooEarly, {fact("block_time", time)},
-                      {fact("block_time after", TimeMs{order.acceptance_deadline_ms()})});
+                      {fact("block_time after", deadline)});
     }
     return kPass;
 }
@@ -105,7 +106,7 @@ Verdict SettleOrderContract::check(const Preflighted<Operation>& stage, const Re
     }
     const auto ruling = pending_ruling(view, context, order);
     SANQUAN_TRY_PASS(ruling ? check_ruling_final(*ruling, context.time)
-                            : check_ripe(order, context));
+                            : check_ripe(view, context, order));
     SANQUAN_TRY_PASS(require_usable(view, context, order));
     // The delivery was judged when it was made: nobody who could have its money back by what came later may decide it.
     SANQUAN_TRY_PASS(require_not_frozen(view, context, keys::asset(order.asset())));

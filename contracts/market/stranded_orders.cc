@@ -1,10 +1,14 @@
 #include "contracts/market/stranded_orders.h"
 
+#include <algorithm>
+
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
-#include "contracts/core/periods.h"
 #include "contracts/core/rules.h"
+#include "contracts/core/running_periods.h"
+#include "contracts/market/complaint_time.h"
 #include "contracts/market/disputes.h"
+#include "contracts/market/price_hold.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/stops.h"
@@ -13,45 +17,8 @@
 namespace sanquan::contracts {
 namespace {
 
-// Such a buyer pays for a delivery in any case. Otherwise it could cancel the asset and keep both data and money.
-bool buyer_judges_asset(const ReadView& view, const Context& context,
-                        const wire::OrderRecord& order) {
-    return holds_role(view, context, order.buyer(), wire::INFORMATISATION_AUTHORITY) ||
-           holds_role(view, context, order.buyer(), wire::SECTOR_AUTHORITY,
-                      sector_of(order.asset()));
-}
-
-}  // namespace
-
-TimeMs decision_deadline(const ReadView& view, const Context& context,
-                         const wire::OrderRecord& order) {
-    return add_periods(view, context.chain.profile, TimeMs{order.acceptance_deadline_ms()},
-                       parameter(view, context, Parameter::kComplaintPeriods));
-}
-
-Verdict require_usable(const ReadView& view, const Context& context,
-                       const wire::OrderRecord& order) {
-    if (!context.has(Change::kPaidTimeStandsStill) || !order.has_price() ||
-        !is_use_stopped(view, context, order.asset()) || buyer_judges_asset(view, context, order)) {
-        return kPass;
-    }
-    Verdict verdict = certified(view, context, order.asset());
-    if (verdict.refused() && verdict.refusal().code == Code::kAssetEnded) {
-        verdict.refusal().would_pass.push_back(fact("operation", "cancel_order"));
-    }
-    // An objection has no end of its own. The seller is paid at last, and the licence waits for the decision.
-    if (verdict.refused() && verdict.refusal().code == Code::kAssetObjected) {
-        const TimeMs deadline = decision_deadline(view, context, order);
-        if (context.time > deadline) {
-            return kPass;
-        }
-        verdict.refusal().would_pass.push_back(fact("block_time after", deadline));
-    }
-    return verdict;
-}
-
-std::optional<TimeMs> refundable_after(const ReadView& view, const Context& context,
-                                       const wire::OrderRecord& order) {
+std::optional<TimeMs> refundable_without_hold(const ReadView& view, const Context& context,
+                                              const wire::OrderRecord& order) {
     if (!context.has(Change::kStrandedOrdersRefunded) || order.status() == wire::SETTLED ||
         order.status() == wire::REFUNDED) {
         return std::nullopt;
@@ -61,7 +28,7 @@ std::optional<TimeMs> refundable_after(const ReadView& view, const Context& cont
             return TimeMs{0};
         }
         // A seller that has delivered is paid if an appeal restores the asset.
-        if (!buyer_judges_asset(view, context, order)) {
+        if (!judges_asset(view, context, order.buyer(), order.asset())) {
             return TimeMs{asset.appeal_ends_ms()};
         }
     }
@@ -75,6 +42,53 @@ std::optional<TimeMs> refundable_after(const ReadView& view, const Context& cont
     }
     // The seller chose the exchange, so it bears the risk of the exchange's silence.
     return decision_deadline(view, context, order);
+}
+
+}  // namespace
+
+bool judges_asset(const ReadView& view, const Context& context, const std::string& organisation,
+                  const std::string& code) {
+    return holds_role(view, context, organisation, wire::INFORMATISATION_AUTHORITY) ||
+           holds_role(view, context, organisation, wire::SECTOR_AUTHORITY, sector_of(code));
+}
+
+TimeMs decision_deadline(const ReadView& view, const Context& context,
+                         const wire::OrderRecord& order) {
+    return period_end(view, context, Parameter::kComplaintPeriods,
+                      complaint_deadline(view, context, order), TimeMs{order.placed_ms()});
+}
+
+Verdict require_usable(const ReadView& view, const Context& context,
+                       const wire::OrderRecord& order) {
+    if (!context.has(Change::kPaidTimeStandsStill) || !order.has_price() ||
+        !is_use_stopped(view, context, order.asset()) ||
+        judges_asset(view, context, order.buyer(), order.asset())) {
+        return kPass;
+    }
+    Verdict verdict = certified(view, context, order.asset());
+    if (verdict.refused() && verdict.refusal().code == Code::kAssetEnded) {
+        verdict.refusal().would_pass.push_back(fact("operation", "cancel_order"));
+    }
+    // An objection has no end of its own. The seller is paid at last, and the licence waits for the decision.
+    if (verdict.refused() && verdict.refusal().code == Code::kAssetObjected) {
+        const TimeMs deadline = decision_deadline(view, context, order);
+        if (context.time > deadline || context.has(Change::kPeriodsKept)) {
+            return kPass;
+        }
+        verdict.refusal().would_pass.push_back(fact("block_time after", deadline));
+    }
+    return verdict;
+}
+
+std::optional<TimeMs> refundable_after(const ReadView& view, const Context& context,
+                                       const wire::OrderRecord& order) {
+    const auto moment = refundable_without_hold(view, context, order);
+    const auto hold = price_hold(view, context, order);
+    if (!hold || !hold->is_upheld) {
+        return moment;
+    }
+    const TimeMs after_hold = context.sender == order.seller() ? TimeMs{0} : hold->until;
+    return std::min(moment.value_or(after_hold), after_hold);
 }
 
 }  // namespace sanquan::contracts

@@ -3,17 +3,24 @@
 #pragma once
 
 #include <optional>
+#include <string>
 
 #include "contracts/core/contract.h"
 #include "ledger/codec/state_market.pb.h"
 
 namespace sanquan::contracts {
 
+// Whether the organisation is an authority over the asset. Such a buyer pays for a delivery in any case. Otherwise it
+// could cancel the asset and keep both data and money.
+bool judges_asset(const ReadView& view, const Context& context, const std::string& organisation,
+                  const std::string& code);
+
 // The last moment for the first decision on a complaint.
 TimeMs decision_deadline(const ReadView& view, const Context& context,
                          const wire::OrderRecord& order);
 
 // Refuses the settlement of a paid order while its buyer could not use the data: the codes of certified().
+// From rules version 3 on, it leaves objections to the door for payments (price_hold.h).
 Verdict require_usable(const ReadView& view, const Context& context,
                        const wire::OrderRecord& order);
 

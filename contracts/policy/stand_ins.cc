@@ -5,9 +5,9 @@
 #include <string>
 
 #include "contracts/core/checks.h"
-#include "contracts/core/periods.h"
 #include "contracts/core/rows.h"
 #include "contracts/core/rules.h"
+#include "contracts/core/running_periods.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/content_verdicts.h"
@@ -31,8 +31,7 @@ bool stands_in(const ReadView& view, const Context& context, std::string_view ma
                (!context.has(Change::kRuleRows) ||
                 require_listed(view, context, "stand-in", entry, sector).passed());
     };
-    const auto periods = parameter(view, context, Parameter::kReviewPeriods);
-    return context.time >= add_periods(view, context.chain.profile, asked, periods) &&
+    return context.time >= period_end(view, context, Parameter::kReviewPeriods, asked) &&
            (is_named(wire::INFORMATISATION_AUTHORITY) || is_named(wire::LEADING_GROUP) ||
             is_named(wire::SECTOR_AUTHORITY, sector));
 }

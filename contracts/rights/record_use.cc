@@ -21,10 +21,13 @@
 #include "contracts/rights/use_payment.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/state_market.pb.h"
+#include "ledger/model/right_keys.h"
 
 namespace sanquan::contracts {
 
 namespace {
+
+constexpr ByteView kUseReference = "use";
 
 // The grant itself counts its uses, and so does each that it rests on and that limits them. Elsewhere
 // in the chain no count is in the way: who passed a right on could end it by stating endless uses.
@@ -100,7 +103,8 @@ std::vector<GrantLink> counting_links(const ReadView& view, std::vector<GrantLin
     });
     if (sold != chain.end()) {
         chain.erase(sold + 1, chain.end());
-    } else if (auto limit = derivation_limit(view, chain.front().record.asset())) {
+    } else if (auto limit = derivation_limit(view, chain.front().record.asset());
+               limit && !exists(view, keys::reserved_uses(chain.back().id))) {
         chain.push_back(std::move(*limit));
     }
     return chain;
@@ -132,12 +136,20 @@ Verdict RecordUseContract::preflight(const Operation& operation, const Context& 
         check_optional_name("recipient", operation.recipient(), limits::kIdentifierBytesMax));
     SANQUAN_TRY_PASS(
         check_optional_name("spatial", operation.spatial(), limits::kReferenceBytesMax));
+    if (!operation.reference().empty()) {
+        SANQUAN_TRY_PASS(check_reference(operation.reference()));
+    }
     return operation.has_paid() ? check_money(operation.paid()) : kPass;
 }
 
 Verdict RecordUseContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
     const Operation& operation = stage.operation;
     const Context& context = stage.context;
+    // This comes first, so that a repeat learns of the first use even if that one spent the licence or the balance.
+    if (!operation.reference().empty()) {
+        SANQUAN_TRY_PASS(
+            require_unused_reference(view, context, kUseReference, operation.reference()));
+    }
     SANQUAN_TRY_PASS(require_grant(view, operation.grant()));
     const auto chain = grant_chain(view, operation.grant());
     SANQUAN_TRY_PASS(may_act_under(view, context, operation.grant(), context.sender,
@@ -164,6 +176,10 @@ Outcome RecordUseContract::apply(const Checked<Operation>& stage, Overlay& overl
         if (is_counted(operation, links[i])) {
             add_use(operation, stage.context, links[i], overlay);
         }
+    }
+    if (!operation.reference().empty()) {
+        use_reference(overlay, stage.context, kUseReference, operation.reference(),
+                      operation.grant());
     }
     Outcome outcome{operation.grant(),
                     {fact("used", count), fact("asset", chain.front().record.asset())}};

@@ -5,6 +5,7 @@
 #include "contracts/core/periods.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/core/running_periods.h"
 #include "contracts/tenders/tender.h"
 #include "ledger/model/state_keys.h"
 
@@ -63,8 +64,8 @@ std::optional<wire::TenderRecord> open_tender(const ReadView& view, ByteView id,
 
 TimeMs award_deadline(const ReadView& view, const Context& context,
                       const wire::TenderRecord& tender) {
-    return add_periods(view, context.chain.profile, TimeMs{tender.terms().reveal_ends_ms()},
-                       parameter(view, context, Parameter::kTenderAwardPeriods));
+    return period_end(view, context, Parameter::kTenderAwardPeriods,
+                      TimeMs{tender.terms().reveal_ends_ms()}, TimeMs{tender.opened_ms()});
 }
 
 Verdict require_organiser(const ReadView& view, const Context& context, ByteView id,

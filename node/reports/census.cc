@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "contracts/core/checks.h"
-#include "contracts/core/periods.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/core/running_periods.h"
 #include "contracts/rights/asset_rules.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
@@ -58,9 +58,8 @@ Result<std::vector<contracts::Franchise>> live_franchises(const Source& source) 
 }
 
 TimeMs office_deadline(const Source& source, std::uint64_t asked_ms) {
-    return contracts::add_periods(
-        source.state, source.context.chain.profile, TimeMs{asked_ms},
-        parameter(source.state, source.context, contracts::Parameter::kReviewPeriods));
+    return period_end(source.state, source.context, contracts::Parameter::kReviewPeriods,
+                      TimeMs{asked_ms});
 }
 
 }  // namespace sanquan::reports

@@ -5,11 +5,14 @@
 #include "contracts/agreements/agreement_rules.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/rows.h"
+#include "contracts/market/complaint_time.h"
 #include "contracts/market/dispute_steps.h"
 #include "contracts/market/disputes.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/price_hold.h"
 #include "contracts/market/stranded_orders.h"
 #include "contracts/policy/stand_ins.h"
+#include "contracts/rights/sources.h"
 #include "ledger/model/agreement_keys.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/agenda.h"
@@ -71,6 +74,19 @@ void add_negotiation(Agenda& agenda, const std::string& id,
     }
 }
 
+void add_owners_appeals(Agenda& agenda, const wire::OrderRecord& order,
+                        const contracts::Ruling& ruling, const Item& item) {
+    if (!agenda.source.context.has(contracts::Change::kPeriodsKept) ||
+        ruling.refund_basis_points == 0) {
+        return;
+    }
+    for (const auto& [owner, share] : contracts::owners_with_sources(agenda.state, order.asset())) {
+        if (owner != order.buyer() && owner != order.seller()) {
+            agenda.add(Duty::kRuling, owner, item);
+        }
+    }
+}
+
 void add_dispute(Agenda& agenda, const wire::OrderRecord& order,
                  const std::optional<contracts::Ruling>& ruling) {
     const auto dispute = contracts::dispute_of(agenda.state, order);
@@ -84,6 +100,7 @@ void add_dispute(Agenda& agenda, const wire::OrderRecord& order,
         item.detail = std::to_string(ruling->refund_basis_points);
         agenda.add(Duty::kRuling, order.buyer(), item);
         agenda.add(Duty::kRuling, order.seller(), item);
+        add_owners_appeals(agenda, order, *ruling, item);
         return;
     }
     for (const std::string& party :
@@ -120,6 +137,7 @@ void add_order(Agenda& agenda, const std::string& id, const wire::OrderRecord& o
         add(Duty::kRefund, {order.buyer()}, refundable->value);
     }
     const auto ruling = pending_ruling(agenda.state, now, order);
+    const TimeMs complaint_ends = complaint_deadline(agenda.state, now, order);
     const bool is_disputed =
         order.status() == wire::COMPLAINED && (!ruling || now.time < ruling->final_from);
     if (is_disputed && needs_panel(agenda.state, now, order)) {
@@ -137,10 +155,10 @@ void add_order(Agenda& agenda, const std::string& id, const wire::OrderRecord& o
         add(Duty::kDeliver, {order.seller()}, order.delivery_deadline_ms());
     } else if (order.status() == wire::FUNDED) {
         add(Duty::kRefund, {order.buyer(), order.seller()}, order.delivery_deadline_ms());
-    } else if (order.status() == wire::DELIVERED &&
-               agenda.now_ms <= order.acceptance_deadline_ms()) {
-        add(Duty::kAccept, {order.buyer()}, order.acceptance_deadline_ms());
+    } else if (order.status() == wire::DELIVERED && agenda.now_ms <= complaint_ends.value) {
+        add(Duty::kAccept, {order.buyer()}, complaint_ends.value);
     } else if (require_usable(agenda.state, now, order).passed() &&
+               !price_hold(agenda.state, now, order) &&
                !active_freeze(agenda.state, now, keys::asset(order.asset()))) {
         add(Duty::kSettle, {order.buyer(), order.seller(), order.exchange()}, 0);
     }

@@ -1,7 +1,29 @@
+// The door for payments: nobody pays twice, a buyer has time to complain, and an objection holds the price in escrow.
+#include "contracts/core/explain.h"
 #include "contracts/doors/doors.h"
+#include "contracts/doors/payment/guards.h"
 
 namespace sanquan::contracts {
 
-Verdict pass_payment_door(Passage& /*passage*/) { return kPass; }
+Verdict pass_payment_door(Passage& passage) {
+    // Sales are the most frequent operation. Each uses up a reference, and none touches an order or begins a period.
+    if (passage.operation.has_trade_ownership()) {
+        return kPass;
+    }
+    payment::date_former_periods(passage);
+    bool has_order_moved = false;
+    SANQUAN_TRY_PASS(passage.each<wire::OrderRecord>(
+        "order", [&](Passage& same, const Written<wire::OrderRecord>& order) -> Verdict {
+            if (!order.after || (order.before && order.before->status() == order.after->status())) {
+                return kPass;
+            }
+            has_order_moved = true;
+            return payment::guard_order(same, order);
+        }));
+    SANQUAN_TRY_PASS(passage.each<wire::ObjectionRecord>("objection", payment::note_objection));
+    SANQUAN_TRY_PASS(passage.each<wire::ParameterRecord>("parameter", payment::note_parameter));
+    // An order takes each of its steps once.
+    return has_order_moved ? kPass : payment::require_paid_once(passage);
+}
 
 }  // namespace sanquan::contracts

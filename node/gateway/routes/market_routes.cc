@@ -2,7 +2,12 @@
 #include <boost/json/object.hpp>
 #include <type_traits>
 
+#include "contracts/core/rules.h"
+#include "contracts/market/complaint_time.h"
 #include "contracts/market/disputes.h"
+#include "contracts/market/price_hold.h"
+#include "contracts/market/stranded_orders.h"
+#include "contracts/rights/rights_query.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/json_format.h"
@@ -135,6 +140,68 @@ void add_dispute(const StateSnapshot& state, ChainProfile profile, const wire::O
     }
 }
 
+contracts::Context next_block(const StateSnapshot& state, const Chain& chain) {
+    return contracts::question_context(
+        contracts::block_on(*state.view, chain, state.height.next(), state.time));
+}
+
+void add_payment_terms(const StateSnapshot& state, const Chain& chain,
+                       const wire::OrderRecord& order, json::object& body) {
+    const contracts::Context now = next_block(state, chain);
+    if (now.has(contracts::Change::kPeriodsKept) && order.status() == wire::DELIVERED) {
+        body["complaint_deadline_ms"] =
+            std::to_string(complaint_deadline(*state.view, now, order).value);
+    }
+    if (const auto hold = price_hold(*state.view, now, order)) {
+        json::object shown{{"asset", hold->asset},
+                           {"then", hold->is_upheld ? "BUYER_REFUNDED" : "SELLER_PAID"}};
+        if (hold->until >= state.time) {
+            shown["until_ms"] = std::to_string(hold->until.value);
+        }
+        body["hold"] = std::move(shown);
+    }
+}
+
+void add_payment_terms(const StateSnapshot& state, const Chain& chain,
+                       const wire::ListingRecord& listing, json::object& body) {
+    const contracts::Context now = next_block(state, chain);
+    if (now.has(contracts::Change::kPeriodsKept) && listing.terms().has_price()) {
+        body["acceptance_ms_min"] =
+            std::to_string(parameter(*state.view, now, contracts::Parameter::kAcceptanceMsMin));
+    }
+}
+
+// The leading group stands in for a silent exchange, and its upgrade to rules version 2 starts these deadlines.
+// SECURITY: it learns neither parties nor prices here.
+Result<Answer> list_complaints(const RouteContext& context, const Call& call,
+                               const Viewer& viewer) {
+    const auto is_readable = [&](const StateSnapshot& state, const std::string&,
+                                 const Bytes& value) {
+        const auto order = decode<wire::OrderRecord>(value, limits::kStateValueBytesMax);
+        if (!order) {
+            return false;
+        }
+        const bool governs = has_role(state, viewer.organisation, wire::LEADING_GROUP) ||
+                             has_role(state, viewer.organisation, wire::OFFICE);
+        return governs || may_read_trade(state, *order, viewer);
+    };
+    const auto show_one = [&](const StateSnapshot& state, const std::string&,
+                              const Bytes& value) -> Result<Shown> {
+        SANQUAN_TRY_ASSIGN(const auto order,
+                           decode<wire::OrderRecord>(value, limits::kStateValueBytesMax));
+        if (order.status() != wire::COMPLAINED) {
+            return Shown();
+        }
+        const TimeMs deadline =
+            decision_deadline(*state.view, next_block(state, context.ledger.chain()), order);
+        return Shown(json::object{{"order", order.id()},
+                                  {"decision_deadline_ms", std::to_string(deadline.value)}});
+    };
+    SANQUAN_TRY_ASSIGN(
+        auto page, read_page(context.ledger, call, "order/", given_id('O'), is_readable, show_one));
+    return page_answer("complaints", std::move(page));
+}
+
 // One record as {name: {...}}; `closed` is said to those who may not see it.
 template <typename Record>
 Result<Answer> show_record(const RouteContext& context, const Bytes& key, const MaybeViewer& viewer,
@@ -154,6 +221,7 @@ Result<Answer> show_record(const RouteContext& context, const Bytes& key, const 
     if constexpr (std::is_same_v<Record, wire::OrderRecord>) {
         add_dispute(state, context.ledger.chain().profile, record, body);
     }
+    add_payment_terms(state, context.ledger.chain(), record, body);
     return json_answer(stamp_of(state), std::move(body));
 }
 
@@ -178,6 +246,12 @@ void add_market_routes(Router& router, const RouteContextPtr& context) {
                 {"asset", "delivered", "status", "cursor", "limit"},
                 member_list(router, context, [context](const Call& call, const Viewer& viewer) {
                     return list_orders(*context, call, viewer);
+                })});
+    router.add({"GET",
+                "/v1/market/complaints",
+                {"cursor", "limit"},
+                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+                    return list_complaints(*context, call, viewer);
                 })});
     router.add("GET", "/v1/market/orders/{id}", {},
                member_read(context, [context](const Call& call, const Viewer& viewer) {

@@ -1,0 +1,26 @@
+// The parts of the door for payments. payment_door.cc hands each of them the records that it guards. Pure.
+#pragma once
+
+#include "contracts/doors/passage.h"
+#include "ledger/codec/state_asset.pb.h"
+#include "ledger/codec/state_market.pb.h"
+#include "ledger/codec/state_party.pb.h"
+
+namespace sanquan::contracts::payment {
+
+// A delivery gives the buyer its least time to complain, and a settlement waits for a hold: kAssetObjected, kPriceHeld.
+Verdict guard_order(Passage& passage, const Written<wire::OrderRecord>& order);
+
+// Keeps the asset's list of the objections that can hold a price. It never refuses.
+Verdict note_objection(Passage& passage, const Written<wire::ObjectionRecord>& objection);
+
+// Notes the value of a period that is about to be lowered. It never refuses.
+Verdict note_parameter(Passage& passage, const Written<wire::ParameterRecord>& parameter);
+
+// Enters the time at which a lower period came into force, since a proposal names only a height.
+void date_former_periods(Passage& passage);
+
+// Refuses a change of balances that the same operation could make again: kPaymentRepeatable.
+Verdict require_paid_once(Passage& passage);
+
+}  // namespace sanquan::contracts::payment

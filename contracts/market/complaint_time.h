@@ -1,0 +1,13 @@
+// Until when a buyer can complain. Pure.
+#pragma once
+
+#include "contracts/core/contract.h"
+#include "ledger/codec/state_market.pb.h"
+
+namespace sanquan::contracts {
+
+// The order's acceptance deadline, or the end of the least time after its delivery if that is later.
+TimeMs complaint_deadline(const ReadView& view, const Context& context,
+                          const wire::OrderRecord& order);
+
+}  // namespace sanquan::contracts
