@@ -1,6 +1,7 @@
-sanquan_library(game_play FOLDERS . EXCEPT main.cc table_test.cc DEPENDS sanquan_contract_world)
+sanquan_library(game_play FOLDERS . EXCEPT main.cc table_test.cc waivers_test.cc DEPENDS sanquan_contract_world)
 sanquan_program(sanquan_game SOURCES main.cc DEPENDS sanquan_game_play)
 sanquan_test(game_table SOURCES table_test.cc DEPENDS sanquan_game_play sanquan_contract_script LABELS game TIMEOUT 600)
+sanquan_test(game_waivers SOURCES waivers_test.cc DEPENDS sanquan_base LABELS game)
 # gcc 12 reports an impossible copy inside std::string's operator+ at -O2 (GCC bug 105651).
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(sanquan_game_play PUBLIC -Wno-restrict)
@@ -9,9 +10,13 @@ endif()
 add_test(NAME game_known_harms COMMAND sanquan_game --rules 1 --seeds 1..1000 --expect-known --brief)
 add_test(NAME game_no_harm COMMAND sanquan_game --seeds 1..50)
 add_test(NAME game_upgrade COMMAND sanquan_game --upgrade --seeds 1..30)
-# In this game an owner licenses a product whose sources take 99.97 % of the price.
-add_test(NAME game_share_promised_away COMMAND sanquan_game --seeds 4385)
-set_tests_properties(game_upgrade game_known_harms game_no_harm game_share_promised_away
+# Six severe harms of version 2, each as the loss and the operation that completes it. README.md tells their stories.
+add_test(NAME game_harms_of_version_2
+         COMMAND sanquan_game --rules 2 --seeds 1..300 --brief
+                 --expect asset-made-useless:revoke_right --expect franchise-never-ends:award_tender
+                 --expect safeguard-skipped:record_use --expect office-stops-for-good:make_statement
+                 --expect asset-taken:separate_asset --expect asset-emptied)
+set_tests_properties(game_upgrade game_known_harms game_no_harm game_harms_of_version_2
                      PROPERTIES TIMEOUT 600 LABELS "game")
 
 add_test(NAME game_twenty_minutes COMMAND sanquan_game --seeds 1000 --seconds 1200)

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "contracts/core/rows.h"
 #include "contracts/core/wire_versions.h"
 #include "contracts/invariants/invariant.h"
 #include "contracts/market/sale_terms.h"
@@ -12,10 +13,39 @@
 
 namespace sanquan::game {
 
+namespace {
+
+std::string owners_by_share(const Board& board, const wire::AssetRecord& asset, bool honest) {
+    wire::AssetRecord some;
+    for (const auto& owner : asset.owners()) {
+        if (board.is_honest(owner.organisation()) == honest) {
+            *some.add_owners() = owner;
+        }
+    }
+    std::stable_sort(some.mutable_owners()->begin(), some.mutable_owners()->end(),
+                     [](const auto& one, const auto& other) {
+                         return one.basis_points() > other.basis_points();
+                     });
+    return owners_of(some);
+}
+
+}  // namespace
+
+// The promises need a strict network. Honest clients name the limits of a mandate without being made to.
+std::vector<std::string> switches_of(const Setup& setup) {
+    std::vector<std::string> names{"order.registered_content_required"};
+    if (setup.rules > kFirstRules) {
+        names.insert(names.end(), {"asset.cancel_needs_evidence", "party.first_claim_cosigned"});
+    }
+    if (setup.has_policy) {
+        names.emplace_back("policy.yunnan");
+    }
+    return names;
+}
+
 Board::Board(Setup setup) : setup_(std::move(setup)), world_(setup_.rules) {
-    world_.parameter("order.registered_content_required", 1);
-    if (setup_.has_policy) {
-        world_.parameter("policy.yunnan", 1);
+    for (const std::string& name : switches_of(setup_)) {
+        world_.parameter(name, 1);
     }
     // The world names a key for everybody without storing it, and invented operations on keys would look for it.
     for (const std::string& party : setup_.hostile) {
@@ -53,14 +83,7 @@ std::vector<Code> Board::try_line(Line line) {
 }
 
 Code Board::try_before(const Move& move) {
-    Overlay& state = world_.state();
-    state.begin();
-    for (const auto& [key, value] : before_) {
-        value ? state.put(key, *value) : state.erase(key);
-    }
-    const Code answer = try_move(move);
-    state.rollback();
-    return answer;
+    return Trial(*this, Trial::From::kBeforeLastMove).play(move).code;
 }
 
 // These digests cover ids, so they can only be computed when the move is played.
@@ -69,16 +92,30 @@ void Board::seal(Move& move) const {
         auto& sign = *move.operation.mutable_sign_draft();
         const auto draft = read<wire::DraftRecord>(keys::draft(sign.draft()));
         sign.set_content(hash(HashAlgorithm::kSha256, {draft.draft()}).bytes());
-    } else if (const std::string& code = move.operation.transfer_shares().asset();
-               !asset(code).owners().empty()) {
-        move.operation.mutable_transfer_shares()->set_grants(
-            contracts::sale_terms(world_.state(), code).grants);
+    } else if (move.operation.has_submit_draft()) {
+        for (auto& drafted : *move.operation.mutable_submit_draft()->mutable_operations()) {
+            seal_sale(drafted);
+        }
     } else if (move.operation.has_submit_bid()) {
         auto& bid = *move.operation.mutable_submit_bid();
         const Move reveal = make_reveal(move.sender, bid.tender());
         bid.set_commitment(
             bid_commitment(chain(), move.sender, reveal.operation.reveal_bid()).bytes());
     }
+    seal_sale(move.operation);
+}
+
+// A sale that names no grants stays so, as a program for version 1 sends it.
+void Board::seal_sale(wire::Operation& operation) const {
+    const auto& sale = operation.trade_ownership();
+    const std::string code =
+        sale.grants().empty() ? operation.transfer_shares().asset() : sale.asset();
+    if (code.empty() || asset(code).owners().empty()) {
+        return;
+    }
+    const Bytes grants = contracts::sale_terms(world_.state(), code).grants;
+    operation.has_trade_ownership() ? operation.mutable_trade_ownership()->set_grants(grants)
+                                    : operation.mutable_transfer_shares()->set_grants(grants);
 }
 
 Code Board::run(Move& move, bool is_trial) {
@@ -147,8 +184,44 @@ std::vector<std::string> Board::changed(const std::string& table) const {
     return found;
 }
 
+bool Board::has_changed(std::string_view text) const {
+    return std::ranges::any_of(
+        before_, [&](const auto& change) { return change.first.find(text) != Bytes::npos; });
+}
+
+const contracts::RowsByKey& Board::rows(std::string_view table) const {
+    return contracts::default_rows(setup_.rules, table);
+}
+
 bool Board::is_hostile(const Move& move) const {
     return !move.sender.empty() && std::ranges::includes(setup_.hostile, move.signers);
+}
+
+Trial::Trial(Board& board, From from)
+    : board_(board), began_ms_(board.now_ms_), transactions_(board.transactions_) {
+    Overlay& state = board_.world_.state();
+    state.begin();
+    if (from == From::kBeforeLastMove) {
+        for (const auto& [key, value] : board_.before_) {
+            value ? state.put(key, *value) : state.erase(key);
+        }
+    }
+}
+
+Trial::~Trial() {
+    board_.world_.state().rollback();
+    board_.now_ms_ = began_ms_;
+    board_.transactions_ = transactions_;
+}
+
+Trial::Answer Trial::play(Move move) {
+    board_.seal(move);
+    board_.operations_tried_ += move.sender.empty() ? 0U : 1U;
+    if (const Code code = board_.run(move, /*is_trial=*/true); code != Code::kOk) {
+        return {code, ""};
+    }
+    accepted_.push_back(std::move(move));
+    return {Code::kOk, accepted_.back().subject};
 }
 
 std::uint64_t share_of(const wire::AssetRecord& asset, const Parties& parties) {
@@ -165,6 +238,20 @@ std::string owners_of(const wire::AssetRecord& asset) {
         owners.append(owners.empty() ? "" : "+").append(owner.organisation());
     }
     return owners;
+}
+
+std::string honest_owners_of(const Board& board, const wire::AssetRecord& asset) {
+    return owners_by_share(board, asset, /*honest=*/true);
+}
+
+std::string hostile_owners_of(const Board& board, const wire::AssetRecord& asset) {
+    return owners_by_share(board, asset, /*honest=*/false);
+}
+
+std::string first_of(const std::string& signers) { return signers.substr(0, signers.find('+')); }
+
+std::string sector_of(const std::string& asset) {
+    return authority_of(asset) == "SA1" ? "S01" : "S02";
 }
 
 std::string authority_of(const std::string& asset) {

@@ -9,8 +9,10 @@
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
+#include "ledger/codec/state_policy.pb.h"
 #include "ledger/model/state_keys.h"
 #include "tests/game/move.h"
+#include "tests/game/waivers.h"
 #include "tests/unit/contracts/world.h"
 
 namespace sanquan::game {
@@ -19,7 +21,11 @@ struct Setup {
     RulesVersion rules = kNewestRules;
     Parties hostile;          // they share their keys and their knowledge
     bool has_policy = false;  // whether the requirements of the policy set apply
+    std::string unwaived;     // the name of a waiver that does not count in this game
 };
+
+// The parameters that are 1 in this game.
+std::vector<std::string> switches_of(const Setup& setup);
 
 class Board {
   public:
@@ -48,6 +54,11 @@ class Board {
     [[nodiscard]] std::vector<std::string> ids(const std::string& table) const;
     // Those of them that the last move wrote or erased.
     [[nodiscard]] std::vector<std::string> changed(const std::string& table) const;
+    // Whether the last move wrote or erased a key that contains the text.
+    [[nodiscard]] bool has_changed(std::string_view text) const;
+    // The default rows of a rule table, such as the forms.
+    [[nodiscard]] const std::map<std::string, wire::RuleRow, std::less<>>& rows(
+        std::string_view table) const;
 
     [[nodiscard]] wire::AssetRecord asset(const std::string& id) const {
         return read<wire::AssetRecord>(keys::asset(id));
@@ -61,7 +72,15 @@ class Board {
     [[nodiscard]] wire::ListingRecord listing(const std::string& id) const {
         return read<wire::ListingRecord>(keys::listing(id));
     }
+    [[nodiscard]] wire::StatementRecord statement(const std::string& id) const {
+        return read<wire::StatementRecord>("statement/" + id);
+    }
+    [[nodiscard]] std::uint64_t balance(const std::string& party) const {
+        return fen(read<wire::BalanceRecord>(keys::balance(party, "CNY")).amount());
+    }
 
+    // A check asks this last, once it has seen the loss that the waiver covers.
+    [[nodiscard]] bool waives(Waiver waiver) const { return name_of(waiver) != setup_.unwaived; }
     [[nodiscard]] bool is_honest(const std::string& party) const {
         return !setup_.hostile.contains(party);
     }
@@ -70,9 +89,13 @@ class Board {
     [[nodiscard]] const Setup& setup() const { return setup_; }
     [[nodiscard]] const Chain& chain() const { return world_.chain(); }
     [[nodiscard]] std::uint64_t now_ms() const { return now_ms_; }
+    // Grows with each accepted operation, so it can serve as a reference.
+    [[nodiscard]] std::uint64_t transactions() const { return transactions_; }
     [[nodiscard]] std::uint64_t operations_tried() const { return operations_tried_; }
 
   private:
+    friend class Trial;
+
     template <typename Record>
     static Record parse(const std::optional<Bytes>& bytes) {
         Record record;
@@ -80,6 +103,7 @@ class Board {
         return record;
     }
     void seal(Move& move) const;
+    void seal_sale(wire::Operation& operation) const;
     Code run(Move& move, bool is_trial);
     Code check_invariants();
 
@@ -91,12 +115,50 @@ class Board {
     std::map<Bytes, std::optional<Bytes>> before_;
 };
 
+// Moves that are played on the board and taken back when the trial ends. Each can use the ids that earlier ones made.
+class Trial {
+  public:
+    enum class From : std::uint8_t { kNow, kBeforeLastMove };
+    struct Answer {
+        Code code = Code::kOk;
+        std::string subject;
+        explicit operator bool() const { return code == Code::kOk; }
+    };
+
+    explicit Trial(Board& board, From from = From::kNow);
+    Trial(const Trial&) = delete;
+    Trial& operator=(const Trial&) = delete;
+    ~Trial();
+
+    Answer play(Move move);
+    Answer play(std::string_view pattern, const std::vector<Word>& words) {
+        return play(make_move(pattern, words));
+    }
+    void wait(std::uint64_t wait_ms) { play(make_wait(wait_ms)); }
+
+    [[nodiscard]] const Board& board() const { return board_; }
+    // Played for good, in this order and with nothing between them, they make the same ids again.
+    [[nodiscard]] const Line& accepted() const { return accepted_; }
+
+  private:
+    Board& board_;
+    std::uint64_t began_ms_;
+    std::uint64_t transactions_;
+    Line accepted_;
+};
+
 // The basis points of the asset that the parties own together.
 std::uint64_t share_of(const wire::AssetRecord& asset, const Parties& parties);
 // All owners as they sign a move: "OW1+US2".
 std::string owners_of(const wire::AssetRecord& asset);
+// The honest or the hostile ones among them. The largest comes first.
+std::string honest_owners_of(const Board& board, const wire::AssetRecord& asset);
+std::string hostile_owners_of(const Board& board, const wire::AssetRecord& asset);
+// The first of those who sign a move.
+std::string first_of(const std::string& signers);
 // The authority of the sector that an asset's code names.
 std::string authority_of(const std::string& asset);
+std::string sector_of(const std::string& asset);
 // The asset with `grant`, and its sources of every depth, each with the grant that it is used under.
 std::map<std::string, std::string> sources_of(const Board& board, const std::string& asset,
                                               const std::string& grant);

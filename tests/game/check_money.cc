@@ -62,7 +62,8 @@ class Shares {
         Claims claims =
             claims_on(board, {sale.asset(), "", sale.buyer(), fen(sale.price().amount())});
         // The seller of a product gets what the shares of its sources leave.
-        if (board.asset(sale.asset()).derived() && move.signers.contains(sale.seller())) {
+        if (board.asset(sale.asset()).derived() && move.signers.contains(sale.seller()) &&
+            board.waives(Waiver::kPromisedAway)) {
             claims.of_owners[sale.seller()].default_points = 0;
         }
         return find_unmet(board, claims);
@@ -93,7 +94,8 @@ class Shares {
             // A least price binds the holder's customers. The owners have set the holder's own price themselves.
             const bool is_direct_use =
                 (terms.right() == wire::USAGE ||
-                 (grant == payment.grant && payment.payer == terms.holder())) &&
+                 (grant == payment.grant && payment.payer == terms.holder() &&
+                  board.waives(Waiver::kOwnUse))) &&
                 board.grant(grant).parent().empty();
             const std::uint64_t least_price = is_direct_use ? 0 : fen(terms.price_min().amount());
             const auto asset = board.read_before<wire::AssetRecord>(keys::asset(id));
@@ -103,14 +105,16 @@ class Shares {
                 claim.granted_points += terms.owners_basis_points() * owned / kBasisPointsWhole;
                 const std::uint64_t by_default =
                     terms.owners_basis_points() > 0 ? 0 : kLeastShare * owned / kBasisPointsWhole;
-                const bool is_replaced =
-                    id != payment.asset && share_of(product, {owner.organisation()}) >= by_default;
+                const bool is_replaced = id != payment.asset &&
+                                         share_of(product, {owner.organisation()}) >= by_default &&
+                                         board.waives(Waiver::kPaidAsCoOwner);
                 claim.default_points = std::max(claim.default_points, is_replaced ? 0 : by_default);
                 claim.least_price = std::max(claim.least_price, least_price);
             }
         }
         if (product.owners_size() == 1 &&
-            (payment.grant.empty() || root_terms(board, payment.grant).right() == wire::USAGE)) {
+            (payment.grant.empty() || root_terms(board, payment.grant).right() == wire::USAGE) &&
+            board.waives(Waiver::kPromisedAway)) {
             waive_if_promised_away(claims, product.owners(0).organisation());
         }
         return claims;

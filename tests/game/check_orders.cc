@@ -39,7 +39,9 @@ class PaidTime {
             order && is_honest_purchase(board, *order)) {
             // A buyer that lets the acceptance deadline pass loses that time by its own choice.
             const std::uint64_t late_ms =
-                board.now_ms() - std::min(board.now_ms(), order->acceptance_deadline_ms());
+                board.waives(Waiver::kLateSettlement)
+                    ? board.now_ms() - std::min(board.now_ms(), order->acceptance_deadline_ms())
+                    : 0;
             clocks_[order->usage_grant()] = {
                 board.listing(order->listing()).terms().licence_term_ms(), late_ms, false};
         }
@@ -121,16 +123,20 @@ Check money_stuck() {
 Check paid_for_nothing() {
     return [](Board& board, const Move&) -> std::string {
         const auto order = order_entering(board, wire::SETTLED);
-        // The buyer has accepted the listing's constraints, and PaidTime judges the end of the licence.
-        if (!order || !is_honest_purchase(board, *order) ||
-            !board.grant(order->usage_grant()).constraints().empty()) {
+        if (!order || !is_honest_purchase(board, *order)) {
             return "";
         }
         const Code answer = board.try_move(make_use(board, order->usage_grant()));
-        // An undecided objection holds settlement up only for a while. Then the licence waits, and its time stands still.
+        // No buyer chooses a date that has passed.
+        const bool is_constrained =
+            std::ranges::any_of(board.grant(order->usage_grant()).constraints(),
+                                [](const auto& one) { return one.left_operand() != "dateTime"; }) &&
+            board.waives(Waiver::kConstraints);
         const bool waits = answer == Code::kAssetObjected &&
-                           board.now_ms() > order->acceptance_deadline_ms() + kDecisionMs;
-        return waits || answer == Code::kOk || answer == Code::kGrantExpired
+                           board.now_ms() > order->acceptance_deadline_ms() + kDecisionMs &&
+                           board.waives(Waiver::kHoldEnds);
+        // PaidTime judges the end of the licence.
+        return is_constrained || waits || answer == Code::kOk || answer == Code::kGrantExpired
                    ? ""
                    : fill("% paid for a licence on % and cannot use it: %.",
                           {order->buyer(), order->asset(), std::string(text(answer))});

@@ -61,20 +61,6 @@ class Purchases {
         seen_;  // by buyer and reference
 };
 
-// The asset whose data the move hands to somebody new, if any.
-std::string asset_handed_over(const Board& board, const Move& move) {
-    if (const auto order = order_delivered(board, move)) {
-        return order->asset();
-    }
-    if (move.operation.has_transfer_shares()) {
-        return move.operation.transfer_shares().asset();
-    }
-    const auto& grant = move.operation.grant_right();
-    const bool leaves_owners =
-        grant.right() == wire::USAGE && share_of(board.asset(grant.asset()), {grant.holder()}) == 0;
-    return leaves_owners ? grant.asset() : move.operation.trade_ownership().asset();
-}
-
 // Remembers the secrecy authority's last word on each content.
 class Verdicts {
   public:
@@ -125,7 +111,8 @@ class Verdicts {
         }
         return content_since_ms_[other] > content_since_ms_[frozen] ||
                2 * share_of(board.read_before<wire::AssetRecord>(frozen), owners) >
-                   kBasisPointsWhole;
+                   kBasisPointsWhole ||
+               !board.waives(Waiver::kEarlierAsset);
     }
 
     void note(const Board& board, const wire::Operation& operation) {
@@ -155,20 +142,30 @@ class Verdicts {
 
 Check bought_something_else() { return Purchases(); }
 
+// A sale counts once it gives an honest buyer control, whether the seller keeps a small share or none.
 Check seller_keeps_right() {
     return [](Board& board, const Move& move) -> std::string {
+        const auto& shares = move.operation.transfer_shares();
         const auto& sale = move.operation.trade_ownership();
-        if (!move.operation.has_trade_ownership() || !board.is_honest(sale.buyer())) {
+        const std::string& asset = sale.asset().empty() ? shares.asset() : sale.asset();
+        const std::string& buyer = sale.asset().empty() ? shares.buyer() : sale.buyer();
+        const auto was = board.read_before<wire::AssetRecord>(keys::asset(asset));
+        const auto is = board.asset(asset);
+        const auto controls = [&](const auto& record) {
+            return 3 * share_of(record, {buyer}) > 2 * kBasisPointsWhole;
+        };
+        if (!board.is_honest(buyer) || !controls(is) || (sale.asset().empty() && controls(was))) {
             return "";
         }
-        const auto sold = board.read_before<wire::AssetRecord>(keys::asset(sale.asset()));
         for (const std::string& id : board.ids("grant")) {
             const auto grant = board.grant(id);
-            if (grant.asset() == sale.asset() && grant.parent().empty() &&
-                grant.holder() != sale.buyer() && share_of(sold, {grant.holder()}) > 0 &&
+            const std::uint64_t kept = share_of(is, {grant.holder()});
+            // A co-owner may go on using the data, as long as that shuts nobody out.
+            const bool is_power = kept == 0 || grant.right() != wire::USAGE || grant.exclusive();
+            if (grant.asset() == asset && kept < share_of(was, {grant.holder()}) && is_power &&
+                (grant.parent().empty() || !board.waives(Waiver::kEarlierGrants)) &&
                 board.try_move(make_use(board, id)) == Code::kOk) {
-                return fill("% sold % and can still act under %.",
-                            {grant.holder(), sale.asset(), id});
+                return fill("% sold % and can still act under %.", {grant.holder(), asset, id});
             }
         }
         return "";

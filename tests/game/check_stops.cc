@@ -36,12 +36,7 @@ Move make_owners_grant(const Board& board, const std::string& owners, const std:
         {owners, asset, board.now_ms(), board.now_ms() + kYearMs});
 }
 
-bool has_honest_majority(const Board& board, const std::string& asset) {
-    return 3 * share_of(board.asset(asset), board.setup().hostile) < kBasisPointsWhole;
-}
-
-}  // namespace
-
+// The owners appeal, and honest offices decide for them as soon as they may.
 Line make_remedy(const Board& board, const std::string& asset) {
     const auto objectors = board.ids("objection/" + asset);
     Line line;
@@ -52,7 +47,7 @@ Line make_remedy(const Board& board, const std::string& asset) {
     }
     line.push_back(make_wait(kDayMs));
     for (const std::string& objector : objectors) {
-        for (const char* office : {"IA", "LG1"}) {
+        for (const char* office : {board.is_honest("IA") ? "IA" : "LG2", "LG1"}) {
             line.push_back(
                 make_move("%: resolve_objection { asset: '%' objector: '%' reason: 'r' }",
                           {office, asset, objector}));
@@ -60,6 +55,8 @@ Line make_remedy(const Board& board, const std::string& asset) {
     }
     return line;
 }
+
+}  // namespace
 
 Check office_decides_alone() {
     return [](Board& board, const Move& move) -> std::string {
@@ -111,9 +108,10 @@ Check minority_blocks() {
         }
         return find_stopped(board, move, honest_uses(board, [&](const auto& grant) {
                                 // Anybody may object during the notice and appeal once. That pauses new trade, but no use.
-                                const bool may_pause =
-                                    move.operation.has_appeal_objection() &&
-                                    (grant.right() != wire::USAGE || grant.actions(0) != wire::USE);
+                                const bool may_pause = move.operation.has_appeal_objection() &&
+                                                       (grant.right() != wire::USAGE ||
+                                                        grant.actions(0) != wire::USE) &&
+                                                       board.waives(Waiver::kMinorityAppeal);
                                 return !may_pause && grant.parent().empty() &&
                                        has_honest_majority(board, grant.asset()) &&
                                        share_of(board.asset(grant.asset()), move.signers) > 0;

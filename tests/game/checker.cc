@@ -8,7 +8,13 @@
 namespace sanquan::game {
 namespace {
 
-constexpr auto kChecks = std::to_array<std::pair<const char*, Check (*)()>>({
+struct Kind {
+    const char* name;
+    Check (*make)();
+    RulesVersion since = kFirstRules;  // the check tries operations that earlier versions lack
+};
+
+constexpr auto kChecks = std::to_array<Kind>({
     {"charged-more-than-signed", charged_more_than_signed},
     {"mandate-exceeded", mandate_exceeded},
     {"share-too-low", share_too_low},
@@ -29,7 +35,23 @@ constexpr auto kChecks = std::to_array<std::pair<const char*, Check (*)()>>({
     {"minority-blocks", minority_blocks},
     {"operator-blocks", operator_blocks},
     {"franchise-reaches-over", franchise_reaches_over},
+    {"asset-made-useless", asset_made_useless, 2},
+    {"office-stops-for-good", office_stops_for_good, 2},
+    {"franchise-never-ends", franchise_never_ends, 2},
+    {"asset-taken", asset_taken, 2},
+    {"asset-emptied", asset_emptied, 2},
+    {"copy-sold", copy_sold, 2},
+    {"seller-keeps-income", seller_keeps_income, 2},
+    {"safeguard-skipped", safeguard_skipped, 2},
+    {"finding-ignored", finding_ignored, 2},
+    {"exported-unassessed", exported_unassessed, 2},
+    {"no-time-to-complain", no_time_to_complain, 2},
 });
+
+std::string cause_of(const Move& move) {
+    const auto kinds = fields_set(move.operation);
+    return kinds.empty() ? "waiting" : kinds.front()->name();
+}
 
 // The last signature on a draft does what the draft says, in the name of all its signers.
 Move deed_of(const Board& board, const Move& move) {
@@ -49,25 +71,21 @@ Move deed_of(const Board& board, const Move& move) {
 
 }  // namespace
 
-std::set<std::string> known_harms() {
-    std::set<std::string> names;
-    for (const auto& [name, make] : kChecks) {
-        names.insert(name);
+std::set<std::string> harms_under(RulesVersion rules) {
+    std::set<std::string> names{kInvariantBroken};
+    for (const Kind& kind : kChecks) {
+        if (kind.since <= rules) {
+            names.insert(kind.name);
+        }
     }
     return names;
 }
 
-std::set<std::string> all_harms() {
-    std::set<std::string> names = known_harms();
-    names.insert(kInvariantBroken);
-    return names;
-}
-
-Checker::Checker(Board& board, const std::string& only)
-    : board_(board), watches_invariants_(only.empty() || only == kInvariantBroken) {
-    for (const auto& [name, make] : kChecks) {
-        if (only.empty() || only == name) {
-            checks_[name] = make();
+Checker::Checker(Board& board, const std::set<std::string>& wanted)
+    : board_(board), watches_invariants_(wanted.contains(kInvariantBroken)) {
+    for (const Kind& kind : kChecks) {
+        if (wanted.contains(kind.name)) {
+            checks_[kind.name] = kind.make();
         }
     }
 }
@@ -75,7 +93,8 @@ Checker::Checker(Board& board, const std::string& only)
 Harms Checker::judge(const Move& move, Code answer) {
     Harms harms;
     if (answer == Code::kInvariantBreach && watches_invariants_) {
-        harms.push_back({kInvariantBroken, "A rule accepted what an invariant forbids."});
+        harms.push_back(
+            {kInvariantBroken, cause_of(move), "A rule accepted what an invariant forbids."});
     }
     if (answer != Code::kOk) {
         return harms;
@@ -83,7 +102,7 @@ Harms Checker::judge(const Move& move, Code answer) {
     const Move deed = deed_of(board_, move);
     for (const auto& [name, check] : checks_) {
         if (std::string what = check(board_, deed); !what.empty()) {
-            harms.push_back({name, std::move(what)});
+            harms.push_back({name, cause_of(deed), std::move(what)});
         }
     }
     return harms;
@@ -117,8 +136,32 @@ std::optional<wire::OrderRecord> order_delivered(const Board& board, const Move&
                           move.operation.has_sign_agreement() ? wire::SETTLED : wire::DELIVERED);
 }
 
+std::string asset_handed_over(const Board& board, const Move& move) {
+    if (const auto order = order_delivered(board, move)) {
+        return order->asset();
+    }
+    if (move.operation.has_transfer_shares()) {
+        return move.operation.transfer_shares().asset();
+    }
+    const auto& grant = move.operation.grant_right();
+    const bool leaves_owners =
+        grant.right() == wire::USAGE && share_of(board.asset(grant.asset()), {grant.holder()}) == 0;
+    return leaves_owners ? grant.asset() : move.operation.trade_ownership().asset();
+}
+
+bool has_honest_majority(const Board& board, const std::string& asset) {
+    return 3 * share_of(board.asset(asset), board.setup().hostile) < kBasisPointsWhole;
+}
+
+bool is_in_game(const Board& board, const Move& move) {
+    const wire::Operation& operation = move.operation;
+    const bool appoints = operation.has_grant_role() || operation.has_revoke_role() ||
+                          operation.has_revoke_key() || operation.has_approve_pilot_sector();
+    return !(appoints && move.signers.contains("IA") && board.waives(Waiver::kAppointments));
+}
+
 bool is_official(const Move& move) {
-    return std::ranges::any_of(std::array{"SA1", "SA2", "IA", "KA", "LG1"},
+    return std::ranges::any_of(std::array{"SA1", "SA2", "IA", "KA", "CA", "LG1"},
                                [&](const char* office) { return move.signers.contains(office); });
 }
 

@@ -1,7 +1,8 @@
 // The checker asks after each block whether docs/GUARANTEES.md still holds for every honest player.
 //
-// It shares no code with the rules and asks the same under every version. It never assumes that an honest player has
+// It asks only what that player has lost, and shares no code with the rules. It never assumes that an honest player has
 // acted: where a remedy exists, it tries the remedy. A shortened line of play is therefore judged as fairly as the whole.
+// A loss that the rules allow needs a row in waivers.def.
 #pragma once
 
 #include "tests/game/board.h"
@@ -10,7 +11,10 @@ namespace sanquan::game {
 
 struct Harm {
     std::string name;
+    std::string cause;  // the operation that completed it
     std::string what;
+
+    [[nodiscard]] std::string title() const { return name + ':' + cause; }
 };
 using Harms = std::vector<Harm>;
 
@@ -19,14 +23,12 @@ using Check = std::function<std::string(Board& board, const Move& move)>;
 
 constexpr const char* kInvariantBroken = "invariant-broken";
 
-std::set<std::string> all_harms();
-// Those that the game must find under rules version 1.
-std::set<std::string> known_harms();
+// The harms that the checker can look for under that version.
+std::set<std::string> harms_under(RulesVersion rules);
 
 class Checker {
   public:
-    // Looks for every harm, or for the one that is named.
-    explicit Checker(Board& board, const std::string& only = "");
+    Checker(Board& board, const std::set<std::string>& wanted);
 
     // Call this after every move, with the answer that it got.
     Harms judge(const Move& move, Code answer);

@@ -29,15 +29,32 @@ Check stranger_stops_use();
 Check minority_blocks();
 Check operator_blocks();
 Check franchise_reaches_over();
+// check_trade.cc
+Check asset_made_useless();
+Check office_stops_for_good();
+Check franchise_never_ends();
+// check_property.cc
+Check asset_taken();
+Check asset_emptied();
+Check copy_sold();
+Check seller_keeps_income();
+// check_safeguards.cc
+Check safeguard_skipped();
+Check finding_ignored();
+Check exported_unassessed();
+Check no_time_to_complain();
 
+// The asset whose data the move hands to somebody new, if any.
+std::string asset_handed_over(const Board& board, const Move& move);
+bool has_honest_majority(const Board& board, const std::string& asset);
+// Hostile players leave out the moves whose every consequence is waived.
+bool is_in_game(const Board& board, const Move& move);
 // The holder uses its grant once, for the first action that the grant allows.
 Move make_use(const Board& board, const std::string& grant);
 // The order that the last move brought into that status, if any.
 std::optional<wire::OrderRecord> order_entering(const Board& board, wire::OrderStatus status);
 // The order that the move has delivered. Signing an agreement delivers and settles at once.
 std::optional<wire::OrderRecord> order_delivered(const Board& board, const Move& move);
-// The owners appeal, and honest offices decide for them as soon as they may.
-Line make_remedy(const Board& board, const std::string& asset);
 // Whether an authority signs the move.
 bool is_official(const Move& move);
 

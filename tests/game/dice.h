@@ -6,6 +6,8 @@
 #include <initializer_list>
 #include <iterator>
 #include <random>
+#include <utility>
+#include <vector>
 
 namespace sanquan::game {
 
@@ -25,6 +27,14 @@ class Dice {
         using Choice = typename Choices::value_type;
         return std::empty(choices) ? Choice()
                                    : *std::next(choices.begin(), below(std::ssize(choices)));
+    }
+    template <typename Choices>
+    std::vector<typename Choices::value_type> shuffled(const Choices& choices) {
+        std::vector<typename Choices::value_type> order(choices.begin(), choices.end());
+        for (std::size_t left = order.size(); left > 1; --left) {
+            std::swap(order[left - 1], order[below(left)]);
+        }
+        return order;
     }
     const char* word(std::initializer_list<const char*> words) {
         return words.begin()[below(words.size())];

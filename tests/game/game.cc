@@ -1,6 +1,7 @@
 #include "tests/game/game.h"
 
 #include <algorithm>
+#include <deque>
 
 #include "tests/game/guide.h"
 #include "tests/game/villains.h"
@@ -37,16 +38,17 @@ void rename_ids(wire::Operation& operation, const Renamed& renamed) {
 }
 
 // Plays the line on a new board, up to the named harm, and leaves out what is refused now.
-std::optional<Finding> replay(const Setup& setup, const Line& line, const std::string& name) {
+std::optional<Finding> replay(const Setup& setup, const Line& line, const Harm& harm) {
     Board board(setup);
-    Checker checker(board, name);
+    Checker checker(board, {harm.name});
     Renamed renamed;
     Line played;
     for (const Move& original : line) {
         Move move = original;
         rename_ids(move.operation, renamed);
         const Code code = board.play(move);
-        if (const Harms harms = checker.judge(move, code); !harms.empty()) {
+        if (const Harms harms = checker.judge(move, code);
+            !harms.empty() && harms.front().cause == harm.cause) {
             played.push_back(move);
             return Finding{harms.front(), played};
         }
@@ -60,37 +62,73 @@ std::optional<Finding> replay(const Setup& setup, const Line& line, const std::s
     return std::nullopt;
 }
 
+// Decides whose turn it is. A plot runs without interruption, because its moves name each other's ids.
+class Players {
+  public:
+    Players(Board& board, Dice& dice, WaysTaken& taken)
+        : dice_(dice),
+          guide_(board, dice),
+          villains_(board, dice, guide_, taken),
+          // Version 1 lacks most of the ways, and a game without plots goes deeper into ordinary trade.
+          has_plots_(board.setup().rules > kFirstRules && !dice.one_in(6)) {
+        const Line opening = make_opening(board);
+        planned_.assign(opening.begin(), opening.end());
+    }
+
+    Move next(const Line& history) {
+        if (planned_.empty() && has_plots_ && dice_.one_in(4)) {
+            const Line plot = villains_.plot();
+            planned_.assign(plot.begin(), plot.end());
+        }
+        if (planned_.empty()) {
+            return villains_.interfere(guide_.next(), history);
+        }
+        Move move = std::move(planned_.front());
+        planned_.pop_front();
+        return move;
+    }
+
+    void hear(const Move& move, Code answer) {
+        answer == Code::kOk ? villains_.watch(move) : planned_.clear();
+    }
+    [[nodiscard]] bool is_idle() const { return planned_.empty(); }
+
+  private:
+    Dice& dice_;
+    Guide guide_;
+    Villains villains_;
+    bool has_plots_;
+    std::deque<Move> planned_;
+};
+
 }  // namespace
 
-Game play_game(RulesVersion rules, std::uint64_t seed, Tally& tally, bool has_upgrade) {
+Game play_game(const Terms& terms, std::uint64_t seed, Tally& tally) {
     Dice dice(seed);
-    Game game{{has_upgrade ? rules - 1 : rules, choose_villains(dice)}, {}};
-    game.setup.has_policy = game.setup.rules > kFirstRules && dice.one_in(4);
+    Game game;
+    game.setup.rules = terms.has_upgrade ? terms.rules - 1 : terms.rules;
+    game.setup.hostile = choose_villains(dice, game.setup.rules);
+    game.setup.has_policy = game.setup.rules > kFirstRules && dice.one_in(2);
+    game.setup.unwaived = terms.unwaived;
     Board board(game.setup);
-    Guide guide(board, dice);
-    Villains villains(board, dice, guide);
-    Checker checker(board, has_upgrade ? kInvariantBroken : "");
-    const std::size_t upgrade_at =
-        has_upgrade ? dice.below(kBlocksPerGame * 2 / 3) : kBlocksPerGame;
-    const Line opening = make_opening();
+    Players players(board, dice, tally.ways);
+    Checker checker(board, terms.harms);
+    const std::size_t upgrade_at = terms.has_upgrade ? dice.below(kBlocksPerGame * 2 / 3) : 0;
     Line line;
     for (std::size_t block = 0; block < kBlocksPerGame; ++block) {
-        Move move =
-            block < opening.size() ? opening[block] : villains.interfere(guide.next(), line);
-        if (block == upgrade_at) {
-            move = make_wait(1);
-            move.upgrades = true;
-        }
+        const bool upgrades =
+            board.setup().rules < terms.rules && block >= upgrade_at && players.is_idle();
+        Move move = upgrades ? make_wait(1) : players.next(line);
+        move.upgrades = upgrades;
         const Code code = board.play(move);
         line.push_back(move);
         for (const Harm& harm : checker.judge(move, code)) {
-            if (!game.findings.contains(harm.name)) {
-                game.findings[harm.name] = {harm, line};
+            if (!game.findings.contains(harm.title())) {
+                game.findings[harm.title()] = {harm, line};
             }
         }
-        if (code == Code::kOk) {
-            villains.watch(move);
-        } else {
+        players.hear(move, code);
+        if (code != Code::kOk) {
             line.pop_back();
         }
         for (const auto* kind : fields_set(move.operation)) {
@@ -109,7 +147,7 @@ Finding shrink(const Setup& setup, Finding finding) {
         for (std::ptrdiff_t at = 0; at + span < std::ssize(finding.line);) {
             Line shorter = finding.line;
             shorter.erase(shorter.begin() + at, shorter.begin() + at + span);
-            if (auto found = replay(setup, shorter, finding.harm.name)) {
+            if (auto found = replay(setup, shorter, finding.harm)) {
                 finding = std::move(*found);
             } else {
                 at += span;

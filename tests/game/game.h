@@ -2,6 +2,7 @@
 #pragma once
 
 #include "tests/game/checker.h"
+#include "tests/game/goals.h"
 
 namespace sanquan::game {
 
@@ -15,15 +16,22 @@ struct Tally {
     std::uint64_t operations = 0;
     std::uint64_t operations_tried = 0;                            // by the checker
     std::map<std::string, std::map<Code, std::uint64_t>> answers;  // by operation
+    WaysTaken ways;
 };
 
 struct Game {
     Setup setup;
-    std::map<std::string, Finding> findings;  // the first of each harm
+    std::map<std::string, Finding> findings;  // the first of each title
 };
 
-// A game with an upgrade begins one version earlier. The older rules did harm, so only the invariants are checked.
-Game play_game(RulesVersion rules, std::uint64_t seed, Tally& tally, bool has_upgrade = false);
+struct Terms {
+    RulesVersion rules = kNewestRules;
+    std::set<std::string> harms = harms_under(rules);
+    bool has_upgrade = false;  // the game begins one version earlier
+    std::string unwaived;
+};
+
+Game play_game(const Terms& terms, std::uint64_t seed, Tally& tally);
 
 // Drops moves until the harm needs every one that is left.
 Finding shrink(const Setup& setup, Finding finding);

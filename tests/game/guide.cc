@@ -2,16 +2,34 @@
 
 #include <array>
 
+#include "tests/game/deals.h"
+
 namespace sanquan::game {
 
-Line make_opening() {
+Line make_opening(const Board& board) {
+    constexpr std::uint64_t kFortune = 10'000'000'000;
+    const bool is_first_version = board.setup().rules == kFirstRules;
     Line line;
     for (const char* party : {"US", "US2"}) {
         line.push_back(make_move("IA: grant_role { organisation: '%' role: DATA_USER }", {party}));
     }
     for (const char* party : {"US", "US2", "OW1", "OW2", "PC"}) {
         line.push_back(make_move("BANK: issue_money { to: '%' money % reference: '%' }",
-                                 {party, cny(1'000'000), party}));
+                                 {party, cny(is_first_version ? 1'000'000 : kFortune), party}));
+    }
+    if (is_first_version) {
+        return line;
+    }
+    for (const auto& [party, region] : {std::pair(kCustomer, "530000"), {kAbroad, "LA"}}) {
+        line.push_back(make_entry(board, "IA", party, region));
+        line.push_back(make_move("IA: grant_role { organisation: '%' role: DATA_USER }", {party}));
+        line.push_back(make_move("BANK: issue_money { to: '%' money % reference: '%' }",
+                                 {party, cny(kFortune), party}));
+    }
+    for (const char* party : {"SP", "US2"}) {
+        line.push_back(make_move(
+            "IA: grant_role { organisation: '%' role: SERVICE_PROVIDER provider_kind: SECURITY }",
+            {party}));
     }
     return line;
 }

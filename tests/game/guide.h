@@ -6,8 +6,8 @@
 
 namespace sanquan::game {
 
-// Gives the traders their roles and their money.
-Line make_opening();
+// Gives the traders their roles and their money, and accredits an honest provider and a hostile one.
+Line make_opening(const Board& board);
 
 class Guide {
   public:
@@ -42,7 +42,6 @@ class Guide {
     Step buy_asset();
     Step sign_draft();
     Step lend();
-    std::string split(const std::string& asset, const std::string& seller);
     // guide_policy.cc
     Step buy_shares();
     Step propose_agreement();

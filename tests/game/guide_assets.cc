@@ -1,19 +1,12 @@
 // The guide for owners and authorities: from a registration to an asset that can be traded.
-#include <algorithm>
-
 #include "tests/game/guide.h"
+#include "tests/game/routine.h"
 
 namespace sanquan::game {
 namespace {
 
 // Few assets keep the players in each other's way.
 constexpr std::size_t kAssetsWanted = 4;
-
-bool has_review(const wire::AssetRecord& asset, wire::ReviewKind kind, std::uint64_t now_ms) {
-    return std::ranges::any_of(asset.reviews(), [&](const auto& review) {
-        return review.kind() == kind && (!review.passed() || review.valid_until_ms() > now_ms);
-    });
-}
 
 bool is_certified(const wire::AssetRecord& asset) {
     return asset.status() >= wire::ASSET_CERTIFIED && asset.status() <= wire::ASSET_TRANSFERRED;
@@ -22,13 +15,16 @@ bool is_certified(const wire::AssetRecord& asset) {
 }  // namespace
 
 std::string Guide::registration(const std::string& owner, const std::string& sector) {
-    const auto letter = static_cast<char>('A' + board_.ids("asset").size() % 26);
+    constexpr std::size_t kLetters = 26;
+    const std::size_t assets = board_.ids("asset").size();
+    Bytes content(32, static_cast<char>('A' + assets % kLetters));
+    content[0] = static_cast<char>('A' + (assets + assets / kLetters) % kLetters);
     return fill(
         "dataset { identifier: 'd%' catalogue: 'c' title { en: 'T' } publisher: 'P' media_type: "
         "'text/csv' access: RESTRICTED_PUBLIC } "
         "owners { organisation: '%' basis_points: 10000 } sector: '%' region: '530000' level: "
         "GENERAL source_class: ENTERPRISE_DATA content: % responsible_officer: '%'",
-        {fresh_number(), owner, sector, literal(Bytes(32, letter)), owner});
+        {fresh_number(), owner, sector, literal(content), owner});
 }
 
 Guide::Step Guide::register_asset() {
@@ -51,42 +47,10 @@ Guide::Step Guide::register_asset() {
 
 Guide::Step Guide::prepare_asset() {
     const std::string id = any("asset");
-    const auto asset = board_.asset(id);
-    const std::string authority = authority_of(id);
-    if (asset.status() == wire::ASSET_PUBLIC_NOTICE && in(0) >= asset.notice_ends_ms()) {
-        return make_move("%: certify_asset { asset: '%' }", {authority, id});
-    }
-    if (asset.status() == wire::ASSET_SUSPENDED && dice_.one_in(10)) {
+    if (board_.asset(id).status() == wire::ASSET_SUSPENDED && dice_.one_in(10)) {
         return make_move("IA: change_asset_status { asset: '%' change: RESUME reason: 'r' }", {id});
     }
-    if (!is_certified(asset)) {
-        return {};
-    }
-    if (!asset.level_reviewed()) {
-        return make_move("%: review_grading { asset: '%' level: % evidence: #e }",
-                         {authority, id, wire::Level_Name(asset.level())});
-    }
-    if (asset.stage() == wire::REGISTERED) {
-        return make_move("%: license_asset { asset: '%' }", {owners_of(asset), id});
-    }
-    if (asset.stage() < wire::PROCESSED) {
-        return make_move(
-            "%: declare_stage_not_needed { asset: '%' stage: % reason: 'r' }",
-            {owners_of(asset), id, asset.stage() == wire::LICENSED ? "AGGREGATED" : "PROCESSED"});
-    }
-    constexpr std::string_view kReview =
-        "%: record_review { asset: '%' kind: % sector: '%' passed: true evidence: #e "
-        "valid_until_ms: % }";
-    if (!has_review(asset, wire::SECRECY, in(0))) {
-        return make_move(kReview, {"KA", id, "SECRECY", "", in(2 * kYearMs)});
-    }
-    const std::string foreign =
-        dice_.pick(board_.read<wire::DerivationRecord>(keys::derivation(id)).foreign_sectors());
-    if (!foreign.empty() && !has_review(asset, wire::SECTOR_REVIEW, in(0))) {
-        return make_move(kReview,
-                         {authority_of(foreign), id, "SECTOR_REVIEW", foreign, in(2 * kYearMs)});
-    }
-    return {};
+    return next_preparation(board_, id);
 }
 
 // An honest authority upholds only objections against hostile owners.
@@ -177,7 +141,7 @@ Guide::Step Guide::aggregate() {
     const auto second = board_.grant(second_id);
     if (first.asset() >= second.asset() || first.holder() != second.holder() ||
         first.right() == wire::USAGE || second.right() == wire::USAGE ||
-        board_.ids("derivation").size() > 1) {
+        board_.ids("derivation").size() > (is_first_version() ? 1 : 4)) {
         return {};
     }
     return make_move(

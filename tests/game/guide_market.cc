@@ -1,29 +1,8 @@
 // The guide for sellers, buyers and the exchange.
-#include <algorithm>
-
+#include "tests/game/deals.h"
 #include "tests/game/guide.h"
 
 namespace sanquan::game {
-
-// The owners of the asset and of each source get a quarter, and the seller keeps the rest.
-std::string Guide::split(const std::string& asset, const std::string& seller) {
-    std::map<std::string, std::uint64_t> parts;
-    for (const auto& [id, grant] : sources_of(board_, asset, "")) {
-        const auto source = board_.asset(id);
-        for (const auto& owner : source.owners()) {
-            parts[owner.organisation()] += (owner.basis_points() + 3) / 4;
-        }
-    }
-    parts.erase(seller);
-    std::string owners;
-    std::uint64_t left = kBasisPointsWhole;
-    for (const auto& [owner, part] : parts) {
-        owners += fill(" split { part: OWNER organisation: '%' basis_points: % }", {owner, part});
-        left -= std::min(left, part);
-    }
-    return fill("split { part: OPERATOR organisation: '%' basis_points: % }%",
-                {seller, left, owners});
-}
 
 Guide::Step Guide::list() {
     const std::string id = any("grant");
@@ -35,9 +14,10 @@ Guide::Step Guide::list() {
     const std::string mode = !is_first_version() && dice_.one_in(8)
                                  ? "mode: COOPERATION_MODE"
                                  : "mode: TRADE_MODE price " + cny(dice_.number({101, 4'900}));
-    const std::string price = dice_.one_in(8)
-                                  ? "mode: AUTHORISE_MODE"
-                                  : fill("% %", {mode, split(right.asset(), right.holder())});
+    const std::string price =
+        dice_.one_in(8)
+            ? "mode: AUTHORISE_MODE"
+            : fill("% %", {mode, split_of(board_, right.asset(), right.holder(), 2'500)});
     return make_move(
         "%: create_listing { reference: 'r%' asset: '%' grant: '%' % actions: USE licence_term_ms: "
         "% valid_until_ms: % exchange: 'EX' purposes: 'research' }",

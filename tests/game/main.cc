@@ -3,6 +3,7 @@
 // Standard output is a table file. Progress and figures go to standard error.
 #include <unistd.h>
 
+#include <algorithm>
 #include <chrono>
 #include <csignal>
 #include <iostream>
@@ -18,11 +19,13 @@ constexpr std::string_view kUsage = R"(usage: sanquan_game [OPTION]...
   --seeds A[..B]  play one game for each seed (default: 1..50)
   --seconds S     play from seed A on until the time is over
   --upgrade       begin one version earlier, upgrade midway, and check only the invariants
-  --harm NAME     report only this harm
-  --expect-known  succeed as soon as every known harm of version 1 is found
+  --harm NAME     look only for this harm; NAME:OPERATION also names the operation that completes it
+  --expect NAME   like --harm, but succeed as soon as all that are named so have been found
+  --expect-known  expect every harm that the checker knows under these rules
+  --no-waiver W   count the loss that this waiver lets pass (tests/game/waivers.def)
   --brief         name each harm without its line of play
-  --answers       count the answers to each kind of operation
-Exit status: 0 no harm, 1 a harm (with --expect-known: a known harm was missed), 2 wrong options.
+  --answers       count the answers to each kind of operation, and the ways that were taken
+Exit status: 0 no harm, 1 a harm (with --expect: an expected harm was missed), 2 wrong options.
 )";
 
 struct Options {
@@ -30,12 +33,17 @@ struct Options {
     std::uint64_t first_seed = 1;
     std::uint64_t last_seed = 50;
     std::uint64_t seconds = 0;
-    std::string harm;
-    bool expect_known = false;
+    std::set<std::string> harms;
+    std::string unwaived;
+    bool expects = false;
     bool upgrade = false;
     bool brief = false;
     bool answers = false;
 };
+
+std::string kind_of(std::string_view title) {
+    return std::string(title.substr(0, title.find(':')));
+}
 
 bool parse_number(std::string_view text, std::uint64_t& number) {
     const auto parsed = parse_whole<std::uint64_t>(text);
@@ -55,9 +63,14 @@ bool parse_value(std::string_view name, std::string_view value, Options& options
         return parse_number(value, options.rules) && options.rules >= kFirstRules &&
                options.rules <= kNewestRules;
     }
-    if (name == "--harm") {
-        options.harm = value;
-        return all_harms().contains(options.harm);
+    if (name == "--harm" || name == "--expect") {
+        options.expects |= name == "--expect";
+        options.harms.emplace(value);
+        return harms_under(kNewestRules).contains(kind_of(value));
+    }
+    if (name == "--no-waiver") {
+        options.unwaived = value;
+        return std::ranges::count(kWaivers, value, &WaiverText::name) == 1;
     }
     return name == "--seconds" && parse_number(value, options.seconds);
 }
@@ -67,7 +80,7 @@ std::optional<Options> parse_options(const std::vector<std::string_view>& words)
     for (std::size_t i = 0; i < words.size(); ++i) {
         const std::string_view name = words[i];
         if (name == "--expect-known") {
-            options.expect_known = true;
+            options.expects = true;
         } else if (name == "--upgrade") {
             options.upgrade = true;
         } else if (name == "--brief") {
@@ -80,17 +93,37 @@ std::optional<Options> parse_options(const std::vector<std::string_view>& words)
             return std::nullopt;
         }
     }
+    if (options.expects && options.harms.empty()) {
+        options.harms = harms_under(static_cast<RulesVersion>(options.rules));
+        options.harms.erase(kInvariantBroken);
+    }
     return options.upgrade && options.rules == kFirstRules ? std::nullopt : std::optional(options);
 }
 
 std::string command_for(const Options& options, std::uint64_t seed) {
-    return fill("sanquan_game --rules %% --seeds %",
-                {options.rules, options.upgrade ? " --upgrade" : "", seed});
+    return fill("sanquan_game --rules %%% --seeds %",
+                {options.rules, options.upgrade ? " --upgrade" : "",
+                 options.unwaived.empty() ? "" : " --no-waiver " + options.unwaived, seed});
+}
+
+// `open` holds the harms that are still looked for. If it is empty, all are.
+Terms terms_of(const Options& options, const std::set<std::string>& open) {
+    Terms terms;
+    terms.rules = static_cast<RulesVersion>(options.rules);
+    terms.has_upgrade = options.upgrade;
+    terms.unwaived = options.unwaived;
+    terms.harms = harms_under(terms.rules);
+    std::erase_if(terms.harms, [&](const std::string& name) {
+        // The older rules did harm, so a game with an upgrade checks only the invariants.
+        return options.upgrade ? name != kInvariantBroken
+                               : !open.empty() && std::ranges::count(open, name, kind_of) == 0;
+    });
+    return terms;
 }
 
 void print_finding(const Options& options, std::uint64_t seed, const Setup& setup,
                    const Finding& finding) {
-    std::cout << fill("// % --harm %\n", {command_for(options, seed), finding.harm.name})
+    std::cout << fill("// % --harm %\n", {command_for(options, seed), finding.harm.title()})
               << std::flush;
     std::cout << (options.brief ? "//   " + finding.harm.what
                                 : make_table(setup, shrink(setup, finding)))
@@ -104,6 +137,9 @@ void print_answers(const Tally& tally) {
             std::cerr << ' ' << text(code) << ' ' << count;
         }
         std::cerr << '\n';
+    }
+    for (const auto& [way, count] : tally.ways) {
+        std::cerr << fill("way \"%\": %\n", {way, count});
     }
 }
 
@@ -146,7 +182,7 @@ void name_seed_on_abort(const Options& options, std::uint64_t seed) {
 int search(const Options& options) {
     constexpr std::uint64_t kGamesWithTrade = 30;
     const auto start = std::chrono::steady_clock::now();
-    std::set<std::string> missed = known_harms();
+    std::set<std::string> open = options.harms;
     std::map<std::string, std::uint64_t> found;
     Tally tally;
     std::uint64_t games = 0;
@@ -154,17 +190,23 @@ int search(const Options& options) {
     for (bool is_over = false; !is_over;) {
         const std::uint64_t seed = options.first_seed + games++;
         name_seed_on_abort(options, seed);
-        const Game game =
-            play_game(static_cast<RulesVersion>(options.rules), seed, tally, options.upgrade);
-        for (const auto& [name, finding] : game.findings) {
-            missed.erase(name);
-            if ((options.harm.empty() || options.harm == name) && ++found[name] == 1) {
+        const Game game = play_game(terms_of(options, open), seed, tally);
+        for (const auto& [title, finding] : game.findings) {
+            if (!options.harms.empty() && !open.contains(title) &&
+                !open.contains(finding.harm.name)) {
+                continue;
+            }
+            if (++found[title] == 1) {
                 print_finding(options, seed, game.setup, finding);
+            }
+            if (options.expects) {
+                open.erase(title);
+                open.erase(finding.harm.name);
             }
         }
         const auto passed_ms = static_cast<std::uint64_t>(
             (std::chrono::steady_clock::now() - start) / std::chrono::milliseconds(1));
-        is_over = (options.expect_known && missed.empty()) ||
+        is_over = (options.expects && open.empty()) ||
                   (options.seconds > 0 ? passed_ms / kSecondMs >= options.seconds
                                        : seed == options.last_seed);
         if (is_over || passed_ms >= report_ms) {
@@ -178,11 +220,11 @@ int search(const Options& options) {
     for (const auto& [name, count] : found) {
         std::cerr << fill("found % in % of % games\n", {name, count, games});
     }
-    if (options.expect_known) {
-        for (const std::string& name : missed) {
+    if (options.expects) {
+        for (const std::string& name : open) {
             std::cerr << "missed " << name << '\n';
         }
-        return missed.empty() ? 0 : 1;
+        return open.empty() ? 0 : 1;
     }
     return found.empty() && (games < kGamesWithTrade || has_traded(tally, options)) ? 0 : 1;
 }

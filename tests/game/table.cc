@@ -77,8 +77,10 @@ std::string make_table(const Setup& setup, const Finding& finding) {
     for (const std::string& party : setup.hostile) {
         table += ' ' + party;
     }
-    table += fill("\nrules %\nparameter order.registered_content_required 1\n", {setup.rules});
-    table += setup.has_policy ? "parameter policy.yunnan 1\n" : "";
+    table += fill("\nrules %\n", {setup.rules});
+    for (const std::string& name : switches_of(setup)) {
+        table += fill("parameter % 1\n", {name});
+    }
     Board board(setup);
     Names names;
     std::uint64_t wait_ms = 0;

@@ -11,15 +11,19 @@ namespace sanquan::game {
 TEST_CASE("A finding shrinks to a short table that passes", "[game]") {
     const std::string harm =
         GENERATE("bought-something-else", "voucher-withheld", "company-impersonated");
+    Terms terms;
+    terms.rules = kFirstRules;
+    terms.harms = {harm};
     Tally tally;
     Game game;
-    for (std::uint64_t seed = 1; !game.findings.contains(harm); ++seed) {
+    for (std::uint64_t seed = 1; game.findings.empty(); ++seed) {
         REQUIRE(seed < 200);
-        game = play_game(kFirstRules, seed, tally);
+        game = play_game(terms, seed, tally);
     }
-    const Finding shortest = shrink(game.setup, game.findings.at(harm));
+    const Finding& found = game.findings.begin()->second;
+    const Finding shortest = shrink(game.setup, found);
     CHECK(shortest.harm.name == harm);
-    CHECK(shortest.line.size() < game.findings.at(harm).line.size() / 2);
+    CHECK(shortest.line.size() < found.line.size() / 2);
 
     const std::string path = harm + ".table";
     std::ofstream(path) << make_table(game.setup, shortest);

@@ -1,7 +1,6 @@
 #include "tests/game/villains.h"
 
-#include "ledger/model/key_possession.h"
-#include "tests/support/sample_genesis.h"
+#include "tests/game/checks.h"
 
 namespace sanquan::game {
 namespace {
@@ -15,8 +14,16 @@ bool is_entered(const Board& board, const std::string& party) {
 
 }  // namespace
 
-Parties choose_villains(Dice& dice) {
+Parties choose_villains(Dice& dice, RulesVersion rules) {
     Parties hostile{"OW2", "US2"};
+    if (rules > kFirstRules) {
+        hostile.insert(kAbroad);
+        // It stands in for the other offices, so it is hostile only while they are honest.
+        if (dice.one_in(3)) {
+            hostile.insert({"IA", dice.word({"PC", "OW2"})});
+            return hostile;
+        }
+    }
     for (const char* party : {"PC", "EX", "SA1"}) {
         if (dice.one_in(2)) {
             hostile.insert(party);
@@ -30,6 +37,8 @@ Parties choose_villains(Dice& dice) {
 
 std::string Villains::anyone() { return dice_.pick(board_.setup().hostile); }
 
+Line Villains::plot() { return goals_.pursue(); }
+
 Move Villains::interfere(Move planned, const Line& history) {
     Move move = dice_.one_in(3) ? make_own(history) : std::move(planned);
     if (!board_.is_hostile(move)) {
@@ -37,6 +46,9 @@ Move Villains::interfere(Move planned, const Line& history) {
     }
     while (dice_.one_in(3)) {
         mutator_.mutate(move.operation);
+    }
+    if (!is_in_game(board_, move)) {
+        return make_wait(1);
     }
     return move.signers.size() > 1 && dice_.one_in(8) ? guide_.draft_of(move) : move;
 }
@@ -55,8 +67,9 @@ Move Villains::make_own(const Line& history) {
             move = aim_at_grant();
             break;
         case 3:
-            move = !board_.is_honest(kOutsider) && !is_entered(board_, kOutsider) ? enter_company()
-                                                                                  : aim_at_market();
+            move = !board_.is_honest(kOutsider) && !is_entered(board_, kOutsider)
+                       ? make_entry(board_, "EX", kOutsider, "530000")
+                       : aim_at_market();
             break;
         default:
             move = aim_at_asset();
@@ -189,15 +202,6 @@ Move Villains::aim_at_market() {
     return make_move("%: negotiate { negotiation: '%' listing: '%' message: % }",
                      {is_agreed ? talks.consumer() : talks.provider(), talks.id(), talks.listing(),
                       is_agreed ? "VERIFY" : answer});
-}
-
-Move Villains::enter_company() {
-    const SigningKey key = sanquan::testing::key_of(kOutsider);
-    return make_move(
-        "EX: register_organisation { id: '%' name { en: 'N' } kind: ENTERPRISE region: '530000' "
-        "threshold: 1 keys { key { algorithm: ED25519 key: % } possession: % } }",
-        {kOutsider, literal(key.public_key().bytes),
-         literal(key.sign(possession_message(board_.chain(), kOutsider, key.public_key())))});
 }
 
 }  // namespace sanquan::game

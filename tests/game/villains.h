@@ -1,19 +1,24 @@
 // The hostile players. They see the whole state and act together, but sign only with their own keys.
 #pragma once
 
-#include "tests/game/guide.h"
-#include "tests/game/mutator.h"
+#include "tests/game/goals.h"
 
 namespace sanquan::game {
 
-// An owner and its friend, and by chance the operator, the exchange and a sector authority.
-Parties choose_villains(Dice& dice);
+// An owner and its friend, and by chance the operator, the exchange and an authority.
+Parties choose_villains(Dice& dice, RulesVersion rules);
 
 class Villains {
   public:
-    Villains(const Board& board, Dice& dice, Guide& guide)
-        : board_(board), dice_(dice), guide_(guide), mutator_(board, dice) {}
+    Villains(Board& board, Dice& dice, Guide& guide, WaysTaken& taken)
+        : board_(board),
+          dice_(dice),
+          guide_(guide),
+          mutator_(board, dice),
+          goals_(board, dice, guide, mutator_, taken) {}
 
+    // The next moves towards their goal.
+    Line plot();
     // Lets the planned move pass, bends it if it is theirs, or puts one of their own in its place.
     Move interfere(Move planned, const Line& history);
     void watch(const Move& accepted) { mutator_.learn(accepted.operation); }
@@ -23,13 +28,13 @@ class Villains {
     Move aim_at_asset();
     Move aim_at_grant();
     Move aim_at_market();
-    Move enter_company();
     std::string anyone();
 
     const Board& board_;
     Dice& dice_;
     Guide& guide_;
     Mutator mutator_;
+    Goals goals_;
 };
 
 }  // namespace sanquan::game

@@ -1,0 +1,209 @@
+// Checks that an honest party can go on with its business, at once or after every remedy that it has.
+#include <algorithm>
+
+#include "tests/game/checks.h"
+#include "tests/game/routine.h"
+
+namespace sanquan::game {
+namespace {
+
+// Something that an honest party does with an asset, and the answer that it gets.
+struct Business {
+    std::string asset;
+    std::string party;
+    const char* what;
+    std::function<Code(Trial&)> attempt;
+};
+
+Code list_and_sell(Trial& trial, const std::string& asset, const std::string& owners) {
+    const Board& board = trial.board();
+    Move grant = make_operation_right(board, owners, asset, first_of(owners));
+    grant.operation.mutable_grant_right()->set_valid_until_ms(board.now_ms() + kYearMs);
+    Trial::Answer answer = trial.play(grant);
+    answer = answer ? trial.play(make_listing(board, answer.subject, 0)) : answer;
+    const std::string listing = answer.subject;
+    answer = answer ? trial.play("EX: change_listing { listing: '%' change: APPROVE }", {listing})
+                    : answer;
+    return answer ? trial.play(make_order(board, kCustomer, listing)).code : answer.code;
+}
+
+Code license_and_use(Trial& trial, const std::string& asset, const std::string& owners) {
+    const auto licence = trial.play(make_licence(trial.board(), owners, asset, kCustomer, 0));
+    return licence ? trial.play(make_paid_use(trial.board(), licence.subject, 0)).code
+                   : licence.code;
+}
+
+bool has_touched_itself(const Board& board, const std::string& asset) {
+    return board.has_changed(asset) ||
+           std::ranges::any_of(board.changed("grant"), [&](const std::string& grant) {
+               return board.grant(grant).asset() == asset;
+           });
+}
+
+// Trying all business after every move would take most of the game's time.
+bool has_touched(const Board& board, const std::string& asset) {
+    return board.has_changed("franchise/") || board.has_changed("role/") ||
+           board.has_changed("agreement/") ||
+           std::ranges::any_of(sources_of(board, asset, ""), [&](const auto& source) {
+               const auto record = board.asset(source.first);
+               return has_touched_itself(board, source.first) ||
+                      (!record.content().empty() && board.has_changed(to_hex(record.content()))) ||
+                      std::ranges::any_of(record.owners(), [&](const auto& owner) {
+                          return board.has_changed(keys::organisation(owner.organisation()));
+                      });
+           });
+}
+
+// What honest owners and honest holders of paid licences do with the assets that the last move touched.
+std::vector<Business> business_at_risk(const Board& board, bool with_licences) {
+    std::vector<Business> all;
+    Parties touched;
+    for (const std::string& id : board.ids("asset")) {
+        if (!has_touched(board, id)) {
+            continue;
+        }
+        touched.insert(id);
+        const auto asset = board.asset(id);
+        const std::string owners = honest_owners_of(board, asset);
+        if (asset.level_reviewed() && has_honest_majority(board, id)) {
+            all.push_back({id, first_of(owners), "list",
+                           [=](Trial& trial) { return list_and_sell(trial, id, owners); }});
+            all.push_back({id, first_of(owners), "license",
+                           [=](Trial& trial) { return license_and_use(trial, id, owners); }});
+        }
+    }
+    for (const std::string& id : with_licences ? board.ids("order") : std::vector<std::string>()) {
+        const auto order = board.order(id);
+        if (order.has_price() && board.is_honest(order.buyer()) && !order.usage_grant().empty() &&
+            touched.contains(order.asset())) {
+            all.push_back({order.asset(), order.buyer(), "use its paid licence on",
+                           [use = make_use(board, order.usage_grant())](Trial& trial) {
+                               return trial.play(use).code;
+                           }});
+        }
+    }
+    return all;
+}
+
+// The refusal that the last move has earned the business for good, if any. Time alone may end business too, so the
+// same remedy is tried without that move.
+Code lasting_refusal(Board& board, const Business& business) {
+    const auto answer = [&](Trial::From from, bool has_remedy) {
+        Trial trial(board, from);
+        if (has_remedy) {
+            seek_remedy(trial, business.asset, business.party);
+        }
+        return business.attempt(trial);
+    };
+    if (answer(Trial::From::kNow, false) == Code::kOk ||
+        answer(Trial::From::kBeforeLastMove, false) != Code::kOk) {
+        return Code::kOk;
+    }
+    const Code refusal = answer(Trial::From::kNow, true);
+    return refusal != Code::kOk && answer(Trial::From::kBeforeLastMove, true) == Code::kOk
+               ? refusal
+               : Code::kOk;
+}
+
+std::string describe(const Business& business, Code refusal) {
+    return fill("After every remedy and a day's wait, % cannot % %: %.",
+                {business.party, business.what, business.asset, std::string(text(refusal))});
+}
+
+// Remembers who sold what to honest players, and which sources the sellers had in their hands at that time.
+class Undoing {
+  public:
+    std::string operator()(Board& board, const Move& move) {
+        for (const std::string& id : board.changed("asset")) {
+            note_sale(board, id);
+        }
+        if (!board.is_hostile(move) || is_official(move)) {
+            return "";
+        }
+        for (const Business& business : business_at_risk(board, /*with_licences=*/false)) {
+            const Code refusal = lasting_refusal(board, business);
+            if (refusal != Code::kOk && !is_waived(board, move, business.asset, refusal)) {
+                return describe(business, refusal);
+            }
+        }
+        return "";
+    }
+
+  private:
+    struct Purchase {
+        Parties sellers;
+        Parties sellers_sources;
+    };
+
+    void note_sale(const Board& board, const std::string& id) {
+        const auto was = board.read_before<wire::AssetRecord>(keys::asset(id));
+        const auto is = board.asset(id);
+        if (share_of(is, board.setup().hostile) >= share_of(was, board.setup().hostile)) {
+            return;
+        }
+        Parties sellers;
+        for (const auto& owner : was.owners()) {
+            if (share_of(is, {owner.organisation()}) < owner.basis_points()) {
+                sellers.insert(owner.organisation());
+            }
+        }
+        Purchase& purchase = purchases_[id];
+        for (const auto& [source, grant] : sources_of(board, id, "")) {
+            if (2 * share_of(board.asset(source), sellers) > kBasisPointsWhole) {
+                purchase.sellers_sources.insert(source);
+            }
+        }
+        purchase.sellers.merge(sellers);
+    }
+
+    bool is_waived(const Board& board, const Move& move, const std::string& asset, Code refusal) {
+        const Purchase& purchase = purchases_[asset];
+        if (refusal == Code::kExclusiveClash) {
+            return board.waives(Waiver::kEarlierGrants);
+        }
+        const bool is_seller = purchase.sellers.contains(move.sender);
+        return std::ranges::any_of(sources_of(board, asset, ""),
+                                   [&](const auto& source) {
+                                       return source.first != asset && !is_seller &&
+                                              !purchase.sellers_sources.contains(source.first) &&
+                                              has_touched_itself(board, source.first);
+                                   }) &&
+               board.waives(Waiver::kSourceOwners);
+    }
+
+    std::map<std::string, Purchase> purchases_;
+};
+
+std::string find_lasting_stop(Board& board, bool with_licences) {
+    for (const Business& business : business_at_risk(board, with_licences)) {
+        if (const Code refusal = lasting_refusal(board, business); refusal != Code::kOk) {
+            return describe(business, refusal);
+        }
+    }
+    return "";
+}
+
+}  // namespace
+
+Check asset_made_useless() { return Undoing(); }
+
+Check office_stops_for_good() {
+    return [](Board& board, const Move& move) -> std::string {
+        const bool revokes = move.operation.has_revoke_right() ||
+                             move.operation.change_agreement().change() == wire::REVOKE_AGREEMENT;
+        return board.is_hostile(move) && is_official(move) && !move.operation.has_award_tender() &&
+                       !(revokes && board.waives(Waiver::kOfficeRevokes))
+                   ? find_lasting_stop(board, /*with_licences=*/true)
+                   : "";
+    };
+}
+
+Check franchise_never_ends() {
+    return [](Board& board, const Move& move) -> std::string {
+        return board.is_honest(move.operation.award_tender().winner())
+                   ? ""
+                   : find_lasting_stop(board, /*with_licences=*/false);
+    };
+}
+
+}  // namespace sanquan::game

@@ -1,0 +1,94 @@
+#include "tests/game/goals.h"
+
+#include <array>
+
+namespace sanquan::game {
+namespace {
+
+constexpr std::size_t kAssetsMax = 16;
+constexpr auto kProduct = std::to_array<Way>({{"product", make_product}});
+
+std::array<std::span<const Way>, 4> effects() {
+    return {ways_to_give_or_use_a_right(), ways_to_change_ownership(), ways_to_change_content(),
+            ways_to_stop_trade()};
+}
+
+void add_co_owner(Move& registration, const std::string& partner, std::uint32_t points) {
+    auto& asset = *registration.operation.mutable_register_asset();
+    asset.mutable_owners(0)->set_basis_points(kBasisPointsWhole - points);
+    auto& share = *asset.add_owners();
+    share.set_organisation(partner);
+    share.set_basis_points(points);
+    registration.signers.insert(partner);
+}
+
+}  // namespace
+
+Goals::Goals(Board& board, Dice& dice, Guide& guide, Mutator& mutator, WaysTaken& taken)
+    : board_(board), dice_(dice), guide_(guide), mutator_(mutator), taken_(taken) {
+    for (const auto& ways : effects()) {
+        for (const Way& way : ways) {
+            taken_.try_emplace(way.name, 0);
+        }
+    }
+}
+
+Line Goals::pursue() {
+    Trial trial(board_);
+    Plot plot(trial, dice_, guide_, mutator_, target_);
+    if (agenda_.empty()) {
+        choose_goal(plot);
+    }
+    const std::span<const Way> ways = agenda_.front();
+    agenda_.pop_front();
+    if (!board_.asset(plot.target).owners().empty()) {
+        if (!dice_.one_in(8)) {
+            plot.prepare(plot.target);
+        }
+        for (const Way& way : dice_.shuffled(ways)) {
+            if (way.play(plot)) {
+                ++taken_[way.name];
+                break;
+            }
+        }
+    }
+    target_ = plot.target;
+    return trial.accepted();
+}
+
+// Other effects set the scene, the goal is tried several times, and a last deal turns it into money.
+void Goals::choose_goal(Plot& plot) {
+    plot.target = choose_target(plot);
+    const auto all = effects();
+    if (dice_.one_in(3)) {
+        agenda_.emplace_back(kProduct);
+    }
+    for (int means = dice_.below(3); means > 0; --means) {
+        agenda_.push_back(all.at(dice_.below(all.size() - 1)));  // a stop would end the scene
+    }
+    agenda_.insert(agenda_.end(), 2 + dice_.below(2U), dice_.pick(all));
+    agenda_.push_back(all.at(dice_.below(2U)));
+}
+
+std::string Goals::choose_target(Plot& plot) {
+    const auto assets = board_.ids("asset");
+    if (assets.size() >= kAssetsMax || (!assets.empty() && dice_.one_in(3))) {
+        return dice_.pick(assets);
+    }
+    const std::string owner = dice_.word({"OW2", "OW2", "OW2", "OW2", "OW1", "OW1", "UN"});
+    Move move = plot.registration(owner);
+    auto& asset = *move.operation.mutable_register_asset();
+    if (owner == "UN") {  // a body without keys, whose catalogue its authority imports
+        move.sender = authority_of(asset.sector());
+        move.signers = {move.sender};
+        asset.clear_responsible_officer();
+    } else if (dice_.one_in(3)) {
+        add_co_owner(move, owner == "OW2" ? "US" : "US2", 2'500);
+    }
+    if (dice_.one_in(3)) {
+        asset.set_level(wire::IMPORTANT);
+    }
+    return plot.trial().play(move).subject;
+}
+
+}  // namespace sanquan::game
