@@ -18,10 +18,6 @@ namespace {
 
 constexpr int kPendingVersionsMax = 8;
 
-// The most members that a quorum may ask for. Of three or more one may be missing: it would otherwise end governance for ever
-// when it loses its keys.
-std::uint64_t quorum_max(std::uint64_t members) { return members > 2 ? members - 1 : members; }
-
 // A quorum is more than half of the members, and can be reached.
 Verdict check_quorum(std::uint64_t quorum, const ReadView& view) {
     const auto governance = load_existing<wire::GovernanceRecord>(view, keys::governance());
@@ -101,14 +97,6 @@ Height activation_of(const wire::SetRuleParameter& change, const ReadView& view,
                       parameter(view, context, Parameter::kActivationDelayBlocks)};
     }
     return Height{change.activation_height()};
-}
-
-std::uint64_t governance_quorum(const ReadView& view, const BlockContext& block,
-                                const wire::GovernanceRecord& governance) {
-    const auto members = static_cast<std::uint64_t>(governance.members_size());
-    return std::clamp(
-        parameter(view, block.chain.profile, block.height, Parameter::kGovernanceQuorum).value,
-        members / 2 + 1, quorum_max(members));
 }
 
 LeadingGroup leading_group(const ReadView& view, const BlockContext& block) {

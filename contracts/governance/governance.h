@@ -2,16 +2,12 @@
 #pragma once
 
 #include "contracts/core/contract.h"
+#include "contracts/parties/group_quorum.h"
 #include "ledger/codec/operations_party.pb.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/block.h"
 
 namespace sanquan::contracts {
-
-// Approvals that enact: the rule parameter, but always more than half of the members, and never all of three or more,
-// however many have left since it was set.
-std::uint64_t governance_quorum(const ReadView& view, const BlockContext& block,
-                                const wire::GovernanceRecord& governance);
 
 // The group with the keys that are live in that block, as a validator set names it.
 LeadingGroup leading_group(const ReadView& view, const BlockContext& block);

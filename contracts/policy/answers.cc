@@ -7,7 +7,10 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/policy/actors.h"
+#include "contracts/policy/forms.h"
 #include "contracts/policy/statement_index.h"
+#include "ledger/codec/state_asset.pb.h"
+#include "ledger/codec/state_market.pb.h"
 #include "ledger/model/policy_keys.h"
 
 namespace sanquan::contracts {
@@ -21,6 +24,41 @@ bool takes_answer(wire::AnswerEffect effect, const wire::StatementRecord& questi
     }
     // A person whose consent has expired can still withdraw it, which asks for the data to be deleted.
     return effect == wire::ANSWER_ENDS ? question.ended_ms() == 0 : is_live(status);
+}
+
+// When the order or grant at a state key was made; 0 for any other key.
+std::uint64_t deal_time(const ReadView& view, const std::string& key) {
+    if (key.starts_with("order/")) {
+        return load<wire::OrderRecord>(view, key).value_or(wire::OrderRecord()).placed_ms();
+    }
+    return key.starts_with("grant/")
+               ? load<wire::GrantRecord>(view, key).value_or(wire::GrantRecord()).granted_ms()
+               : 0;
+}
+
+// An insurer could otherwise end its cover as soon as a claim is in sight.
+bool cites_deal_of_its_time(const ReadView& view, const Context& context, const wire::Form& form,
+                            const wire::StatementRecord& cover, const wire::MakeStatement& claim) {
+    if (!context.has(Change::kStopsEnd) || form.effect() != wire::ANSWER_ADDS ||
+        cover.terms().due_ms() != 0) {
+        return false;
+    }
+    const auto was_covered = [&](std::uint64_t time) {
+        const std::uint64_t term_end = cover.terms().valid_until_ms();
+        return time >= cover.made_ms() && (term_end == 0 || time < term_end) &&
+               (cover.ended_ms() == 0 || time <= cover.ended_ms());
+    };
+    bool cites = false;
+    for (const wire::Fact& value : claim.values()) {
+        const wire::FormField* field = find_field(form, value.name());
+        if (field != nullptr && field->type() == wire::FIELD_RECORD) {
+            if (!was_covered(deal_time(view, value.value()))) {
+                return false;
+            }
+            cites = true;
+        }
+    }
+    return cites;
 }
 
 Verdict refuse_answerer(const Context& context, const wire::StatementRecord& question,
@@ -60,14 +98,16 @@ Verdict check_answered(const ReadView& view, const wire::Form& form,
 }
 
 Verdict check_answer_time(const ReadView& view, const Context& context, const wire::Form& form,
-                          const wire::StatementRecord& question) {
+                          const wire::StatementRecord& question,
+                          const wire::MakeStatement& answer) {
     const StatementStatus status = statement_status(view, context.time, question);
     const bool closes = form.effect() == wire::ANSWER_CLOSES;
     // SECURITY: such a form may have no signers of its own, and a stranger must not learn the question's status.
     if (closes && !may_read_statement(view, context, question, context.sender)) {
         return refuse_answerer(context, question, /*may_read=*/false);
     }
-    if (!takes_answer(form.effect(), question, status)) {
+    if (!takes_answer(form.effect(), question, status) &&
+        !cites_deal_of_its_time(view, context, form, question, answer)) {
         return refuse(Code::kStatementClosed,
                       {fact("statement", question.id()), fact("status", name_of(status))});
     }

@@ -13,7 +13,7 @@ Verdict check_answered(const ReadView& view, const wire::Form& form,
 
 // The sender may give this answer now: kStatementSigner, kStatementClosed, kAnswersPending.
 Verdict check_answer_time(const ReadView& view, const Context& context, const wire::Form& form,
-                          const wire::StatementRecord& question);
+                          const wire::StatementRecord& question, const wire::MakeStatement& answer);
 
 void apply_answer(Overlay& overlay, const Context& context, const wire::Form& form,
                   const wire::StatementRecord& answer);

@@ -7,6 +7,8 @@
 #include "contracts/policy/answers.h"
 #include "contracts/policy/forms.h"
 #include "contracts/policy/statement_index.h"
+#include "contracts/policy/statement_stops.h"
+#include "contracts/policy/stop_cases.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -18,6 +20,29 @@ bool succeeds_signer(const ReadView& view, const Context& context, const wire::F
            require_any_role(view, context, {wire::INFORMATISATION_AUTHORITY, wire::LEADING_GROUP})
                .passed() &&
            !is_signer_entitled(view, context, form, statement);
+}
+
+Verdict check_ender(const ReadView& view, const Context& context, const wire::Form& form,
+                    const wire::StatementRecord& statement) {
+    const Fact named = fact("statement", statement.id());
+    if (context.sender == statement.signer()) {
+        return binds_signer(form) ? refuse(Code::kStatementIrrevocable, {named}) : kPass;
+    }
+    const bool is_ender = is_actor(view, context, statement, form.enders(), context.sender);
+    if (!is_ender && !succeeds_signer(view, context, form, statement)) {
+        return refuse(Code::kStatementSigner, {fact("sender", context.sender), named});
+    }
+    if ((form.unrelated() || !is_ender) && has_interest(view, context, statement, context.sender)) {
+        return refuse(Code::kStatementRelated, {fact("sender", context.sender), named});
+    }
+    return kPass;
+}
+
+// Whatever its form says, a statement that stops trade is never beyond the offices above its signer.
+bool overrules_stop(const ReadView& view, const Context& context,
+                    const wire::StatementRecord& statement) {
+    return context.has(Change::kStopsEnd) && may_overrule(view, context, statement) &&
+           stop_effect(view, context, statement) != StopEffect::kNone;
 }
 
 }  // namespace
@@ -36,17 +61,9 @@ Verdict EndStatementContract::check(const Preflighted<Operation>& stage, const R
     const auto row =
         find_row(view, context.height, "form", statement->terms().form()).value_or(wire::RuleRow());
     const wire::Form& form = row.form();
-    if (context.sender == statement->signer()) {
-        if (binds_signer(form)) {
-            return refuse(Code::kStatementIrrevocable, {named});
-        }
-    } else if (const bool is_ender =
-                   is_actor(view, context, *statement, form.enders(), context.sender);
-               !is_ender && !succeeds_signer(view, context, form, *statement)) {
-        return refuse(Code::kStatementSigner, {fact("sender", context.sender), named});
-    } else if ((form.unrelated() || !is_ender) &&
-               has_interest(view, context, *statement, context.sender)) {
-        return refuse(Code::kStatementRelated, {fact("sender", context.sender), named});
+    if (Verdict ender = check_ender(view, context, form, *statement);
+        ender.refused() && !overrules_stop(view, context, *statement)) {
+        return ender;
     }
     const StatementStatus status = statement_status(view, context.time, *statement);
     return is_live(status)

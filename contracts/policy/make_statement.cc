@@ -92,7 +92,7 @@ Verdict check_statement_signer(const ReadView& view, const Context& context, con
         return refuse(Code::kStatementSigner, facts, {fact("signers", word_list(form.signers()))});
     }
     if (const auto question = find_statement(view, statement.terms().answers())) {
-        SANQUAN_TRY_PASS(check_answer_time(view, context, form, *question));
+        SANQUAN_TRY_PASS(check_answer_time(view, context, form, *question, statement.terms()));
     }
     if (form.unrelated() && has_interest(view, context, statement, context.sender)) {
         return refuse(Code::kStatementRelated, facts);

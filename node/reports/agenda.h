@@ -84,6 +84,8 @@ Status add_market_duties(Agenda& agenda);
 Status add_party_duties(Agenda& agenda);
 // Statements that want an answer or end soon.
 Status add_statement_duties(Agenda& agenda);
+// Appeals against stops, and answers that await an office.
+Status add_stop_duties(Agenda& agenda);
 
 // Calls `add(agenda, id, record)` for each record under `prefix`.
 template <typename Record>

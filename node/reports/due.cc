@@ -11,6 +11,7 @@ Result<Tables> list_duties(const Source& source, const Options& options, const c
     SANQUAN_TRY(add_market_duties(agenda));
     SANQUAN_TRY(add_asset_duties(agenda));
     SANQUAN_TRY(add_statement_duties(agenda));
+    SANQUAN_TRY(add_stop_duties(agenda));
     return agenda.tables(name, zh);
 }
 

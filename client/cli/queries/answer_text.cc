@@ -101,6 +101,26 @@ std::string status_text(const Context& context, const json::object& item) {
     return word_text(context, status) + (adds_nothing ? "" : " (" + visible(reason) + ")");
 }
 
+std::string stops_text(const Context& context, const json::object& item) {
+    std::string text;
+    for (json::object stop : member_objects(item, "stops")) {
+        const std::string name = visible(member_text(stop, "stop"));
+        text +=
+            paint(context, 'r', word_text(context, member_text(stop, "kind"))) + "  " + name + '\n';
+        const bool may_appeal =
+            stop.contains("by") && !stop.contains("appeal") && !stop.contains("decision");
+        stop.stable_erase("stop");
+        stop.stable_erase("kind");
+        text += record_text(context, stop, 2);
+        if (may_appeal) {
+            text += context.say(
+                "  to appeal: sanquan stops appeal {0} --reason REASON --evidence DIGEST\n",
+                "  申诉：sanquan stops appeal {0} --reason 理由 --evidence 哈希值\n", name);
+        }
+    }
+    return text;
+}
+
 std::string answer_text(const Context& context, json::object answer) {
     if (answer.contains("balances")) {
         return balances_text(context, answer);
@@ -114,16 +134,23 @@ std::string answer_text(const Context& context, json::object answer) {
     std::string head = field_label(context, "status") + ": " +
                        paint(context, reason.empty() ? 'b' : 'r', status_text(context, item)) +
                        '\n';
-    if (item.contains("freeze")) {
+    if (item.contains("stops")) {
+        head += stops_text(context, item);
+    } else if (item.contains("freeze")) {
         head += record_text(context, item.at("freeze"), 2);
     } else if (!reason.empty()) {
         head += context.say("  for the reason, run: sanquan explain {0}\n",
                             "  查看原因：sanquan explain {0}\n", reason);
     }
+    if (item.contains("copy")) {
+        head += paint(context, 'r', context.say("This asset is a copy.", "本资产是副本。")) + '\n' +
+                record_text(context, item.at("copy"), 2);
+        item.stable_erase("copy");
+    }
     if (json::object* asset = object_at(item, "asset")) {
         asset->stable_erase("status");
     }
-    for (const char* told : {"status", "effective_status", "blocked_by", "freeze"}) {
+    for (const char* told : {"status", "effective_status", "blocked_by", "freeze", "stops"}) {
         item.stable_erase(told);
     }
     return head + record_text(context, answer, 0);

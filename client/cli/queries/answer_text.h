@@ -13,6 +13,9 @@ namespace sanquan::cli {
 // The state of an asset or a listing, with the code that blocks it: "LISTING_BLOCKED (GRANT_REVOKED)".
 std::string status_text(const Context& context, const boost::json::object& item);
 
+// The item's `stops`, a paragraph each.
+std::string stops_text(const Context& context, const boost::json::object& item);
+
 // One record. Whatever blocks an asset or a listing comes first.
 std::string answer_text(const Context& context, boost::json::object answer);
 

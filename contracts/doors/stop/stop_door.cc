@@ -1,7 +1,18 @@
+// Trade or use is stopped: a stop gets a term and is not repeated at will, an answer waits for an office, and whatever
+// stops an order stops every other way to trade the asset.
+#include "contracts/core/explain.h"
 #include "contracts/doors/doors.h"
+#include "contracts/doors/stop/guards.h"
 
 namespace sanquan::contracts {
 
-Verdict pass_stop_door(Passage& /*passage*/) { return kPass; }
+Verdict pass_stop_door(Passage& passage) {
+    SANQUAN_TRY_PASS(passage.each<wire::StatementRecord>("statement", stop_door::guard_statement));
+    SANQUAN_TRY_PASS(passage.each<wire::ReviewRecord>("review", stop_door::guard_review));
+    SANQUAN_TRY_PASS(passage.each<wire::AssetRecord>("asset", stop_door::guard_asset));
+    SANQUAN_TRY_PASS(passage.each<wire::GrantRecord>("grant", stop_door::guard_grant));
+    SANQUAN_TRY_PASS(passage.each<wire::ListingRecord>("listing", stop_door::guard_listing));
+    return passage.each<wire::OrderRecord>("order", stop_door::guard_order);
+}
 
 }  // namespace sanquan::contracts

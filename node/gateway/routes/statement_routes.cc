@@ -1,4 +1,4 @@
-// Statements, with the status that they have now.
+// Statements, with the status that they have now, and the stops on a subject.
 #include <algorithm>
 #include <boost/json/object.hpp>
 #include <optional>
@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "contracts/core/rows.h"
+#include "contracts/policy/rule_book.h"
 #include "contracts/policy/statements.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/policy_keys.h"
@@ -13,6 +14,7 @@
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/record_access.h"
 #include "node/gateway/views/statement_access.h"
+#include "node/gateway/views/stop_view.h"
 
 namespace sanquan::node {
 namespace {
@@ -118,6 +120,31 @@ Result<Answer> show_one_statement(const RouteContext& context, const Call& call,
     return json_answer(stamp_of(state), statement_json(state, *statement));
 }
 
+Result<Answer> list_stops(const RouteContext& context, const Call& call,
+                          const MaybeViewer& viewer) {
+    const StateSnapshot state = context.ledger.state();
+    const auto subject = call.parameter("subject");
+    if (!subject) {
+        return fail(Code::kBadRequest, "subject must be a state key, such as asset/CODE");
+    }
+    if (!viewer) {
+        return fail(Code::kAuthenticationRequired, "stops are shown to members");
+    }
+    SANQUAN_TRY(check_statement_filters(state, call, viewer));
+    contracts::RuleBook book;
+    contracts::Context asked = next_block_context(state);
+    asked.rule_book = &book;
+    json::array stops;
+    if (asked.has(contracts::Change::kStopsEnd)) {
+        for (const contracts::Stop& stop : contracts::stops_on(*state.view, asked, *subject)) {
+            if (sees_stop(state, stop, *viewer)) {
+                stops.push_back(stop_json(state, asked, stop, *viewer));
+            }
+        }
+    }
+    return json_answer(stamp_of(state), json::object{{"stops", std::move(stops)}});
+}
+
 }  // namespace
 
 void add_statement_routes(Router& router, const RouteContextPtr& context) {
@@ -132,6 +159,7 @@ void add_statement_routes(Router& router, const RouteContextPtr& context) {
                 public_list(router, context, with_context(list_statements))});
     router.add("GET", "/v1/statements/{id}", {},
                public_read(context, with_context(show_one_statement)));
+    router.add("GET", "/v1/stops", {"subject"}, public_read(context, with_context(list_stops)));
 }
 
 }  // namespace sanquan::node

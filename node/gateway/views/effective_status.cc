@@ -1,18 +1,27 @@
 #include "node/gateway/views/effective_status.h"
 
+#include <boost/json/array.hpp>
 #include <optional>
+#include <utility>
+#include <vector>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/order_terms.h"
+#include "contracts/policy/rule_book.h"
+#include "contracts/policy/trade_stops.h"
+#include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/grants.h"
 #include "contracts/rights/rights_query.h"
 #include "contracts/rights/sources.h"
 #include "contracts/rights/standing.h"
+#include "ledger/model/policy_keys.h"
 #include "ledger/model/state_keys.h"
 #include "node/gateway/views/record_access.h"
+#include "node/gateway/views/stop_view.h"
 
 namespace sanquan::node {
 namespace {
@@ -26,16 +35,21 @@ class AskedState final : public ReadView {
         : context(contracts::question_context(
               contracts::block_on(*state.view, chain, state.height.next(), state.time))),
           below_(*state.view),
-          reads_(reads) {}
+          reads_(reads) {
+        context.rule_book = &book_;
+    }
 
     [[nodiscard]] std::optional<Bytes> get(ByteView key) const override {
         ++reads_;
         return below_.get(key);
     }
 
-    const contracts::Context context;
+    [[nodiscard]] bool shows_stops() const { return context.has(contracts::Change::kStopsEnd); }
+
+    contracts::Context context;
 
   private:
+    contracts::RuleBook book_;
     const ReadView& below_;
     std::size_t& reads_;
 };
@@ -52,11 +66,67 @@ struct Standing {
     }
 };
 
+std::vector<contracts::TradeStop> statement_stops(const AskedState& state, const std::string& code,
+                                                  const std::string& seller) {
+    if (!contracts::has_order_requirements(state, state.context)) {
+        return {};
+    }
+    auto stops = contracts::own_trade_stops(state, state.context, code, seller);
+    const auto inherited = contracts::inherited_trade_stops(state, state.context, code,
+                                                            contracts::load_asset(state, code));
+    stops.insert(stops.end(), inherited.begin(), inherited.end());
+    return stops;
+}
+
+// What stops trade in a certified asset although its status says nothing of it.
+contracts::Verdict check_not_stopped(const AskedState& state, const std::string& code) {
+    if (!state.shows_stops()) {
+        return contracts::kPass;
+    }
+    const wire::AssetRecord asset = contracts::with_all_verdicts(
+        state, state.context, code, contracts::load_asset(state, code));
+    if (asset.level() == wire::CORE) {
+        return contracts::refuse(Code::kLevelCore);
+    }
+    SANQUAN_TRY_PASS(contracts::no_negative_review(code, asset));
+    return contracts::require_no_trade_stop(statement_stops(state, code, {}));
+}
+
+// Adds the stops that are in force on the asset, and on the listing and its seller if there is one.
+void add_stops(const StateSnapshot& state, const AskedState& asked, const MaybeViewer& viewer,
+               const std::string& code, const wire::ListingRecord& listing,
+               boost::json::object& shown) {
+    if (!viewer || !asked.shows_stops()) {
+        return;
+    }
+    std::vector<std::string> subjects{keys::asset(code)};
+    if (!listing.id().empty()) {
+        subjects.insert(subjects.end(),
+                        {keys::listing(listing.id()), keys::organisation(listing.seller())});
+    }
+    boost::json::array stops;
+    for (const std::string& subject : subjects) {
+        for (const auto& stop : contracts::office_stops_on(asked, asked.context, subject)) {
+            stops.push_back(stop_json(state, asked.context, stop, *viewer));
+        }
+    }
+    for (const auto& one : statement_stops(asked, code, listing.seller())) {
+        const std::string name = keys::statement(one.stop.statement.id());
+        if (const auto stop = contracts::find_stop(asked, asked.context, name)) {
+            stops.push_back(stop_json(state, asked.context, *stop, *viewer));
+        }
+    }
+    if (!stops.empty()) {
+        shown["stops"] = std::move(stops);
+    }
+}
+
 contracts::Verdict check_usable(const AskedState& state, const std::string& code,
                                 wire::AssetStatus status) {
     if (contracts::is_certified(status)) {
         SANQUAN_TRY_PASS(contracts::certified(state, state.context, code));
-        return contracts::sources_granted(state, state.context, code);
+        SANQUAN_TRY_PASS(contracts::sources_granted(state, state.context, code));
+        return check_not_stopped(state, code);
     }
     return status == wire::ASSET_CANCELLED || status == wire::ASSET_REFUSED
                ? contracts::kPass
@@ -92,7 +162,12 @@ contracts::Verdict check_orderable(const AskedState& state, const wire::ListingR
     SANQUAN_TRY_PASS(contracts::require_selling_right(state, context, terms, seller));
     // The exchange stands in for the buyer, because it is registered and is never the seller.
     const auto licence = contracts::usage_terms(listing, terms.exchange(), context.time);
-    return contracts::check_grant({licence, seller, 0, "any order"}, context, state);
+    SANQUAN_TRY_PASS(contracts::check_grant({licence, seller, 0, "any order"}, context, state));
+    if (!state.shows_stops()) {
+        return contracts::kPass;
+    }
+    SANQUAN_TRY_PASS(contracts::check_listing_requirements(state, context, listing.id()));
+    return contracts::require_no_trade_stop(statement_stops(state, terms.asset(), seller));
 }
 
 Standing standing_of(const AskedState& state, const wire::ListingRecord& listing) {
@@ -115,13 +190,22 @@ Standing standing_of(const AskedState& state, const wire::ListingRecord& listing
 
 void EffectiveStatus::add(const StateSnapshot& state, const std::string& code,
                           const wire::AssetRecord& asset, boost::json::object& shown) {
-    standing_of(AskedState(state, chain_, reads_), code, asset).write(is_member_, shown);
+    const AskedState asked(state, chain_, reads_);
+    const Standing standing = standing_of(asked, code, asset);
+    standing.write(viewer_.has_value(), shown);
+    if (standing.blocked_by != Code::kOk || !contracts::is_certified(asset.status())) {
+        add_stops(state, asked, viewer_, code, wire::ListingRecord(), shown);
+    }
 }
 
 void EffectiveStatus::add(const StateSnapshot& state, const wire::ListingRecord& listing,
                           boost::json::object& shown) {
     const AskedState asked(state, chain_, reads_);
-    standing_of(asked, listing).write(is_member_, shown);
+    const Standing standing = standing_of(asked, listing);
+    standing.write(viewer_.has_value(), shown);
+    if (standing.blocked_by != Code::kOk) {
+        add_stops(state, asked, viewer_, listing.terms().asset(), listing, shown);
+    }
     if (asked.context.has(contracts::Change::kAcceptanceBounded)) {
         shown["acceptance_ms_max"] =
             std::to_string(contracts::longest_acceptance_ms(asked, asked.context, listing.id()));

@@ -15,9 +15,9 @@ namespace sanquan::node {
 class EffectiveStatus {
   public:
     EffectiveStatus(const Chain& chain, const MaybeViewer& viewer)
-        : chain_(chain), is_member_(viewer.has_value()) {}
+        : chain_(chain), viewer_(viewer) {}
 
-    // Adds `effective_status` to `shown`. Members also get `blocked_by`, which a dry run would tell them anyway.
+    // Adds `effective_status` to `shown`. Members also get `blocked_by` and `stops`, which a dry run would tell them anyway.
     void add(const StateSnapshot& state, const std::string& code, const wire::AssetRecord& asset,
              boost::json::object& shown);
     // The same for a listing, with `acceptance_ms_max` where the rules have such a limit.
@@ -33,7 +33,7 @@ class EffectiveStatus {
 
   private:
     const Chain& chain_;
-    bool is_member_;
+    MaybeViewer viewer_;
     std::size_t reads_ = 0;
 };
 

@@ -2,11 +2,27 @@
 
 #include "contracts/core/records.h"
 #include "contracts/policy/actors.h"
+#include "contracts/policy/statement_stops.h"
+#include "contracts/policy/stop_cases.h"
 #include "contracts/rights/rights_query.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::node {
+namespace {
+
+// Whoever may end a stop must be able to read it.
+bool decides_on_statement(const StateSnapshot& state, const contracts::Context& context,
+                          const wire::StatementRecord& statement, const std::string& reader) {
+    const ReadView& view = *state.view;
+    return context.has(contracts::Change::kStopsEnd) &&
+           (has_role(state, reader, wire::LEADING_GROUP) ||
+            (contracts::is_impartial_office(view, context, statement, reader) &&
+             !contracts::is_made_by_office(view, context, statement))) &&
+           contracts::stop_effect(view, context, statement) != contracts::StopEffect::kNone;
+}
+
+}  // namespace
 
 contracts::Context next_block_context(const StateSnapshot& state) {
     static const Chain demo{.id = {}, .profile = ChainProfile::kDemo};
@@ -25,9 +41,13 @@ bool sees_statement(const StateSnapshot& state, const wire::StatementRecord& sta
         (viewer->sees_everything ||
          (!statement.asset().empty() &&
           has_role(state, viewer->organisation, wire::SECTOR_AUTHORITY, statement.sector())));
-    return supervises ||
-           contracts::may_read_statement(*state.view, next_block_context(state), statement,
-                                         viewer ? viewer->organisation : std::string());
+    if (supervises) {
+        return true;
+    }
+    const contracts::Context context = next_block_context(state);
+    return contracts::may_read_statement(*state.view, context, statement,
+                                         viewer ? viewer->organisation : std::string()) ||
+           (viewer && decides_on_statement(state, context, statement, viewer->organisation));
 }
 
 }  // namespace sanquan::node

@@ -201,9 +201,11 @@ std::string asset_known_to_sender(const ReadView& state, const Row& row) {
                                                                          : std::string();
 }
 
-// A freeze names its subject by a key: "asset/CODE", "organisation/ID".
+// A freeze names its subject by a key: "asset/CODE", "organisation/ID". An appeal may name "review/CODE/KIND".
 void read_frozen(Row& row) {
-    const std::string id = row.subject.substr(row.subject.rfind('/') + 1);
+    const std::string rest = row.subject.substr(row.subject.find('/') + 1);
+    const std::string id = row.subject.starts_with("review/") ? rest.substr(0, rest.find('/'))
+                                                              : rest.substr(rest.rfind('/') + 1);
     if (row.subject == keys::organisation(id)) {
         add_party(row, id);
     } else if (parse_asset_code(id)) {

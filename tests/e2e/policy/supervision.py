@@ -7,7 +7,8 @@ from .votes import FINALIZE, NOTARIZE, NULLIFY, PROPOSAL, logged
 from .walk import CA, PAPER, YEAR, review, row
 
 
-@row(46, "5.5", "authorities; the addressee")
+@row(46, "5.5", "authorities; the addressee",
+     word="An acknowledgement shows that the notice arrived, not that it was followed.")
 def notices(walk):
     """The addressee must acknowledge guidance and alerts before it lists again. A preventive hold expires by itself."""
     shop = Shop(walk)
@@ -26,9 +27,11 @@ def notices(walk):
     walk.do(shop.seller, "create_listing", **shop.offer())
 
 
-@row(47, "5.5", "the asset's parties; cyber-security authority")
+@row(47, "5.5", "the asset's parties; cyber-security authority",
+     word="That an incident happened and was contained is its signers' word. Nothing shows one that nobody reports.")
 def incident(walk):
-    """An incident is assigned with a deadline and stops trade until it is contained. The authority closes it."""
+    """An incident is assigned with a deadline and stops trade until the authority closes it. If the authority stays silent
+    for ten working days after the containment, trade resumes."""
     shop = Shop(walk)
     order = shop.order()
     opened = walk.attest(CA, "incident", shop.asset, to=shop.seller, severity="high", summary="A backup leaked")
@@ -37,21 +40,24 @@ def incident(walk):
     walk.sees(f"report due --party {shop.seller}", opened)
     walk.attest(CA, "incident-closure", answers=opened, code="ANSWER_MISMATCH")
     contained = walk.attest(shop.seller, "incident-containment", answers=opened, summary="Keys replaced")
-    walk.do(shop.buyer, "place_order", **order)
+    walk.stopped("incidents-contained", "CLOSURE_AWAITED", shop.buyer, "place_order", **order)
     walk.attest(shop.seller, "incident-closure", answers=contained, code="STATEMENT_SIGNER")
     walk.attest(CA, "incident-closure", answers=contained)
+    walk.do(shop.buyer, "place_order", **order)
 
 
-@row(49, "5.5", "authorities; exchange")
+@row(49, "5.5", "authorities; exchange",
+     word="That the cited record deserves the sanction is the signer's judgement.")
 def sanction(walk):
-    """Whoever revokes a role or a listing first signs a sanction that cites a record. Two contradicting messages from
-    a validator become such a record once the ledger has checked their signatures."""
+    """Whoever revokes a role or a listing first signs a sanction that cites a record about that party or listing. Two
+    contradicting messages from a validator become such a record once the ledger has checked their signatures."""
     shop = Shop(walk)
     removal = {"listing": shop.listing, "change": "REVOKE_LISTING", "reason": "misleading"}
     expulsion = {"organisation": shop.seller, "role": "EXCHANGE_MEMBER", "reason": "misleading"}
     walk.stopped("listing-sanction", "STATEMENT_MISSING", IA, "change_listing", **removal)
     walk.stopped("role-sanction", "STATEMENT_MISSING", EX, "revoke_role", **expulsion)
     walk.attest(EX, "sanction", shop.seller, measure="revoke-role", cites="order/O-0", code="CITATION_INVALID")
+    walk.attest(EX, "sanction", shop.seller, measure="revoke-role", cites="sector/S07", code="CITATION_UNRELATED")
     walk.attest(IA, "sanction", f"listing/{shop.listing}", measure="revoke-listing", cites=shop.key)
     walk.do(IA, "change_listing", **removal)
     decision = walk.attest(EX, "sanction", shop.seller, measure="revoke-role", cites=f"listing/{shop.listing}")
@@ -90,9 +96,11 @@ def approval_clock(walk):
     walk.do(LEADERS[:2], "record_review", **review(unreviewed.asset, "SECRECY"))
 
 
-@row(51, "5.5", "authorities; the inspected party")
+@row(51, "5.5", "authorities; the inspected party",
+     word="Whether a remedy suffices is the inspector's judgement.")
 def inspection(walk):
-    """Each finding of an inspection has a deadline. A late remedy suspends the listings."""
+    """Each finding of an inspection has a deadline. An overdue finding stops trade until the inspector accepts the remedy, or
+    stays silent for ten working days. The inspector can reject a remedy, and the inspected party can appeal."""
     shop = Shop(walk)
     order = shop.order()
     visits = [walk.attest(IA, "inspection", subject, summary="Yearly visit") for subject in (shop.asset, shop.seller)]
@@ -100,20 +108,32 @@ def inspection(walk):
     walk.overdue(findings[1])
     walk.sees("waiting", *findings, reader=shop.seller)
     walk.stopped("asset-remedied", "ANSWER_OVERDUE", shop.buyer, "place_order", **order)
+    walk.sees(f"market show {shop.listing}", "LISTING_BLOCKED", findings[0], reader=shop.seller)
     walk.attest(shop.seller, "remedy", answers=findings[0], summary="The log is on")
+    walk.stopped("asset-remedied", "CLOSURE_AWAITED", shop.buyer, "place_order", **order)
+    walk.sees("waiting", findings[0], reader=IA)
+    walk.do(IA, "decide_stop", subject=f"statement/{findings[0]}", reason="the log was checked")
     walk.stopped("seller-remedied", "ANSWER_OVERDUE", shop.buyer, "place_order", **order)
     walk.attest(shop.seller, "remedy", answers=findings[1], summary="The log is on")
+    walk.do(IA, "decide_stop", subject=f"statement/{findings[1]}", reason="the log was checked")
     walk.do(shop.buyer, "place_order", **order)
 
 
-@row(62, "6.1", "informatisation authority; seller")
+@row(62, "6.1", "informatisation authority; seller",
+     word="Revenue and costs are the seller's figures. The ceiling limits each payment, not their sum or a sale of ownership.")
 def public_assets(walk):
-    """Fees for public data stay within the sector's ceiling, and the seller publishes its accounts every year."""
+    """Fees for public data stay within the sector's ceiling in every currency, and the seller publishes each year's accounts
+    by the end of June."""
     sector = walk.sector()
     shop = Shop(walk, sector=sector, source_class="PUBLIC_DATA")
-    walk.attest(IA, "fee-ceiling", f"sector/{sector}", amount="100.00:CNY")
+    walk.attest(IA, "fee-ceiling", f"sector/{sector}", amount=["100.00:CNY", "10.00:USD"])
+    walk.attest(shop.seller, "public-disclosure", shop.seller, year=2000, revenue="0.00:CNY", cost="0.00:CNY")
     walk.stopped("public-disclosed", "STATEMENT_MISSING", shop.seller, "create_listing", **shop.offer())
     walk.attest(shop.seller, "public-disclosure", shop.seller, year=YEAR, revenue="812.00:CNY", cost="790.00:CNY")
     walk.stopped("public-fee", "STATEMENT_MISSING", shop.seller, "create_listing", **shop.offer(price=cny(10_001)))
     walk.do(shop.seller, "create_listing", **shop.offer())
-    walk.sees("report disclosure", shop.seller, "812.00", reader=shop.buyer)
+    for currency, most in (("USD", 1000), ("EUR", 1300)):
+        walk.do(shop.seller, "create_listing", **shop.offer(price={"currency": currency, "amount": str(most)}))
+        walk.stopped("public-fee", "STATEMENT_MISSING", shop.seller, "create_listing",
+                     **shop.offer(price={"currency": currency, "amount": str(most + 1)}))
+    walk.sees("report disclosure", shop.seller, "812.00", "USD", reader=shop.buyer)

@@ -21,6 +21,7 @@ OperationGroup market();
 OperationGroup trade();
 OperationGroup agreement();
 OperationGroup statements();
+OperationGroup stops();
 
 using K = FieldKind;
 

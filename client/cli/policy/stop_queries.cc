@@ -1,0 +1,49 @@
+#include "client/cli/policy/stop_queries.h"
+
+#include <memory>
+#include <string>
+
+#include "client/cli/policy/notation.h"
+#include "client/cli/queries/answer_text.h"
+#include "client/cli/shell/reader.h"
+#include "client/cli/shell/record_json.h"
+#include "client/lib/ledger_client.h"
+
+namespace sanquan::cli {
+namespace {
+
+struct StopFlags {
+    std::string of;
+    std::string as;
+};
+
+Status list_stops(Context& context, const StopFlags& flags) {
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const std::string subject, subject_key(context, flags.of));
+    SANQUAN_TRY_ASSIGN(const auto answer,
+                       ledger.get("/v1/stops?subject=" + client::percent_encode(subject)));
+    const std::string text = context.json ? "" : stops_text(context, answer);
+    show(context, answer,
+         text.empty() ? context.say("no stop that you may read\n", "没有本方可查阅的停止措施\n")
+                      : text);
+    return {};
+}
+
+}  // namespace
+
+void add_stop_queries(Subcommand& app, Context& context) {
+    const auto flags = std::make_shared<StopFlags>();
+    auto* list = app.get_subcommand("stops")->add_subcommand(
+        "list", context.say("List the stops on an asset, a listing or an organisation",
+                            "列出针对某项资产、挂牌或机构的停止措施"));
+    list->add_option("--of", flags->of,
+                     context.say("The asset, listing or organisation", "资产、挂牌或机构"))
+        ->required();
+    list->add_option("--as", flags->as,
+                     context.say("Ask as this organisation", "以该机构的身份查询"));
+    list->footer(
+        example_footer(context, "sanquan stops list --of 530000S0100000001S --as regulator"));
+    on_call(list, context, [&context, flags] { return list_stops(context, *flags); });
+}
+
+}  // namespace sanquan::cli

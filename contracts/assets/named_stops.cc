@@ -1,0 +1,243 @@
+#include "contracts/assets/named_stops.h"
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <utility>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/rules.h"
+#include "contracts/policy/actors.h"
+#include "contracts/policy/statement_stops.h"
+#include "contracts/policy/statements.h"
+#include "contracts/policy/stop_cases.h"
+#include "contracts/policy/subjects.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/content_verdicts.h"
+#include "contracts/rights/standing.h"
+#include "ledger/model/policy_keys.h"
+#include "ledger/model/stop_keys.h"
+
+namespace sanquan::contracts {
+namespace {
+
+Stop stop_with_term(StopKind kind, ByteView target, const wire::FreezeRecord& term) {
+    return {
+        .kind = kind,
+        .target = std::string(target),
+        .case_key = keys::stop_case(target, kind == StopKind::kFreeze ? "freeze" : "suspension"),
+        .by = term.by(),
+        .reason = term.reason(),
+        .evidence = term.evidence(),
+        .since_ms = term.since_ms(),
+        .until_ms = freeze_end(term).value};
+}
+
+std::optional<Stop> find_suspension(const ReadView& view, const Context& context,
+                                    std::string_view code) {
+    if (load_asset_now(view, context, code).status() != wire::ASSET_SUSPENDED) {
+        return std::nullopt;
+    }
+    const auto term = load<wire::FreezeRecord>(view, keys::suspension(code));
+    Stop stop = stop_with_term(StopKind::kSuspension, keys::asset(code),
+                               term.value_or(wire::FreezeRecord()));
+    stop.until_ms = suspension_end(view, code).value;
+    return stop;
+}
+
+// A verdict that the asset inherits from a source or from the same content counts too.
+std::optional<Stop> find_verdict(const ReadView& view, const Context& context,
+                                 std::string_view name, std::string_view code) {
+    const wire::AssetRecord asset = with_all_verdicts(view, context, code, load_asset(view, code));
+    Stop stop{.kind = StopKind::kGrading,
+              .target = keys::asset(code),
+              .case_key = grading_case_key(code),
+              .until_ms = kNoStopEnd};
+    if (has_ended(asset.status())) {
+        return std::nullopt;
+    }
+    if (name == keys::join({"grading", code})) {
+        // A product of core data stays core data, so only its source can be graded anew.
+        const bool is_core = asset.level_reviewed() && asset.level() == wire::CORE &&
+                             highest_input_level(view, code) < wire::CORE;
+        return is_core ? std::optional(stop) : std::nullopt;
+    }
+    for (const wire::ReviewMark& mark : asset.reviews()) {
+        if (mark.passed() || review_stop_name(code, mark) != name) {
+            continue;
+        }
+        stop.kind = StopKind::kReview;
+        stop.case_key = review_case_key(name.substr(name.find('/') + 1));
+        stop.review = mark;
+        if (const auto own = load<wire::ReviewRecord>(view, name); own && !own->passed()) {
+            stop.by = own->reviewer();
+            stop.reason = own->reason();
+            stop.evidence = own->evidence();
+            stop.since_ms = own->time_ms();
+        }
+        return stop;
+    }
+    return std::nullopt;
+}
+
+std::optional<Stop> find_statement_stop(const ReadView& view, const Context& context,
+                                        std::string_view id) {
+    auto statement = find_statement(view, id);
+    if (!statement) {
+        return std::nullopt;
+    }
+    const bool is_pending = find_pending_answer(view, context.time, *statement).has_value();
+    const StopEffect effect =
+        is_pending || is_live(statement_status(view, context.time, *statement))
+            ? stop_effect(view, context, *statement)
+            : StopEffect::kNone;
+    const std::uint64_t until =
+        effect == StopEffect::kNone ? 0 : stop_end(view, context, *statement, effect);
+    if (context.time.value >= until) {
+        return std::nullopt;
+    }
+    const wire::MakeStatement& terms = statement->terms();
+    const std::string_view reason = statement_value(terms, "reason");
+    const StopKind kind =
+        effect == StopEffect::kFinding ? StopKind::kFinding : StopKind::kProhibition;
+    return Stop{.kind = is_pending ? StopKind::kPendingAnswer : kind,
+                .target = terms.subject(),
+                .case_key = stop_case_key(*statement),
+                .by = statement->signer(),
+                .reason = std::string(reason.empty() ? statement_value(terms, "summary") : reason),
+                .evidence = terms.evidence(),
+                .since_ms = statement->made_ms(),
+                .until_ms = until,
+                .statement = *statement};
+}
+
+std::optional<Stop> find_stop_of_kind(const ReadView& view, const Context& context,
+                                      std::string_view name) {
+    const std::string_view kind = kind_of_key(name);
+    const std::string_view rest = name.substr(std::min(name.size(), kind.size() + 1));
+    if (kind == "statement") {
+        return find_statement_stop(view, context, rest);
+    }
+    if (kind == "asset" || kind == "organisation" || kind == "listing") {
+        const auto freeze = active_freeze(view, context, name);
+        return freeze ? std::optional(stop_with_term(StopKind::kFreeze, name, *freeze))
+                      : std::nullopt;
+    }
+    const std::string_view code = kind == "review" ? kind_of_key(rest) : rest;
+    if (require_asset(view, code).refused()) {
+        return std::nullopt;
+    }
+    return kind == "suspension" ? find_suspension(view, context, code)
+                                : find_verdict(view, context, name, code);
+}
+
+}  // namespace
+
+std::string_view name_of(StopKind kind) {
+    constexpr auto kNames =
+        std::to_array<std::string_view>({"FREEZE", "SUSPENSION", "NEGATIVE_REVIEW", "CORE_GRADING",
+                                         "PROHIBITION", "ADVERSE_FINDING", "CLOSURE_AWAITED"});
+    return kNames[static_cast<std::size_t>(kind)];
+}
+
+std::optional<Stop> find_stop(const ReadView& view, const Context& context, std::string_view name) {
+    std::optional<Stop> stop = find_stop_of_kind(view, context, name);
+    if (stop) {
+        stop->name = name;
+        stop->statement.mutable_terms()->set_subject(stop->target);
+    }
+    return stop;
+}
+
+std::vector<Stop> office_stops_on(const ReadView& view, const Context& context,
+                                  const std::string& subject) {
+    std::vector<std::string> names{subject};
+    if (kind_of_key(subject) == "asset" && exists(view, subject)) {
+        const std::string code = subject.substr(subject.find('/') + 1);
+        const wire::AssetRecord asset =
+            with_all_verdicts(view, context, code, load_asset(view, code));
+        names.push_back(keys::join({"suspension", code}));
+        if (asset.level() == wire::CORE) {
+            names.push_back(keys::join({"grading", code}));
+        }
+        for (const wire::ReviewMark& mark : asset.reviews()) {
+            if (!mark.passed()) {
+                names.push_back(review_stop_name(code, mark));
+            }
+        }
+    }
+    std::vector<Stop> found;
+    for (const std::string& name : names) {
+        if (auto stop = find_stop(view, context, name)) {
+            found.push_back(std::move(*stop));
+        }
+    }
+    return found;
+}
+
+std::vector<Stop> stops_on(const ReadView& view, const Context& context,
+                           const std::string& subject) {
+    std::set<std::string> ids;
+    for (const std::string& form : required_forms(view, context)) {
+        for (const wire::StatementMark& mark :
+             live_statements(view, context.time, {form, subject})) {
+            ids.insert(mark.id());
+        }
+    }
+    if (const auto watch = peek<wire::StopWatchRecord>(view, keys::stop_watch(subject))) {
+        for (const wire::PendingAnswer& answer : watch->answers()) {
+            ids.insert(answer.question());
+        }
+    }
+    std::vector<Stop> found = office_stops_on(view, context, subject);
+    for (const std::string& id : ids) {
+        if (auto stop = find_stop(view, context, keys::statement(id))) {
+            found.push_back(std::move(*stop));
+        }
+    }
+    return found;
+}
+
+Bytes review_stop_name(std::string_view code, const wire::ReviewMark& review) {
+    return keys::review(code, name_of(review.kind()), review.sector());
+}
+
+Bytes review_case_key(std::string_view id) {
+    const std::string_view code = kind_of_key(id);
+    return keys::stop_case(keys::asset(code), id.substr(code.size() + 1));
+}
+
+Bytes grading_case_key(std::string_view code) {
+    return keys::stop_case(keys::asset(code), "grading");
+}
+
+const wire::StopAppeal* open_appeal(const ReadView& view, const Context& context, const Stop& stop,
+                                    const wire::StopCaseRecord& stop_case) {
+    if (!stop_case.has_appeal()) {
+        return nullptr;
+    }
+    // An appeal also covers a verdict that is signed again soon after it. A new freeze has a term of its own.
+    const bool has_term = stop.kind == StopKind::kFreeze || stop.kind == StopKind::kSuspension;
+    const std::uint64_t reach = has_term ? 0 : parameter(view, context, Parameter::kStopPauseMs);
+    return stop.since_ms <= stop_case.appeal().time_ms() + reach ? &stop_case.appeal() : nullptr;
+}
+
+bool is_affected(const ReadView& view, const Context& context, const Stop& stop) {
+    Actors affected;
+    const std::string_view kind = kind_of_key(stop.target);
+    if (kind == "sector" || kind == "network") {
+        affected.Add("member");
+    }
+    for (const char* actor : {"party", "owner", "licensee"}) {
+        affected.Add(actor);
+    }
+    return is_actor(view, context, stop.statement, affected, context.sender);
+}
+
+Verdict refuse_unknown_stop(std::string_view name) {
+    return refuse(Code::kNotStopped, {fact("stop", name)},
+                  {fact("command", "sanquan stops list --of SUBJECT")});
+}
+
+}  // namespace sanquan::contracts

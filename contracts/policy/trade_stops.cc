@@ -1,0 +1,147 @@
+#include "contracts/policy/trade_stops.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <limits>
+#include <set>
+#include <utility>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
+#include "contracts/policy/requirement_check.h"
+#include "contracts/policy/rule_book.h"
+#include "contracts/rights/content_ties.h"
+#include "contracts/rights/sources.h"
+#include "ledger/model/content_keys.h"
+#include "ledger/model/stop_keys.h"
+
+namespace sanquan::contracts {
+namespace {
+
+constexpr std::string_view kStoppedGate = "order";
+// BOUND: the lists of statements are bounded. A lower limit would let a flood of statements hide a stop.
+constexpr std::size_t kStopReadsMax = std::numeric_limits<std::size_t>::max();
+
+const RuleBook::Rows& order_rows(const ReadView& view, const Context& context, RuleBook& own_book) {
+    RuleBook& book = context.rule_book == nullptr ? own_book : *context.rule_book;
+    return book.at(view, context.height, kStoppedGate);
+}
+
+bool depends_on_buyer(const policy::Requirement& requirement) {
+    const wire::Requirement& text = requirement.row.requirement();
+    const auto is_named = [&](std::string_view word) {
+        return text.when().find(word) != std::string::npos ||
+               text.needs().find(word) != std::string::npos;
+    };
+    return is_named("buyer") || is_named("sender") || is_named("destination") ||
+           is_named("purpose") || is_named("order");
+}
+
+void add_stops_through(const ReadView& view, const Context& context, const std::string& other,
+                       bool with_findings, std::vector<TradeStop>& found) {
+    if (!exists(view, keys::stop_watch(keys::asset(other)))) {
+        return;
+    }
+    for (TradeStop& one : own_trade_stops(view, context, other, {})) {
+        if (one.stop.statement.asset() == other &&
+            (with_findings || one.stop.need != policy::Need::kStatement)) {
+            one.through = other;
+            found.push_back(std::move(one));
+        }
+    }
+}
+
+// Its twins and its original. An authority's decision for a copy says that the earlier asset was no original.
+std::set<std::string> assets_tied_to(const ReadView& view, std::string_view code) {
+    const auto ties = peek<wire::ContentTiesRecord>(view, keys::content_ties(code));
+    if (!ties) {
+        return {};
+    }
+    const Twins twins = twins_of(view, code);
+    std::set<std::string> codes(twins.record.licensed().begin(), twins.record.licensed().end());
+    codes.insert({twins.first, twins.record.lead()});
+    if (ties->title() != wire::COPY_DECIDED) {
+        codes.insert(ties->copy_of());
+    }
+    std::erase_if(codes, [&](const std::string& other) { return other.empty() || other == code; });
+    return codes;
+}
+
+}  // namespace
+
+bool has_order_requirements(const ReadView& view, const Context& context) {
+    RuleBook own_book;
+    return !order_rows(view, context, own_book).empty();
+}
+
+std::vector<TradeStop> own_trade_stops(const ReadView& view, const Context& context,
+                                       std::string_view code, std::string_view seller) {
+    wire::Operation deal;
+    deal.mutable_trade_ownership()->set_asset(std::string(code));
+    deal.mutable_trade_ownership()->set_seller(std::string(seller));
+    *deal.mutable_trade_ownership()->mutable_price() = make_money("CNY", Amount());
+    policy::Occasion occasion(view, context, kStoppedGate, deal, {});
+    policy::RequirementCheck checker(view, context, occasion, kStopReadsMax);
+    RuleBook own_book;
+    std::vector<TradeStop> found;
+    for (const auto& requirement : order_rows(view, context, own_book)) {
+        if (depends_on_buyer(*requirement)) {
+            continue;
+        }
+        for (StatementStop& stop : checker.stops(*requirement)) {
+            found.push_back({requirement->row.key(), {}, std::move(stop)});
+        }
+    }
+    return found;
+}
+
+std::vector<TradeStop> inherited_trade_stops(const ReadView& view, const Context& context,
+                                             std::string_view code,
+                                             const wire::AssetRecord& asset) {
+    std::vector<TradeStop> found;
+    for (const std::string& other : assets_tied_to(view, code)) {
+        add_stops_through(view, context, other, /*with_findings=*/true, found);
+    }
+    if (asset.derived()) {
+        // A product needs reports of its own, so a finding about a source does not reach it.
+        const auto derivation = peek_existing<wire::DerivationRecord>(view, keys::derivation(code));
+        const auto sources = sources_of(view, derivation->inputs());
+        SANQUAN_ASSERT(sources.has_value());  // the derivation was refused otherwise
+        for (const wire::AggregationInput& source : *sources) {
+            add_stops_through(view, context, source.asset(), /*with_findings=*/false, found);
+        }
+    }
+    return found;
+}
+
+Verdict require_no_trade_stop(const std::vector<TradeStop>& stops) {
+    if (stops.empty()) {
+        return kPass;
+    }
+    const TradeStop& first = stops.front();
+    Verdict verdict = refuse_stopped(first.stop);
+    std::vector<Fact>& facts = verdict.refusal().facts;
+    facts.insert(facts.begin(), fact("requirement", first.requirement));
+    if (!first.through.empty()) {
+        facts.push_back(fact("because", "a stop on the same content or on a source"));
+    }
+    return verdict;
+}
+
+Verdict check_listing_requirements(const ReadView& view, const Context& context,
+                                   std::string_view listing) {
+    wire::Operation offer;
+    offer.mutable_create_listing();
+    policy::Occasion occasion(view, context, kStoppedGate, offer, listing);
+    policy::RequirementCheck checker(view, context, occasion, kStopReadsMax);
+    RuleBook own_book;
+    for (const auto& requirement : order_rows(view, context, own_book)) {
+        if (!depends_on_buyer(*requirement)) {
+            SANQUAN_TRY_PASS(checker.check(*requirement));
+        }
+    }
+    return kPass;
+}
+
+}  // namespace sanquan::contracts

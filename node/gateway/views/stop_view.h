@@ -1,0 +1,17 @@
+// A stop as the API shows it. Those who may not read its record learn only what a dry run would tell them.
+#pragma once
+
+#include <boost/json/object.hpp>
+
+#include "contracts/assets/named_stops.h"
+#include "node/gateway/views/viewer.h"
+
+namespace sanquan::node {
+
+// Whether the viewer may read who made the stop and why: its parties, its supervisors and those who decide on it.
+bool sees_stop(const StateSnapshot& state, const contracts::Stop& stop, const Viewer& viewer);
+
+boost::json::object stop_json(const StateSnapshot& state, const contracts::Context& context,
+                              const contracts::Stop& stop, const Viewer& viewer);
+
+}  // namespace sanquan::node
