@@ -5,6 +5,7 @@
 // change: what was reviewed before is reviewed again.
 #include <algorithm>
 
+#include "contracts/assets/dataset_revisions.h"
 #include "contracts/assets/record_verdicts.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
@@ -13,6 +14,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/content_verdicts.h"
+#include "contracts/rights/earlier_content.h"
 #include "contracts/rights/offers.h"
 #include "contracts/rights/revision.h"
 #include "contracts/rights/sources.h"
@@ -125,6 +127,19 @@ Verdict may_process(const wire::ProcessAsset& operation, const Context& context,
                                                : kPass;
 }
 
+// With an impartial authority, any owner can undo what a majority or an operator did to the content.
+bool restores_content(const wire::ProcessAsset& operation, const Context& context,
+                      const ReadView& view) {
+    if (!context.has(Change::kRightsFollowContent) || !operation.grant().empty()) {
+        return false;
+    }
+    const std::string& code = operation.asset();
+    const wire::AssetRecord asset = load_asset(view, code);
+    return share_of(asset, context.sender) > 0 &&
+           is_earlier_content(view, code, asset, operation.steps().rbegin()->output()) &&
+           require_impartial_signer(view, context, code, asset).passed();
+}
+
 // Verdicts follow the content, so an operator could otherwise stop the asset by naming banned data as its output.
 Verdict check_output_not_banned(const wire::ProcessAsset& operation, const wire::AssetRecord& asset,
                                 const Context& context, const ReadView& view) {
@@ -175,8 +190,10 @@ Verdict ProcessAssetContract::check(const Preflighted<Operation>& stage, const R
     const Operation& operation = stage.operation;
     const Context& context = stage.context;
     SANQUAN_TRY_PASS(certified(view, context, operation.asset()));
-    SANQUAN_TRY_PASS(may_process(operation, context, view));
-    SANQUAN_TRY_PASS(require_no_other_offer(view, context, operation.asset()));
+    if (!restores_content(operation, context, view)) {
+        SANQUAN_TRY_PASS(may_process(operation, context, view));
+        SANQUAN_TRY_PASS(require_no_other_offer(view, context, operation.asset()));
+    }
     SANQUAN_TRY_PASS(sources_granted(view, context, operation.asset()));
     const wire::AssetRecord asset = load_asset(view, operation.asset());
     SANQUAN_TRY_PASS(check_stage(operation, asset));

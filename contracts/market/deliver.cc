@@ -6,11 +6,27 @@
 #include "contracts/core/records.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/order_terms.h"
+#include "contracts/rights/content_verdicts.h"
+#include "contracts/rights/earlier_content.h"
 #include "contracts/rights/reservation.h"
 #include "contracts/rights/revision.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
+namespace {
+
+// What the buyer ordered stays deliverable when the asset is processed meanwhile.
+bool is_ordered_earlier_content(const ReadView& view, const Context& context,
+                                const wire::OrderRecord& order, const Bytes& delivered) {
+    if (!context.has(Change::kRightsFollowContent)) {
+        return false;
+    }
+    const auto asset = peek_existing<wire::AssetRecord>(view, keys::asset(order.asset()));
+    return delivered != asset->content() &&
+           delivered == content_at(view, order.asset(), *asset, TimeMs{order.placed_ms()});
+}
+
+}  // namespace
 
 Verdict DeliverContract::preflight(const Operation& operation, const Context& /*context*/) {
     return check_digest("delivered", operation.delivered());
@@ -27,6 +43,9 @@ Verdict DeliverContract::check(const Preflighted<Operation>& stage, const ReadVi
                                     stage.context.time));
     SANQUAN_TRY_PASS(require_not_frozen(view, stage.context, keys::listing(order.listing())));
     SANQUAN_TRY_PASS(may_deliver(view, stage.context, order));
+    if (is_ordered_earlier_content(view, stage.context, order, stage.operation.delivered())) {
+        return digest_not_banned(view, stage.context, stage.operation.delivered());
+    }
     return check_delivered(view, stage.context, order.asset(), stage.operation.delivered());
 }
 

@@ -1,7 +1,59 @@
+// The door for content that changes or appears again. An asset without ties passes after one read.
+#include "contracts/core/explain.h"
+#include "contracts/core/rows.h"
+#include "contracts/doors/content/guards.h"
 #include "contracts/doors/doors.h"
 
 namespace sanquan::contracts {
+namespace content_door {
+namespace {
 
-Verdict pass_content_door(Passage& /*passage*/) { return kPass; }
+Verdict guard_asset(Passage& passage, const Written<wire::AssetRecord>& asset) {
+    // Registering a copy is never refused, because only a certificate gives rights.
+    if (!asset.before || !asset.after || asset.after->certificate().empty()) {
+        return kPass;
+    }
+    note_source_class(passage, asset);
+    SANQUAN_TRY_PASS(guard_content(passage, asset));
+    return guard_owners(passage, asset);
+}
+
+Verdict guard_statement(Passage& passage, const Written<wire::StatementRecord>& written) {
+    if (written.before || !written.after || written.after->asset().empty()) {
+        return kPass;
+    }
+    const wire::StatementRecord& statement = *written.after;
+    const std::string& form = statement.terms().form();
+    if (form == "consent-withdrawal") {
+        note_withdrawal(passage, statement.asset());
+    } else if (form == "deletion-certificate") {
+        return guard_deletion(passage, statement);
+    } else if ((form == kCopyConsentForm || form == kCopyDecisionForm) &&
+               !is_own_form(passage.overlay, passage.context.height, form)) {
+        return form == kCopyConsentForm ? guard_copy_consent(passage, statement)
+                                        : guard_copy_decision(passage, statement);
+    }
+    return kPass;
+}
+
+Verdict guard_all(Passage& passage) {
+    SANQUAN_TRY_PASS(passage.each<wire::AssetRecord>("asset", guard_asset));
+    SANQUAN_TRY_PASS(passage.each<wire::OrderRecord>("order", guard_order));
+    SANQUAN_TRY_PASS(passage.each<wire::GrantRecord>("grant", guard_grant));
+    SANQUAN_TRY_PASS(passage.each<wire::ListingRecord>("listing", guard_listing));
+    SANQUAN_TRY_PASS(passage.each<wire::CollectionRecord>("collection", guard_batch));
+    SANQUAN_TRY_PASS(passage.each<wire::DerivationRecord>("derivation", guard_derivation));
+    SANQUAN_TRY_PASS(passage.each<wire::StatementRecord>("statement", guard_statement));
+    // Confirming the channel for trade writes no record, but it is the authority's word all the same.
+    if (passage.operation.has_set_channel()) {
+        note_channel(passage, passage.operation.set_channel().asset());
+    }
+    return kPass;
+}
+
+}  // namespace
+}  // namespace content_door
+
+Verdict pass_content_door(Passage& passage) { return content_door::guard_all(passage); }
 
 }  // namespace sanquan::contracts

@@ -1,0 +1,129 @@
+// A grant, a listing, an order or a delivery gives content away, so the asset must still have its title to it.
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
+#include "contracts/doors/content/guards.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
+#include "contracts/rights/earlier_content.h"
+#include "ledger/model/content_keys.h"
+
+namespace sanquan::contracts::content_door {
+namespace {
+
+struct Giving {
+    const std::string& code;
+    wire::Right right = wire::USAGE;
+    bool exclusive = false;
+    bool leaves_owners = true;
+};
+
+// Twins that were certified under earlier rules are tied when one of them next gives a right.
+Verdict tie_old_twin(Passage& passage, const std::string& code, const wire::AssetRecord& asset) {
+    const ReadView& view = passage.overlay;
+    if (asset.content().empty() || exists(view, keys::content_ties(code))) {
+        return kPass;
+    }
+    const ContentClaim claim = claim_to(view, passage.context, code, asset, asset.content());
+    return claim.title == wire::COPY_TWIN ? join_twins(passage, code, claim.earlier) : kPass;
+}
+
+Verdict check_giving(Passage& passage, const Giving& giving, const wire::AssetRecord& asset) {
+    const ReadView& view = passage.overlay;
+    const Context& context = passage.context;
+    const std::string& code = giving.code;
+    if (asset.derived() && giving.leaves_owners) {
+        SANQUAN_TRY_PASS(require_sources_not_withdrawn(view, context, code, asset));
+    }
+    const auto ties = peek<wire::ContentTiesRecord>(view, keys::content_ties(code));
+    if (!ties) {
+        return kPass;
+    }
+    if (twin_rests(view, code, asset)) {
+        return refuse_copy(code, lead_of(view, code), asset.content());
+    }
+    if (giving.leaves_owners) {
+        SANQUAN_TRY_PASS(require_not_withdrawn(view, context, code, asset.content()));
+    }
+    SANQUAN_TRY_PASS(require_no_clash(view, context, code, giving.right, giving.exclusive));
+    return ties->released() ? kPass : note_licensed(passage, code);
+}
+
+// Duties that a twin takes on later stop new offers and orders, but no delivery that was paid for.
+Verdict check_new_giving(Passage& passage, const Giving& giving, const wire::AssetRecord& asset) {
+    SANQUAN_TRY_PASS(check_giving(passage, giving, asset));
+    const auto ties =
+        peek<wire::ContentTiesRecord>(passage.overlay, keys::content_ties(giving.code));
+    return !ties || ties->released() ? kPass
+                                     : require_duties_of_twins(passage.overlay, giving.code, asset);
+}
+
+Verdict check_delivered_content(const Passage& passage, const wire::OrderRecord& order,
+                                const wire::AssetRecord& asset) {
+    const ReadView& view = passage.overlay;
+    const Context& context = passage.context;
+    const std::string& code = order.asset();
+    const Bytes& digest = order.delivered();
+    if (digest != asset.content()) {
+        // Without this, any asset would be another name for content that its owners do not have.
+        const ContentClaim claim = claim_to(view, context, code, asset, digest);
+        if (claim.lacks_title()) {
+            return refuse_copy(code, claim.earlier, digest);
+        }
+        return require_not_withdrawn(view, context, code, digest);
+    }
+    const Bytes ordered = content_at(view, code, asset, TimeMs{order.placed_ms()});
+    if (ordered == digest || context.signers.contains(order.buyer())) {
+        return kPass;
+    }
+    return refuse(Code::kContentNotOrdered, {hex_fact("delivered", digest)},
+                  {hex_fact("delivered", ordered), fact("signature_of", order.buyer())});
+}
+
+}  // namespace
+
+Verdict guard_grant(Passage& passage, const Written<wire::GrantRecord>& written) {
+    // The licence of an order was judged when it was delivered.
+    if (written.before || !written.after || !written.after->order().empty()) {
+        return kPass;
+    }
+    const wire::GrantRecord& grant = *written.after;
+    const wire::AssetRecord asset = load_asset(passage.overlay, grant.asset());
+    SANQUAN_TRY_PASS(tie_old_twin(passage, grant.asset(), asset));
+    return check_new_giving(
+        passage,
+        {grant.asset(), grant.right(), grant.exclusive(), share_of(asset, grant.holder()) == 0},
+        asset);
+}
+
+Verdict guard_listing(Passage& passage, const Written<wire::ListingRecord>& written) {
+    if (written.before || !written.after) {
+        return kPass;
+    }
+    const wire::CreateListing& terms = written.after->terms();
+    const wire::AssetRecord asset = load_asset(passage.overlay, terms.asset());
+    SANQUAN_TRY_PASS(tie_old_twin(passage, terms.asset(), asset));
+    return check_new_giving(passage, {terms.asset(), wire::USAGE, terms.exclusive()}, asset);
+}
+
+Verdict guard_order(Passage& passage, const Written<wire::OrderRecord>& written) {
+    if (!written.after) {
+        return kPass;
+    }
+    const wire::OrderRecord& order = *written.after;
+    const bool delivers =
+        !order.delivered().empty() && (!written.before || written.before->delivered().empty());
+    if (written.before && !delivers) {
+        return kPass;
+    }
+    const ReadView& view = passage.overlay;
+    const auto asset = peek_existing<wire::AssetRecord>(view, keys::asset(order.asset()));
+    if (asset->derived() || exists(view, keys::content_ties(order.asset()))) {
+        const auto listing = peek<wire::ListingRecord>(view, keys::listing(order.listing()));
+        const Giving giving{order.asset(), wire::USAGE, listing && listing->terms().exclusive()};
+        SANQUAN_TRY_PASS(written.before ? check_giving(passage, giving, *asset)
+                                        : check_new_giving(passage, giving, *asset));
+    }
+    return delivers ? check_delivered_content(passage, order, *asset) : kPass;
+}
+
+}  // namespace sanquan::contracts::content_door

@@ -1,0 +1,67 @@
+// The parts of the door for content. Each guard sees one record that the operation wrote.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "contracts/doors/passage.h"
+#include "contracts/rights/content_claims.h"
+#include "ledger/codec/state_market.pb.h"
+#include "ledger/codec/state_policy.pb.h"
+
+namespace sanquan::contracts::content_door {
+
+// BOUND: of the holders of a digest, the licensed twins of an asset, and the copies that its owners consented to.
+inline constexpr int kTiedAssetsMax = 8;
+
+// taking.cc: a certified asset takes on content.
+Verdict guard_content(Passage& passage, const Written<wire::AssetRecord>& asset);
+Verdict guard_batch(Passage& passage, const Written<wire::CollectionRecord>& collection);
+
+// twins.cc: the same owners have the same content twice.
+void store_twins(Overlay& overlay, const Twins& twins);
+// Whether what happens to the asset binds its twins. A former owner must not reach the asset that it sold.
+bool binds_twins(const ReadView& view, std::string_view code);
+Verdict join_twins(Passage& passage, const std::string& code, const std::string& earlier);
+// Lists the asset among the twins on which rights may be running: kCopiesFull.
+Verdict note_licensed(Passage& passage, const std::string& code);
+Verdict guard_owners(Passage& passage, const Written<wire::AssetRecord>& asset);
+
+// duties.cc: the source class and the channel follow the content.
+bool is_desensitised(const ReadView& view, const wire::ContentHolder& holder, ByteView digest);
+void inherit_duties(Passage& passage, const std::string& code, const wire::ContentHolder& earlier,
+                    ByteView digest);
+void note_source_class(Passage& passage, const Written<wire::AssetRecord>& asset);
+void note_channel(Passage& passage, const std::string& code);
+Verdict require_duties_of_twins(const ReadView& view, const std::string& code,
+                                const wire::AssetRecord& asset);
+
+// exclusivity.cc: an exclusive right covers every name of the content.
+bool has_running_right(const ReadView& view, const Context& context, const std::string& code,
+                       wire::Right right);
+bool has_exclusive_right(const ReadView& view, const Context& context, const std::string& code,
+                         wire::Right right);
+Verdict require_no_clash(const ReadView& view, const Context& context, const std::string& code,
+                         wire::Right right, bool exclusive);
+
+// giving.cc: somebody gets a right in the content.
+Verdict guard_grant(Passage& passage, const Written<wire::GrantRecord>& grant);
+Verdict guard_listing(Passage& passage, const Written<wire::ListingRecord>& listing);
+Verdict guard_order(Passage& passage, const Written<wire::OrderRecord>& order);
+
+// permits.cc: consent to a copy, and the decision on one.
+Verdict guard_copy_consent(Passage& passage, const wire::StatementRecord& consent);
+Verdict guard_copy_decision(Passage& passage, const wire::StatementRecord& decision);
+
+// withdrawals.cc: content stays withdrawn under every name.
+void note_withdrawal(Passage& passage, const std::string& code);
+// How many withdrawals content that the asset takes on now is clear of.
+std::uint64_t settle_withdrawals(Passage& passage, const std::string& code);
+Verdict guard_deletion(Passage& passage, const wire::StatementRecord& certificate);
+Verdict guard_derivation(Passage& passage, const Written<wire::DerivationRecord>& derivation);
+Verdict require_not_withdrawn(const ReadView& view, const Context& context, const std::string& code,
+                              ByteView digest);
+Verdict require_sources_not_withdrawn(const ReadView& view, const Context& context,
+                                      const std::string& code, const wire::AssetRecord& product);
+
+}  // namespace sanquan::contracts::content_door

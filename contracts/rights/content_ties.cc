@@ -1,0 +1,67 @@
+#include "contracts/rights/content_ties.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "contracts/core/records.h"
+#include "ledger/model/content_keys.h"
+
+namespace sanquan::contracts {
+
+wire::ContentTiesRecord load_ties(const ReadView& view, std::string_view code) {
+    const auto ties = peek<wire::ContentTiesRecord>(view, keys::content_ties(code));
+    return ties ? *ties : wire::ContentTiesRecord();
+}
+
+namespace {
+
+Twins twins_in(const ReadView& view, std::string_view code, const wire::ContentTiesRecord& ties) {
+    if (ties.first_twin().empty()) {
+        return {std::string(code), ties.twins()};
+    }
+    return {ties.first_twin(), load_ties(view, ties.first_twin()).twins()};
+}
+
+}  // namespace
+
+Twins twins_of(const ReadView& view, std::string_view code) {
+    return twins_in(view, code, load_ties(view, code));
+}
+
+std::string lead_of(const ReadView& view, std::string_view code) {
+    const wire::ContentTiesRecord ties = load_ties(view, code);
+    const Twins twins = twins_in(view, code, ties);
+    return ties.released() || twins.record.lead().empty() ? std::string(code) : twins.record.lead();
+}
+
+bool have_same_owners(const wire::AssetRecord& one, const wire::AssetRecord& other) {
+    return std::equal(one.owners().begin(), one.owners().end(), other.owners().begin(),
+                      other.owners().end(), [](const auto& a, const auto& b) {
+                          return a.basis_points() == b.basis_points() &&
+                                 a.organisation() == b.organisation();
+                      });
+}
+
+bool twin_rests(const ReadView& view, std::string_view code, const wire::AssetRecord& asset) {
+    const std::string lead = lead_of(view, code);
+    return lead != code &&
+           !have_same_owners(asset, *peek_existing<wire::AssetRecord>(view, keys::asset(lead)));
+}
+
+std::vector<std::string> copies_of(const ReadView& view, const std::string& code) {
+    const wire::ContentTiesRecord ties = load_ties(view, code);
+    const Twins twins = twins_in(view, code, ties);
+    std::set<std::string> codes(twins.record.copies().begin(), twins.record.copies().end());
+    if (!ties.copy_of().empty()) {
+        codes.insert(ties.copy_of());
+    }
+    codes.erase(code);
+    return {codes.begin(), codes.end()};
+}
+
+bool is_also_public_data(const ReadView& view, const Context& context, std::string_view code) {
+    return context.has(Change::kRightsFollowContent) && twins_of(view, code).record.public_data();
+}
+
+}  // namespace sanquan::contracts

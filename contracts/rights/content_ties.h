@@ -1,0 +1,40 @@
+// What ties an asset to other assets with the same content. Pure. contracts/doors/content writes what is read here.
+//
+// Twins are assets that the same owners had certified with the same content. They count as one asset: the twin that was
+// sold last leads, and a twin whose owners differ from the lead's rests, so that it gives no rights.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "contracts/core/contract.h"
+#include "ledger/codec/state_asset.pb.h"
+#include "ledger/codec/state_content.pb.h"
+
+namespace sanquan::contracts {
+
+// A blank record for an asset without ties.
+wire::ContentTiesRecord load_ties(const ReadView& view, std::string_view code);
+
+struct Twins {
+    std::string first;  // the asset whose ties hold the record
+    wire::TwinsRecord record;
+};
+// An asset without twins is its own first.
+Twins twins_of(const ReadView& view, std::string_view code);
+
+// The asset whose owners own the content of `code`.
+std::string lead_of(const ReadView& view, std::string_view code);
+
+bool have_same_owners(const wire::AssetRecord& one, const wire::AssetRecord& other);
+
+bool twin_rests(const ReadView& view, std::string_view code, const wire::AssetRecord& asset);
+
+// The asset that `code` is a copy of, and the copies that its owners consented to, ascending.
+std::vector<std::string> copies_of(const ReadView& view, const std::string& code);
+
+// Whether an asset that is classed as personal data is public data too.
+bool is_also_public_data(const ReadView& view, const Context& context, std::string_view code);
+
+}  // namespace sanquan::contracts

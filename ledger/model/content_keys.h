@@ -1,0 +1,14 @@
+// State keys of the door for content. Records: ledger/codec/state_content.proto.
+#pragma once
+
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::keys {
+
+inline Bytes content_holders(ByteView digest) { return join({"digest-holders", to_hex(digest)}); }
+inline Bytes content_ties(ByteView asset) { return join({"content-ties", asset}); }
+inline Bytes copy_permit(ByteView asset, ByteView digest) {
+    return join({"copy-permit", asset, to_hex(digest)});
+}
+
+}  // namespace sanquan::keys
