@@ -143,10 +143,15 @@ void Occasion::describe(const wire::RecordUse& use) {
     set_deal(grant.asset(), grant.grantor(), grant.holder());
     set_price(use.paid());
     set("purpose", use.purpose());
-    if (!use.spatial().empty()) {
-        // The stated place adds to the holder's region, so that naming one at home hides no export.
+    const bool has_recipient = !use.recipient().empty() && context_.has(Change::kRightsUsable);
+    if (!use.spatial().empty() || has_recipient) {
+        // What the use states adds to the holder's region, so that naming a place at home hides no export.
         read("destination");
         add_destination(use.spatial());
+    }
+    if (has_recipient) {
+        const Bytes key = keys::organisation(use.recipient());
+        add_destination(record_or_blank<wire::OrganisationRecord>(view_, key).region());
     }
 }
 
