@@ -34,7 +34,11 @@ std::vector<Shared<wire::SourceRecord>> changed_sources(const ReadView& view,
 }
 
 Shared<wire::SourceRecord> pledge_to_others(const ReadView& view, const std::string& code,
+                                            const wire::AssetRecord& asset,
                                             const std::string& buyer) {
+    if (asset.stage() < wire::LICENSED) {
+        return nullptr;  // it is nobody's source
+    }
     auto own = peek<wire::SourceRecord>(view, keys::source(code));
     return own && own->pledged_ms() != 0 && (buyer.empty() || own->buyer() != buyer) ? own
                                                                                      : nullptr;
@@ -80,7 +84,7 @@ bool can_block(const ReadView& view, const Context& context, const wire::AssetRe
 
 TimeMs last_change_of_sources(const ReadView& view, const std::string& code,
                               const wire::AssetRecord& asset, const std::string& buyer) {
-    const auto own = pledge_to_others(view, code, buyer);
+    const auto own = pledge_to_others(view, code, asset, buyer);
     std::uint64_t last = own ? own->pledged_ms() : 0;
     for (const auto& source : changed_sources(view, code, asset)) {
         last = std::max(last, share_of(asset, source->seller()) > 0 ? source->changed_ms()
@@ -95,7 +99,7 @@ Bytes state_of_sources(const ReadView& view, const std::string& code,
     for (const auto& source : changed_sources(view, code, asset)) {
         changes += source->number();
     }
-    const auto own = pledge_to_others(view, code, buyer);
+    const auto own = pledge_to_others(view, code, asset, buyer);
     if (!own && changes == 0) {
         return {};
     }
