@@ -2304,6 +2304,7 @@ components:
         id: {type: string}
         statement: {$ref: "#/components/schemas/StatementRecord"}
         status: {$ref: "#/components/schemas/StatementStatus"}
+        stop_ends_ms: {$ref: "#/components/schemas/Number64"}
     RecordEntry:
       type: object
       required: [key, record]
@@ -2404,8 +2405,8 @@ components:
         since_ms: {$ref: "#/components/schemas/Number64"}
         reason: {type: string}
         evidence: {type: string}
-        appeal: {$ref: "#/components/schemas/StopAppeal"}
-        decision: {$ref: "#/components/schemas/StopDecision"}
+        appeal: {type: object, additionalProperties: true, description: "`decide_by_ms`; for the parties and those who decide also `by`, `stop`, `reason`, `evidence` and `time_ms`"}
+        decision: {type: object, additionalProperties: true, description: "Of an upheld stop: `by`, `upheld`, `reason` and `time_ms`"}
     ActiveFreeze:
       type: object
       description: "Shown to those who may read the freeze"

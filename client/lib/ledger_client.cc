@@ -280,6 +280,26 @@ TimeMs LedgerClient::ledger_time() {
     return now_ms();
 }
 
+RulesVersion LedgerClient::rules() {
+    constexpr auto kStatusTimeout = std::chrono::milliseconds(3'000);
+    // A node that stays silent is left by the next request, so each node gets one.
+    for (std::size_t tried = 0; tried < nodes_.size(); ++tried) {
+        HttpRequest request;
+        request.target = "/v1/status";
+        const auto response = send_to_any(std::move(request), kStatusTimeout);
+        if (!response || response->status != 200) {
+            continue;
+        }
+        if (const auto status = parse_object(response->body)) {
+            const auto* version = status->if_contains("rules");  // the first release names none
+            return version != nullptr && version->is_int64()
+                       ? static_cast<RulesVersion>(version->get_int64())
+                       : kFirstRules;
+        }
+    }
+    return kRulesUnknown;
+}
+
 Status LedgerClient::follow(std::optional<std::uint64_t> after,
                             const std::function<bool(const LedgerEvent&)>& on_event) {
     std::string cursor = after ? std::to_string(*after) : std::string();

@@ -69,6 +69,9 @@ class LedgerClient {
     // is later. It is the clock when too few nodes answer within a second each, so signing also works offline.
     TimeMs ledger_time();
 
+    // The rules version in force, for TransactionBuilder::rules(). kRulesUnknown when no node answers within seconds.
+    RulesVersion rules();
+
     // Hands every event after height `after` (nothing: from now on) to `on_event` until it answers
     // false; reconnects to the next node and resumes. kUnreachable when no node can be reached.
     Status follow(std::optional<std::uint64_t> after,

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "client/lib/use_references.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/crypto/random.h"
@@ -42,6 +43,11 @@ TransactionBuilder& TransactionBuilder::ledger_time(TimeMs time) {
     return *this;
 }
 
+TransactionBuilder& TransactionBuilder::rules(RulesOf rules) {
+    rules_ = std::move(rules);
+    return *this;
+}
+
 TransactionBuilder& TransactionBuilder::cosigner(const std::string& organisation) {
     if (organisation != body_.sender() && cosigners_.insert(organisation).second) {
         // The wire wants strictly ascending ids.
@@ -55,6 +61,24 @@ TransactionBuilder& TransactionBuilder::add(wire::Operation operation) {
     return *this;
 }
 
+Status TransactionBuilder::reference_uses() {
+    auto& operations = *body_.mutable_operations();
+    if (!rules_ || std::none_of(operations.begin(), operations.end(), concerns_use_reference)) {
+        return {};
+    }
+    const RulesVersion version = rules_();
+    for (wire::Operation& operation : operations) {
+        if (version != kRulesUnknown && version < kUseReferenceRules &&
+            !operation.record_use().reference().empty()) {
+            return fail(Code::kUnknownField,
+                        "a use's reference needs rules version 3, and this ledger has version " +
+                            std::to_string(version) + "; leave it out");
+        }
+        add_use_reference(operation, version);
+    }
+    return {};
+}
+
 Result<UnsignedTransaction> TransactionBuilder::build() {
     const auto count = static_cast<std::size_t>(body_.operations_size());
     if (count == 0) {
@@ -63,6 +87,7 @@ Result<UnsignedTransaction> TransactionBuilder::build() {
     if (count > limits::kOperationsPerTransactionMax) {
         return fail(Code::kTransactionTooLarge, std::to_string(count) + " operations");
     }
+    SANQUAN_TRY(reference_uses());
     const bool default_validity = body_.valid_until_ms() == 0;
     if (default_validity) {
         body_.set_valid_until_ms(std::max(now_ms(), ledger_time_).value + kDefaultValidityMs);

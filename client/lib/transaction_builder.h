@@ -7,6 +7,7 @@
 #pragma once
 
 #include <chrono>
+#include <functional>
 #include <set>
 #include <string>
 #include <vector>
@@ -16,6 +17,7 @@
 #include "ledger/codec/transaction.pb.h"
 #include "ledger/crypto/signing_key.h"
 #include "ledger/model/chain.h"
+#include "ledger/model/rules_version.h"
 
 namespace sanquan::client {
 
@@ -31,6 +33,11 @@ struct SignedTransaction {
     TransactionId id;
 };
 
+constexpr RulesVersion kRulesUnknown = 0;
+
+// Answers the ledger's rules version, or kRulesUnknown.
+using RulesOf = std::function<RulesVersion()>;
+
 class TransactionBuilder {
   public:
     // `sender` is the organisation in whose name the operations are done.
@@ -42,6 +49,9 @@ class TransactionBuilder {
     TransactionBuilder& valid_until(TimeMs time);
     // Counts those five minutes from `time` when the clock is behind it. Pass LedgerClient::ledger_time().
     TransactionBuilder& ledger_time(TimeMs time);
+    // From rules version 3 on, build() then gives each paid use without a reference a random one. Building again keeps
+    // it, so the second transaction cannot pay twice. Pass `[&] { return ledger.rules(); }`; only uses make build() ask.
+    TransactionBuilder& rules(RulesOf rules);
     // An organisation that signs as well; the sender and one named before are taken once.
     TransactionBuilder& cosigner(const std::string& organisation);
     TransactionBuilder& add(wire::Operation operation);
@@ -49,14 +59,17 @@ class TransactionBuilder {
     [[nodiscard]] int operations() const { return body_.operations_size(); }
 
     // Draws a fresh nonce and encodes: building twice makes two transactions. kMissingField (no
-    // operation), kTransactionTooLarge.
+    // operation), kTransactionTooLarge, kUnknownField (a use names a reference that the rules do not know).
     [[nodiscard]] Result<UnsignedTransaction> build();
 
   private:
+    Status reference_uses();
+
     Chain chain_;
     wire::TransactionBody body_;
     std::set<std::string> cosigners_;
     TimeMs ledger_time_;
+    RulesOf rules_;
 };
 
 // Signs with every key, orders the signatures and encodes; kMissingField (no key),

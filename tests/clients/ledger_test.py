@@ -68,6 +68,21 @@ class Ledger(unittest.TestCase):
         self.assertEqual((first.duplicate, again.duplicate, self.bank.outcome(signed.id).height), (False, True, first.height))
         self.assertEqual(len(self.regulator.journal(reference="a&b+c%20", from_=datetime(2020, 1, 1, tzinfo=UTC))), 1)
 
+    def test_a_paid_use_gets_a_reference_only_where_the_rules_know_one(self):
+        use = {"grant": "G", "action": "USE", "count": 1, "paid": sanquan.money("1.00")}
+
+        def reference_of(client, **more):
+            return client.build({"record_use": {**use, **more}}).content["operations"][0]["record_use"].get("reference")
+
+        self.assertRegex(reference_of(self.bank), "^use-[0-9a-f]{24}$")
+        self.assertEqual(reference_of(self.bank, reference="mine"), "mine")
+        with Network(os.environ["SANQUAN_BIN"], validators=1, kind="demo", flags=("--rules", "2")) as network:
+            network.start()
+            with sanquan.Client(network.root, "settlement-bank") as bank:
+                self.assertFalse(reference_of(bank))
+                with self.assertRaisesRegex(sanquan.SanquanError, "UNKNOWN_FIELD"):
+                    reference_of(bank, reference="mine")
+
     def test_a_refusal_rolls_back_and_its_voucher_says_so(self):
         refusal = error_of(self.bank.send, issue("twice"), issue("twice"))
         receipt = sanquan.verify(self.bank.receipt_voucher(refusal.outcome.id), self.bank.chain.id).receipt

@@ -6,6 +6,8 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 
 from epoch_cases import decide, operate
+from guarantees.orders import Shop
+from guarantees.play import Play, digest, later
 from journal_cases import check_late_node
 from network import Network, expect, heights_of, on_ledger, wait_for
 
@@ -105,4 +107,22 @@ def rules_upgrade(bin_dir):
         expect(f"a new ledger starts with the newest rules: {node}", node["rules"] == node["rules_known"] > 1)
 
 
-CASES = [rules_upgrade]
+def overdue_complaints(bin_dir):
+    """The proposal of rules version 2 names the complaints that would become overdue before the vote ends."""
+    with Network(bin_dir, validators=1, kind="demo", flags=("--rules", "1")) as network:
+        network.start()
+        play = Play(network)
+        orders = []
+        for acceptance_ms in (60_000, 86_400_000):
+            shop = Shop(play)
+            order = play.order(shop.buyer, shop.listing, delivery_deadline_ms=later(30_000),
+                               acceptance_deadline_ms=later(acceptance_ms))
+            shop.deliver(order, shop.file)
+            play.do(shop.buyer, "complain", order=order, reason="rows are missing", evidence=digest("rows"))
+            orders.append(order)
+        expect("a stranger sees no complaint", play.get("/v1/market/complaints", play.member("stranger"))["complaints"] == [])
+        warning = network.cli(*PROPOSE).stderr
+        expect(f"only the earlier complaint is named: {warning}", orders[0] in warning and orders[1] not in warning)
+
+
+CASES = [rules_upgrade, overdue_complaints]

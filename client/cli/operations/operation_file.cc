@@ -112,6 +112,7 @@ Result<BuiltTransaction> OperationFile::build_line(const std::string& text) {
         built.signers.push_back(profile_.organisation_id(organisation));
     }
     client::TransactionBuilder builder(profile_.chain, built.sender);
+    builder.rules(rules_);
     for (const auto& organisation : built.signers) {
         builder.cosigner(organisation);
     }

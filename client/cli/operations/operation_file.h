@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "client/cli/shell/signing_keys.h"
@@ -39,6 +40,9 @@ class OperationFile {
     OperationFile(const client::Profile& profile, SigningKeysOf keys_of, SubmitDefaults defaults,
                   TimeMs ledger_time = {});
 
+    // Makes paid uses carry a reference; see TransactionBuilder::rules().
+    void follow_rules(client::RulesOf rules) { rules_ = std::move(rules); }
+
     // kBadRequest and the codes of strict JSON and of json_format, with the place in the document.
     Result<BuiltTransaction> build_line(const std::string& document);
     // As above, signed by the keys of every signer; kNoSigningKey.
@@ -51,6 +55,7 @@ class OperationFile {
     SigningKeysOf keys_of_;
     SubmitDefaults defaults_;
     TimeMs ledger_time_;
+    client::RulesOf rules_;
 };
 
 }  // namespace sanquan::cli

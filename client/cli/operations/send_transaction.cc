@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/json/array.hpp>
 
+#include "client/cli/operations/safe_repeat.h"
 #include "client/cli/operations/signing_terms.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/receipt_text.h"
@@ -140,7 +141,13 @@ Status send_transaction(Context& context, const client::SignedTransaction& trans
                         const std::string& wait, std::chrono::milliseconds timeout) {
     SANQUAN_TRY_ASSIGN(const auto stage, client::parse_stage(wait));
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, ""));
-    SANQUAN_TRY_ASSIGN(const auto answer, ledger.submit(transaction, stage, timeout));
+    auto submitted = ledger.submit(transaction, stage, timeout);
+    if (!submitted && info(submitted.error().code).group == CodeGroup::kOperating) {
+        if (const std::string repeat = repeat_command(context, transaction); !repeat.empty()) {
+            submitted.error().context += '\n' + repeat_advice(context, repeat);
+        }
+    }
+    SANQUAN_TRY_ASSIGN(const auto answer, std::move(submitted));
     show(
         context, answer.body,
         receipt_text(context, answer.body) + (answer.stage != "admitted" && answer.accepted
@@ -170,7 +177,7 @@ Status send_operations(Context& context, std::vector<wire::Operation> operations
     if (!options.out.empty()) {
         builder.valid_until({context.ledger_time().value + kCosignedValidityMs});
     }
-    builder.ledger_time(context.ledger_time());
+    builder.ledger_time(context.ledger_time()).rules(rules_of_ledger(context));
     builder.mode(operations.size() > 1 ? wire::ATOMIC : wire::INDEPENDENT);
     for (auto& operation : operations) {
         builder.add(std::move(operation));

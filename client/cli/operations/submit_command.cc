@@ -3,18 +3,21 @@
 #include <boost/json/serialize.hpp>
 #include <fstream>
 #include <iostream>
+#include <map>
 
 #include "client/cli/operations/document_flags.h"
 #include "client/cli/operations/line_feed.h"
 #include "client/cli/operations/operation_examples.h"
 #include "client/cli/operations/operation_file.h"
 #include "client/cli/operations/operation_table.h"
+#include "client/cli/operations/safe_repeat.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/operations/signing_terms.h"
 #include "client/cli/operations/transaction_file.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/receipt_text.h"
+#include "client/cli/shell/record_json.h"
 #include "client/cli/shell/signing_keys.h"
 #include "client/lib/bundles.h"
 #include "client/lib/ledger_client.h"
@@ -87,11 +90,49 @@ std::string plain_line(const Context& context, const json::object& line) {
     return head + receipt_line(context, line);
 }
 
+std::string repeat_line(const Context& context, const json::object& line) {
+    const std::string command = member_text(line, "repeat");
+    return command.empty() ? command : repeat_advice(context, command) + '\n';
+}
+
+// Keeps the command that repeats a line's paid uses until the line has an outcome.
+class RepeatableLines {
+  public:
+    RepeatableLines(Context& context, OperationFile& source) : context_(context) {
+        source.follow_rules([this, rules = rules_of_ledger(context)] {
+            has_uses_ = true;
+            return rules();
+        });
+    }
+    RepeatableLines(const RepeatableLines&) = delete;
+    RepeatableLines& operator=(const RepeatableLines&) = delete;
+
+    std::optional<client::SubmitTask> note(std::optional<client::SubmitTask> task) {
+        if (task && has_uses_) {
+            commands_[task->number] = repeat_command(context_, task->transaction);
+        }
+        return task;
+    }
+
+    void finish(std::uint64_t number, bool is_open, json::object& line) {
+        if (const auto command = commands_.extract(number);
+            command && is_open && !command.mapped().empty()) {
+            line["repeat"] = command.mapped();
+        }
+    }
+
+  private:
+    const Context& context_;
+    bool has_uses_ = false;  // a file without uses is spared a second decoding of each line
+    std::map<std::uint64_t, std::string> commands_;
+};
+
 Status submit_lines(Context& context, const SubmitFlags& flags, std::istream& input) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(const auto nodes, context.nodes());
     SANQUAN_TRY_ASSIGN(const auto stage, client::parse_stage(flags.wait));
     OperationFile source(*profile, signing_keys(context), flags.defaults, context.ledger_time());
+    RepeatableLines repeatable(context, source);
     client::BulkOptions options;
     options.wait = stage;
     options.timeout = std::chrono::milliseconds(flags.timeout_ms);
@@ -102,18 +143,19 @@ Status submit_lines(Context& context, const SubmitFlags& flags, std::istream& in
     Progress progress(context, context.say("Submitting", "提交中"));
     const auto done = [&](const client::SubmitResult& result) {
         const std::uint64_t open_before = totals.open;
-        const json::object line = result_line(result, totals);
+        json::object line = result_line(result, totals);
+        repeatable.finish(result.number, totals.open > open_before, line);
         feed.order().finish(result.number, totals.open > open_before);
         if (context.json) {
             std::cout << json::serialize(line) << '\n';
         } else {
-            std::cout << plain_line(context, line);
+            std::cout << plain_line(context, line) << repeat_line(context, line);
         }
         progress.update(std::to_string(totals.sent));
     };
     const auto next = [&] {
         const bool stops = flags.stop_on_refusal && totals.refused + totals.failed > 0;
-        return stops ? std::nullopt : feed.next(done);
+        return repeatable.note(stops ? std::nullopt : feed.next(done));
     };
     // A pipe may pause at any line, and the lines before it must not wait for a bundle to fill.
     const auto send = input.tellg() < 0 ? client::submit_all : client::submit_bundled;
@@ -179,6 +221,7 @@ Status submit_one(Context& context, const SubmitFlags& flags) {
         return submit_signed(context, flags, document);
     }
     OperationFile source(*profile, signing_keys(context), flags.defaults, context.ledger_time());
+    source.follow_rules(rules_of_ledger(context));
     SANQUAN_TRY_ASSIGN(auto built, source.build_file(flags.file, document));
     SigningTerms terms(context, built.transaction);
     SANQUAN_TRY_ASSIGN(built.transaction, terms.name_sales());

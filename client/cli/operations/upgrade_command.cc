@@ -1,5 +1,6 @@
 // `sanquan govern upgrade`: proposes the next rules version, with defaults for everything else that a proposal needs.
 #include <chrono>
+#include <iostream>
 #include <memory>
 #include <string>
 #include <utility>
@@ -8,6 +9,10 @@
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/queries/node_status.h"
 #include "client/cli/shell/command.h"
+#include "client/cli/shell/patience.h"
+#include "client/cli/shell/reader.h"
+#include "client/cli/shell/record_json.h"
+#include "ledger/display/time_text.h"
 #include "ledger/model/rules_version.h"
 
 namespace sanquan::cli {
@@ -36,12 +41,65 @@ Error name_old_nodes(const client::Profile& profile, Error refusal) {
     return {Code::kNodesBehind, "not ready for newer rules:" + names.substr(1)};
 }
 
+// One line for each complaint whose time for a decision ends before `until_ms`.
+Result<std::string> overdue_complaints(Context& context, const std::string& reader,
+                                       std::uint64_t until_ms) {
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, reader));
+    if (ledger.rules() != kFirstRules) {
+        return std::string();
+    }
+    std::string lines;
+    std::string target = "/v1/market/complaints?limit=500";
+    while (true) {
+        SANQUAN_TRY_ASSIGN(const auto page, ask_patiently([&] { return ledger.get(target); }));
+        for (const auto& complaint : member_objects(page, "complaints")) {
+            const TimeMs deadline{member_number(complaint, "decision_deadline_ms")};
+            const std::string order = visible(member_text(complaint, "order"));
+            if (deadline < context.ledger_time()) {
+                lines += context.say("  {0}  overdue at once\n", "  {0}  升级后立即逾期\n", order);
+            } else if (deadline.value < until_ms) {
+                lines += context.say("  {0}  overdue after {1}\n", "  {0}  {1} 之后逾期\n", order,
+                                     time_text(deadline, context.zone));
+            }
+        }
+        const std::string cursor = member_text(page, "next_cursor");
+        if (cursor.empty()) {
+            return lines;
+        }
+        target = "/v1/market/complaints?limit=500&cursor=" + client::percent_encode(cursor);
+    }
+}
+
+// A complaint has no deadline under rules version 1, and version 2 counts one from before the upgrade.
+void warn_of_overdue_complaints(Context& context, const std::string& reader,
+                                std::uint64_t voting_ends_ms) {
+    const auto lines = overdue_complaints(context, reader, voting_ends_ms);
+    if (!lines) {
+        std::cerr << context.say(
+            "warning: the complaints that this upgrade would make overdue could not be read "
+            "({0})\n",
+            "警告：无法读取将因本次升级而逾期的投诉（{0}）\n", text(lines.error().code));
+    } else if (!lines->empty()) {
+        std::cerr << context.say(
+            "warning: under rules version 2, a buyer can take back the price once its complaint is "
+            "overdue:\n{0}"
+            "Have these complaints decided before the vote, with `sanquan trade "
+            "resolve-complaint`.\n",
+            "警告：在规则版本 2 下，投诉逾期未裁定的，买方可取回价款：\n{0}"
+            "请在表决前用 `sanquan trade resolve-complaint` 处理这些投诉。\n",
+            *lines);
+    }
+}
+
 Status propose_upgrade(Context& context, const UpgradeFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     const char* usual_end = profile->chain.profile == ChainProfile::kDemo ? "+30m" : "+7d";
     SANQUAN_TRY_ASSIGN(
         const auto ends_ms,
         parse_time_ms(context, flags.voting_ends.empty() ? usual_end : flags.voting_ends));
+    if (flags.rules == kFirstRules + 1) {
+        warn_of_overdue_complaints(context, flags.sending.as, ends_ms);
+    }
     const std::string version = std::to_string(flags.rules);
     wire::Operation operation;
     auto& proposal = *operation.mutable_submit_proposal();

@@ -16,6 +16,7 @@ from .events import Event, read_events
 from .keys import Signer
 from .profile import Profile
 from .proof.voucher import verify
+from .references import UseReferences
 from .signing import KeyRing, LedgerClock
 from .submitter import BUNDLE_SIZE, Submitter
 from .tables import Report, Table
@@ -40,6 +41,7 @@ class AsyncClient:
         self.organisation = self.profile.organisation_id(organisation)
         self._transport = Transport(self.profile, timeout)
         self._clock = LedgerClock(self._transport)
+        self._references = UseReferences(self._transport)
         self._keys = KeyRing(self.profile, signers or {}, self._transport, self._clock)
 
     def acting_as(self, organisation: str) -> Self:
@@ -73,9 +75,12 @@ class AsyncClient:
 
     async def build(self, *operations: wire.Operation, also: Sequence[str] = (), atomic: bool = True,
                     valid_until_ms: int | None = None) -> Transaction:
-        """An unsigned transaction, encoded here. With `atomic=False`, each operation succeeds or fails alone."""
+        """An unsigned transaction, encoded here. With `atomic=False`, each operation succeeds or fails alone.
+
+        From rules version 3 on, a paid use without a `reference` gets a random one, which `content` shows.
+        """
         sender, *cosigners = self._parties(also)
-        return Transaction.build(self.chain, sender, operations, also=cosigners, atomic=atomic,
+        return Transaction.build(self.chain, sender, await self._references.complete(operations), also=cosigners, atomic=atomic,
                                  valid_until_ms=valid_until_ms or await self._clock.now_ms() + VALIDITY_MS)
 
     async def prepare(self, *operations: wire.Operation, also: Sequence[str] = (), atomic: bool = True) -> Transaction:

@@ -8,6 +8,7 @@ import type { DryRun, LedgerEvent, Outcome, Prepared, Row, Status, Tables } from
 import { follow } from "./http/events.js";
 import { type Call, type Fetch, Nodes, parseJson, type Query } from "./http/nodes.js";
 import { submit, type SubmitOptions } from "./http/submit.js";
+import { withUseReferences } from "./references.js";
 import { type BuildOptions, type Operation, Transaction } from "./transaction.js";
 
 export interface ClientOptions {
@@ -139,11 +140,11 @@ export class Client {
     );
   }
 
-  /** Builds an unsigned transaction locally. */
+  /** Builds an unsigned transaction locally. From rules version 3 on, a paid use without a `reference` gets a random one. */
   async build(operations: Operation[], options: Partial<BuildOptions> = {}): Promise<Transaction> {
     const sender = options.sender ?? this.identity?.organisation;
     check(sender, "NO_SIGNING_KEY", "this client has no identity; use client.as(organisation, key)");
-    return Transaction.build(this.chain, operations, { ...options, sender });
+    return Transaction.build(this.chain, await withUseReferences(this.nodes, operations), { ...options, sender });
   }
 
   /** As `build`, but a node encodes the transaction too. BAD_ANSWER if its bytes say anything else. */

@@ -1,6 +1,7 @@
 // The one error of this package. Its codes are those of docs/CODES.md.
 import { CODES } from "./generated/tables.js";
 import type { Outcome, Problem } from "./http/answers.js";
+import type { Transaction } from "./transaction.js";
 
 export class SanquanError extends Error {
   override name = "SanquanError";
@@ -9,6 +10,8 @@ export class SanquanError extends Error {
   declare problem?: Problem;
   /** Look this transaction up before you build it again. */
   declare transactionId?: string;
+  /** After TIMEOUT, submit this again. It takes effect at most once, and its `content` shows the references. */
+  declare transaction?: Transaction;
   /** Holds the receipt, when a rule refused an operation. */
   declare outcome?: Outcome;
 

@@ -113,3 +113,22 @@ test("decoding is canonical and bounded", () => {
   const nest = (depth) => ({ submit_draft: { operations: depth ? [nest(depth - 1)] : [] } });
   assert.throws(() => decode("Operation", encode("Operation", nest(9))), { code: "TOO_DEEP" });
 });
+
+test("a paid use gets a reference only where the rules know one", async () => {
+  const use = (more) => [
+    { record_use: { grant: "G", action: "USE", count: "1", paid: { currency: "CNY", amount: "5" }, ...more } },
+  ];
+  const referenceOf = async (client, operations) =>
+    (await client.build(operations)).content.operations[0].record_use.reference;
+  const newest = scripted(() => json({ rules: 3 }));
+  const operations = use();
+  assert.match(await referenceOf(newest.client, operations), /^use-[0-9a-f]{24}$/);
+  assert.deepEqual(operations, use());
+  assert.equal(await referenceOf(newest.client, use({ reference: "mine" })), "mine");
+  assert.equal(newest.calls.length, 1);
+  for (const status of [{}, { rules: 2 }]) {
+    const { client } = scripted(...Array(2).fill(() => json(status)));
+    assert.ok(!(await referenceOf(client, use())));
+    await assert.rejects(client.build(use({ reference: "mine" })), { code: "UNKNOWN_FIELD" });
+  }
+});

@@ -22,6 +22,38 @@ wire::Operation some_operation() {
     return operation;
 }
 
+TEST_CASE("a paid use gets a reference only where the rules know one", "[client][builder]") {
+    wire::Operation use;
+    use.mutable_record_use()->mutable_paid()->set_currency("CNY");
+    const auto builder_under = [&](RulesVersion rules) {
+        TransactionBuilder builder(test_chain(), "X-USER");
+        builder.rules([rules] { return rules; }).add(use);
+        return builder;
+    };
+    const auto reference_of = [](TransactionBuilder& builder) {
+        wire::TransactionBody body;
+        REQUIRE(body.ParseFromString(builder.build().value().body));
+        return body.operations(0).record_use().reference();
+    };
+    for (const RulesVersion rules : {kRulesUnknown, 1U, 2U}) {
+        auto builder = builder_under(rules);
+        CHECK(reference_of(builder).empty());
+    }
+    auto first = builder_under(3);
+    auto second = builder_under(3);
+    const std::string drawn = reference_of(first);
+    CHECK_FALSE(drawn.empty());
+    CHECK(reference_of(first) == drawn);
+    CHECK(reference_of(second) != drawn);
+
+    use.mutable_record_use()->set_reference("mine");
+    auto named = builder_under(3);
+    CHECK(reference_of(named) == "mine");
+    const auto refused = builder_under(2).build();
+    REQUIRE_FALSE(refused);
+    CHECK(refused.error().code == Code::kUnknownField);
+}
+
 TEST_CASE("a built transaction decodes as a node decodes it", "[client][builder]") {
     const Chain chain = test_chain();
     const auto first = SigningKey::generate();

@@ -71,7 +71,11 @@ OperationEntry record_use() {
                  "接收方（ODRL recipient）"},
                 {"spatial", "spatial", K::kText, kMay, "ODRL spatial", "地域（ODRL spatial）"},
                 {"count", "count", K::kText, kMust, "How many uses", "使用次数"},
-                {"paid", "paid", K::kMoney, kMay, "Total for all grantors", "付给各授权方的总额"}}};
+                {"paid", "paid", K::kMoney, kMay, "Total for all grantors", "付给各授权方的总额"},
+                {"reference", "reference", K::kText, kMay,
+                 "Your own reference, so that a repeat cannot pay twice (rules version 3; default "
+                 "for a paid use: random)",
+                 "本方业务编号，重复提交不会重复付款（需规则版本 3；付费使用默认随机生成）"}}};
 }
 
 }  // namespace

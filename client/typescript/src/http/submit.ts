@@ -58,7 +58,7 @@ export async function submit(
   if (found && (found.stage !== "admitted" || wait === "admitted")) return found;
   throw new SanquanError(
     "TIMEOUT",
-    `the outcome is unknown; read /v1/transactions/${id} before you build this transaction again`,
-    { transactionId: id, cause },
+    `the outcome is unknown; read /v1/transactions/${id} before you build this transaction again, or submit this error's \`transaction\``,
+    { transactionId: id, transaction, cause },
   );
 }
