@@ -20,6 +20,7 @@
 #include "contracts/rights/sources.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
+#include "ledger/codec/state_office.pb.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/codec/state_policy.pb.h"
 #include "ledger/model/block.h"
@@ -61,6 +62,7 @@ const std::map<std::string, std::size_t> kBytes = {
     {"appealed_by", kId},
     {"approvals", kId},
     {"approved_by", kId},
+    {"application", kId},
     {"asset", kId},
     {"assets", kId},
     {"broker", kId},
@@ -115,6 +117,7 @@ const std::map<std::string, std::size_t> kBytes = {
     {"operator", kId},
     {"order", kId},
     {"organisation", kId},
+    {"NamedOfficerRecord.owners", kId},
     {"organiser", kId},
     {"output", kDigest},
     {"owner", kId},
@@ -122,6 +125,8 @@ const std::map<std::string, std::size_t> kBytes = {
     {"platform", kId},
     {"possession", 128},
     {"profile", 10},
+    {"PilotRecord.plan", kDigest},
+    {"FranchiseEndRecord.proposal", kId},
     {"proposal", kDigest},
     {"proposer", kId},
     {"provider", kId},
@@ -239,6 +244,8 @@ const std::map<std::string, std::size_t> kCounts = {
     {"ContentVerdictsRecord.assets", 16},  // record_verdicts.cc
     {"CollectionRecord.contents", 32},
     {"ChannelRecord.bodies", 128},
+    {"CollectedRecord.datasets", 128},  // combination.sector_datasets and region_datasets
+    {"NamedOfficerRecord.owners", limits::kOwnersMax},
     {"StakesRecord.owners", limits::kOwnersMax},
     {"ContributedLicence.constraints", 0},  // the record leaves the licence out
     {"Panel.seats", 7},
@@ -365,7 +372,7 @@ TEST_CASE("the largest record of each kind fits into a state value", "[contracts
     for (const auto* file :
          {wire::OrganisationRecord::descriptor()->file(), wire::AssetRecord::descriptor()->file(),
           wire::OrderRecord::descriptor()->file(), wire::AgreementRecord::descriptor()->file(),
-          wire::StatementRecord::descriptor()->file()}) {
+          wire::StatementRecord::descriptor()->file(), wire::PilotRecord::descriptor()->file()}) {
         for (int i = 0; i < file->message_type_count(); ++i) {
             const auto* type = file->message_type(i);
             if (!type->name().ends_with("Record")) {
