@@ -21,6 +21,7 @@
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_office.pb.h"
+#include "ledger/codec/state_ownership.pb.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/codec/state_policy.pb.h"
 #include "ledger/model/block.h"
@@ -108,6 +109,8 @@ const std::map<std::string, std::size_t> kBytes = {
     {"mandates", kId},
     {"MandateTotal.mandate", kId},
     {"RevisionRecord.signers", kId},
+    {"PledgeRecord.sellers", kId},
+    {"SeparationRecord.former_owners", kId},
     {"member", kId},
     {"members", kId},
     {"name", kName},
@@ -239,6 +242,8 @@ const std::map<std::string, std::size_t> kCounts = {
     {"MandateIndexRecord.mandates", 64},
     {"MandateTotalsRecord.totals", 64},
     {"RevisionRecord.signers", 65},
+    {"PledgeRecord.sellers", 8},
+    {"SeparationRecord.former_owners", 8},
     {"GrantMandate.assets", 256},
     {"FreezeRecord.ratifications", kVotes},
     {"ContentVerdictsRecord.assets", 16},  // record_verdicts.cc
@@ -371,8 +376,9 @@ TEST_CASE("the largest record of each kind fits into a state value", "[contracts
     std::size_t records = 0;
     for (const auto* file :
          {wire::OrganisationRecord::descriptor()->file(), wire::AssetRecord::descriptor()->file(),
-          wire::OrderRecord::descriptor()->file(), wire::AgreementRecord::descriptor()->file(),
-          wire::StatementRecord::descriptor()->file(), wire::PilotRecord::descriptor()->file()}) {
+          wire::PledgeRecord::descriptor()->file(), wire::OrderRecord::descriptor()->file(),
+          wire::AgreementRecord::descriptor()->file(), wire::StatementRecord::descriptor()->file(),
+          wire::PilotRecord::descriptor()->file()}) {
         for (int i = 0; i < file->message_type_count(); ++i) {
             const auto* type = file->message_type(i);
             if (!type->name().ends_with("Record")) {
