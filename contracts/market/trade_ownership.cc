@@ -6,6 +6,7 @@
 // The order of the questions is a promise to those who replay sales: the sender's reference, then
 // ownership, then the counterparty, then both parties' consent, then the asset, then the funds.
 #include <algorithm>
+#include <memory>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
@@ -26,6 +27,7 @@
 #include "contracts/rights/standing.h"
 #include "contracts/rights/use_payment.h"
 #include "ledger/model/state_keys.h"
+#include "ledger/state/read_cache.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -192,19 +194,22 @@ Verdict TradeOwnershipContract::check(const Preflighted<Operation>& preflighted,
                        fact("role", keys::word(wire::SETTLEMENT_BANK))});  // it makes the money
     }
     SANQUAN_TRY_PASS(check_not_broker_and_party(operation, *asset, context));
-    const Deal deal = deal_of(operation, *asset, context, view);
+    // Several of the questions below walk a product's sources, whose records are loaded once for all of them.
+    const auto loaded = asset->derived() ? std::make_unique<const ReadCache>(view) : nullptr;
+    const ReadView& sources = loaded ? *loaded : view;
+    const Deal deal = deal_of(operation, *asset, context, sources);
     SANQUAN_TRY_PASS(check_sellers(operation, deal, *asset, context, view));
     SANQUAN_TRY_PASS(require_consent(view, context, operation.buyer(), Side::kBuy, deal));
     if (asset->derived()) {
-        SANQUAN_TRY_PASS(check_owners_of_sources(operation.asset(), view));
+        SANQUAN_TRY_PASS(check_owners_of_sources(operation.asset(), sources));
     }
     SANQUAN_TRY_PASS(
-        ownership_tradable(view, context, operation.asset(), *asset, source_grants_max(*asset)));
+        ownership_tradable(sources, context, operation.asset(), *asset, source_grants_max(*asset)));
     if (asset->derived()) {
         SANQUAN_TRY_PASS(
-            check_price_of_derived(operation.asset(), operation.price(), context, view));
+            check_price_of_derived(operation.asset(), operation.price(), context, sources));
     }
-    SANQUAN_TRY_PASS(check_as_signed(view, context, operation, *asset, deal.changed));
+    SANQUAN_TRY_PASS(check_as_signed(sources, context, operation, *asset, deal.changed));
     if (context.has(Change::kSellerKeepsNothing)) {
         SANQUAN_TRY_PASS(check_sellers_grants(view, operation, *asset));
     }

@@ -10,7 +10,6 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/pledges.h"
-#include "contracts/rights/revenue_terms.h"
 #include "ledger/codec/state_ownership.pb.h"
 #include "ledger/model/ownership_keys.h"
 
@@ -76,11 +75,35 @@ void pledge_source(Passage& passage, const std::string& code, const SourcePledge
     store(passage.overlay, key, source);
 }
 
+struct UsedSource {
+    wire::AggregationInput input;
+    Shared<wire::AssetRecord> record;
+};
+
+// BOUND: the inputs that sources_of() finds, each with one read.
+std::vector<UsedSource> used_sources(const ReadView& view, const std::string& product) {
+    std::vector<UsedSource> sources;
+    std::vector<std::string> products{product};
+    for (std::size_t next = 0; next < products.size(); ++next) {
+        const auto derivation =
+            peek_existing<wire::DerivationRecord>(view, keys::derivation(products[next]));
+        for (const wire::AggregationInput& input : derivation->inputs()) {
+            sources.push_back(
+                {input, peek_existing<wire::AssetRecord>(view, keys::asset(input.asset()))});
+            if (sources.back().record->derived() &&
+                std::ranges::count(products, input.asset()) == 0) {
+                products.push_back(input.asset());
+            }
+        }
+    }
+    return sources;
+}
+
 // The further owners that each source may take on, so that all of them together stay within the limit.
-int room_for_owners(const std::vector<Stake>& sources) {
+int room_for_owners(const std::vector<UsedSource>& sources) {
     int room = kOwnersOfSourcesMax;
-    for (const Stake& source : sources) {
-        room -= source.record.owners_size();
+    for (const UsedSource& source : sources) {
+        room -= source.record->owners_size();
     }
     return std::max(room, 0) / std::max(static_cast<int>(sources.size()), 1);
 }
@@ -116,20 +139,19 @@ bool is_bound(const Passage& passage, const wire::PledgeRecord& pledge,
 
 void pledge_sources(Passage& passage, const Handover& handover) {
     Overlay& overlay = passage.overlay;
-    // BOUND: the contract has read the same sources and grants.
-    const std::vector<Stake> sources = stakes_in(overlay, handover.code, "");
+    const std::vector<UsedSource> sources = used_sources(overlay, handover.code);
     const int room = room_for_owners(sources);
     Pledgers pledgers{parties_to(passage, handover)};
     std::uint64_t first_end = std::numeric_limits<std::uint64_t>::max();
-    for (const Stake& source : sources) {
-        const std::vector<GrantLink> chain = source_chain(overlay, source.grant);
+    for (const UsedSource& source : sources) {
+        const std::vector<GrantLink> chain = source_chain(overlay, source.input.grant());
         const std::uint64_t end = chain_end_ms(chain);
         first_end = std::min(first_end, end);
-        pledgers.owners = can_block(overlay, passage.context, source.record, pledgers.parties);
+        pledgers.owners = can_block(overlay, passage.context, *source.record, pledgers.parties);
         pledge_chain(overlay, chain, pledgers);
-        pledge_source(passage, source.asset,
+        pledge_source(passage, source.input.asset(),
                       {pledgers.owners ? end : 0,
-                       static_cast<std::uint32_t>(source.record.owners_size() + room)},
+                       static_cast<std::uint32_t>(source.record->owners_size() + room)},
                       handover.buyer);
     }
     passage.outcome.facts.push_back(fact("sources_until", TimeMs{first_end}));
