@@ -8,6 +8,7 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rows.h"
 #include "contracts/policy/actors.h"
+#include "contracts/policy/statements.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/model/form_words.h"
@@ -115,6 +116,17 @@ class StatementDuties {
     }
 
     [[nodiscard]] std::string answer_command(const wire::StatementRecord& question) const {
+        // The usual answer to this one is an operation, and the form that closes it is the refusal.
+        if (question.terms().form() == "pilot-application" &&
+            !contracts::is_own_form(agenda_.state, agenda_.source.context.height,
+                                    question.terms().form())) {
+            return std::string("sanquan govern pilot-sector --code ")
+                .append(contracts::statement_value(question.terms(), "code"))
+                .append(" --name-zh TEXT --name-en TEXT --lead ")
+                .append(question.signer())
+                .append(" --reason TEXT --application ")
+                .append(question.id());
+        }
         const auto form = answers_.find(question.terms().form());
         return form == answers_.end()
                    ? "sanquan statements show " + question.id()

@@ -113,6 +113,7 @@ std::string statement_text(const Context& context, const json::object& item,
     lines.add("signer", "签署方", parties(record, "signer"));
     lines.add("signed", "签署时间", moment_text(context, record, "made_ms"));
     lines.add("valid until", "有效期至", moment_text(context, terms, "valid_until_ms"));
+    lines.add("stop ends", "停止措施结束时间", moment_text(context, item, "stop_ends_ms"));
     lines.add("answers", "所答复声明", member_text(terms, "answers"));
     for (const auto& value : member_objects(terms, "values")) {
         const std::string name = visible(member_text(value, "name"));

@@ -117,7 +117,9 @@ Result<Answer> show_one_statement(const RouteContext& context, const Call& call,
         return fail(Code::kNotFound, "statement " + id + "; see `sanquan statements list`");
     }
     SANQUAN_TRY(may_read(state, keys::statement(id), viewer));
-    return json_answer(stamp_of(state), statement_json(state, *statement));
+    json::object shown = statement_json(state, *statement);
+    add_stop_end(state, *statement, shown);
+    return json_answer(stamp_of(state), std::move(shown));
 }
 
 Result<Answer> list_stops(const RouteContext& context, const Call& call,

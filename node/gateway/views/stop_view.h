@@ -14,4 +14,8 @@ bool sees_stop(const StateSnapshot& state, const contracts::Stop& stop, const Vi
 boost::json::object stop_json(const StateSnapshot& state, const contracts::Context& context,
                               const contracts::Stop& stop, const Viewer& viewer);
 
+// Adds `stop_ends_ms` to a live statement whose stop has a term, which may be shorter than the statement's own.
+void add_stop_end(const StateSnapshot& state, const wire::StatementRecord& statement,
+                  boost::json::object& shown);
+
 }  // namespace sanquan::node
