@@ -3,6 +3,6 @@ add_compile_options(${SANQUAN_INLINING})
 sanquan_library(
   contracts
   FOLDERS . core odrl parties money tenders rights policy governance assets market agreements invariants quotas
-          doors/office doors/content doors/ownership doors/stop doors/right doors/payment
+          doors/office doors/content doors/ownership doors/stop doors/right doors/payment doors/substance
   DEPENDS sanquan_model sanquan_state_view
   PURE HEADERS pure)

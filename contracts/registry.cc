@@ -55,6 +55,7 @@ Verdict apply_common_rules(const wire::Operation& operation, const Outcome& outc
 
 Verdict pass_doors(Passage passage) {
     SANQUAN_TRY_PASS(pass_office_door(passage));
+    SANQUAN_TRY_PASS(pass_substance_door(passage));
     SANQUAN_TRY_PASS(pass_content_door(passage));
     SANQUAN_TRY_PASS(pass_ownership_door(passage));
     SANQUAN_TRY_PASS(pass_stop_door(passage));
@@ -70,8 +71,8 @@ Execution run_contract(const wire::Operation& operation, const Context& context,
     Verdict verdict = require_active(overlay, context, context.sender);
     // A frozen buyer may still complain: it moves no money, and silence past the deadline would pay the seller.
     const bool may_complain = verdict.refused() && verdict.refusal().code == Code::kPartyFrozen;
-    const bool complains =
-        operation.has_complain() || operation.make_statement().form() == "dispute-appeal";
+    const bool complains = operation.has_complain() || operation.has_appeal_stop() ||
+                           operation.make_statement().form() == "dispute-appeal";
     if (verdict.refused() && !(may_complain && complains)) {
         return {kSenderRule, std::move(verdict.refusal())};
     }

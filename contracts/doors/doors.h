@@ -1,6 +1,7 @@
 // The doors of rules version 3. Each guards one effect, whichever operation has it (README.md).
 #pragma once
 
+#include "contracts/core/explain.h"
 #include "contracts/doors/passage.h"
 
 namespace sanquan::contracts {
@@ -17,5 +18,7 @@ Verdict pass_stop_door(Passage& passage);
 Verdict pass_right_door(Passage& passage);
 // Money enters or leaves an escrow, or pays for a use.
 Verdict pass_payment_door(Passage& passage);
+// A statement is made, or something is recorded that statements are compared with.
+Verdict pass_substance_door(Passage& passage);
 
 }  // namespace sanquan::contracts

@@ -11,6 +11,8 @@ namespace sanquan::keys {
 inline Bytes rule_row(ByteView table, ByteView key) { return join({"rule", table, key}); }
 inline Bytes rule_index(ByteView name) { return join({"rule-index", name}); }
 
+inline Bytes batches(ByteView asset) { return join({"batches", asset}); }
+
 inline Bytes statement(ByteView id) { return join({"statement", id}); }
 inline Bytes statements(ByteView form, ByteView subject) {
     return join({"statements", form, subject});

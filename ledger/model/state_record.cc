@@ -7,9 +7,15 @@
 #include "ledger/codec/agreement.pb.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/state_asset.pb.h"
+#include "ledger/codec/state_content.pb.h"
 #include "ledger/codec/state_market.pb.h"
+#include "ledger/codec/state_office.pb.h"
+#include "ledger/codec/state_ownership.pb.h"
 #include "ledger/codec/state_party.pb.h"
+#include "ledger/codec/state_payment.pb.h"
 #include "ledger/codec/state_policy.pb.h"
+#include "ledger/codec/state_right.pb.h"
+#include "ledger/codec/state_stop.pb.h"
 
 namespace sanquan {
 namespace {
@@ -34,17 +40,24 @@ constexpr RecordType kTypes[] = {
     {"asset", &make<wire::AssetRecord>, 1},
     {"asset-serial", &make<wire::AssetSerialRecord>, 1},
     {"balance", &make<wire::BalanceRecord>, 1},
+    {"batches", &make<wire::BatchesRecord>, 3},
     {"bid", &make<wire::BidRecord>, 1},
     {"channel", &make<wire::ChannelRecord>, 2},
+    {"collected", &make<wire::CollectedRecord>, 3},
     {"collection", &make<wire::CollectionRecord>, 2},
+    {"complaint-time", &make<wire::ComplaintTimeRecord>, 3},
+    {"content-ties", &make<wire::ContentTiesRecord>, 3},
     {"contribution", &make<wire::ContributionRecord>, 2},
+    {"copy-permit", &make<wire::CopyPermitRecord>, 3},
     {"currency", &make<wire::CurrencyRecord>, 1},
     {"dataset", &make<wire::DatasetRecord>, 1},
     {"dataset-details", &make<wire::DatasetDetailsRecord>, 2},
     {"dataset-id", &make<wire::DatasetIdRecord>, 1},
     {"dataset-revision", &make<wire::DatasetRevisionRecord>, 2},
+    {"dataset-separation", &make<wire::SeparationRecord>, 3},
     {"derivation", &make<wire::DerivationRecord>, 1},
     {"digest", &make<wire::DatasetIdRecord>, 2},
+    {"digest-holders", &make<wire::ContentHoldersRecord>, 3},
     {"digest-verdicts", &make<wire::ContentVerdictsRecord>, 2},
     {"dismissals", &make<wire::DismissalsRecord>, 2},
     {"dispute", &make<wire::DisputeRecord>, 2},
@@ -53,12 +66,18 @@ constexpr RecordType kTypes[] = {
     {"epoch", &make<wire::EpochRecord>, 1},
     {"epochs", &make<wire::EpochsRecord>, 1},
     {"escrow", &make<wire::EscrowRecord>, 1},
+    {"former-periods", &make<wire::FormerPeriodsRecord>, 3},
     {"franchise", &make<wire::FranchiseRecord>, 1},
+    {"franchise-end", &make<wire::FranchiseEndRecord>, 3},
     {"freeze", &make<wire::FreezeRecord>, 1},
     {"governance", &make<wire::GovernanceRecord>, 1},
     {"grant", &make<wire::GrantRecord>, 1},
+    {"grant-pledge", &make<wire::PledgeRecord>, 3},
     {"grant-revision", &make<wire::RevisionRecord>, 2},
+    {"grant-seller", &make<wire::SellerRecord>, 3},
+    {"grant-source", &make<wire::SourceRecord>, 3},
     {"grants", &make<wire::GrantIndexRecord>, 1},
+    {"holds", &make<wire::HoldsRecord>, 3},
     {"in-kind", &make<wire::ReferenceRecord>, 2},
     {"key", &make<wire::KeyRecord>, 1},
     {"listing", &make<wire::ListingRecord>, 1},
@@ -73,17 +92,20 @@ constexpr RecordType kTypes[] = {
     {"not-needed", &make<wire::NotNeededRecord>, 1},
     {"objection", &make<wire::ObjectionRecord>, 1},
     {"offers", &make<wire::OffersRecord>, 2},
+    {"officer-named", &make<wire::NamedOfficerRecord>, 3},
     {"order", &make<wire::OrderRecord>, 1},
     {"order-agreement", &make<wire::ReferenceRecord>, 2},
     {"order-negotiation", &make<wire::ReferenceRecord>, 2},
     {"organisation", &make<wire::OrganisationRecord>, 1},
     {"parameter", &make<wire::ParameterRecord>, 1},
+    {"pilot", &make<wire::PilotRecord>, 3},
     {"processing", &make<wire::ProcessingRecord>, 1},
     {"proposal", &make<wire::ProposalRecord>, 1},
     {"quota", &make<wire::QuotaRecord>, 2},
     {"quota-open", &make<wire::OpenItemsRecord>, 2},
     {"reference", &make<wire::ReferenceRecord>, 1},
     {"region", &make<wire::RegionRecord>, 1},
+    {"reserved-uses", &make<wire::ReservedUsesRecord>, 3},
     {"revenue", &make<wire::RevenueTermsRecord>, 2},
     {"review", &make<wire::ReviewRecord>, 1},
     {"right", &make<wire::HolderRecord>, 1},
@@ -97,12 +119,15 @@ constexpr RecordType kTypes[] = {
     {"statement-sum", &make<wire::YearlySumRecord>, 2},
     {"statements", &make<wire::StatementIndexRecord>, 2},
     {"stakes", &make<wire::StakesRecord>, 2},
+    {"stop-case", &make<wire::StopCaseRecord>, 3},
+    {"stop-watch", &make<wire::StopWatchRecord>, 3},
     {"stops", &make<wire::StopsRecord>, 2},
     {"supply", &make<wire::SupplyRecord>, 1},
     {"tender", &make<wire::TenderRecord>, 1},
     {"unconfirmed", &make<wire::UnconfirmedRecord>, 2},
     {"use", &make<wire::UsageRecord>, 1},
     {"voucher", &make<wire::VoucherRecord>, 1},
+    {"was-public", &make<wire::WasPublicRecord>, 3},
 };
 
 const RecordType* record_type(ByteView key) {

@@ -18,10 +18,11 @@ namespace sanquan::node {
 namespace {
 
 constexpr std::string_view kPublic[] = {
-    "network",      "governance", "sector", "region",    "currency", "parameter",
-    "node",         "node-key",   "nodes",  "epoch",     "epochs",   "role",
-    "organisation", "key",        "supply", "franchise", "tender",   "unconfirmed",
-    "acceptance",   "stakes",     "rule",   "rule-index"};
+    "network",        "governance",    "sector",       "region", "currency",
+    "parameter",      "node",          "node-key",     "nodes",  "epoch",
+    "epochs",         "role",          "organisation", "key",    "supply",
+    "franchise",      "franchise-end", "pilot",        "tender", "unconfirmed",
+    "former-periods", "acceptance",    "stakes",       "rule",   "rule-index"};
 
 // As for reading it: an open asset's record is everybody's, another one any registered organisation's. That a code is
 // not in use is no secret.
@@ -59,6 +60,10 @@ bool concerns(const StateSnapshot& state, const Bytes& key, const std::string& s
     if (key.starts_with("statement")) {
         return false;
     }
+    // SECURITY: it lists the purchases of related companies, and from every seller.
+    if (key.starts_with("collected/")) {
+        return false;
+    }
     const auto value = state.view->get(key);
     const auto record = value ? decode_record(key, *value) : nullptr;
     if (record == nullptr) {
@@ -80,8 +85,12 @@ bool oversees(const StateSnapshot& state, const KeyShape& shape, const Viewer& v
     if (viewer.sees_everything) {
         return true;
     }
-    if (shape.type == "proposal") {
+    if (shape.type == "proposal" ||
+        (shape.type == "stop-case" && has_role(state, viewer.organisation, wire::LEADING_GROUP))) {
         return has_role(state, viewer.organisation, wire::LEADING_GROUP);
+    }
+    if (shape.type == "collected") {
+        return has_role(state, viewer.organisation, wire::SECRECY_AUTHORITY);
     }
     if (shape.type == "balance") {
         return has_role(state, viewer.organisation, wire::SETTLEMENT_BANK);

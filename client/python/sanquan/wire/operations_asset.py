@@ -238,6 +238,7 @@ class RecordUse(typing.TypedDict, total=False):
     spatial: str
     count: int | str
     paid: Money
+    reference: str
 
 
 class LicenseAsset(typing.TypedDict, total=False):

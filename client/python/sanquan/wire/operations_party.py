@@ -178,6 +178,7 @@ class ApprovePilotSector(typing.TypedDict, total=False):
     name: Text
     lead: str
     reason: str
+    application: str
 
 
 class SetRuleParameter(typing.TypedDict, total=False):

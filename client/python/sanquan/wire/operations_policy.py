@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import typing
 
+from .common import Money
 from .common import Text
 from .common import Fact
 from .operations_asset import ReviewKind
@@ -97,6 +98,7 @@ class RuleRow(typing.TypedDict, total=False):
     requirement: Requirement
     exponent: int
     document: bytes | str
+    threshold: Money
 
 
 class SetRuleRow(typing.TypedDict, total=False):
@@ -121,3 +123,16 @@ class MakeStatement(typing.TypedDict, total=False):
 class EndStatement(typing.TypedDict, total=False):
     statement: str
     reason: str
+
+
+class AppealStop(typing.TypedDict, total=False):
+    subject: str
+    reason: str
+    evidence: bytes | str
+
+
+class DecideStop(typing.TypedDict, total=False):
+    subject: str
+    uphold: bool
+    reason: str
+    until_ms: int | str

@@ -75,6 +75,8 @@ from .operations_market import TransferShares
 from .operations_market import SetChannel
 from .operations_policy import MakeStatement
 from .operations_policy import EndStatement
+from .operations_policy import AppealStop
+from .operations_policy import DecideStop
 
 
 Mode = typing.Literal[
@@ -173,6 +175,8 @@ class Operation(typing.TypedDict, total=False):
     set_channel: SetChannel
     make_statement: MakeStatement
     end_statement: EndStatement
+    appeal_stop: AppealStop
+    decide_stop: DecideStop
     revise_dataset: ReviseDataset
     separate_asset: SeparateAsset
 
