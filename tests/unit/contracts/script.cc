@@ -82,7 +82,7 @@ class Runner {
         }
         REQUIRE((version >= kFirstRules && version <= kNewestRules));
         if (command == "rules") {
-            world_->set_rules(version);
+            world_->set_rules(line == "+" ? std::max(version, rules_) : version);
         } else if (world_->rules() == version ||
                    command == (world_->rules() > version ? "from" : "until")) {
             execute(line);

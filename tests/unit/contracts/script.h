@@ -4,6 +4,7 @@
 //   define NAME … end                     lines to be run by `call NAME`
 //   call NAME
 //   rules VERSION                         from here on: `rules 1` … `rules 2` upgrades midway
+//   rules VERSION+                        the same, or the version that the run starts worlds with if that is later
 //   under VERSION LINE                    LINE runs only while that version is in force
 //   from VERSION LINE                     … while that version or a later one is; `until`: or an earlier one
 //   tick MILLISECONDS
