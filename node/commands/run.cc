@@ -30,7 +30,7 @@ namespace sanquan::node {
 namespace {
 
 constexpr const char* kHelpOfNode = R"(Examples:
-  sanquan network create --dir net                      create a network on this machine, with all the files below
+  sanquan network create --strict --dir net             create a network on this machine, with all the files below
   sanquan-node init --config net/nodes/NAME/node.toml   create a validator's data directory (only once)
   sanquan-node --config net/nodes/NAME/node.toml        run it; SIGTERM or Ctrl-C stops it cleanly
   sanquan-node verify-data net/nodes/NAME/data          re-check a stopped node's data, changing nothing

@@ -40,7 +40,7 @@ def start_network(stage, step, figures):
     network = stage.network
     step.doing("creating keys, genesis and configurations")
     created = network.json("network", "create", "--validators", "4", "--kind", "demo", "--policy", "yunnan",
-                           "--dir", network.directory, profile=False)
+                           "--strict", "--dir", network.directory, profile=False)
     stage.genesis = figures["genesis_digest"] = created["chain_id"]
     network.raw("key", "wallet")
     step.doing("starting five nodes")

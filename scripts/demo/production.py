@@ -34,7 +34,7 @@ def play(binaries, directory, report):
     try:
         report("starting a one-node production chain")
         network.raw("network", "create", "--validators", "1", "--kind", "production", "--policy", "yunnan",
-                    "--dir", directory, profile=False)
+                    "--strict", "--dir", directory, profile=False)
         network.start()
         tender = network.submit(cast.SECTOR_AUTHORITY, [tender_in_seconds(network.now_ms())])
         [code] = network.accept(cast.SECTOR_AUTHORITY, [asset()])

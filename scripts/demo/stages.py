@@ -41,7 +41,7 @@ def claim_owners(network, story, imported):
     network.accept(cast.INFORMATISATION, [
         {"claim_organisation": {"id": owner, "keys": [keys[owner]], "threshold": 1,
                                 "evidence": digest(f"registration documents of {owner}")}}
-        for owner in story.owners])
+        for owner in story.owners], also=cast.LEADING_GROUP[:1])
 
 
 def certify(network, assets):

@@ -8,6 +8,7 @@
 #include <random>
 #include <thread>
 
+#include "client/cli/founding/protections.h"
 #include "client/cli/shell/signing_keys.h"
 #include "ledger/base/amount.h"
 #include "ledger/base/bytes.h"
@@ -31,6 +32,7 @@ constexpr std::size_t kPartyChunk = 50;
 constexpr std::size_t kChunksInFlight = 16;
 constexpr std::chrono::seconds kNoticeDeadline{30};
 constexpr std::chrono::milliseconds kNoticePoll{250};
+constexpr std::size_t kMandateAssetsMax = 256;  // as the rules allow
 constexpr std::uint64_t kMandateTermMs = 30ULL * 24 * 3'600 * 1'000;
 
 Digest evidence(const std::string& text) { return hash(HashAlgorithm::kSha256, {text}); }
@@ -111,9 +113,14 @@ Status BenchWorld::prepare(Context& context) {
     SANQUAN_TRY_ASSIGN(region_, region_of(context, profile_.organisation_id(kExchangeAlias)));
     SANQUAN_TRY_ASSIGN(bank_keys_, keys_of(profile_.organisation_id(kBankAlias)));
     SANQUAN_TRY_ASSIGN(authority_keys_, keys_of(profile_.organisation_id(kAuthorityAlias)));
-    announce(context.say("parties and mandates", "主体与委托"));
+    client::LedgerClient ledger(profile_.chain, nodes_);
+    SANQUAN_TRY_ASSIGN(const bool needs_limits, is_switched_on(ledger, "mandate.limits_required"));
+    if (needs_limits) {
+        sizes_.pairs =
+            std::max(sizes_.pairs, (sizes_.assets + kMandateAssetsMax - 1) / kMandateAssetsMax);
+    }
+    announce(context.say("parties", "主体"));
     SANQUAN_TRY(register_parties());
-    SANQUAN_TRY(grant_mandates());
     singles_.resize(sizes_.assets);
     for (std::size_t i = 0; i < singles_.size(); ++i) {
         singles_[i].owner = i % (2 * sizes_.pairs);
@@ -134,6 +141,8 @@ Status BenchWorld::prepare(Context& context) {
     SANQUAN_TRY(certify(singles_));
     SANQUAN_TRY(certify(grouped_));
     SANQUAN_TRY(certify(listed_));
+    announce(context.say("mandates", "委托"));
+    SANQUAN_TRY(grant_mandates(needs_limits));
     if (sizes_.scattered) {
         std::shuffle(singles_.begin(), singles_.end(), std::mt19937_64(ledger_time_.value));
     }
@@ -222,7 +231,21 @@ Status BenchWorld::register_parties() {
     return {};
 }
 
-Status BenchWorld::grant_mandates() {
+// A party and its partner sell their assets back and forth, so both name all of them.
+void BenchWorld::add_limits(std::size_t party, wire::GrantMandate& mandate) const {
+    *mandate.mutable_price_min() = mandate.price_max();
+    mandate.mutable_price_min()->set_amount(Amount(1).encode());
+    *mandate.mutable_total() = mandate.price_max();
+    mandate.mutable_total()->set_amount(Amount(1'000'000'000).encode());
+    for (const Asset& asset : singles_) {
+        if (asset.owner / 2 == party / 2) {
+            mandate.add_assets(asset.code);
+        }
+    }
+    std::sort(mandate.mutable_assets()->begin(), mandate.mutable_assets()->end());
+}
+
+Status BenchWorld::grant_mandates(bool with_limits) {
     std::vector<client::SignedTransaction> all;
     for (std::size_t i = 0; i < parties_.size(); ++i) {
         client::TransactionBuilder builder(profile_.chain, party(i));
@@ -235,6 +258,9 @@ Status BenchWorld::grant_mandates() {
         mandate.mutable_price_max()->set_currency("XTS");
         mandate.mutable_price_max()->set_amount(Amount(1'000).encode());
         mandate.set_valid_until_ms(ledger_time_.value + kMandateTermMs);
+        if (with_limits) {
+            add_limits(i, mandate);
+        }
         builder.add(std::move(operation));
         SANQUAN_TRY_ASSIGN(auto one, sign(builder, {&parties_[i]}));
         all.push_back(std::move(one));

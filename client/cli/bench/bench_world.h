@@ -72,7 +72,8 @@ class BenchWorld {
     Status prepare(Context& context);
     void announce(std::string stage);
     Status register_parties();
-    Status grant_mandates();
+    Status grant_mandates(bool with_limits);
+    void add_limits(std::size_t party, wire::GrantMandate& mandate) const;
     Status register_assets(std::vector<Asset>& assets, const std::string& prefix);
     Status certify(const std::vector<Asset>& assets);
     Result<std::vector<std::string>> appoint_operators(const Sender& secrecy_authority);

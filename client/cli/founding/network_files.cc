@@ -302,10 +302,10 @@ Result<wire::Genesis> genesis_frame(const NetworkOptions& options, const Network
             return fail(Code::kGenesisInvalid,
                         "--strict needs rules version 2; leave out --rules 1");
         }
-        for (const std::string_view name : kStrictParameters) {
-            auto& duty = *genesis.add_parameters();
-            duty.set_name(std::string(name));
-            duty.set_value(1);
+        for (const StrictDuty& duty : kStrictDuties) {
+            auto& parameter = *genesis.add_parameters();
+            parameter.set_name(std::string(duty.parameter));
+            parameter.set_value(1);
         }
     }
     if (!options.policy.empty()) {

@@ -97,7 +97,8 @@ RulesVersion rules_of(const wire::Genesis& genesis) {
 }
 
 bool is_strict(const wire::Genesis& genesis) {
-    return !genesis.parameters().empty() && genesis.parameters(0).name() == kStrictParameters[0];
+    return !genesis.parameters().empty() &&
+           genesis.parameters(0).name() == kStrictDuties[0].parameter;
 }
 
 std::string policy_of(const wire::Genesis& genesis) {

@@ -6,10 +6,25 @@
 
 namespace sanquan::cli {
 
+struct StrictDuty {
+    std::string_view parameter;
+    const char* without;  // what can happen while it is off
+    const char* without_zh;
+};
+
 // In ascending order, as genesis requires.
-inline constexpr auto kStrictParameters = std::to_array<std::string_view>(
-    {"asset.cancel_needs_evidence", "mandate.limits_required", "order.registered_content_required",
-     "party.first_claim_cosigned"});
+inline constexpr auto kStrictDuties = std::to_array<StrictDuty>({
+    {"asset.cancel_needs_evidence", "An authority can cancel an asset without evidence.",
+     "主管部门可以不附证据就注销资产。"},
+    {"mandate.limits_required", "A broker can spend a client's whole balance under a mandate.",
+     "受托方可以凭委托用尽委托方的余额。"},
+    {"order.registered_content_required",
+     "A seller can deliver something other than the registered content.",
+     "卖方可以交付与登记内容不符的数据。"},
+    {"party.first_claim_cosigned",
+     "One authority alone can give the keys of an unclaimed owner to anybody.",
+     "一个主管部门即可把未认领所有权人的密钥登记给任何人。"},
+});
 
 inline constexpr const char* kStrictHelp =
     "Switch on every duty that the guarantees need (docs/GUARANTEES.md); recommended unless "

@@ -46,4 +46,7 @@ void check_clocks(const std::vector<NodeState>& states, Findings& findings);
 // The nodes together: who is down, behind, at odds, alone, on another release, or has a wrong clock.
 Findings check_nodes(Context& context, const std::vector<NodeState>& states);
 
+// The rules version, if it is not the newest, and each duty of `--strict` that is off.
+Findings check_protections(const Chain& chain, const std::vector<NodeState>& states);
+
 }  // namespace sanquan::cli

@@ -17,6 +17,10 @@ Status doctor(Context& context) {
     for (auto& finding : check_nodes(context, states)) {
         findings.push_back(std::move(finding));
     }
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    for (auto& finding : check_protections(profile->chain, states)) {
+        findings.push_back(std::move(finding));
+    }
     json::array list;
     std::string text;
     std::size_t serious = 0;
@@ -54,9 +58,10 @@ void add_doctor_command(Subcommand& app, Context& context) {
     command->footer(
         std::string(context.say(
             "Checks files and permissions, certificates, ports, disk space, clocks, "
-            "releases, heights, state roots, connections, votes and the quorum.\n"
+            "releases, heights, state roots, connections, votes, the quorum and the protections.\n"
             "Exits with 1 if there is a problem.\n",
-            "检查文件及权限、证书、端口、磁盘、时钟、版本、高度、状态根、连接、投票与法定数。\n"
+            "检查文件及权限、证书、端口、磁盘、时钟、版本、高度、状态根、连接、投票、法定数及各项保"
+            "护。\n"
             "有问题时退出码为 1。\n")) +
         example_footer(context,
                        "sanquan doctor\n"

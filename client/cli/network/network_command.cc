@@ -6,6 +6,7 @@
 
 #include "client/cli/console/console_command.h"
 #include "client/cli/founding/network_files.h"
+#include "client/cli/founding/protections.h"
 #include "client/cli/network/plan_command.h"
 #include "client/cli/network/refresh_command.h"
 #include "client/cli/processes/node_process.h"
@@ -59,9 +60,10 @@ Status create(Context& context, CreateFlags& flags, bool host_given) {
           {"chain_id", profile.chain.id.hex()},
           {"profile", flags.options.demo ? "demo" : "production"},
           {"nodes", std::move(nodes)}},
-         context.say("Network created in {0}\nGenesis digest (chain id): {1}\n\n{2}\nNext:\n",
-                     "网络已创建于 {0}\n创世摘要（链编号）：{1}\n\n{2}\n下一步：\n", directory,
-                     profile.chain.id.hex(), table(context, rows)) +
+         context.say("Network created in {0}\nGenesis digest (chain id): {1}\n\n{2}\n{3}Next:\n",
+                     "网络已创建于 {0}\n创世摘要（链编号）：{1}\n\n{2}\n{3}下一步：\n", directory,
+                     profile.chain.id.hex(), table(context, rows),
+                     missing_protections(context, flags.options.rules, flags.options.strict)) +
              fmt::format("  sanquan network start --dir {0}\n  export SANQUAN_PROFILE={0}\n",
                          directory));
     return {};
@@ -254,8 +256,8 @@ void add_create(Subcommand& network, Context& context) {
     add_plan_option(*command, context, flags->plan);
     command->footer(
         example_footer(context,
-                       "sanquan network create --validators 4 --dir net --kind demo\n"
-                       "  sanquan network create --template single --dir one") +
+                       "sanquan network create --validators 4 --dir net --kind demo --strict\n"
+                       "  sanquan network create --template single --dir one --strict") +
         context.say("Four organisations on four machines: sanquan network keys --help\n",
                     "四个机构各用一台机器：sanquan network keys --help\n"));
     on_call(command, context, [&context, flags, command] {
@@ -286,7 +288,7 @@ void add_network_commands(Subcommand& app, Context& context) {
     network->require_subcommand(1);
     network->footer(
         example_footer(context,
-                       "sanquan network create --validators 4 --dir net --kind demo\n"
+                       "sanquan network create --validators 4 --dir net --kind demo --strict\n"
                        "  sanquan network start --dir net && sanquan network status --dir net\n"
                        "  sanquan network stop --dir net"));
     add_plan_command(*network, context);

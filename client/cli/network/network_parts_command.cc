@@ -338,7 +338,8 @@ void add_assemble(Subcommand& network, Context& context) {
                           context.say("Folder of code lists", "代码表目录"));
     add_plan_option(*assembler, context, assembly->plan);
     assembler->footer(example_footer(
-        context, "sanquan network assemble --dir shared --validators 4 parts/*.part.json"));
+        context,
+        "sanquan network assemble --dir shared --validators 4 --strict parts/*.part.json"));
     on_call(assembler, context, [&context, assembly] { return assemble(context, *assembly); });
 }
 

@@ -74,8 +74,8 @@ constexpr Advice kAdvice[] = {
      "sanquan explain 提交编号   （查询提交结果）"},
     // Not to remove it: a validator without its votes may vote a second time.
     {Code::kDirectoryExists, "choose another --dir", "请用 --dir 指定其他目录"},
-    {Code::kDirectoryMissing, "sanquan network create --dir DIR   (or check --dir)",
-     "sanquan network create --dir 目录   （或检查 --dir）"},
+    {Code::kDirectoryMissing, "sanquan network create --strict --dir DIR   (or check --dir)",
+     "sanquan network create --strict --dir 目录   （或检查 --dir）"},
     {Code::kBadAmount,
      "write 125.00:CNY for 125 yuan; without a decimal point, 12500:CNY counts fen",
      "125 元请写作 125.00:CNY；不带小数点时以分计，即 12500:CNY"},

@@ -24,7 +24,7 @@ constexpr std::string_view kProtocol =
     "1";  // /v1 of the API, "/v1" of the domains, format 1 of vouchers
 
 constexpr const char* kExamples =
-    "sanquan network create --validators 4 --dir net --kind demo\n"
+    "sanquan network create --validators 4 --dir net --kind demo --strict\n"
     "  sanquan network start --dir net\n"
     "  export SANQUAN_PROFILE=net\n"
     "  sanquan status\n"
