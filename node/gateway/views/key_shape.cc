@@ -1,7 +1,6 @@
 #include "node/gateway/views/key_shape.h"
 
 #include <algorithm>
-#include <array>
 #include <cstdint>
 #include <optional>
 #include <utility>
@@ -19,7 +18,7 @@ struct KeyPattern {
 // Every record that is not public; the first match counts. Ids and asset codes are not secret: events show them.
 // A digest is not secret when the value holds only ids, counters or provenance, or cannot be guessed without
 // a digest of evidence or a commitment.
-constexpr auto kKeyPatterns = std::to_array<KeyPattern>({
+constexpr KeyPattern kKeyPatterns[] = {
     {"agreement/ID", SecretPart::kDigest},
     {"application/ID", SecretPart::kDigest},
     {"asset/ASSET", SecretPart::kNeither},
@@ -93,9 +92,9 @@ constexpr auto kKeyPatterns = std::to_array<KeyPattern>({
     {"stops/asset/ASSET", SecretPart::kNeither},
     {"stops/organisation/PARTY", SecretPart::kNeither},
     {"use/ID", SecretPart::kDigest},
-    {"was-public/ASSET", SecretPart::kDigest},
     {"voucher/ID", SecretPart::kDigest},
-});
+    {"was-public/ASSET", SecretPart::kDigest},
+};
 
 // Removes the first segment and its slash from `text`.
 std::string_view take_segment(std::string_view& text) {

@@ -248,6 +248,7 @@ const std::map<std::string, std::size_t> kCounts = {
     {"FreezeRecord.ratifications", kVotes},
     {"ContentVerdictsRecord.assets", 16},  // record_verdicts.cc
     {"CollectionRecord.contents", 32},
+    {"BatchesRecord.days", 32},
     {"ChannelRecord.bodies", 128},
     {"CollectedRecord.datasets", 128},  // combination.sector_datasets and region_datasets
     {"NamedOfficerRecord.owners", limits::kOwnersMax},
