@@ -86,9 +86,7 @@ def approval_clock(walk):
     unreviewed = Shop(walk, seller=shop.seller, raw=True)
     walk.do(shop.seller, "process_asset", **unreviewed.step("STEP_CLEANING", shop.seller))
     walk.refused("NOT_REVIEW_AUTHORITY", LEADERS[:2], "record_review", **review(unreviewed.asset, "SECRECY"))
-    late = later(1000)
-    walk.set_parameter("asset.review_periods", 1)
-    walk.wait_until(late)
+    walk.wait_until(later(32_000))  # the default of asset.review_periods, and the public notice before it
     walk.sees("waiting", asset, listing, reader=IA)
     walk.sees("waiting", unreviewed.asset, reader=LEADERS[0])
     walk.do(IA, "certify_asset", asset=asset)
@@ -120,7 +118,7 @@ def inspection(walk):
 
 
 @row(62, "6.1", "informatisation authority; seller",
-     word="Revenue and costs are the seller's figures. The ceiling limits each payment, not their sum or a sale of ownership.")
+     word="Revenue and costs are the seller's figures. The ceiling limits each payment, not their sum, a sale of ownership or a product with new content.")
 def public_assets(walk):
     """Fees for public data stay within the sector's ceiling in every currency, and the seller publishes each year's accounts
     by the end of June."""
