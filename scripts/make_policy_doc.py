@@ -7,6 +7,7 @@ check_commands.py checks the commands in the result.
 """
 
 import ast
+import collections
 import dataclasses
 import pathlib
 import re
@@ -14,7 +15,7 @@ from collections.abc import Iterable, Iterator
 
 from gate_lib import finish, parse_root
 
-ROWS = range(1, 75)
+ROWS = range(1, 78)
 TARGET = "docs/POLICY.md"
 SECTIONS = {"1": "一", "2": "二", "4": "四"} | {
     f"{chapter}.{part}": f"{name}（{numeral}）"
@@ -39,23 +40,31 @@ DEFINITIONS = {
     "requirement": ("contracts/**/*.def", r'^SANQUAN_REQUIREMENT\("([\w-]+)"'),
     "code": ("ledger/base/codes/*.def", r'^SANQUAN_CODE\(\w+,\s*\d+,\s*"(\w+)"'),
 }
+STATUSES = {
+    "ENFORCED": "The ledger decides the rule from its own records.",
+    "ON TRUST": "The ledger enforces who signs, when, and what it can compare. The aim also rests on somebody's word or judgement, which the row names.",
+    "PARTIAL": "A part of the rule is missing, and the row says which.",
+}
 INTRODUCTION = """\
 # The policy, row by row
 
 Sanquan implements Yunnan's 2017 guidance on opening and developing big data (关于重点行业和领域大数据开放开发工作的指导意见).
-We read it as {rows} rows, of which {working} work in full. The guidance states aims, so the mechanisms, periods and price
-thresholds are this project's choices.
+We read it as {rows} rows. The guidance states aims, so the mechanisms, periods and price thresholds are this project's choices.
 
-Each row links to a test that plays it through the command line on a running network. WORKS means that this test, which is
-part of `./check --all`, performs the operations, provokes the refusals and reads the views that the row lists. PARTIAL says what is
-missing. To watch one row, or to create a network with the same rules:
+| status | rows | meaning |
+|---|---|---|
+{statuses}
+Each row links to a test that plays it through the command line on a running network with rules version 3. This test, which is
+part of `./check --all`, performs the operations, provokes the refusals and reads the views that the row lists.
+To watch one row, or to create a network with the same rules:
 
 ```sh
 tests/e2e/policy_walk.py build/ci/bin 66
 sanquan network create --dir net --kind demo --policy yunnan --strict
 ```
 
-The ledger checks who signed what, and when. It cannot know whether a report, a count or a deletion is true.
+Three parameters add duties that older programs do not meet, so those flags leave them off: `policy.evidence` (rows 17 and 22),
+`combination.review_required` (row 76) and `pilot.plan_required` (row 77). A vote switches each on.
 [Forms and requirements](FORMS.md) explains the rules that a vote can change, and [Codes](CODES.md) explains the refusals.
 `scripts/make_policy_doc.py` generates this page from the tests.
 
@@ -75,6 +84,11 @@ class Row:
     who: str
     alone: bool = False
     gap: str = ""
+    word: str = ""
+
+    @property
+    def status(self) -> str:
+        return "PARTIAL" if self.gap else "ON TRUST" if self.word else "ENFORCED"
 
     def named(self, kind: str) -> list[str]:
         calls = sorted((node for node in ast.walk(self.story) if isinstance(node, ast.Call)), key=lambda call: call.lineno)
@@ -135,11 +149,12 @@ def listed(names: Iterable[str], label: str = "") -> str:
 
 
 def render(row: Row) -> str:
-    rule = " ".join((ast.get_docstring(row.story) or "").split()) + (row.gap and f" **Missing:** {row.gap}")
+    rule = " ".join((ast.get_docstring(row.story) or "").split())
+    rule += (row.word and f" **On trust:** {row.word}") + (row.gap and f" **Missing:** {row.gap}")
     means = (listed(row.named("operation") + row.named("command")), listed(row.named("form"), "forms: "),
              listed(row.named("requirement"), "requirements: "))
     cells = (str(row.number), SECTIONS.get(row.section), rule, row.who, "; ".join(filter(None, means)),
-             listed(row.named("code")), listed(row.named("view")), f"[{'PARTIAL' if row.gap else 'WORKS'}](../{row.file})")
+             listed(row.named("code")), listed(row.named("view")), f"[{row.status}](../{row.file})")
     return "| " + " | ".join(cell or "–" for cell in cells) + " |\n"
 
 
@@ -147,7 +162,9 @@ def main() -> None:
     options = parse_root(__doc__, lambda parser: parser.add_argument("--check", action="store_true"))
     rows = sorted(load_rows(options.root), key=lambda row: row.number)
     problems = list(check(options.root, rows))
-    wanted = INTRODUCTION.format(rows=len(ROWS), working=sum(not row.gap for row in rows)) + "".join(map(render, rows))
+    counts = collections.Counter(row.status for row in rows)
+    statuses = "".join(f"| {status} | {counts[status]} | {meaning} |\n" for status, meaning in STATUSES.items() if counts[status])
+    wanted = INTRODUCTION.format(rows=len(ROWS), statuses=statuses) + "".join(map(render, rows))
     target = options.root / TARGET
     if not options.check:
         target.write_text(wanted, encoding="utf-8")

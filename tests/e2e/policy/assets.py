@@ -7,9 +7,10 @@ from .shop import Blend, Shop
 from .walk import PAPER, limit, row
 
 
-@row(13, "3.4", "owner; sector authority")
+@row(13, "3.4", "owner; sector authority", word="That the registrant owns the data is the certifier's judgement. One changed byte makes other content.")
 def certificate(walk):
-    """An asset is registered once, and it trades only while its certificate is in force."""
+    """An asset is registered once, and it trades only while its certificate is in force. A copy of another
+    owner's certified content needs that owner's consent, or an authority's decision."""
     owner, buyer = walk.member("owner"), walk.member("buyer", 100)
     fields = walk.registration(owner)
     asset = walk.do(owner, "register_asset", **fields)
@@ -19,9 +20,15 @@ def certificate(walk):
     walk.certify(asset)
     walk.sees(f"asset show {asset}", "CERTIFIED")
     walk.do([owner, buyer], "trade_ownership", **sale)
+    copy = walk.do(owner, "register_asset", **walk.registration(owner, content=fields["content"]))
+    walk.wait_until(later(2000))
+    walk.refused("COPY_NEEDS_CONSENT", SA, "certify_asset", asset=copy)
+    walk.attest(buyer, "copy-consent", copy, digest=fields["content"])
+    walk.do(SA, "certify_asset", asset=copy)
 
 
-@row(14, "3.4", "any member; sector authority", alone=True)  # alone, because the notice lasts only two seconds
+@row(14, "3.4", "any member; sector authority", alone=True,  # alone, because the notice lasts only two seconds
+     word="The authority judges the merits.")
 def objection(walk):
     """An objection during the public notice holds up the certificate until the authority decides it."""
     owner, objector = walk.member("owner"), walk.member("objector")
@@ -34,7 +41,7 @@ def objection(walk):
     walk.do(SA, "certify_asset", asset=asset)
 
 
-@row(19, "5.2", "annotation provider")
+@row(19, "5.2", "annotation provider", word="That the work was done is the provider's word.")
 def annotation(walk):
     """An accredited provider signs each annotation, and the asset's provenance keeps it."""
     shop, provider = Shop(walk, raw=True), walk.provider("ANNOTATION")
@@ -45,7 +52,7 @@ def annotation(walk):
     walk.sees(f"asset provenance {shop.asset}", provider)
 
 
-@row(24, "1", "any registrant")
+@row(24, "1", "any registrant", word="Both are the registrant's word.")
 def media_and_source(walk):
     """A registration states the media type and where the data comes from."""
     owner = walk.member("owner")
@@ -56,7 +63,7 @@ def media_and_source(walk):
     walk.sees(f"asset show {asset}", "video/mp4", "ENTERPRISE_DATA")
 
 
-@row(26, "5.3", "owner; operator")
+@row(26, "5.3", "owner; operator", word="The ledger does not weigh the reason.")
 def five_stages(walk):
     """The stages follow in order. Aggregation and processing may be left out only with a signed reason."""
     owner = walk.member("owner")
@@ -69,7 +76,8 @@ def five_stages(walk):
     walk.sees(f"asset show {asset}", "AGGREGATED")
 
 
-@row(27, "5.3", "owner of each source")
+@row(27, "5.3", "owner of each source",
+     word="The maker names the sources, and the ledger cannot see one that it leaves out.")
 def licensed_sources(walk):
     """A product trades only while every source is still licensed."""
     blend = Blend(walk).make()
@@ -79,7 +87,7 @@ def licensed_sources(walk):
     walk.sees(f"asset show {blend.asset}", "PARENT_GRANT_ENDED")
 
 
-@row(28, "5.3", "operator")
+@row(28, "5.3", "operator", word="The maker names the sources.")
 def narrower_product(walk):
     """A product's licence allows no more than the licences of all its sources."""
     research = [limit("purpose", "eq", "research")]
@@ -89,20 +97,22 @@ def narrower_product(walk):
     walk.sees(f"record show derivation/{product}", "research", *blend.sources)
 
 
-@row(30, "5.3", "operator; accredited provider")
+@row(30, "5.3", "operator; accredited provider", word="How well the data was desensitised is the provider's word.")
 def processing_steps(walk):
-    """Each step names its tool, operator, input and output. Personal data must be desensitised."""
+    """Each step names its tool, operator, input and output. Personal data must be desensitised, and cannot come out as it
+    went in."""
     shop = Shop(walk, raw=True, source_class="PERSONAL_DATA")
     provider = shop.hire("DESENSITISING")
     walk.refused("DESENSITISING_MISSING", shop.seller, "process_asset", **shop.step("STEP_CLEANING", shop.seller))
     step, signers = shop.step("STEP_DESENSITISING", provider), [shop.seller, provider]
     walk.refused("BAD_STEP", signers, "process_asset", **shop.step("STEP_DESENSITISING", provider, tool_version=""))
     walk.refused("STEP_CHAIN_BROKEN", signers, "process_asset", **shop.step("STEP_DESENSITISING", provider, input=PAPER))
+    walk.refused("STILL_NOT_DESENSITISED", signers, "process_asset", **shop.step("STEP_DESENSITISING", provider, output=shop.content))
     walk.do(signers, "process_asset", **step)
     walk.sees(f"asset provenance {shop.asset}", "sieve", provider)
 
 
-@row(31, "5.3", "buyer")
+@row(31, "5.3", "buyer", word="The buyer reports its own applications, and whether it publishes them.")
 def application(walk):
     """An application cites the order that it rests on, and restricted data cannot be published."""
     shop = Shop(walk)
@@ -127,7 +137,8 @@ def asset_code(walk):
 
 @row(53, "5.5", "owner; responsible officer")
 def responsible_officer(walk):
-    """An asset is listed only after somebody has signed as responsible for its security."""
+    """An asset is listed only with a responsible officer. An owner that is named counts as having accepted, and anybody
+    else must sign."""
     shop = Shop(walk, responsible_officer="")
     walk.refused("NO_RESPONSIBLE_OFFICER", shop.seller, "create_listing", **shop.offer())
     walk.refused("SIGNATURE_REQUIRED", shop.owner, "amend_asset", asset=shop.asset, responsible_officer=shop.seller)

@@ -35,7 +35,8 @@ def agreed(shop, *legs):
     return agreement, {"grant": licence["grant"], "action": "USE", "count": "1", "purpose": "research"}
 
 
-@row(16, "5.2", who="a seller and another member; the owners cosign a listing for exchange")
+@row(16, "5.2", who="a seller and another member; the owners cosign a listing for exchange",
+     word="The revenue that a partner shares is the figure that it reports.")
 def four_modes(walk):
     """Authorisation, exchange, trade and cooperation are lists of legs that settle together or not at all."""
     shop, other = Shop(walk), Shop(walk)
@@ -64,7 +65,8 @@ def four_modes(walk):
     walk.sees("agreement list", "AUTHORISE_MODE", "EXCHANGE_MODE", "TRADE_MODE", "COOPERATION_MODE", reader=shop.owner)
 
 
-@row(32, "5.8", who="the parties; an authority with no stake decides a breach")
+@row(32, "5.8", who="the parties; an authority with no stake decides a breach",
+     word="Whether there was a breach is the authority's judgement.")
 def states_of_a_deal(walk):
     """Listings, orders and agreements move only along their edges. An agreement ends by term, consent, notice, breach
     or revocation, and only a counter-entry reverses its payments."""

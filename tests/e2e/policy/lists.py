@@ -10,7 +10,7 @@ def tagged(walk, owner, *keywords, **changes):
     return walk.registration(owner, dataset={"keywords": keywords}, **changes)
 
 
-@row(20, "5.2", "leading group; any registrant")
+@row(20, "5.2", "leading group; any registrant", word="That a label fits is the registrant's word.")
 def labels(walk):
     """Labels come from a versioned list. An unknown or retired label is refused."""
     owner = walk.member("owner")
@@ -22,7 +22,7 @@ def labels(walk):
     walk.stopped("listed-labels", "CODE_NOT_LISTED", owner, "register_asset", **tagged(walk, owner, "label:harvest"))
 
 
-@row(25, "3.1", "leading group; any registrant")
+@row(25, "3.1", "leading group; any registrant", word="That the metadata follows the schema is the registrant's word.")
 def schemas(walk):
     """A dataset can name only a registered schema. It stays valid when that schema is retired."""
     owner = walk.member("owner")
@@ -34,7 +34,8 @@ def schemas(walk):
     walk.certify(asset)
 
 
-@row(42, "5.5", "sector authority; any registrant")
+@row(42, "5.5", "sector authority; any registrant",
+     word="The registrant states the source and the class, and an authority judges the level.")
 def classification(walk):
     """Sector, level and source are mandatory. Finer classes come from a versioned scheme, which a sector can make mandatory."""
     owner, sector = walk.member("owner"), walk.sector()
@@ -47,7 +48,7 @@ def classification(walk):
     walk.sees(f"requirements list --sector {sector}", "classified", reader=None)
 
 
-@row(72, "5.3", "sector authority; operator; collector")
+@row(72, "5.3", "sector authority; operator; collector", word="That the work followed the standard is its signer's word.")
 def standards(walk):
     """Processing steps and collection summaries cite a standard that is in force for their sector."""
     sector = walk.sector()

@@ -38,7 +38,7 @@ def quorum(walk):
     walk.sees(f"record show proposal/{motion}", LEADERS[1])
 
 
-@row(4, "5.1", "sector authority; bidders")
+@row(4, "5.1", "sector authority; bidders", word="Which bid is best is the organiser's judgement.")
 def public_tender(walk):
     """A tender has a notice period, sealed bids and a single award. Only an award makes a platform company."""
     sector, bidder = walk.sector(), walk.member("bidder")
@@ -82,7 +82,7 @@ def exclusive_franchise(walk):
     walk.do(rival, "create_listing", **shop.offer())
 
 
-@row(23, "4", "any registrant")
+@row(23, "4", "any registrant", word="The registrant chooses the sector.")
 def twenty_sectors(walk):
     """Every asset belongs to one of the twenty sectors or to an approved pilot."""
     owner = walk.member("owner")
@@ -104,7 +104,7 @@ def rules_by_height(walk):
     walk.replay()
 
 
-@row(48, "5.5", "secrecy or cyber-security authority; leading group")
+@row(48, "5.5", "secrecy or cyber-security authority; leading group", word="The grounds are the authority's judgement.")
 def emergency_freeze(walk):
     """A freeze stops trade at once, goes to the leading group for ratification and expires by itself."""
     shop = Shop(walk)

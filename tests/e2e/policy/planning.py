@@ -6,7 +6,7 @@ from .shop import Shop
 from .walk import YEAR, row
 
 
-@row(64, "6.1", "office of the leading group")
+@row(64, "6.1", "office of the leading group", word="The score is the office's judgement.")
 def office(walk):
     """The office monitors and assesses sectors while the leading group delegates that. It has no vote."""
     bureau, sector = walk.body(), walk.sector()
@@ -21,9 +21,10 @@ def office(walk):
     walk.attest(bureau, "monitoring-report", f"sector/{sector}", score=80, summary="Better", code="STATEMENT_SIGNER")
 
 
-@row(69, "6.1", "leading group, its office or a sector's lead")
+@row(69, "6.1", "leading group, its office or a sector's lead",
+     word="That the cited records fulfil the task is the assignee's word. A government body may cite any record.")
 def yearly_plan(walk):
-    """Each task of a plan has an owner and a deadline. Its completion cites records of the ledger."""
+    """Each task of a plan has an owner and a deadline. Its completion cites a record that concerns that owner."""
     owner = walk.member("owner")
     plan = walk.attest(SA, "yearly-plan", f"sector/{walk.sector()}", year=YEAR, summary="Open the sector")
     task = walk.attest(SA, "task", answers=plan, to=owner, summary="Register a dataset")
@@ -32,20 +33,25 @@ def yearly_plan(walk):
     walk.counts("report plan", "tasks", statement=task, status="OVERDUE")
     walk.sees("waiting", task, reader=owner)
     walk.attest(owner, "task-completion", answers=task, cites="listing/L-0", code="CITATION_INVALID")
+    walk.attest(owner, "task-completion", answers=task, cites="sector/S07", code="CITATION_UNRELATED")
     walk.attest(EX, "task-completion", answers=task, cites=f"asset/{asset}", code="STATEMENT_SIGNER")
     walk.attest(owner, "task-completion", answers=task, cites=f"asset/{asset}")
     walk.counts("report plan", "tasks", statement=task, status="ANSWERED")
 
 
-@row(70, "3.2", "any member; exchange, platform or sector authority")
+@row(70, "3.2", "any member; exchange, platform or sector authority",
+     word="That a listing meets the need, or that none does, is the word of whoever answers.")
 def requests(walk):
-    """A request for data must be answered by a deadline, with matching listings or a reason."""
+    """A request for data must be answered by a deadline, with listings that have not ended or with a reason."""
     sector = walk.sector()
     shop = Shop(walk, sector=sector)
     request, other = (walk.attest(shop.buyer, "data-request", shop.buyer, sector=sector, summary=summary)
                       for summary in ("Daily visitors", "Hotel prices"))
     walk.sees("waiting", request, reader=EX)
     walk.attest(EX, "data-offer", answers=request, listing="listing/L-0", code="CITATION_INVALID")
+    withdrawn = shop.list()
+    walk.do(shop.seller, "change_listing", listing=withdrawn, change="DELIST")
+    walk.attest(EX, "data-offer", answers=request, listing=f"listing/{withdrawn}", code="STATEMENT_CONTRADICTED")
     walk.attest(EX, "data-offer", answers=request, listing=f"listing/{shop.listing}")
     walk.attest(SA, "data-unavailable", answers=other, reason="Nobody collects them")
     walk.sees("report requests", "Daily visitors", shop.listing, reader=shop.buyer)

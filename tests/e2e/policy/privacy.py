@@ -11,7 +11,7 @@ def personal_shop(walk):
     return Shop(walk, raw=True, source_class="PERSONAL_DATA").desensitise()
 
 
-@row(35, "5.5", "owner; buyer")
+@row(35, "5.5", "owner; buyer", word="A party chooses whether to use a salt, and could write data into a title or a reason.")
 def salted_commitment(walk):
     """The ledger holds digests, never data. A salt keeps small data from being guessed."""
     sealed = walk.commitment("42")
@@ -31,10 +31,12 @@ def salted_commitment(walk):
     expect("other data does not open it", wrong.returncode == 3)
 
 
-@row(45, "5.5", "exporter; cyber-security authority")
+@row(45, "5.5", "exporter; cyber-security authority", word="Any count from 1 up is the exporter's word, and the place and recipient of a use are its holder's.")
 def exports(walk):
-    """An exporter counts people from 1 January. It needs a contract from 100,000 people or any sensitive data, and an
-    assessment from 1,000,000, from 10,000 with sensitive data, or for important data."""
+    """An exporter counts people from 1 January, and a count of nobody is refused. It needs a contract from 100,000 people
+    or any sensitive data, and an assessment from 1,000,000, from 10,000 with sensitive data, or for important data.
+    Hong Kong, Macao and Taiwan lie outside the mainland. A use that states a place or recipient there or abroad is an export
+    by its holder. For an agreement, the seller counts the people before it is signed."""
     buyer = walk.foreigner()
 
     def delivery(shop, **people):
@@ -46,7 +48,10 @@ def exports(walk):
     many, few, important = personal_shop(walk), personal_shop(walk), Shop(walk, level="IMPORTANT")
     for shop in (many, few):
         walk.attest(shop.owner, "consent", shop.asset, person=PAPER)
-    walk.stopped("export-declared", "STATEMENT_MISSING", many.seller, "deliver", **delivery(many))
+    uncounted = delivery(many)
+    walk.attest(many.seller, "export-declaration", f"order/{uncounted['order']}", persons=0, sensitive_persons=0,
+                code="STATEMENT_CONTRADICTED")
+    walk.stopped("export-declared", "STATEMENT_MISSING", many.seller, "deliver", **uncounted)
     walk.do(many.seller, "deliver", **delivery(many, persons=99_999))
     walk.stopped("export-persons-contract", "STATEMENT_MISSING", many.seller, "deliver", **delivery(many, persons=1))
     walk.attest(CA, "export-contract", many.seller, recipient=buyer)
@@ -67,12 +72,18 @@ def exports(walk):
     walk.stopped("export-important", "STATEMENT_MISSING", important.seller, "deliver", **delivery(important))
 
 
-@row(61, "4", "members abroad; settlement bank")
+@row(61, "4", "members abroad; settlement bank",
+     word="A member's region is the word of whoever registered it, and the thresholds are no exchange rates.")
 def abroad(walk):
-    """Members abroad pay in their own currency and read English or Chinese. The export rules apply to them."""
+    """Members abroad pay in their own currency, which has its own price thresholds, and read English or Chinese. The export
+    rules apply to them."""
     kip = {"currency": "LAK", "amount": "500000"}
     shop, personal, buyer = Shop(walk), personal_shop(walk), walk.foreigner(kip)
     walk.sees(f"org balance {buyer}", "LAK 5,000.00", reader=buyer)
+    walk.do(shop.seller, "create_listing", **shop.offer(price=kip))
+    walk.decree("govern threshold 5000.00:LAK")
+    walk.sees("code-lists show price-threshold", "LAK 5,000.00", reader=None)
+    walk.stopped("price-quality", "STATEMENT_MISSING", shop.seller, "create_listing", **shop.offer(price=kip))
     sale = {"asset": shop.asset, "seller": shop.owner, "buyer": buyer, "client_reference": walk.unique()}
     walk.refused("CURRENCY_UNKNOWN", [shop.owner, buyer], "trade_ownership", price=kip | {"currency": "QQQ"}, **sale)
     walk.command("trade", "ownership", "--asset", shop.asset, "--seller", shop.owner, "--buyer", buyer,
@@ -81,9 +92,11 @@ def abroad(walk):
     walk.sees("code-lists show region --lang zh", "老挝", reader=None)
 
 
-@row(74, "5.5", "the person; owner")
+@row(74, "5.5", "the person; owner",
+     word="Consent is the owner's word, and so is that the new content leaves the person out.")
 def consent(walk):
-    """People appear only under pseudonyms. Their data needs consent, and a withdrawal stops trade until deletion is certified."""
+    """People appear only under pseudonyms. Their data needs consent. A withdrawal stops trade in that content, also in
+    copies, until it has changed and deletion is certified."""
     shop, sealed = personal_shop(walk), walk.commitment("resident 1")
     person = sealed["pseudonym"]
     entry = {"kind": "INDIVIDUAL", "region": "530000", "threshold": 1}
@@ -98,6 +111,8 @@ def consent(walk):
     withdrawal = walk.attest(person, "consent-withdrawal", answers=given)
     walk.stopped("personal-deletion", "ANSWER_OVERDUE", shop.buyer, "place_order", **order)
     walk.sees("waiting", withdrawal, reader=shop.owner)
+    walk.attest(shop.owner, "deletion-certificate", answers=withdrawal, code="CONTENT_WITHDRAWN")
+    shop.desensitise()
     deletion = walk.attest(shop.owner, "deletion-certificate", answers=withdrawal)
     walk.sees(f"statements show {deletion}", withdrawal, reader=person)
     walk.do(shop.buyer, "place_order", **order)

@@ -8,9 +8,11 @@ from .walk import MILLION, PAPER, SCORES, TEST_STANDARD, review, row
 DEAR = cny(100_000_000)
 
 
-@row(17, "5.2", "valuation provider")
+@row(17, "5.2", "valuation provider", alone=True,
+     word="The value is the appraiser's opinion. Each price counts alone, so several smaller licences need no valuation.")
 def valuation(walk):
-    """A licence for a million yuan needs a current valuation by an accredited, unrelated appraiser."""
+    """A licence for a million yuan needs a current valuation that reaches its price, by an accredited, unrelated appraiser.
+    With `policy.evidence`, so does a sale of ownership."""
     shop, appraiser = Shop(walk), walk.provider("VALUATION")
     shop.appraise(but="valuation")
     value = {"method": "income", "amount": MILLION}
@@ -21,12 +23,23 @@ def valuation(walk):
     walk.attest(appraiser, "valuation", shop.asset, until=ends, **value)
     walk.wait_until(ends)
     walk.stopped("price-valuation", "STATEMENT_MISSING", shop.seller, "create_listing", **shop.offer(price=DEAR))
+    walk.attest(appraiser, "valuation", shop.asset, **value | {"amount": "0.01:CNY"})
+    walk.stopped("price-valuation", "STATEMENT_MISSING", shop.seller, "create_listing", **shop.offer(price=DEAR))
     report = walk.attest(appraiser, "valuation", shop.asset, **value)
     walk.do(shop.seller, "create_listing", **shop.offer(price=DEAR))
     walk.sees(f"statements show {report}", "1,000,000.00", reader=shop.owner)
 
+    walk.decree("govern policy evidence")
+    asset, buyer = walk.asset(shop.owner), walk.member("buyer", 100_000_000)
+    sale = {"asset": asset, "seller": shop.owner, "buyer": buyer, "price": DEAR, "client_reference": walk.unique()}
+    walk.stopped("sale-valuation", "STATEMENT_MISSING", [shop.owner, buyer], "trade_ownership", **sale)
+    walk.attest(appraiser, "valuation", asset, **value)
+    walk.do([shop.owner, buyer], "trade_ownership", **sale)
+    walk.decree("govern policy evidence --retire")
 
-@row(18, "5.2", "quality provider")
+
+@row(18, "5.2", "quality provider",
+     word="The scores are the provider's. Any scores pass, unless the network enacts a least one.")
 def quality(walk):
     """A licence for 100,000 yuan needs a report with six quality scores. New content needs a new report."""
     shop, assessor, price = Shop(walk), walk.provider("QUALITY"), cny(10_000_000)
@@ -40,9 +53,10 @@ def quality(walk):
     walk.stopped("price-quality", "STATEMENT_MISSING", shop.seller, "create_listing", **shop.offer(price=price))
 
 
-@row(52, "5.5", "security provider")
+@row(52, "5.5", "security provider", word="The result is the tester's word.")
 def accredited_test(walk):
-    """Important data must pass a test by an accredited tester under a registered standard."""
+    """Important data must pass a test by an accredited tester under a registered standard. A failed test outweighs every
+    passed one until its author revises it or an office closes it."""
     shop = Shop(walk, level="IMPORTANT")
     tester = shop.assess(but="test")
     walk.attest(shop.buyer, "security-test", shop.asset, standard=TEST_STANDARD, code="STATEMENT_SIGNER")
@@ -54,7 +68,7 @@ def accredited_test(walk):
     walk.sees(f"statements show {result}", TEST_STANDARD, reader=shop.owner)
 
 
-@row(54, "5.8", "informatisation authority; providers")
+@row(54, "5.8", "informatisation authority; providers", word="A provider's competence is the authority's judgement.")
 def accreditation(walk):
     """Each of the ten kinds of service needs its own accreditation, which lapses. A party cannot be its own provider."""
     shop, firm = Shop(walk, raw=True), walk.member("firm")
@@ -78,7 +92,8 @@ def accreditation(walk):
     walk.refused("PROVIDER_IS_PARTY", shop.seller, "process_asset", **shop.step("STEP_ANNOTATION", shop.seller))
 
 
-@row(55, "5.7", "informatisation or cyber-security authority; provider")
+@row(55, "5.7", "informatisation or cyber-security authority; provider",
+     word="That the assigned person did the work is the provider's word.")
 def staff(walk):
     """Only credentialed staff decrypt or desensitise. The ledger knows them by a salted digest."""
     shop, provider = Shop(walk, raw=True), walk.provider("DECRYPTION")
@@ -94,9 +109,11 @@ def staff(walk):
     walk.sees(f"statements show {credential}", person, reader=provider)
 
 
-@row(56, "5.8", "insurer; the insured seller")
+@row(56, "5.8", "insurer; the insured seller",
+     word="The cover and the decision are the insurer's word, and a granted claim is paid outside the ledger.")
 def insurance(walk):
-    """A licence for a million yuan needs liability cover for its price. The insurer must answer each claim."""
+    """A licence for a million yuan needs liability cover for its price. The seller and its buyers can claim, also after the
+    cover has ended, and the insurer must answer each claim."""
     shop, insurer = Shop(walk), walk.provider("LIABILITY_INSURANCE")
     shop.appraise(but="cover")
     walk.attest(insurer, "liability-cover", shop.seller, cover="999,999.99:CNY")
@@ -107,11 +124,17 @@ def insurance(walk):
     walk.sees("waiting", claim, reader=insurer)
     walk.attest(shop.seller, "claim-decision", answers=claim, code="STATEMENT_SIGNER")
     walk.attest(insurer, "claim-decision", answers=claim, amount="500.00:CNY")
+    damage = {"answers": cover, "amount": "100.00:CNY", "order": f"order/{shop.sell()}"}
+    walk.attest(shop.owner, "insurance-claim", code="CLAIM_WITHOUT_STANDING", **damage)
+    walk.do(insurer, "end_statement", statement=cover, reason="the premium is unpaid")
+    walk.sees("waiting", walk.attest(shop.buyer, "insurance-claim", **damage), reader=insurer)
 
 
-@row(57, "5.8", "informatisation authority", alone=True)  # A busy node may answer NOT_SEALED to `prove state`.
+@row(57, "5.8", "informatisation authority", alone=True,  # A busy node may answer NOT_SEALED to `prove state`.
+     word="What a certificate attests is the authority's judgement.")
 def certificates(walk):
-    """Certificates of services and products are issued, suspended and withdrawn, and can be verified offline."""
+    """Certificates of services and products are issued, suspended and withdrawn, and can be verified offline. A product's
+    suspension has a term, and its owner can appeal."""
     shop, cleaner = Shop(walk, level="IMPORTANT"), walk.provider("CLEANING")
     shop.assess()
     walk.attest(IA, "product-certificate", shop.asset, standard=TEST_STANDARD, negative=True)
@@ -130,9 +153,10 @@ def certificates(walk):
                  **shop.step("STEP_CLEANING", cleaner))
 
 
-@row(66, "5.5", "security provider; cyber-security authority")
+@row(66, "5.5", "security provider; cyber-security authority", word="The rating is the assessor's opinion.")
 def risk_assessment(walk):
-    """Important data and its seller each need a risk assessment that is at most a year old and finds no high risk."""
+    """Important data and its seller each need a risk assessment that is at most a year old. A high risk outweighs every
+    other rating until its author revises it or an office closes it."""
     shop = Shop(walk, level="IMPORTANT")
     assessor = shop.assess(but="risk")
     walk.sees("forms show risk-assessment", "sanquan attest risk-assessment", reader=None)
@@ -146,7 +170,7 @@ def risk_assessment(walk):
     walk.sees(f"statements list --of {shop.seller}", report, reader=shop.seller)
 
 
-@row(67, "5.7", "owner or operator; contractor")
+@row(67, "5.7", "owner or operator; contractor", word="The parties declare who does each step.")
 def outsourcing(walk):
     """A register names each contractor for public data, with scope, staff and term. Steps outside it are refused."""
     shop = Shop(walk, raw=True, source_class="PUBLIC_DATA")

@@ -23,7 +23,8 @@ def market_report(walk):
     walk.hidden("AUTHENTICATION_REQUIRED", "report market-day", None)
 
 
-@row(21, "4", "any member")
+@row(21, "4", "any member",
+     word="The ledger counts digests. That real data stands behind each is the certifier's judgement.")
 def catalogue_target(walk):
     """Only distinct, certified and published datasets count towards the target of 200."""
     owner, sector = walk.member("owner"), walk.sector()
@@ -35,7 +36,8 @@ def catalogue_target(walk):
     walk.counts("report catalogue", "totals", reader=owner, target="200")
 
 
-@row(37, "5.8", "owner; buyer; auditor")
+@row(37, "5.8", "owner; buyer; auditor",
+     word="The seller states the digest. Only the buyer can compare it with what arrived.")
 def custody(walk):
     """A delivery must match the registered data. Its digest leads to every source and grant, also as W3C PROV."""
     blend = Blend(walk).make()
@@ -47,7 +49,7 @@ def custody(walk):
     walk.sees(f"report descendants --asset {blend.sources[0]}", blend.asset, reader=blend.owner)
 
 
-@row(38, "3.1", "informatisation authority; auditor")
+@row(38, "3.1", "informatisation authority; auditor", word="Alerts know only the trades and stakes on the ledger.")
 def surveillance(walk):
     """Nobody trades with itself. Round trips and price jumps raise alerts for supervisors, as do related parties (row 7)."""
     one, other = walk.member("trader", 100_000), walk.member("trader", 100)
@@ -63,7 +65,8 @@ def surveillance(walk):
     walk.hidden("FORBIDDEN", "report alerts", one)
 
 
-@row(59, "6.1", "supervisors; each platform for itself")
+@row(59, "6.1", "supervisors; each platform for itself",
+     word="The formula counts what parties register, such as datasets that they declare real-time.")
 def scorecard(walk):
     """Platforms and sector authorities are scored from the ledger by a published, versioned formula."""
     sector, platform = walk.sector(), walk.member("platform")
@@ -74,9 +77,11 @@ def scorecard(walk):
     walk.counts("report scorecard", "formula", version="1")
 
 
-@row(22, "4", "owner; collection provider")
+@row(22, "4", "owner; collection provider", alone=True,
+     word="The collector says how many heartbeats were due, and the ledger cannot see what a batch holds.")
 def real_time_rate(walk):
-    """A dataset counts towards the real-time target of 60% only while its daily summary shows that collection was on time."""
+    """A dataset counts towards the real-time target of 60% only while its daily summary shows that collection was on time.
+    The report also gives the share that recorded batches bear out. With `policy.evidence`, a summary cannot claim more."""
     owner, collector = walk.member("owner"), walk.provider("COLLECTION")
     prompt, slow, _ = (walk.asset(owner, dataset={"real_time": True}) for _ in range(3))
     day = {"day": "yesterday", "expected": 24, "standard": "GBT-38619-2020"}
@@ -87,13 +92,25 @@ def real_time_rate(walk):
     height = walk.height()
     active = walk.counts(f"report catalogue --at {height}", "totals", real_time="3")["active"]
     walk.counts(f"report targets --at {height}", "targets", measure="real-time", fraction=f"1/{active}")
+    walk.counts(f"report targets --at {height}", "recorded", fraction=f"0/{active}")
+
+    walk.decree("govern policy evidence")
+    day |= {"day": "today", "expected": 2}
+    walk.do(owner, "record_collection", asset=slow, content=digest(walk.unique()))
+    walk.attest(owner, "collection-day", slow, on_time=2, code="STATEMENT_CONTRADICTED", **day)
+    walk.do(owner, "record_collection", asset=slow, content=digest(walk.unique()))
+    walk.attest(owner, "collection-day", slow, on_time=2, **day)
+    walk.counts("report targets", "recorded", fraction=f"1/{active}")
+    walk.decree("govern policy evidence --retire")
 
 
-@row(60, "4", "informatisation authority; any member")
+@row(60, "4", "informatisation authority; any member",
+     word="Which company is a key enterprise is the authority's judgement.")
 def platform_target(walk):
-    """Live platforms and designated key enterprises are counted separately."""
+    """Live platforms and designated key enterprises are counted separately. A government body is no key enterprise."""
     company, sector = walk.member("company"), walk.sector()
     walk.attest(company, "key-enterprise", company, code="STATEMENT_SIGNER")
+    walk.attest(IA, "key-enterprise", walk.body(), code="STATEMENT_CONTRADICTED")
     designation = walk.attest(IA, "key-enterprise", company)
     walk.counts("report targets", "targets", reader=company, measure="key-enterprises", reached="1")
     walk.do(IA, "end_statement", statement=designation, reason="it became a platform")

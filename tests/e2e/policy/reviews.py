@@ -6,7 +6,8 @@ from .shop import Blend, Shop
 from .walk import CA, PAPER, review, row
 
 
-@row(29, "5.5", "secrecy authority")
+@row(29, "5.5", "secrecy authority",
+     word="The review is the authority's judgement, and the maker declares that the data is combined.")
 def mosaic_review(walk):
     """Combined data needs its own secrecy review, even when every source has passed one."""
     blend = Blend(walk).make(reviewed=False)
@@ -16,7 +17,7 @@ def mosaic_review(walk):
     walk.do(blend.seller, "create_listing", **blend.offer())
 
 
-@row(40, "5.5", "secrecy authority")
+@row(40, "5.5", "secrecy authority", word="The result is the authority's judgement.")
 def secrecy_review(walk):
     """Data needs a secrecy review before it trades, and a failed review takes it off the market."""
     shop = Shop(walk, raw=True)
@@ -30,7 +31,7 @@ def secrecy_review(walk):
     walk.sees(f"market show {shop.listing}", "BLOCKED", "REVIEW_NEGATIVE")
 
 
-@row(43, "5.5", "sector, secrecy or cyber-security authority")
+@row(43, "5.5", "sector, secrecy or cyber-security authority", word="The level of a source is an authority's judgement.")
 def grading(walk):
     """A product is protected like its most sensitive source, also when that is regraded later. Core data never trades."""
     blend = Blend(walk).make()
@@ -43,7 +44,7 @@ def grading(walk):
     walk.sees(f"asset show {blend.sources[0]}", "CORE")
 
 
-@row(44, "5.5", "cyber-security authority")
+@row(44, "5.5", "cyber-security authority", word="The result is the authority's judgement.")
 def security_review(walk):
     """Important data needs a security review, which ends with its term or when the content changes."""
     shop = Shop(walk, level="IMPORTANT")
@@ -61,7 +62,8 @@ def security_review(walk):
     walk.refused("REVIEW_EXPIRED", shop.seller, "create_listing", **shop.offer())
 
 
-@row(63, "5.7", "authority of each source's sector")
+@row(63, "5.7", "authority of each source's sector",
+     word="The reviews are the authorities' judgement, and the maker names the sources.")
 def across_sectors(walk):
     """A product of several sectors belongs to one of them and needs a review from each of the others."""
     blend = Blend(walk, second_sector="S02")
@@ -73,7 +75,8 @@ def across_sectors(walk):
     walk.sees(f"asset provenance {blend.asset}", *blend.sources)
 
 
-@row(65, "5.5", "sector or informatisation authority")
+@row(65, "5.5", "sector or informatisation authority",
+     word="The buyer states its purpose, and the review is the authority's judgement.")
 def ethics_review(walk):
     """A sensitive purpose needs an ethics review, and a failed review stops all orders."""
     shop = Shop(walk)

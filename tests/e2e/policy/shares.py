@@ -12,7 +12,8 @@ def deal(walk, seller, buyer, basis_points, **terms):
     return {"seller": seller, "buyer": buyer, "basis_points": basis_points, "client_reference": walk.unique(), **terms}
 
 
-@row(7, "5.1", "the company and its shareholders")
+@row(7, "5.1", "the company and its shareholders",
+     word="The ledger knows only the stakes that were transferred on it, and no nominee behind a holder.")
 def company_stakes(walk):
     """The stakes in a platform company are public and always sum to 10,000 basis points. The company signs each transfer."""
     shop = Shop(walk)
@@ -26,9 +27,11 @@ def company_stakes(walk):
     walk.sees("report alerts", "related", investor)
 
 
-@row(8, "5.1", "owners with the sector authority")
+@row(8, "5.1", "owners with the sector authority",
+     word="The ledger recognises a copy only by its digest, and cannot see data that changes hands elsewhere.")
 def channels(walk):
-    """An asset is traded, exchanged, shared or open. Open data has no price, and shared data reaches only authorised bodies."""
+    """An asset is traded, exchanged, shared or open. Open data has no price, and shared data reaches only authorised bodies.
+    A certified copy takes the channel of its original."""
     shop, body = Shop(walk, dataset={"access": "PUBLIC"}), walk.body()
     walk.refused("SIGNATURE_REQUIRED", shop.owner, "set_channel", asset=shop.asset, channel="CHANNEL_OPEN")
     walk.do([shop.owner, SA], "set_channel", asset=shop.asset, channel="CHANNEL_OPEN")
@@ -60,9 +63,11 @@ def ownership(walk):
     walk.sees("statement", "50.00", "21.00", reader=shop.buyer)
 
 
-@row(39, "5.8", "buyer, seller; a panel that the exchange or a supervisor convenes")
+@row(39, "5.8", "buyer, seller; a panel that the exchange or a supervisor convenes",
+     word="The ruling is the panel's judgement.")
 def disputes(walk):
-    """The price stays in escrow while a panel rules how much of it returns. Either side can appeal once, to a new panel."""
+    """The price stays in escrow while a panel rules how much of it returns. Either side can appeal once, to a new panel.
+    Only confirmed organisations sit on a panel."""
     shop = Shop(walk)
     first, second = [walk.member("expert") for _ in range(3)], [walk.member("expert") for _ in range(3)]
     order = walk.do(shop.buyer, "place_order", **shop.order())
@@ -93,7 +98,8 @@ def disputes(walk):
     walk.sees("statement", "930.00", reader=shop.buyer)
 
 
-@row(68, "6.3", "contributor, company; accredited appraiser")
+@row(68, "6.3", "contributor, company; accredited appraiser",
+     word="The value is the appraiser's opinion, and the parties agree on the stake that it buys.")
 def contribution_in_kind(walk):
     """Technology, patents or a data licence buy a stake only with an unrelated appraiser's valuation, which counts once."""
     shop, appraiser = Shop(walk), walk.provider("VALUATION")

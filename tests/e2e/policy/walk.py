@@ -21,15 +21,16 @@ MILLION = "1,000,000.00:CNY"
 SCORES = dict.fromkeys(("conformity", "completeness", "accuracy", "consistency", "timeliness", "accessibility"), 90)
 YEAR = time.gmtime().tm_year
 MOMENT = 3000
-ATTEST_FLAGS = {"answers", "to", "due", "until", "content", "also"}
+ATTEST_FLAGS = {"answers", "to", "due", "until", "content", "also", "set"}
 OPERATING = ("AGGREGATE", "PROCESS", "LIST", "PRICE", "SUBLICENSE")
 ROWS = {}
 
 
-def row(number, section, who, alone=False, gap=None):
+def row(number, section, who, alone=False, gap=None, word=None):
     """Registers a story. Stories run side by side, unless one changes common rules or needs a quiet node (`alone`).
 
     The section, `who` and the story's docstring go into docs/POLICY.md. A row with a `gap` says PARTIAL there.
+    `word` says what the ledger cannot check and only records.
     """
     def register(story):
         story.alone = alone

@@ -18,7 +18,8 @@ Code code_of_requirement(const std::string& gate, const std::string& when,
     row.mutable_requirement()->set_gate(gate);
     row.mutable_requirement()->set_when(when);
     row.mutable_requirement()->set_needs(needs);
-    const Verdict verdict = check_row(row, EmptyView(), Height{1});
+    static const World kWorld;
+    const Verdict verdict = check_row(row, kWorld.state(), Height{1});
     return verdict.passed() ? Code::kOk : verdict.refusal().code;
 }
 
@@ -65,7 +66,7 @@ TEST_CASE("Any sequence of words is a requirement or is refused as malformed",
           "[contracts][rows]") {
     const auto words = policy::words_of(
         "no some in of or and where that never valuation asset price label gt isAnyOf 5 CNY $ @ .@ "
-        "year:@ $price a.@asset");
+        "year:@ $price a.@asset converted");
     std::mt19937 random(1);
     int accepted = 0;
     for (int round = 0; round < 5'000; ++round) {
