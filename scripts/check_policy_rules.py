@@ -77,7 +77,8 @@ def requirement_problems(root: pathlib.Path) -> Iterator[str]:
 def repeated_rows(root: pathlib.Path) -> Iterator[str]:
     """A rules version that gave one key twice would stop every node."""
     seen: dict[tuple[str, ...], str] = {}
-    for place, row in rows_like(root, re.compile(r'^SANQUAN_(?:(FORM|REQUIREMENT)\(|(?:ENTRY|RETIRED)\("([^"]+)",)\s*"([^"]+)"', re.MULTILINE)):
+    keyed = re.compile(r'^SANQUAN_(?:(FORM|REQUIREMENT)\(|(?:ENTRY|RETIRED)\("([^"]+)",)\s*"([^"]+)"', re.MULTILINE)
+    for place, row in rows_like(root, keyed):
         key = ("".join(re.findall(r"_(\d+)\.def", place)), (row[1] or row[2]).lower(), row[3])
         if seen.setdefault(key, place) != place:
             yield f"{place}: the row {row[3]} already stands at {seen[key]}"

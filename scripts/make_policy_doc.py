@@ -42,14 +42,16 @@ DEFINITIONS = {
 }
 STATUSES = {
     "ENFORCED": "The ledger decides the rule from its own records.",
-    "ON TRUST": "The ledger enforces who signs, when, and what it can compare. The aim also rests on somebody's word or judgement, which the row names.",
+    "ON TRUST": "The ledger enforces who signs, when, and what it can compare. "
+                "The aim also rests on somebody's word or judgement, which the row names.",
     "PARTIAL": "A part of the rule is missing, and the row says which.",
 }
 INTRODUCTION = """\
 # The policy, row by row
 
 Sanquan implements Yunnan's 2017 guidance on opening and developing big data (关于重点行业和领域大数据开放开发工作的指导意见).
-We read it as {rows} rows. The guidance states aims, so the mechanisms, periods and price thresholds are this project's choices.
+We read it as {rows} rows. The guidance states aims, so the mechanisms, periods and price
+thresholds are this project's choices.
 
 | status | rows | meaning |
 |---|---|---|

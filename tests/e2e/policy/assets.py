@@ -7,7 +7,8 @@ from .shop import Blend, Shop
 from .walk import PAPER, limit, row
 
 
-@row(13, "3.4", "owner; sector authority", word="That the registrant owns the data is the certifier's judgement. One changed byte makes other content.")
+@row(13, "3.4", "owner; sector authority",
+     word="That the registrant owns the data is the certifier's judgement. One changed byte makes other content.")
 def certificate(walk):
     """An asset is registered once, and it trades only while its certificate is in force. A copy of another
     owner's certified content needs that owner's consent, or an authority's decision."""

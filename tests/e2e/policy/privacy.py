@@ -31,7 +31,8 @@ def salted_commitment(walk):
     expect("other data does not open it", wrong.returncode == 3)
 
 
-@row(45, "5.5", "exporter; cyber-security authority", word="Any count from 1 up is the exporter's word, and the place and recipient of a use are its holder's.")
+@row(45, "5.5", "exporter; cyber-security authority",
+     word="Any count from 1 up is the exporter's word, and the place and recipient of a use are its holder's.")
 def exports(walk):
     """An exporter counts people from 1 January, and a count of nobody is refused. It needs a contract from 100,000 people
     or any sensitive data, and an assessment from 1,000,000, from 10,000 with sensitive data, or for important data.
