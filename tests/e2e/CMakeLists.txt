@@ -1,5 +1,5 @@
 # Real processes; each case makes its own networks on free loopback ports. Two processors: one case at a time.
-foreach(case agree kill_loop restart_all late_audit quorum_lost abstaining idle snapshot walk catalogue_search rules_upgrade overdue_complaints guarantees policy alerts
+foreach(case agree kill_loop restart_all late_audit quorum_lost abstaining idle snapshot walk catalogue_search rules_upgrade overdue_complaints open_business missing_protections guarantees policy alerts
              usage bad_config bad_keys bad_directory wrong_network torn_and_flipped altered_state queries console cover_sheet
              disk_full disk_faults read_only clock_skew clocks_corrected split_in_half split_off_one import_trades import_catalogue journal desk statement_views policy_guide guides reports mirror mirror_limits
              clocks_step_back slow_clock power_cut common_pause early_transaction http_standards second_address

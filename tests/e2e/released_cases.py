@@ -12,9 +12,9 @@ from clock_cases import correct_under_load, run_with_slow_clock
 from epoch_cases import decide, operate
 from network import Failure, Network, expect, heights_of, on_ledger, wait_for
 from upgrade_cases import (
-    PROPOSE,
     expect_behind,
     fetch_voucher,
+    proposal_of,
     stop_and_verify,
     under_load,
     wait_for_rules,
@@ -22,6 +22,9 @@ from upgrade_cases import (
 )
 
 RULES_OF_RELEASE = {"1e4ed69": 1, "dc14a9b": 2}  # the newest rules version that each knows
+# What a release that knows these rules says of data, and of blocks, under the next ones.
+REFUSAL_OF_RULES = {1: "another version", 2: "needs a newer program"}
+STOP_OF_RULES = {1: "UNKNOWN_FIELD", 2: "RULES_UNKNOWN"}
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 
 
@@ -97,7 +100,7 @@ def rolling_programs(old, new, _rules):
         print(f"  {len(answers)} transactions, all accepted", flush=True)
 
 
-def rolling_upgrade(old, new, _rules):
+def rolling_upgrade(old, new, rules):
     """A network made by the release gets new programs node by node, then new rules, under the old client's load."""
     with Network(old) as network:
         today = with_client(network, new)
@@ -107,12 +110,12 @@ def rolling_upgrade(old, new, _rules):
             for count, node in enumerate(network.nodes, 1):
                 replace_program(network, node, new)
                 if behind := network.nodes[count:]:
-                    expect_behind(today, node, behind)
-                    expect_behind(today, behind[0], behind)
+                    expect_behind(today, node, behind, rules + 1)
+                    expect_behind(today, behind[0], behind, rules + 1)
                 print(f"  {node.name} runs the new program at height {network.height()}", flush=True)
-            wait_for_rules(network.nodes, 1)
-            decide(network, operate(today, *PROPOSE))
-            wait_for_rules(network.nodes, 2)
+            wait_for_rules(network.nodes, rules)
+            decide(network, operate(today, *proposal_of(rules + 1)))
+            wait_for_rules(network.nodes, rules + 1)
             wait_for_flow(network)
         network.agreed(max(heights_of(answers)))
         on_ledger(network, answers[::10])
@@ -123,11 +126,11 @@ def rolling_upgrade(old, new, _rules):
         for node in network.nodes:
             node.program = old / "sanquan-node"
             code, output = node.verify_data()
-            expect(f"the release refuses upgraded data: {output}", code != 0 and "another version" in output)
+            expect(f"the release refuses upgraded data: {output}", code != 0 and REFUSAL_OF_RULES[rules] in output)
         print(f"  {len(answers)} transactions, all accepted", flush=True)
 
 
-def missed_upgrade(old, new, _rules):
+def missed_upgrade(old, new, rules):
     """An idle ledger adopts new rules while an old validator is down; that node needs only the new program."""
     with Network(old, kind="demo") as network:
         late, *others = network.nodes
@@ -137,15 +140,15 @@ def missed_upgrade(old, new, _rules):
         wait_until_connected(others)
         network.submit(1)
         height = str(network.height() + 8)
-        decide(network, operate(with_client(network, new), *PROPOSE, "--at-height", height))
-        wait_for_rules(others, 2)
+        decide(network, operate(with_client(network, new), *proposal_of(rules + 1), "--at-height", height))
+        wait_for_rules(others, rules + 1)
         network.start([late])
-        wait_for("the old program meets the proposal", lambda: "UNKNOWN_FIELD" in late.log(), 60)
+        wait_for("the old program meets the proposal", lambda: STOP_OF_RULES[rules] in late.log(), 60)
         network.submit(3, node=others[0])
         late.stop()
         late.program = new / "sanquan-node"
         network.start([late])
-        wait_for_rules([late], 2)
+        wait_for_rules([late], rules + 1)
         network.agreed(max(heights_of(network.submit(3, node=late))))
         stop_and_verify([late])
 
@@ -187,8 +190,8 @@ def main():
     add_release_options(parser)
     options = parser.parse_args()
     old, new, rules = released_programs(options), options.programs.resolve(), RULES_OF_RELEASE[options.release]
-    # Only a release that lacks today's rules can be left behind by an upgrade.
-    upgrades = (rolling_upgrade, missed_upgrade) if rules == 1 else (rolling_programs,)
+    # A node cannot go back to the first release, which does not read today's data directory.
+    upgrades = (rolling_upgrade, missed_upgrade, *([rolling_programs] if rules > 1 else []))
     failed = False
     for case in (*upgrades, old_nodes_on_a_new_genesis, old_client_on_new_rules, wrong_clocks):
         print(f"{case.__name__}: {case.__doc__}", flush=True)

@@ -7,12 +7,18 @@ from concurrent.futures import ThreadPoolExecutor
 
 from epoch_cases import decide, operate
 from guarantees.orders import Shop
-from guarantees.play import Play, digest, later
+from guarantees.play import EX, Play, digest, facts, later
 from journal_cases import check_late_node
 from network import Network, expect, heights_of, on_ledger, wait_for
 
-PROPOSE = ("govern", "upgrade", "--rules", "2", "--as", "leading-group-1")
 BATCHES_MAX = 2_000
+
+
+def proposal_of(rules):
+    return "govern", "upgrade", "--rules", str(rules), "--as", "leading-group-1"
+
+
+PROPOSE = proposal_of(2)
 
 
 @contextlib.contextmanager
@@ -45,9 +51,9 @@ def wait_for_rules(nodes, rules):
              lambda: all((node.status() or {}).get("rules") == rules for node in nodes), 120)
 
 
-def expect_behind(network, asked, behind):
+def expect_behind(network, asked, behind, rules=2):
     """The node `asked` refuses the upgrade and names exactly the nodes `behind`."""
-    done = network.cli("--node", asked.name, *PROPOSE, check=False)
+    done = network.cli("--node", asked.name, *proposal_of(rules), check=False)
     said = done.stdout + done.stderr
     named = [node for node in network.nodes if f"{node.name} (" in said]
     expect(f"the refusal names {[node.name for node in behind]}: {said}",
@@ -125,4 +131,50 @@ def overdue_complaints(bin_dir):
         expect(f"only the earlier complaint is named: {warning}", orders[0] in warning and orders[1] not in warning)
 
 
-CASES = [rules_upgrade, overdue_complaints]
+def open_business(bin_dir):
+    """Version 3 finishes the orders, the complaint and the licence that a strict ledger of version 2 began."""
+    with Network(bin_dir, validators=1, kind="demo", flags=("--rules", "2", "--strict", "--policy", "yunnan")) as network:
+        network.start()
+        play = Play(network)
+        funded, delivered, complained, settled, unsold = (Shop(play) for _ in range(5))
+        orders = {shop: play.order(shop.buyer, shop.listing) for shop in (funded, delivered, complained, settled)}
+        for shop in (delivered, complained, settled):
+            shop.deliver(orders[shop], shop.file)
+        play.do(complained.buyer, "complain", order=orders[complained], reason="rows are missing", evidence=digest("rows"))
+        settled.accept(orders[settled], settled.file)
+        licence = facts(play.command("trade", "settle", "--order", orders[settled], "--as", EX))["usage_grant"]
+        deadlines = play.get("/v1/market/complaints")["complaints"]
+        expect("doctor names the upgrade", "govern upgrade --rules 3" in network.cli("doctor", check=False).stdout)
+
+        decide(network, operate(network, *proposal_of(3)))
+        wait_for_rules(network.nodes, 3)
+
+        expect("the complaint keeps its deadline", deadlines and play.get("/v1/market/complaints")["complaints"] == deadlines)
+        expect("the buyer cannot take the price back", play.attempt(complained.buyer, "cancel_order",
+                                                                    order=orders[complained])["code"] != "OK")
+        play.do(settled.buyer, "record_use", grant=licence, action="USE", purpose="research", count="1")
+        orders[unsold] = play.order(unsold.buyer, unsold.listing)
+        for shop in (funded, unsold):
+            shop.deliver(orders[shop], shop.file)
+        for shop in (funded, delivered, unsold):
+            shop.accept(orders[shop], shop.file)
+            play.do(EX, "settle_order", order=orders[shop])
+            expect("the owner has its half", play.balance(shop.owner) == 5_000)
+        stop_and_verify(network.nodes)
+
+
+def missing_protections(bin_dir):
+    """`network create` and `doctor` name each protection that is off, and nothing on a strict network."""
+    for flags, count in (((), 4), (("--strict",), 0)):
+        with Network(bin_dir, validators=1, kind="demo", flags=flags) as network:
+            network.start()
+            findings = json.loads(network.cli("--json", "doctor", check=False).stdout)["findings"]
+            off = [one["subject"] for one in findings if "--parameter" in one["action_en"] and not one["serious"]]
+            expect(f"doctor notes {count} protections: {findings}", len(off) == count)
+            created = network.cli("network", "create", "--validators", "1", "--dir", str(network.directory / "other"), *flags,
+                                  profile=False).stdout
+            expect(f"create names the same: {created}",
+                   all(name in created for name in off) and ("protections are off" in created) == bool(off))
+
+
+CASES = [rules_upgrade, overdue_complaints, open_business, missing_protections]
