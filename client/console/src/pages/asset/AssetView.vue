@@ -19,7 +19,9 @@ import {
   word,
 } from '../../frame';
 import StatementList from '../policy/StatementList.vue';
+import CopyNotice from './CopyNotice.vue';
 import FreezeButton from './FreezeButton.vue';
+import OfficerNotice from './OfficerNotice.vue';
 import OwnerList from './OwnerList.vue';
 import ProvenancePicture from './ProvenancePicture.vue';
 import RevisionList from './RevisionList.vue';
@@ -56,6 +58,8 @@ watch(
   <LoadState :of="loaded">
     <div v-if="shown" class="stack">
       <StopNotice :shown="shown" />
+      <CopyNotice :code="code" :copy="shown.copy" />
+      <OfficerNotice :code="code" :officer="shown.officer_must_sign" />
       <NoticeBar v-if="shown.gone" kind="warn">{{
         t(
           '来源目录已不再收录该数据集，其权利与历史记录仍然保留。',

@@ -14,12 +14,35 @@ export interface AssetRecord {
   certificate_until_ms?: string;
 }
 
-export interface Asset {
+/** A reader that the stop does not concern sees only its kind, its form and its end. */
+export interface Stop {
+  stop: string;
+  kind: string;
+  form?: string;
+  until_ms?: string;
+  due_ms?: string;
+  by?: string;
+  reason?: string;
+  appeal?: { decide_by_ms: string; by?: string; reason?: string };
+  decision?: { by: string; reason?: string };
+}
+
+/** What the node tells members about an asset or a listing beyond its record. */
+export interface Standing {
+  effective_status: string;
+  blocked_by?: string;
+  stops?: Stop[];
+}
+
+export interface CopyAndOfficer {
+  copy?: { copy_of: string; copy_title: string; owners_consent?: string; authority_decides?: string };
+  officer_must_sign?: string;
+}
+
+export interface Asset extends Standing, CopyAndOfficer {
   code: string;
   sector: string;
   asset: AssetRecord;
-  effective_status: string;
-  blocked_by?: string;
   channel?: string;
   freeze?: { by: string; reason: string; ratified: boolean; until_ms: string };
   dataset: { dataset?: { title?: Text; license?: string } };

@@ -80,6 +80,10 @@ const SENTENCES: Record<string, [string, string]> = {
   freeze: ['实施了冻结', 'imposed a freeze'],
   ratify_freeze: ['同意追认冻结', 'voted to ratify the freeze'],
   lift_freeze: ['提交了解除冻结的决定', 'decided to lift the freeze'],
+  appeal_stop: ['对停止措施提出了申诉', 'appealed against a stop'],
+  decide_stop: ['对停止措施作出了裁定', 'decided on a stop'],
+  'decide_stop true': ['裁定维持停止措施[，至 {until_ms}]', 'upheld a stop[ until {until_ms}]'],
+  'decide_stop false': ['裁定解除停止措施', 'ended a stop'],
   submit_draft: ['提交了待签文件', 'submitted a draft for signature'],
   sign_draft: ['签署了待签文件', 'signed a draft'],
 };
@@ -89,7 +93,7 @@ const PARTIES = ['holder', 'buyer', 'seller', 'objector', 'owner'];
 export type Part = string | { party: string };
 
 function partOf(name: string, value: unknown): Part | undefined {
-  if (!value) return undefined;
+  if (!value || (name === 'until_ms' && value === '0')) return undefined;
   if (name === 'title') return text(value as Text);
   if (typeof value !== 'string') return (value as Money).currency ? money(value as Money) : undefined;
   if (PARTIES.includes(name)) return { party: value };
@@ -121,6 +125,7 @@ export function sentenceOf(entry: HistoryEntry, trade?: Trade): Part[] {
     terms.stage ??
     terms.passed ??
     terms.upheld ??
+    terms.uphold ??
     terms.refund ??
     false) as string | boolean;
   const exact = entry.details && SENTENCES[`${entry.kind} ${String(verdict)}`];

@@ -1,17 +1,18 @@
-<!-- The licences that can be ordered now. -->
+<!-- The licences that can be ordered now, and after them those that are stopped. -->
 <script setup lang="ts">
 import { computed, ref } from 'vue';
 import { link, LoadState, route, sectorName, t, useLoad } from '../../frame';
 import ItemList from './ItemList.vue';
 import ListingItem from './ListingItem.vue';
-import { loadListings } from './records';
+import { isStopped, loadListings } from './records';
 
 const listings = useLoad(() => loadListings({ status: 'LISTED' }));
 const sector = ref('');
 const open = computed(() => (listings.data ?? []).filter((listing) => listing.effective_status === 'LISTED'));
-const sectors = computed(() => [...new Set(open.value.map((listing) => listing.sector))].sort());
+const listed = computed(() => [...open.value, ...(listings.data ?? []).filter(isStopped)]);
+const sectors = computed(() => [...new Set(listed.value.map((listing) => listing.sector))].sort());
 const shown = computed(() =>
-  open.value.filter((listing) =>
+  listed.value.filter((listing) =>
     route.query.asset ? listing.terms.asset === route.query.asset : !sector.value || listing.sector === sector.value,
   ),
 );

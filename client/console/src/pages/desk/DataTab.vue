@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
 import { date, explain, link, LoadState, percent, t, text, useLoad, word } from '../../frame';
+import StopList from '../asset/StopList.vue';
 import { grantActions } from './actions/grants';
 import ActionButtons from './forms/ActionButtons.vue';
 import ItemList from './ItemList.vue';
@@ -43,6 +44,7 @@ const myShare = ({ asset }: Asset) => asset.owners.find((owner) => owner.organis
           >
         </p>
         <p v-if="item.blocked_by">{{ explain(item.blocked_by) }}</p>
+        <StopList :stops="item.stops" />
       </div>
       <ActionButtons :actions="item.asset.certificate && !item.blocked_by ? grantActions(item) : []">
         <a :href="link('register', item.code)">{{ t('挂牌进度', 'Steps to a listing') }}</a>

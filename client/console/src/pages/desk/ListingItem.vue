@@ -1,10 +1,11 @@
 <!-- One listing, with the buttons of whoever looks at it. -->
 <script setup lang="ts">
 import { AssetName, date, duration, explain, link, PartyName, sectorName, t, word } from '../../frame';
+import StopList from '../asset/StopList.vue';
 import { listingActions } from './actions/offers';
 import { priceText } from './actions/orders';
 import ActionButtons from './forms/ActionButtons.vue';
-import type { Listing } from './records';
+import { isStopped, type Listing } from './records';
 
 defineProps<{ listing: Listing }>();
 </script>
@@ -13,7 +14,7 @@ defineProps<{ listing: Listing }>();
   <div>
     <h2>
       <AssetName :code="listing.terms.asset" />
-      <span class="badge" :class="{ good: listing.effective_status === 'LISTED' }">{{
+      <span class="badge" :class="{ good: listing.effective_status === 'LISTED', bad: isStopped(listing) }">{{
         word(listing.effective_status)
       }}</span>
       <span v-if="listing.terms.exclusive" class="badge warn">{{ t('独占', 'Exclusive') }}</span>
@@ -25,8 +26,9 @@ defineProps<{ listing: Listing }>();
       <span>{{ t('挂牌至', 'On offer until') }} {{ date(listing.terms.valid_until_ms) }}</span>
     </p>
     <p v-if="listing.blocked_by">{{ explain(listing.blocked_by) }}</p>
+    <StopList :stops="listing.stops" />
   </div>
-  <strong class="desk-price">{{ priceText(listing.terms.price) }}</strong>
+  <strong class="desk-price" :class="{ muted: isStopped(listing) }">{{ priceText(listing.terms.price) }}</strong>
   <ActionButtons :actions="listingActions(listing)">
     <a :href="link('record', `listing/${listing.id}`)">{{ t('详情', 'Details') }}</a>
   </ActionButtons>

@@ -1,22 +1,23 @@
 // The node's answers that the desk reads.
 import type { decoded } from '@sanquan/client';
 import { get, getAll, me } from '../../frame';
+import type { Standing } from '../asset/answers';
 
 export type Money = decoded.Money;
 export type Text = decoded.Text;
 export type Order = decoded.OrderRecord;
 export type Negotiation = Required<decoded.NegotiationRecord>;
-export type Listing = Required<decoded.ListingRecord> & {
-  effective_status: string;
-  blocked_by?: string;
-  acceptance_ms_max?: string;
-};
+export type Listing = Required<decoded.ListingRecord> & Standing & { acceptance_ms_max?: string };
 
-export interface Asset {
+/** Only the answer for a single order has these, from rules version 3. */
+export interface PaymentTerms {
+  complaint_deadline_ms?: string;
+  hold?: { asset: string; until_ms?: string; then: 'SELLER_PAID' | 'BUYER_REFUNDED' };
+}
+
+export interface Asset extends Standing {
   code: string;
   asset: decoded.AssetRecord;
-  effective_status: string;
-  blocked_by?: string;
   title?: Text;
 }
 
@@ -35,6 +36,10 @@ export interface Tables<Row> {
 
 export const RECORDS_MAX = 5000;
 
+export const isClosed = (order: Order) => order.status === 'SETTLED' || order.status === 'REFUNDED';
+export const isStopped = (listing: Standing) =>
+  ['LISTING_BLOCKED', 'LISTING_FROZEN'].includes(listing.effective_status);
+
 export const myId = () => me.value?.id ?? '';
 
 export const loadList = <T>(path: string, member: string, query: Record<string, string> = {}) =>
@@ -48,6 +53,7 @@ export async function loadRecord<T>(key: string): Promise<T> {
 }
 
 export const loadOrder = async (id: string) => (await get<{ order: Order }>(`/v1/market/orders/${id}`)).order;
+export const loadPaymentTerms = (id: string) => get<PaymentTerms>(`/v1/market/orders/${encodeURIComponent(id)}`);
 export const loadListing = async (id: string) => (await get<{ listing: Listing }>(`/v1/market/listings/${id}`)).listing;
 export const loadGrants = (asset: string) =>
   getAll<Grant>('/v1/rights', 'grants', { asset, limit: undefined }, RECORDS_MAX);

@@ -5,6 +5,7 @@ import { answerAgreement, decideBreach } from './actions/agreements';
 import * as decisions from './actions/decisions';
 import { approve } from './actions/offers';
 import { accept, cancel, complain, decideComplaint, deliver, settle } from './actions/orders';
+import { decideStop, judgeAnswer } from './actions/stops';
 import type { Action } from './forms/form';
 
 export interface Task {
@@ -47,17 +48,32 @@ export function taskActions({ kind, subject, command }: Task): Action[] {
     renew: () => [decisions.certify(subject)],
     grade: () => [decisions.grade(subject, flag('level'))],
     review: () => [decisions.review(subject, flag('kind'), flag('sector'))],
+    'decide-stop': () => decideStop(subject),
+    'judge-answer': () => judgeAnswer(subject),
   };
   return actions[kind]?.() ?? [];
 }
 
 /** The node's sentence, without its advice about command-line flags. */
-export const taskSentence = (task: Task) =>
-  (task.sentence_zh ?? task.sentence).replace(/[;；][^;；]* --.*$/, t('。', '.'));
+export function taskSentence({ kind, subject, sentence, sentence_zh }: Task): string {
+  if (kind === 'judge-answer')
+    return t(
+      `请确认对 ${subject} 的答复，逾期视为认可。`,
+      `Accept or reject the answer to ${subject}. Silence counts as acceptance.`,
+    );
+  return (sentence_zh ?? sentence).replace(/[;；][^;；]* --.*$/, t('。', '.'));
+}
+
+/** The page that shows a stop, whose name is a record's key or holds an asset's code. */
+function stopLink(stop: string): string {
+  const [kind, code] = stop.split('/');
+  return ['statement', 'listing', 'organisation'].includes(kind) ? link('record', stop) : link('asset', code);
+}
 
 export function taskLink({ kind, subject, command }: Task): string | undefined {
   if (kind === 'negotiate' || kind === 'listing-ends') return link('desk', 'offers');
   if (kind === 'grant-ends') return link('desk', 'licences');
+  if (kind === 'decide-stop' || kind === 'judge-answer') return stopLink(subject);
   if (subject.startsWith('ST-')) return link('record', `statement/${subject}`);
   const table =
     / --(?:of )?(order|listing|tender)[ /]/.exec(command)?.[1] ?? /^sanquan (agreement) /.exec(command)?.[1];

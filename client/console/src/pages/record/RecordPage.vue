@@ -19,7 +19,9 @@ import {
 } from '../../frame';
 import ResultList from '../../frame/components/ResultList.vue';
 import type { Receipt } from '../../frame/signing/transact';
+import { loadListing } from '../desk/records';
 import StatementList from '../policy/StatementList.vue';
+import RecordStanding from './RecordStanding.vue';
 
 const key = route.id;
 const [table, ...rest] = key.split('/');
@@ -37,6 +39,11 @@ const record = useLoad<{ fields?: object; receipt?: Receipt; operations?: object
     };
   }
   if (table === 'block') return { fields: (await get<{ header: object }>(`/v1/headers/${escaped}`)).header };
+  if (table === 'listing') {
+    // A buyer may not read the record itself, whose status also says nothing of a stop.
+    const { seller, effective_status, terms, sector, created_ms } = await loadListing(escaped);
+    return { fields: { seller, status: effective_status, terms, sector, created_ms } };
+  }
   if (table === 'organisation') {
     const { organisation, roles } = await get<{ organisation: object; roles: { role: string }[] }>(
       `/v1/organisations/${escaped}`,
@@ -89,6 +96,7 @@ function prove() {
   </div>
   <NoticeBar v-if="failure" kind="bad">{{ failure }}</NoticeBar>
   <LoadState :of="record">
+    <RecordStanding :id="id" :table="table" />
     <section v-if="record.data" class="card stack">
       <FieldList :fields="record.data.fields" />
       <OperationList v-if="record.data.operations" :operations="record.data.operations" />

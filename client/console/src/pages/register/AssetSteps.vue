@@ -2,6 +2,9 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { AssetName, explain, link, LoadState, NoticeBar, t, useLoad, word } from '../../frame';
+import CopyNotice from '../asset/CopyNotice.vue';
+import OfficerNotice from '../asset/OfficerNotice.vue';
+import StopList from '../asset/StopList.vue';
 import ActionButtons from '../desk/forms/ActionButtons.vue';
 import { listActions, loadProgress, stepsOf } from './steps';
 
@@ -22,14 +25,17 @@ const obstacle = computed(() => {
     <section v-if="progress.data" class="card">
       <h2><AssetName :code="code" /></h2>
       <p class="mono muted">{{ code }}</p>
-      <NoticeBar v-if="obstacle" kind="bad" :title="t('该资产目前不能挂牌', 'This asset cannot be listed now')">{{
-        obstacle
-      }}</NoticeBar>
+      <NoticeBar v-if="obstacle" kind="bad" :title="t('该资产目前不能挂牌', 'This asset cannot be listed now')">
+        {{ obstacle }}
+        <StopList :stops="progress.data.entry.stops" />
+      </NoticeBar>
       <NoticeBar v-else-if="!next" kind="good" :title="t('全部步骤已完成', 'Every step is done')">
         <ActionButtons :actions="listActions(progress.data)">
           <a :href="link('desk', 'buy', { asset: code })">{{ t('查看挂牌', 'See the listing') }}</a>
         </ActionButtons>
       </NoticeBar>
+      <CopyNotice :code="code" :copy="progress.data.entry.copy" />
+      <OfficerNotice :code="code" :officer="progress.data.entry.officer_must_sign" />
       <ol>
         <li
           v-for="(step, index) in steps"
@@ -57,6 +63,9 @@ const obstacle = computed(() => {
 </template>
 
 <style scoped>
+.notice + .notice {
+  margin-top: 12px;
+}
 ol {
   margin: 20px 0 0 14px;
   padding: 0;

@@ -1,5 +1,6 @@
 // The steps from a registration to a listing. They are read from the ledger, so anybody can continue on any day.
 import { dateTime, get, me, t } from '../../frame';
+import type { CopyAndOfficer } from '../asset/answers';
 import { certify, grade, review } from '../desk/actions/decisions';
 import { operationForm } from '../desk/actions/grants';
 import { approve } from '../desk/actions/offers';
@@ -17,7 +18,7 @@ export interface Step {
 }
 
 export async function loadProgress(code: string) {
-  const entry = await get<Asset & { sector: string; stamp: { height: string } }>(
+  const entry = await get<Asset & CopyAndOfficer & { sector: string; stamp: { height: string } }>(
     `/v1/assets/${encodeURIComponent(code)}`,
   );
   const [grants, listings, securityLevel, leastShare] = await Promise.all([

@@ -15,7 +15,7 @@ import {
   withReason,
 } from '../forms/form';
 import type { Action, Field, Form } from '../forms/form';
-import { loadOrder, myId, type Listing, type Money, type Negotiation, type Order } from '../records';
+import { loadOrder, myId, type Listing, type Money, type Negotiation, type Order, type PaymentTerms } from '../records';
 
 export const priceText = (price?: Money) => (price ? money(price) : t('免费', 'Free'));
 
@@ -169,21 +169,23 @@ const recordApplication = (order: Order) =>
     ],
   }));
 
-export function orderActions(order: Order): Action[] {
+export function orderActions(order: Order, { complaint_deadline_ms, hold }: PaymentTerms = {}): Action[] {
   const { id } = order;
   const [isBuyer, isSeller, isExchange] = [order.buyer, order.seller, order.exchange].map((party) => party === myId());
   const isPast = (deadline: string) => Date.now() > Number(deadline);
+  const settling = !hold && (isBuyer || isSeller || isExchange) ? [settle(id)] : [];
+  const refund = isBuyer && hold && !hold.until_ms ? [cancel(id)] : [];
   switch (order.status) {
     case 'FUNDED':
       if (isPast(order.delivery_deadline_ms)) return isBuyer || isSeller ? [cancel(id)] : [];
       return isSeller ? [deliver(id), cancel(id)] : [];
     case 'DELIVERED':
-      if (isPast(order.acceptance_deadline_ms)) return isBuyer || isSeller || isExchange ? [settle(id)] : [];
-      return isBuyer ? [accept(id), complain(id)] : [];
+      if (isPast(complaint_deadline_ms ?? order.acceptance_deadline_ms)) return [...settling, ...refund];
+      return isBuyer ? [accept(id), complain(id), ...refund] : [];
     case 'DELIVERY_ACCEPTED':
-      return isBuyer || isSeller || isExchange ? [settle(id)] : [];
+      return [...settling, ...refund];
     case 'COMPLAINED':
-      return isExchange ? decideComplaint(id) : [];
+      return isExchange ? decideComplaint(id) : refund;
     case 'SETTLED': {
       const mayIssue = isExchange || ((isBuyer || isSeller) && isPast(order.acceptance_deadline_ms));
       return [
