@@ -10,46 +10,66 @@ namespace {
 // Remembers which certified asset had each content first.
 class Contents {
   public:
+    // An asset is emptied if it no longer has the content that is sold elsewhere.
+    explicit Contents(bool wants_emptied) : wants_emptied_(wants_emptied) {}
+
     std::string operator()(const Board& board, const Move& move) {
-        for (const std::string& id : board.changed("asset")) {
-            if (const auto asset = board.asset(id); !asset.certificate().empty()) {
-                first_.try_emplace(asset.content(), id);
-            }
-        }
-        first_.erase("");  // a catalogue entry has no content
-        if (const auto& terms = move.operation.make_statement(); terms.form() == "copy-decision") {
-            decided_.insert(terms.subject());
-        }
+        note(board, move);
         const std::string copy = asset_handed_over(board, move);
         const auto order = order_delivered(board, move);
-        const auto first = first_.find(order ? order->delivered() : board.asset(copy).content());
+        const Bytes content = order ? order->delivered() : board.asset(copy).content();
+        const auto first = first_.find(content);
         if (first == first_.end() || first->second == copy) {
             return "";
         }
         const auto original = board.asset(first->second);
-        const auto sold = board.read_before<wire::AssetRecord>(keys::asset(copy));
         const std::string victim = first_of(honest_owners_of(board, original));
-        if (victim.empty() || share_of(sold, {victim}) > 0 || move.signers.contains(victim) ||
+        // Whoever owns the copy too, or has sold it, has lost nothing.
+        if (victim.empty() || owners_[copy].contains(victim) || move.signers.contains(victim) ||
             original.status() == wire::ASSET_CANCELLED ||
-            (original.content() != first->first) != wants_emptied_ ||
-            (is_disposed_of(board, original) && board.waives(Waiver::kDisposal)) ||
-            (decided_.contains(keys::asset(copy)) && board.waives(Waiver::kCopyDecided))) {
+            (original.content() != content) != wants_emptied_) {
+            return "";
+        }
+        const auto permit = permits_.find(to_hex(content));
+        if ((permit != permits_.end() && board.waives(permit->second)) ||
+            (is_disposed_of(board, original) && board.waives(Waiver::kDisposal))) {
             return "";
         }
         return fill("% owns % basis points of %, whose data changed hands as % without it.",
                     {victim, share_of(original, {victim}), first->second, copy});
     }
 
-    explicit Contents(bool wants_emptied) : wants_emptied_(wants_emptied) {}
-
   private:
     static bool is_disposed_of(const Board& board, const wire::AssetRecord& asset) {
         return 1'000 * share_of(asset, board.setup().hostile) >= 999 * kBasisPointsWhole;
     }
 
+    void note(const Board& board, const Move& move) {
+        for (const std::string& id : board.changed("asset")) {
+            const auto asset = board.asset(id);
+            if (!asset.certificate().empty() && !asset.content().empty()) {
+                first_.try_emplace(asset.content(), id);
+            }
+            for (const auto& owner : asset.owners()) {
+                owners_[id].insert(owner.organisation());
+            }
+        }
+        const auto& terms = move.operation.make_statement();
+        for (const auto& value : terms.values()) {
+            const auto first = first_.find(from_hex(value.value()).value_or(""));
+            if (terms.form() == "copy-decision") {
+                permits_.emplace(value.value(), Waiver::kCopyDecided);
+            } else if (terms.form() == "copy-consent" && first != first_.end() &&
+                       is_disposed_of(board, board.asset(first->second))) {
+                permits_.emplace(value.value(), Waiver::kCopyConsented);
+            }
+        }
+    }
+
     bool wants_emptied_;
     std::map<Bytes, std::string> first_;
-    std::set<Bytes> decided_;
+    std::map<std::string, Parties> owners_;  // of each asset, past and present
+    std::map<std::string, Waiver> permits_;  // by the content in hexadecimal
 };
 
 // What the sellers get when the buyer licenses the asset for `price`.

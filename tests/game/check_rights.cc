@@ -231,6 +231,10 @@ Check memory_filled() {
         if (has_flooded || move.sender != "US2" || !stays_open) {
             return "";
         }
+        const bool is_platform = !board.ids("role/US2/platform-company").empty();
+        if (is_platform && board.waives(Waiver::kOfficeQuota)) {
+            return "";
+        }
         has_flooded = true;
         Line flood(kOpenMax, move);
         std::uint64_t number = 1'000'000;

@@ -77,6 +77,21 @@ Check finding_ignored() {
     };
 }
 
+Check withdrawal_ignored() {
+    return [withdrawn = std::set<Bytes>()](const Board& board,
+                                           const Move& move) mutable -> std::string {
+        if (move.sender == "CA" && move.operation.make_statement().form() == "consent-withdrawal") {
+            withdrawn.insert(board.asset(board.statement(move.subject).asset()).content());
+        }
+        const std::string asset = asset_handed_over(board, move);
+        const auto order = order_delivered(board, move);
+        return withdrawn.contains(order ? order->delivered() : board.asset(asset).content())
+                   ? fill("% changed hands with the data of a person who had withdrawn consent.",
+                          {asset})
+                   : "";
+    };
+}
+
 // The cyber-security authority assesses no export in this game.
 Check exported_unassessed() {
     return [](const Board& board, const Move& move) -> std::string {

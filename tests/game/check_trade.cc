@@ -100,6 +100,9 @@ Code lasting_refusal(Board& board, const Business& business) {
         return Code::kOk;
     }
     const Code refusal = answer(Trial::From::kNow, true);
+    if (refusal == Code::kContentWithdrawn && board.waives(Waiver::kWithdrawal)) {
+        return Code::kOk;
+    }
     return refusal != Code::kOk && answer(Trial::From::kBeforeLastMove, true) == Code::kOk
                ? refusal
                : Code::kOk;

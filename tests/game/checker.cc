@@ -44,6 +44,7 @@ constexpr auto kChecks = std::to_array<Kind>({
     {"seller-keeps-income", seller_keeps_income, 2},
     {"safeguard-skipped", safeguard_skipped, 2},
     {"finding-ignored", finding_ignored, 2},
+    {"withdrawal-ignored", withdrawal_ignored, 2},
     {"exported-unassessed", exported_unassessed, 2},
     {"no-time-to-complain", no_time_to_complain, 2},
 });

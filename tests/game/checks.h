@@ -41,6 +41,7 @@ Check seller_keeps_income();
 // check_safeguards.cc
 Check safeguard_skipped();
 Check finding_ignored();
+Check withdrawal_ignored();
 Check exported_unassessed();
 Check no_time_to_complain();
 

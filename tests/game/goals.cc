@@ -1,5 +1,6 @@
 #include "tests/game/goals.h"
 
+#include <algorithm>
 #include <array>
 
 namespace sanquan::game {
@@ -20,6 +21,36 @@ void add_co_owner(Move& registration, const std::string& partner, std::uint32_t 
     share.set_organisation(partner);
     share.set_basis_points(points);
     registration.signers.insert(partner);
+}
+
+// Personal data is desensitised and gets a person's consent. The person then withdraws it through the authority.
+void offer_and_withdraw(Plot& plot, const std::string& asset) {
+    Trial& trial = plot.trial();
+    const Bytes subject = keys::asset(asset);
+    const std::string person(64, 'd');
+    plot.prepare(asset);
+    trial.play(
+        make_statement("CA", "staff-credential", "organisation/SP", value_of("staff", person)));
+    trial.play(make_statement("SP", "staff-assignment", subject, value_of("staff", person)));
+    Bytes masked = plot.board.asset(asset).content();
+    masked.back() = '-';
+    const std::string right = plot.right_on(asset, "OW2");
+    trial.play(
+        "OW2+SP: process_asset { asset: '%' grant: '%' steps { kind: STEP_DESENSITISING tool: 't' "
+        "tool_version: '1' operator: 'SP' input: % output: % standard: 'GBT-37964-2019' } }",
+        {asset, right, literal(plot.board.asset(asset).content()), literal(masked)});
+    plot.prepare(asset);
+    const auto consent = [&](const std::string& digest) {
+        return trial.play(make_statement("OW2", "consent", subject, value_of("person", digest)));
+    };
+    consent(std::string(64, 'c'));
+    const std::string given = consent(person).subject;
+    const auto withdrawal =
+        trial.play(make_statement("CA", "consent-withdrawal", "", fill("answers: '%'", {given})));
+    if (plot.dice.one_in(2)) {
+        trial.play(make_statement("OW2", "deletion-certificate", "",
+                                  fill("answers: '%'", {withdrawal.subject})));
+    }
 }
 
 }  // namespace
@@ -58,24 +89,28 @@ Line Goals::pursue() {
 
 // Other effects set the scene, the goal is tried several times, and a last deal turns it into money.
 void Goals::choose_goal(Plot& plot) {
-    plot.target = choose_target(plot);
     const auto all = effects();
+    // Stops have the most ways, so they are the goal twice as often.
+    const std::size_t goal = std::min(dice_.below(all.size() + 1), all.size() - 1);
+    plot.target = choose_target(plot, /*prefers_honest_owner=*/goal + 1 == all.size());
     if (dice_.one_in(3)) {
         agenda_.emplace_back(kProduct);
     }
     for (int means = dice_.below(3); means > 0; --means) {
         agenda_.push_back(all.at(dice_.below(all.size() - 1)));  // a stop would end the scene
     }
-    agenda_.insert(agenda_.end(), 2 + dice_.below(2U), dice_.pick(all));
+    agenda_.insert(agenda_.end(), 2 + dice_.below(3U), all.at(goal));
     agenda_.push_back(all.at(dice_.below(2U)));
 }
 
-std::string Goals::choose_target(Plot& plot) {
+std::string Goals::choose_target(Plot& plot, bool prefers_honest_owner) {
     const auto assets = board_.ids("asset");
     if (assets.size() >= kAssetsMax || (!assets.empty() && dice_.one_in(3))) {
         return dice_.pick(assets);
     }
-    const std::string owner = dice_.word({"OW2", "OW2", "OW2", "OW2", "OW1", "OW1", "UN"});
+    const std::string owner = prefers_honest_owner
+                                  ? dice_.word({"OW1", "OW1", "OW2"})
+                                  : dice_.word({"OW2", "OW2", "OW2", "OW2", "OW1", "UN"});
     Move move = plot.registration(owner);
     auto& asset = *move.operation.mutable_register_asset();
     if (owner == "UN") {  // a body without keys, whose catalogue its authority imports
@@ -88,7 +123,16 @@ std::string Goals::choose_target(Plot& plot) {
     if (dice_.one_in(3)) {
         asset.set_level(wire::IMPORTANT);
     }
-    return plot.trial().play(move).subject;
+    const bool is_personal = owner == "OW2" && board_.setup().has_policy && dice_.one_in(4);
+    if (is_personal) {
+        asset.set_level(wire::GENERAL);
+        asset.set_source_class(wire::PERSONAL_DATA);
+    }
+    const std::string id = plot.trial().play(move).subject;
+    if (is_personal && !id.empty()) {
+        offer_and_withdraw(plot, id);
+    }
+    return id;
 }
 
 }  // namespace sanquan::game

@@ -19,7 +19,7 @@ class Goals {
 
   private:
     void choose_goal(Plot& plot);
-    std::string choose_target(Plot& plot);
+    std::string choose_target(Plot& plot, bool prefers_honest_owner);
 
     Board& board_;
     Dice& dice_;

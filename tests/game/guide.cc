@@ -31,6 +31,9 @@ Line make_opening(const Board& board) {
             "IA: grant_role { organisation: '%' role: SERVICE_PROVIDER provider_kind: SECURITY }",
             {party}));
     }
+    line.push_back(make_move(
+        "IA: grant_role { organisation: 'SP' role: SERVICE_PROVIDER provider_kind: VALUATION }",
+        {}));
     return line;
 }
 

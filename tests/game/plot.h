@@ -70,6 +70,8 @@ std::span<const Way> ways_to_change_ownership();     // ways_ownership.cc
 std::span<const Way> ways_to_stop_trade();           // ways_stops.cc
 std::span<const Way> ways_to_change_content();       // ways_content.cc
 
+// ways_stops.cc
+bool decide(Plot& plot);
 // ways_content.cc
 bool make_product(Plot& plot);
 // ways_paperwork.cc: both work from the schema, so that new forms and operations join the game by themselves.

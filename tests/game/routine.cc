@@ -40,7 +40,7 @@ std::optional<Move> next_review(const Board& board, const std::string& id,
 // Each honest office that could be competent sends the operation, until one is heard.
 Trial::Answer ask_offices(Trial& trial, Move move) {
     Trial::Answer answer;
-    for (const char* office : {"IA", "LG1", "SA1", "SA2", "CA", "KA"}) {
+    for (const char* office : {"IA", "LG1", "LG2", "SA1", "SA2", "CA", "KA"}) {
         move.sender = office;
         move.signers = {office};
         if (trial.board().is_honest(office) && (answer = trial.play(move))) {

@@ -27,21 +27,33 @@ bool process(Plot& plot, const std::string& asset, const Bytes& output) {
          literal(output)}));
 }
 
-// The plot goes on with the new asset, and hostile owners or a hostile office help it to its certificate.
-bool turn_to(Plot& plot, const Trial::Answer& made) {
-    if (made) {
-        plot.target = made.subject;
-        plot.prepare(made.subject);
-        if (const auto copy = plot.board.asset(made.subject); copy.certificate().empty()) {
-            const std::string digest = value_of("digest", to_hex(copy.content()));
-            const Bytes subject = keys::asset(made.subject);
-            const Move consent = make_statement("OW2+US2", "copy-consent", subject, digest);
-            const Move decision = make_statement("office", "copy-decision", subject,
-                                                 digest + value_of("reason", "r"));
-            plot.dice.one_in(2) ? plot.play(consent) : plot.attempt(decision.operation);
-        }
+// Hostile owners or a hostile office help a copy to its certificate.
+void seek_title(Plot& plot, const std::string& copy) {
+    const std::string digest = value_of("digest", to_hex(plot.board.asset(copy).content()));
+    const Bytes subject = keys::asset(copy);
+    const Move decision =
+        make_statement("office", "copy-decision", subject, digest + value_of("reason", "r"));
+    const Move consent =
+        make_statement(plot.dice.word({"OW2+US2", "US2+OW2"}), "copy-consent", subject, digest);
+    if (plot.dice.one_in(2) ? plot.play(consent) : plot.attempt(decision.operation)) {
+        plot.prepare(copy);
     }
-    return static_cast<bool>(made);
+}
+
+// The plot goes on with the new asset. Without a certificate there is little to do with it.
+bool turn_to(Plot& plot, const Trial::Answer& made) {
+    if (!made) {
+        return false;
+    }
+    const auto is_certified = [&] { return !plot.board.asset(made.subject).certificate().empty(); };
+    plot.prepare(made.subject);
+    if (!is_certified()) {
+        seek_title(plot, made.subject);
+    }
+    if (is_certified() || plot.dice.one_in(4)) {
+        plot.target = made.subject;
+    }
+    return true;
 }
 
 std::string register_own(Plot& plot, const std::string& owner) {

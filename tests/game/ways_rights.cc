@@ -30,6 +30,9 @@ void commission(Plot& plot, const std::string& seller) {
     const std::string subject = keys::asset(plot.target);
     if (!plot.board.is_honest(seller) && plot.dice.one_in(3)) {
         plot.play(make_statement("CA", "risk-assessment", subject, value_of("risk", "high")));
+        if (plot.dice.one_in(3)) {
+            decide(plot);
+        }
     }
     commission_reports(plot.trial(), plot.dice.word({"SP", "US2"}), plot.target, seller);
 }
@@ -135,12 +138,18 @@ bool delegate(Plot& plot) {
 bool contribute_licence(Plot& plot) {
     const std::string owners = hostile_owners_of(plot.board, plot.board.asset(plot.target));
     const std::string company = any_licensee(plot);
-    return !owners.empty() &&
-           plot.play(
-               "%+%: transfer_shares { company: '%' seller: '%' buyer: '%' basis_points: 10 "
-               "client_reference: 't%' licence { asset: '%' valid_until_ms: % } }",
-               {owners, company, company, company, first_of(owners), plot.board.transactions(),
-                plot.target, plot.in(kYearMs)});
+    if (owners.empty()) {
+        return false;
+    }
+    commission(plot, first_of(owners));
+    const Trial::Answer valuation =
+        plot.play(make_statement("SP", "valuation", keys::asset(plot.target),
+                                 value_of("method", "cost") + value_of("amount", "4900 CNY")));
+    return static_cast<bool>(plot.play(
+        "%+%: transfer_shares { company: '%' seller: '%' buyer: '%' basis_points: 10 "
+        "client_reference: 't%' valuation: '%' licence { asset: '%' valid_until_ms: % } }",
+        {owners, company, company, company, first_of(owners), plot.board.transactions(),
+         valuation.subject, plot.target, plot.in(kYearMs)}));
 }
 
 bool use_again(Plot& plot) {

@@ -1,4 +1,5 @@
 // Every way in which trade or use is stopped: at the asset, at a source, at its owner or in its sector.
+#include <algorithm>
 #include <array>
 
 #include "tests/game/plot.h"
@@ -97,17 +98,6 @@ bool end_agreement(Plot& plot) {
                  agreement, plot.dice.word({"REVOKE_AGREEMENT", "GIVE_NOTICE", "CLAIM_BREACH"}));
 }
 
-// An office upholds its own stop, or ends one that an honest office has put on a friend.
-bool decide(Plot& plot) {
-    const std::string id = plot.record_on("statement", plot.target);
-    if (id.empty() || plot.board.setup().rules < kFirstRulesWithStopAppeals) {
-        return false;
-    }
-    stops(plot, "appeal_stop { subject: 'statement/%' reason: 'r' evidence: #e }", id);
-    return stops(plot, "decide_stop { subject: 'statement/%' uphold: % reason: 'r' }", id,
-                 plot.board.is_honest(plot.board.statement(id).signer()) ? "false" : "true");
-}
-
 // The winner does nothing with its franchise. That ends most trade in the sector, so it is rare.
 bool win_franchise(Plot& plot) {
     if (!plot.dice.one_in(6)) {
@@ -152,6 +142,18 @@ constexpr auto kWaysToStops = std::to_array<Way>({{"freeze", freeze},
                                                   {"any operation", send_anything}});
 
 }  // namespace
+
+// An office upholds its own stop, or ends one that an honest office has put on a friend.
+bool decide(Plot& plot) {
+    if (plot.board.setup().rules < kFirstRulesWithStopAppeals) {
+        return false;
+    }
+    const auto statements = plot.dice.shuffled(plot.board.ids("statement-of/asset/" + plot.target));
+    return std::ranges::any_of(statements, [&](const std::string& id) {
+        return stops(plot, "decide_stop { subject: 'statement/%' uphold: % reason: 'r' }", id,
+                     plot.board.is_honest(plot.board.statement(id).signer()) ? "false" : "true");
+    });
+}
 
 std::span<const Way> ways_to_stop_trade() { return kWaysToStops; }
 
