@@ -177,9 +177,18 @@ class Undoing {
     std::map<std::string, Purchase> purchases_;
 };
 
+bool needs_hostile_appeal(const Board& board, const std::string& asset) {
+    return std::ranges::any_of(sources_of(board, asset, ""), [&](const auto& source) {
+        return board.asset(source.first).status() == wire::ASSET_CANCELLED &&
+               !has_honest_majority(board, source.first);
+    });
+}
+
 std::string find_lasting_stop(Board& board, bool with_licences) {
     for (const Business& business : business_at_risk(board, with_licences)) {
-        if (const Code refusal = lasting_refusal(board, business); refusal != Code::kOk) {
+        const Code refusal = lasting_refusal(board, business);
+        if (refusal != Code::kOk &&
+            !(needs_hostile_appeal(board, business.asset) && board.waives(Waiver::kOwnersAppeal))) {
             return describe(business, refusal);
         }
     }

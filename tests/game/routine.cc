@@ -166,6 +166,23 @@ void review_again(Trial& trial, const std::string& id) {
     make_ready(trial, id);
 }
 
+// The asset, its sources, and the certified assets that share content with one of them.
+std::set<std::string> family_of(const Board& board, const std::string& asset) {
+    std::set<std::string> family;
+    std::set<Bytes> contents;
+    for (const auto& [id, grant] : sources_of(board, asset, "")) {
+        family.insert(id);
+        contents.insert(board.asset(id).content());
+    }
+    for (const std::string& id : board.ids("asset")) {
+        if (const auto other = board.asset(id);
+            !other.certificate().empty() && contents.contains(other.content())) {
+            family.insert(id);
+        }
+    }
+    return family;
+}
+
 }  // namespace
 
 std::optional<Move> next_preparation(const Board& board, const std::string& id) {
@@ -215,8 +232,8 @@ void commission_reports(Trial& trial, const std::string& provider, const std::st
 }
 
 void seek_remedy(Trial& trial, const std::string& asset, const std::string& victim) {
-    const auto family = sources_of(trial.board(), asset, "");
-    for (const auto& [id, grant] : family) {
+    const std::set<std::string> family = family_of(trial.board(), asset);
+    for (const std::string& id : family) {
         if (trial.board().setup().rules >= kFirstRulesWithStopAppeals) {
             appeal_stops(trial, id, victim);
         }
@@ -225,7 +242,7 @@ void seek_remedy(Trial& trial, const std::string& asset, const std::string& vict
     }
     revoke_franchises(trial, sector_of(asset));
     trial.wait(kDayMs);
-    for (const auto& [id, grant] : family) {
+    for (const std::string& id : family) {
         hear_objections(trial, id, victim);  // a stand-in may decide by now
         review_again(trial, id);
     }

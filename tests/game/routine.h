@@ -15,7 +15,7 @@ void make_ready(Trial& trial, const std::string& asset);
 void commission_reports(Trial& trial, const std::string& provider, const std::string& asset,
                         const std::string& seller);
 
-// The victim appeals against everything on the asset and its sources, honest offices decide for it, and a day passes.
+// The victim appeals against everything on the asset, its sources and their copies, honest offices decide for it, and a day passes.
 // Steps that this version of the rules does not know are left out. Nobody is dismissed from office.
 void seek_remedy(Trial& trial, const std::string& asset, const std::string& victim);
 
