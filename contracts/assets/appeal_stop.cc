@@ -11,6 +11,7 @@
 #include "contracts/core/rules.h"
 #include "contracts/policy/statement_stops.h"
 #include "contracts/policy/stop_cases.h"
+#include "ledger/model/policy_keys.h"
 
 namespace sanquan::contracts {
 
@@ -28,7 +29,8 @@ Verdict AppealStopContract::check(const Preflighted<Operation>& stage, const Rea
     const Fact named = fact("stop", stop->name);
     if (context.sender == stop->by || !is_affected(view, context, *stop)) {
         return refuse(Code::kStopAppellant, {named, fact("sender", context.sender)},
-                      {fact("sender", "an owner, an operator, a licensee or the party concerned")});
+                      {fact("sender", "an owner, an operator, a licensee or the party concerned"),
+                       fact("command", "sanquan stops list --of YOUR-ASSET")});
     }
     const wire::StopCaseRecord stop_case = load_stop_case(view, stop->case_key);
     if (const wire::StopAppeal* appeal = open_appeal(view, context, *stop, stop_case)) {
@@ -49,7 +51,9 @@ Outcome AppealStopContract::apply(const Checked<Operation>& stage, Overlay& over
     const TimeMs decide_by =
         add_periods(overlay, context.chain.profile, context.time,
                     parameter(overlay, context, Parameter::kStopAppealPeriods));
-    Outcome outcome{stop.name, {fact("decide_by", decide_by)}};
+    // The appeal goes on whatever becomes of the heir.
+    const std::string name = stop.heir.empty() ? stop.name : keys::statement(stop.statement.id());
+    Outcome outcome{name, {fact("decide_by", decide_by)}};
     wire::StopCaseRecord stop_case = load_stop_case(overlay, stop.case_key);
     if (stop.kind == StopKind::kProhibition || stop.kind == StopKind::kPendingAnswer) {
         if (stop_case.ends_ms() == 0) {
@@ -62,7 +66,7 @@ Outcome AppealStopContract::apply(const Checked<Operation>& stage, Overlay& over
     }
     wire::StopAppeal& appeal = *stop_case.mutable_appeal();
     appeal.set_by(context.sender);
-    appeal.set_stop(stop.name);
+    appeal.set_stop(name);
     appeal.set_reason(operation.reason());
     appeal.set_evidence(operation.evidence());
     appeal.set_time_ms(context.time.value);

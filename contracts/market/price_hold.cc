@@ -33,6 +33,9 @@ std::set<std::string> with_stakeholders(const ReadView& view, const Context& con
     return circle;
 }
 
+// Only a ruling can be appealed. Owners that cancel of their own accord say nothing against what was delivered.
+bool was_ended_by_office(const wire::AssetRecord& asset) { return asset.appeal_ends_ms() != 0; }
+
 // Finds the hold that decides the fate of one order's price.
 class HoldSearch {
   public:
@@ -47,7 +50,8 @@ class HoldSearch {
         }
         if (!is_over) {
             look_at_objections(code, asset);
-        } else if (code == order_.asset() || !is_owned_by_buyers_side(asset)) {
+        } else if (was_ended_by_office(asset) &&
+                   (code == order_.asset() || !is_owned_by_buyers_side(asset))) {
             add({code, TimeMs{asset.appeal_ends_ms()}, true});
         }
     }
@@ -61,7 +65,7 @@ class HoldSearch {
                                    [&](const std::string& one) { return buyers.contains(one); });
     }
 
-    // Such a buyer could otherwise end the source itself and keep both data and money.
+    // Such a buyer could otherwise bring the ruling about and keep both data and money.
     [[nodiscard]] bool is_owned_by_buyers_side(const wire::AssetRecord& source) const {
         return std::any_of(source.owners().begin(), source.owners().end(),
                            [&](const auto& owner) { return is_buyers_side(owner.organisation()); });

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -13,6 +14,9 @@
 
 namespace sanquan::contracts::policy {
 
+// Says which statements count as stops. An empty one counts all.
+using StopFilter = std::function<bool(const wire::StatementRecord&)>;
+
 class RequirementCheck {
   public:
     // All checks together read at most `reads_max` statements, indexes, sums and codes.
@@ -22,7 +26,7 @@ class RequirementCheck {
 
     Verdict check(const Requirement& requirement);
     // The statements that stand in its way, whether or not a favourable one exists (requirement_stops.cc).
-    std::vector<StatementStop> stops(const Requirement& requirement);
+    std::vector<StatementStop> stops(const Requirement& requirement, const StopFilter& counts);
 
   private:
     bool may_read() { return ++reads_ <= reads_max_; }
@@ -41,7 +45,7 @@ class RequirementCheck {
                                             const std::string& subject);
     Verdict check_statements(const Requirement& requirement, const std::string& subject);
     std::optional<StatementStop> find_stop(const Requirement& requirement,
-                                           const std::string& subject);
+                                           const std::string& subject, const StopFilter& counts);
     Verdict check_stops(const Requirement& requirement, const std::string& subject);
     Verdict check_listed(const Requirement& requirement);
     bool applies(const Requirement& requirement);

@@ -49,7 +49,8 @@ void add_pending_questions(const ReadView& view, TimeMs now, Need need, const st
 }  // namespace
 
 std::optional<StatementStop> RequirementCheck::find_stop(const Requirement& requirement,
-                                                         const std::string& subject) {
+                                                         const std::string& subject,
+                                                         const StopFilter& counts) {
     const Need need = requirement.need;
     const bool wanted = need == Need::kStatement;
     for (const std::string& name : requirement.forms) {
@@ -84,7 +85,7 @@ std::optional<StatementStop> RequirementCheck::find_stop(const Requirement& requ
                 stop.statement.mutable_terms()->set_form(name);
                 return stop;
             }
-            if (!statement ||
+            if (!statement || (counts && !counts(*statement)) ||
                 (wanted && (!may_read() || !is_adverse(form, requirement, *statement)))) {
                 continue;
             }
@@ -100,17 +101,18 @@ std::optional<StatementStop> RequirementCheck::find_stop(const Requirement& requ
 }
 
 Verdict RequirementCheck::check_stops(const Requirement& requirement, const std::string& subject) {
-    const auto stop = find_stop(requirement, subject);
+    const auto stop = find_stop(requirement, subject, {});
     return stop ? refuse_stopped(*stop) : kPass;
 }
 
-std::vector<StatementStop> RequirementCheck::stops(const Requirement& requirement) {
+std::vector<StatementStop> RequirementCheck::stops(const Requirement& requirement,
+                                                   const StopFilter& counts) {
     std::vector<StatementStop> found;
     if (requirement.forms.empty() || !applies(requirement)) {
         return found;
     }
     for (const std::string& subject : subjects(requirement.operand)) {
-        if (auto stop = find_stop(requirement, subject)) {
+        if (auto stop = find_stop(requirement, subject, counts)) {
             found.push_back(std::move(*stop));
         }
     }

@@ -11,9 +11,12 @@
 #include "contracts/core/records.h"
 #include "contracts/policy/requirement_check.h"
 #include "contracts/policy/rule_book.h"
+#include "contracts/policy/stop_cases.h"
+#include "contracts/rights/asset_rules.h"
 #include "contracts/rights/content_ties.h"
 #include "contracts/rights/sources.h"
 #include "ledger/model/content_keys.h"
+#include "ledger/model/policy_keys.h"
 #include "ledger/model/stop_keys.h"
 
 namespace sanquan::contracts {
@@ -38,18 +41,50 @@ bool depends_on_buyer(const policy::Requirement& requirement) {
            is_named("purpose") || is_named("order");
 }
 
-void add_stops_through(const ReadView& view, const Context& context, const std::string& other,
-                       bool with_findings, std::vector<TradeStop>& found) {
-    if (!exists(view, keys::stop_watch(keys::asset(other)))) {
-        return;
-    }
-    for (TradeStop& one : own_trade_stops(view, context, other, {})) {
-        if (one.stop.statement.asset() == other &&
-            (with_findings || one.stop.need != policy::Need::kStatement)) {
-            one.through = other;
-            found.push_back(std::move(one));
+std::vector<TradeStop> find_trade_stops(const ReadView& view, const Context& context,
+                                        std::string_view code, std::string_view seller,
+                                        const policy::StopFilter& counts) {
+    wire::Operation deal;
+    deal.mutable_trade_ownership()->set_asset(std::string(code));
+    deal.mutable_trade_ownership()->set_seller(std::string(seller));
+    *deal.mutable_trade_ownership()->mutable_price() = make_money("CNY", Amount());
+    policy::Occasion occasion(view, context, kStoppedGate, deal, {});
+    policy::RequirementCheck checker(view, context, occasion, kStopReadsMax);
+    RuleBook own_book;
+    std::vector<TradeStop> found;
+    for (const auto& requirement : order_rows(view, context, own_book)) {
+        if (depends_on_buyer(*requirement)) {
+            continue;
+        }
+        for (StatementStop& stop : checker.stops(*requirement, counts)) {
+            found.push_back({requirement->row.key(), {}, std::move(stop)});
         }
     }
+    return found;
+}
+
+// SECURITY: a seller could otherwise stop what it sold through a source or a twin that it kept. A question that no office
+// asked counts as the owners' word, because they can make anybody their operator.
+bool is_only_owners_word(const ReadView& view, const Context& context,
+                         const wire::StatementRecord& statement, const wire::AssetRecord& asset) {
+    return (statement.terms().due_ms() != 0 || share_of(asset, statement.signer()) > 0) &&
+           !is_made_by_office(view, context, statement) &&
+           load_stop_case(view, stop_case_key(statement)).upheld_ms() < statement.made_ms();
+}
+
+std::vector<TradeStop> stops_through(const ReadView& view, const Context& context,
+                                     const std::string& other, const wire::AssetRecord& heir) {
+    if (!exists(view, keys::stop_watch(keys::asset(other)))) {
+        return {};
+    }
+    const auto asset = peek_existing<wire::AssetRecord>(view, keys::asset(other));
+    auto found =
+        find_trade_stops(view, context, other, {}, [&](const wire::StatementRecord& statement) {
+            return have_same_owners(*asset, heir) ||
+                   !is_only_owners_word(view, context, statement, *asset);
+        });
+    std::erase_if(found, [&](const TradeStop& one) { return one.stop.statement.asset() != other; });
+    return found;
 }
 
 // Its twins and its original. An authority's decision for a copy says that the earlier asset was no original.
@@ -70,6 +105,11 @@ std::set<std::string> assets_tied_to(const ReadView& view, std::string_view code
 
 }  // namespace
 
+std::string trade_stop_name(const TradeStop& stop) {
+    const std::string& id = stop.stop.statement.id();
+    return stop.heir.empty() ? keys::statement(id) : keys::join({"statement", id, stop.heir});
+}
+
 bool has_order_requirements(const ReadView& view, const Context& context) {
     RuleBook own_book;
     return !order_rows(view, context, own_book).empty();
@@ -77,31 +117,23 @@ bool has_order_requirements(const ReadView& view, const Context& context) {
 
 std::vector<TradeStop> own_trade_stops(const ReadView& view, const Context& context,
                                        std::string_view code, std::string_view seller) {
-    wire::Operation deal;
-    deal.mutable_trade_ownership()->set_asset(std::string(code));
-    deal.mutable_trade_ownership()->set_seller(std::string(seller));
-    *deal.mutable_trade_ownership()->mutable_price() = make_money("CNY", Amount());
-    policy::Occasion occasion(view, context, kStoppedGate, deal, {});
-    policy::RequirementCheck checker(view, context, occasion, kStopReadsMax);
-    RuleBook own_book;
-    std::vector<TradeStop> found;
-    for (const auto& requirement : order_rows(view, context, own_book)) {
-        if (depends_on_buyer(*requirement)) {
-            continue;
-        }
-        for (StatementStop& stop : checker.stops(*requirement)) {
-            found.push_back({requirement->row.key(), {}, std::move(stop)});
-        }
-    }
-    return found;
+    return find_trade_stops(view, context, code, seller, {});
 }
 
 std::vector<TradeStop> inherited_trade_stops(const ReadView& view, const Context& context,
                                              std::string_view code,
                                              const wire::AssetRecord& asset) {
     std::vector<TradeStop> found;
+    const auto inherit = [&](const std::string& other, bool with_findings) {
+        for (TradeStop& one : stops_through(view, context, other, asset)) {
+            if (with_findings || one.stop.need != policy::Need::kStatement) {
+                one.heir = code;
+                found.push_back(std::move(one));
+            }
+        }
+    };
     for (const std::string& other : assets_tied_to(view, code)) {
-        add_stops_through(view, context, other, /*with_findings=*/true, found);
+        inherit(other, /*with_findings=*/true);
     }
     if (asset.derived()) {
         // A product needs reports of its own, so a finding about a source does not reach it.
@@ -109,7 +141,7 @@ std::vector<TradeStop> inherited_trade_stops(const ReadView& view, const Context
         const auto sources = sources_of(view, derivation->inputs());
         SANQUAN_ASSERT(sources.has_value());  // the derivation was refused otherwise
         for (const wire::AggregationInput& source : *sources) {
-            add_stops_through(view, context, source.asset(), /*with_findings=*/false, found);
+            inherit(source.asset(), /*with_findings=*/false);
         }
     }
     return found;
@@ -123,7 +155,15 @@ Verdict require_no_trade_stop(const std::vector<TradeStop>& stops) {
     Verdict verdict = refuse_stopped(first.stop);
     std::vector<Fact>& facts = verdict.refusal().facts;
     facts.insert(facts.begin(), fact("requirement", first.requirement));
-    if (!first.through.empty()) {
+    if (!first.heir.empty()) {
+        const Fact appeal = fact("command", "sanquan stops appeal " + trade_stop_name(first));
+        std::vector<Fact>& would_pass = verdict.refusal().would_pass;
+        // A question can be answered too, so its command stays.
+        if (first.stop.statement.terms().due_ms() == 0) {
+            would_pass.front() = appeal;
+        } else {
+            would_pass.push_back(appeal);
+        }
         facts.push_back(fact("because", "a stop on the same content or on a source"));
     }
     return verdict;

@@ -13,9 +13,13 @@ namespace sanquan::contracts {
 
 struct TradeStop {
     std::string requirement;  // its key
-    std::string through;  // the source or the original that is stopped; empty for the asset itself
+    std::string
+        heir;  // the asset that inherits the stop from a source, a twin or an original; may be empty
     StatementStop stop;
 };
+
+// The name under which it is appealed. That of an inherited stop ends with its heir.
+std::string trade_stop_name(const TradeStop& stop);
 
 // Whether any requirement is in force for orders. Nothing below finds a stop otherwise.
 bool has_order_requirements(const ReadView& view, const Context& context);
@@ -25,6 +29,7 @@ std::vector<TradeStop> own_trade_stops(const ReadView& view, const Context& cont
                                        std::string_view code, std::string_view seller);
 
 // The prohibitions on the asset's sources, and all stops on its original and its twins.
+// What the parties of another owner's asset state about it counts only once an office has upheld it.
 std::vector<TradeStop> inherited_trade_stops(const ReadView& view, const Context& context,
                                              std::string_view code, const wire::AssetRecord& asset);
 

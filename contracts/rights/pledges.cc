@@ -49,11 +49,7 @@ Shared<wire::SourceRecord> pledge_to_others(const ReadView& view, const std::str
 std::vector<GrantLink> source_chain(const ReadView& view, std::string_view grant) {
     std::vector<GrantLink> chain = term_chain(view, grant);
     for (GrantLink& link : chain) {
-        if (link.record.revoked_ms() == 0) {
-            continue;
-        }
-        const auto pledge = peek<wire::PledgeRecord>(view, keys::pledge(link.id));
-        if (pledge && pledge->spared()) {
+        if (link.record.revoked_ms() != 0 && is_spared(view, link.id)) {
             link.record.clear_revoked_ms();
             link.record.clear_revoked_by();
         }
@@ -72,14 +68,31 @@ std::uint64_t chain_end_ms(const std::vector<GrantLink>& chain) {
     return end;
 }
 
-bool can_block(const ReadView& view, const Context& context, const wire::AssetRecord& asset,
-               const std::set<std::string>& parties) {
-    std::uint64_t others = 0;
+bool can_pledge(const ReadView& view, const Context& context, const wire::AssetRecord& asset,
+                const std::set<std::string>& parties) {
+    std::uint64_t share = 0;
     for (const wire::OwnershipShare& owner : asset.owners()) {
-        others += parties.contains(owner.organisation()) ? 0 : owner.basis_points();
+        share += parties.contains(owner.organisation()) ? owner.basis_points() : 0;
     }
-    return others == 0 || (others < kBasisPointsWhole &&
-                           others < parameter(view, context, Parameter::kOwnersMajority));
+    return share == kBasisPointsWhole ||
+           (share != 0 && share >= parameter(view, context, Parameter::kOwnersMajority));
+}
+
+std::set<std::string> willing_sellers(const ReadView& view, const Context& context,
+                                      const wire::AssetRecord& product,
+                                      std::set<std::string> sellers) {
+    if (sellers.size() > 1) {
+        const std::uint64_t majority = parameter(view, context, Parameter::kDisposalMajority);
+        std::erase_if(sellers, [&](const std::string& seller) {
+            return share_of(product, seller) + majority <= kBasisPointsWhole;
+        });
+    }
+    return sellers;
+}
+
+bool is_spared(const ReadView& view, std::string_view grant) {
+    const auto pledge = peek<wire::PledgeRecord>(view, keys::pledge(grant));
+    return pledge && pledge->spared();
 }
 
 TimeMs last_change_of_sources(const ReadView& view, const std::string& code,

@@ -21,9 +21,17 @@ std::vector<GrantLink> source_chain(const ReadView& view, std::string_view grant
 // When the first link of such a chain ends, by its own term or by one of the others.
 std::uint64_t chain_end_ms(const std::vector<GrantLink>& chain);
 
-// Whether `parties` own enough of the asset to revoke a grant on it or to object to it.
-bool can_block(const ReadView& view, const Context& context, const wire::AssetRecord& asset,
-               const std::set<std::string>& parties);
+// Whether `parties` own so much of the asset that the other owners cannot revoke a grant on it.
+bool can_pledge(const ReadView& view, const Context& context, const wire::AssetRecord& asset,
+                const std::set<std::string>& parties);
+
+// The sellers without those whose shares are so small that the others can sell for them.
+std::set<std::string> willing_sellers(const ReadView& view, const Context& context,
+                                      const wire::AssetRecord& product,
+                                      std::set<std::string> sellers);
+
+// Whether the grant was revoked and still serves products. Whoever has not pledged it can revoke it once more.
+bool is_spared(const ReadView& view, std::string_view grant);
 
 // The last change that concerns the buyer of an asset but stands in another record than the asset's revision: a pledge of
 // the asset, a seller's loss of a source, or a new grant deeper down. 0 if there is none.

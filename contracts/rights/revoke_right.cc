@@ -12,6 +12,7 @@
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/majority.h"
+#include "contracts/rights/pledges.h"
 #include "ledger/model/asset_code.h"
 
 namespace sanquan::contracts {
@@ -84,7 +85,8 @@ Verdict RevokeRightContract::check(const Preflighted<Operation>& stage, const Re
         !may_revoke(view, context, grant, is_paid, /*is_owner=*/false)) {
         SANQUAN_TRY_PASS(require_blocking_share(view, context, load_asset(view, grant.asset())));
     }
-    if (grant.revoked_ms() != 0) {
+    if (grant.revoked_ms() != 0 && (!context.has(Change::kSaleShowsBurdens) ||
+                                    grant.revoked_by() == context.sender || !is_spared(view, id))) {
         return refuse(Code::kGrantRevoked,
                       {fact("grant", id), fact("revoked_by", grant.revoked_by()),
                        fact("revoked_at", TimeMs{grant.revoked_ms()})});
@@ -95,7 +97,9 @@ Verdict RevokeRightContract::check(const Preflighted<Operation>& stage, const Re
 Outcome RevokeRightContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     const std::string& id = stage.operation.grant();
     auto grant = load_existing<wire::GrantRecord>(overlay, keys::grant(id));
-    grant.set_revoked_ms(stage.context.time.value);
+    if (grant.revoked_ms() == 0) {
+        grant.set_revoked_ms(stage.context.time.value);
+    }
     grant.set_revoked_by(stage.context.sender);
     store(overlay, keys::grant(id), grant);
     if (stage.context.has(Change::kSellerKeepsNothing)) {

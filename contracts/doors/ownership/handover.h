@@ -30,6 +30,8 @@ Verdict guard_sold_cooperation(Passage& passage, const Written<wire::AgreementRe
 // product_sale.cc: the sale of a product pledges its sources, and a later revocation spares it.
 void pledge_sources(Passage& passage, const Handover& handover);
 void spare_products(Passage& passage, const std::string& id, const wire::GrantRecord& revoked);
+// A second revocation, by somebody who has not pledged the grant, ends the products too.
+Verdict end_sparing(Passage& passage, const std::string& id, const wire::GrantRecord& revoked);
 // The new grant of a source takes over the pledges of the old one.
 void renew_pledge(Passage& passage, const std::string& old_grant, const std::string& new_grant);
 

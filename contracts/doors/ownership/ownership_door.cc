@@ -79,9 +79,13 @@ Verdict guard_owners(Passage& passage, const Written<wire::AssetRecord>& asset) 
 }
 
 Verdict guard_revocation(Passage& passage, const Written<wire::GrantRecord>& grant) {
-    if (grant.before && grant.after && grant.before->revoked_ms() == 0 &&
-        grant.after->revoked_ms() != 0) {
+    if (!grant.before || !grant.after || grant.after->revoked_ms() == 0) {
+        return kPass;
+    }
+    if (grant.before->revoked_ms() == 0) {
         spare_products(passage, std::string(grant.id), *grant.after);
+    } else if (grant.before->revoked_by() != grant.after->revoked_by()) {
+        return end_sparing(passage, std::string(grant.id), *grant.after);
     }
     return kPass;
 }

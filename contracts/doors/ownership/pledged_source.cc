@@ -104,7 +104,7 @@ Verdict guard_source_owners(Passage& passage, const Handover& handover) {
         return source_pledged(handover.code, source, {fact("owners_at_most", source.owners_max())});
     }
     // Whoever is about to buy a product of these sellers counts on their pledge.
-    if (!can_block(passage.overlay, passage.context, handover.after, handover.sellers)) {
+    if (!can_pledge(passage.overlay, passage.context, handover.after, handover.sellers)) {
         note_source_change(passage, handover.code, std::move(source),
                            handover.sellers.size() == 1 ? *handover.sellers.begin() : "");
     }

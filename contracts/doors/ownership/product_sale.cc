@@ -108,9 +108,10 @@ int room_for_owners(const std::vector<UsedSource>& sources) {
     return std::max(room, 0) / std::max(static_cast<int>(sources.size()), 1);
 }
 
-// The sellers are paid for the product whether or not they signed. The buyer pledges nothing to itself.
+// A seller may have agreed through a mandate. The buyer pledges nothing to itself.
 std::set<std::string> parties_to(const Passage& passage, const Handover& handover) {
-    std::set<std::string> parties = handover.sellers;
+    std::set<std::string> parties =
+        willing_sellers(passage.overlay, passage.context, handover.before, handover.sellers);
     parties.insert(passage.context.signers.begin(), passage.context.signers.end());
     parties.erase(handover.buyer);
     return parties;
@@ -128,11 +129,18 @@ bool is_bound(const Passage& passage, const wire::PledgeRecord& pledge,
         return true;
     }
     const wire::AssetRecord asset = load_asset(passage.overlay, revoked.asset());
-    return share_of(asset, revoker) > 0 &&
-           (pledge.owners_bound() ||
-            std::ranges::any_of(passage.context.signers, [&](const std::string& signer) {
-                return share_of(asset, signer) > 0 && is_seller(signer);
-            }));
+    if (share_of(asset, revoker) == 0) {
+        return false;
+    }
+    // Owners that pledged nothing end the product if they could revoke without the sellers.
+    std::set<std::string> others;
+    for (const wire::OwnershipShare& owner : asset.owners()) {
+        const std::string& party = owner.organisation();
+        if (is_seller(party) || !passage.context.signers.contains(party)) {
+            others.insert(party);
+        }
+    }
+    return pledge.owners_bound() || can_pledge(passage.overlay, passage.context, asset, others);
 }
 
 }  // namespace
@@ -147,7 +155,7 @@ void pledge_sources(Passage& passage, const Handover& handover) {
         const std::vector<GrantLink> chain = source_chain(overlay, source.input.grant());
         const std::uint64_t end = chain_end_ms(chain);
         first_end = std::min(first_end, end);
-        pledgers.owners = can_block(overlay, passage.context, *source.record, pledgers.parties);
+        pledgers.owners = can_pledge(overlay, passage.context, *source.record, pledgers.parties);
         pledge_chain(overlay, chain, pledgers);
         pledge_source(passage, source.input.asset(),
                       {pledgers.owners ? end : 0,
@@ -171,6 +179,21 @@ void spare_products(Passage& passage, const std::string& id, const wire::GrantRe
         passage.outcome.facts.push_back(
             fact("products_go_on_until", TimeMs{revoked.valid_until_ms()}));
     }
+}
+
+Verdict end_sparing(Passage& passage, const std::string& id, const wire::GrantRecord& revoked) {
+    auto pledge = load<wire::PledgeRecord>(passage.overlay, keys::pledge(id));
+    if (!pledge || !pledge->spared()) {
+        return kPass;
+    }
+    if (is_bound(passage, *pledge, revoked)) {
+        return refuse(Code::kGrantRevoked,
+                      {fact("grant", id), fact("revoked_at", TimeMs{revoked.revoked_ms()}),
+                       fact("products_go_on_until", TimeMs{revoked.valid_until_ms()})});
+    }
+    pledge->set_spared(false);
+    store(passage.overlay, keys::pledge(id), *pledge);
+    return kPass;
 }
 
 void renew_pledge(Passage& passage, const std::string& old_grant, const std::string& new_grant) {

@@ -43,9 +43,13 @@ Verdict check_change_of_owners(Passage& passage, const Written<wire::AssetRecord
                           keys::organisation(owner.organisation()));
         }
     }
-    return is_watched || (has_changed && written.after->derived())
-               ? check_inherited_stops(passage, written.id)
-               : kPass;
+    if (!(is_watched || (has_changed && written.after->derived())) ||
+        !has_order_requirements(passage.overlay, passage.context)) {
+        return kPass;
+    }
+    // The stops are those that bound the sellers.
+    return require_no_trade_stop(
+        inherited_trade_stops(passage.overlay, passage.context, written.id, *written.before));
 }
 
 }  // namespace

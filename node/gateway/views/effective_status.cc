@@ -18,7 +18,6 @@
 #include "contracts/rights/rights_query.h"
 #include "contracts/rights/sources.h"
 #include "contracts/rights/standing.h"
-#include "ledger/model/policy_keys.h"
 #include "ledger/model/state_keys.h"
 #include "node/gateway/views/record_access.h"
 #include "node/gateway/views/stop_view.h"
@@ -111,7 +110,7 @@ void add_stops(const StateSnapshot& state, const AskedState& asked, const MaybeV
         }
     }
     for (const auto& one : statement_stops(asked, code, listing.seller())) {
-        const std::string name = keys::statement(one.stop.statement.id());
+        const std::string name = contracts::trade_stop_name(one);
         if (const auto stop = contracts::find_stop(asked, asked.context, name)) {
             stops.push_back(stop_json(state, asked.context, *stop, *viewer));
         }

@@ -76,17 +76,17 @@ std::uint64_t agreement_end_of(const ReadView& view, const wire::GrantRecord& li
 
 // A link is safe from its asset's owners and from its grantor once each has pledged it, now or in an earlier sale.
 bool others_can_revoke(const ReadView& view, const contracts::Context& context,
-                       const contracts::Stake& source,
+                       const std::set<std::string>& sellers, const contracts::Stake& source,
                        const std::vector<contracts::GrantLink>& chain) {
     if (!context.has(contracts::Change::kSaleShowsBurdens)) {
         return true;
     }
-    const bool owners_pledge = contracts::can_block(view, context, source.record, context.signers);
+    const bool owners_pledge = contracts::can_pledge(view, context, source.record, sellers);
     return std::ranges::any_of(chain, [&](const contracts::GrantLink& link) {
         const auto pledge = contracts::load<wire::PledgeRecord>(view, keys::pledge(link.id))
                                 .value_or(wire::PledgeRecord());
         const bool grantor_pledges = link.record.parent().empty() || pledge.grantor_bound() ||
-                                     context.signers.contains(link.record.grantor());
+                                     sellers.contains(link.record.grantor());
         return !grantor_pledges || !(owners_pledge || pledge.owners_bound());
     });
 }
@@ -159,13 +159,16 @@ void add_owners_rights(const ReadView& view, const contracts::Context& context,
 void add_sources(const ReadView& view, const contracts::Context& context, const std::string& code,
                  boost::json::object& body) {
     const std::vector<contracts::Stake> sources = contracts::stakes_in(view, code, "");
+    const std::set<std::string> sellers = contracts::willing_sellers(
+        view, context, contracts::load_asset(view, code), context.signers);
     boost::json::array list;
     for (const contracts::Stake& source : sources) {
         const auto chain = contracts::source_chain(view, source.grant);
-        boost::json::object item{{"asset", source.asset},
-                                 {"valid_until_ms", std::to_string(contracts::chain_end_ms(chain))},
-                                 {"owners_basis_points", share_of_sources(view, context, {source})},
-                                 {"revocable", others_can_revoke(view, context, source, chain)}};
+        boost::json::object item{
+            {"asset", source.asset},
+            {"valid_until_ms", std::to_string(contracts::chain_end_ms(chain))},
+            {"owners_basis_points", share_of_sources(view, context, {source})},
+            {"revocable", others_can_revoke(view, context, sellers, source, chain)}};
         if (source.terms && source.terms->has_price_min()) {
             item["price_min"] = to_json(source.terms->price_min());
         }

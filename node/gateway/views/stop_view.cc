@@ -15,7 +15,8 @@ namespace sanquan::node {
 
 bool sees_stop(const StateSnapshot& state, const contracts::Stop& stop, const Viewer& viewer) {
     if (!stop.statement.id().empty()) {
-        return sees_statement(state, stop.statement, viewer);
+        return sees_statement(state, stop.statement, viewer) ||
+               (!stop.heir.empty() && sees_any_asset(state, {stop.heir}, viewer));
     }
     const auto subject = contracts::find_subject(*state.view, stop.target);
     return viewer.sees_everything || viewer.organisation == stop.by ||
