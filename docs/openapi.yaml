@@ -340,7 +340,7 @@ paths:
                     required: [copy_of, copy_title]
                     properties:
                       copy_of: {type: string}
-                      copy_title: {type: string, enum: [COPY_NEEDS_CONSENT, COPY_TWIN, COPY_CONSENTED, COPY_DECIDED, COPY_SUCCESSOR]}
+                      copy_title: {type: string, enum: [COPY_NEEDS_CONSENT, COPY_TWIN, COPY_CONSENTED, COPY_DECIDED, COPY_SUCCESSOR, COPY_PART]}
                       owners_consent: {type: string, description: "The command by which the earlier asset's owners consent"}
                       authority_decides: {type: string, description: "The command by which an authority decides"}
                   consented_copies: {type: array, items: {type: string}, description: "For members: the copies that the owners consented to"}
@@ -2397,7 +2397,7 @@ components:
       required: [stop, kind]
       properties:
         stop: {type: string, description: "The subject of appeal_stop and decide_stop"}
-        kind: {type: string, enum: [FREEZE, SUSPENSION, NEGATIVE_REVIEW, CORE_GRADING, PROHIBITION, ADVERSE_FINDING, CLOSURE_AWAITED]}
+        kind: {type: string, enum: [FREEZE, SUSPENSION, NEGATIVE_REVIEW, CORE_GRADING, PROHIBITION, ADVERSE_FINDING, CLOSURE_AWAITED, CONSENT_WITHDRAWN]}
         form: {type: string}
         until_ms: {$ref: "#/components/schemas/Number64"}
         due_ms: {$ref: "#/components/schemas/Number64"}

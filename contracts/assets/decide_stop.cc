@@ -121,6 +121,7 @@ void lift_stop(Overlay& overlay, const Context& context, const Stop& stop,
             break;
         case StopKind::kProhibition:
         case StopKind::kFinding:
+        case StopKind::kWithdrawal:
             end_statement(overlay, context, stop.statement, reason);
             break;
         case StopKind::kPendingAnswer:

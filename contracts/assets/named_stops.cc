@@ -13,7 +13,10 @@
 #include "contracts/policy/statements.h"
 #include "contracts/policy/stop_cases.h"
 #include "contracts/policy/subjects.h"
+#include "contracts/policy/trade_stops.h"
+#include "contracts/policy/withdrawn_content.h"
 #include "contracts/rights/asset_records.h"
+#include "contracts/rights/content_ties.h"
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/standing.h"
 #include "ledger/model/policy_keys.h"
@@ -87,6 +90,17 @@ std::optional<Stop> find_statement_stop(const ReadView& view, const Context& con
     if (!statement) {
         return std::nullopt;
     }
+    // Neither a term nor the offices' silence may overrule a person, so only a decision ends a withdrawal.
+    if (withdrawal_stands(view, *statement)) {
+        return Stop{.kind = StopKind::kWithdrawal,
+                    .target = statement->terms().subject(),
+                    .case_key = stop_case_key(*statement),
+                    .by = statement->signer(),
+                    .evidence = statement->terms().evidence(),
+                    .since_ms = statement->made_ms(),
+                    .until_ms = kNoStopEnd,
+                    .statement = *statement};
+    }
     const bool is_pending = find_pending_answer(view, context.time, *statement).has_value();
     const StopEffect effect =
         is_pending || is_live(statement_status(view, context.time, *statement))
@@ -112,12 +126,47 @@ std::optional<Stop> find_statement_stop(const ReadView& view, const Context& con
                 .statement = *statement};
 }
 
+// The ids of the statements on other assets that stop this one.
+std::set<std::string> stops_inherited_by(const ReadView& view, const Context& context,
+                                         const std::string& code) {
+    const auto asset = peek<wire::AssetRecord>(view, keys::asset(code));
+    std::set<std::string> ids;
+    if (!asset) {
+        return ids;
+    }
+    for (const TradeStop& one : inherited_trade_stops(view, context, code, *asset)) {
+        ids.insert(one.stop.statement.id());
+    }
+    for (const std::string& id :
+         {withdrawal_of(view, context, code, asset->content()),
+          asset->derived() ? withdrawal_of_source(view, code, *asset) : ""}) {
+        if (!id.empty() && find_statement(view, id)->asset() != code) {
+            ids.insert(id);
+        }
+    }
+    return ids;
+}
+
+std::optional<Stop> find_inherited_stop(const ReadView& view, const Context& context,
+                                        std::string_view id, std::string_view heir) {
+    auto stop = find_statement_stop(view, context, id);
+    if (!stop || !stops_inherited_by(view, context, std::string(heir)).contains(std::string(id))) {
+        return std::nullopt;
+    }
+    stop->heir = heir;
+    return stop;
+}
+
 std::optional<Stop> find_stop_of_kind(const ReadView& view, const Context& context,
                                       std::string_view name) {
     const std::string_view kind = kind_of_key(name);
     const std::string_view rest = name.substr(std::min(name.size(), kind.size() + 1));
     if (kind == "statement") {
-        return find_statement_stop(view, context, rest);
+        const std::size_t slash = rest.find('/');
+        return slash == std::string_view::npos
+                   ? find_statement_stop(view, context, rest)
+                   : find_inherited_stop(view, context, rest.substr(0, slash),
+                                         rest.substr(slash + 1));
     }
     if (kind == "asset" || kind == "organisation" || kind == "listing") {
         const auto freeze = active_freeze(view, context, name);
@@ -135,9 +184,9 @@ std::optional<Stop> find_stop_of_kind(const ReadView& view, const Context& conte
 }  // namespace
 
 std::string_view name_of(StopKind kind) {
-    constexpr auto kNames =
-        std::to_array<std::string_view>({"FREEZE", "SUSPENSION", "NEGATIVE_REVIEW", "CORE_GRADING",
-                                         "PROHIBITION", "ADVERSE_FINDING", "CLOSURE_AWAITED"});
+    constexpr auto kNames = std::to_array<std::string_view>(
+        {"FREEZE", "SUSPENSION", "NEGATIVE_REVIEW", "CORE_GRADING", "PROHIBITION",
+         "ADVERSE_FINDING", "CLOSURE_AWAITED", "CONSENT_WITHDRAWN"});
     return kNames[static_cast<std::size_t>(kind)];
 }
 
@@ -178,21 +227,27 @@ std::vector<Stop> office_stops_on(const ReadView& view, const Context& context,
 
 std::vector<Stop> stops_on(const ReadView& view, const Context& context,
                            const std::string& subject) {
-    std::set<std::string> ids;
+    std::set<std::string> names;
     for (const std::string& form : required_forms(view, context)) {
         for (const wire::StatementMark& mark :
              live_statements(view, context.time, {form, subject})) {
-            ids.insert(mark.id());
+            names.insert(keys::statement(mark.id()));
         }
     }
     if (const auto watch = peek<wire::StopWatchRecord>(view, keys::stop_watch(subject))) {
         for (const wire::PendingAnswer& answer : watch->answers()) {
-            ids.insert(answer.question());
+            names.insert(keys::statement(answer.question()));
+        }
+    }
+    if (kind_of_key(subject) == "asset") {
+        const std::string code = subject.substr(subject.find('/') + 1);
+        for (const std::string& id : stops_inherited_by(view, context, code)) {
+            names.insert(keys::join({"statement", id, code}));
         }
     }
     std::vector<Stop> found = office_stops_on(view, context, subject);
-    for (const std::string& id : ids) {
-        if (auto stop = find_stop(view, context, keys::statement(id))) {
+    for (const std::string& name : names) {
+        if (auto stop = find_stop(view, context, name)) {
             found.push_back(std::move(*stop));
         }
     }
@@ -232,7 +287,11 @@ bool is_affected(const ReadView& view, const Context& context, const Stop& stop)
     for (const char* actor : {"party", "owner", "licensee"}) {
         affected.Add(actor);
     }
-    return is_actor(view, context, stop.statement, affected, context.sender);
+    wire::StatementRecord about = stop.statement;
+    if (!stop.heir.empty()) {
+        about.mutable_terms()->set_subject(keys::asset(stop.heir));
+    }
+    return is_actor(view, context, about, affected, context.sender);
 }
 
 Verdict refuse_unknown_stop(std::string_view name) {

@@ -22,6 +22,7 @@ enum class StopKind : std::uint8_t {
     kProhibition,
     kFinding,
     kPendingAnswer,
+    kWithdrawal,
 };
 
 // "FREEZE" for kFreeze.
@@ -40,6 +41,7 @@ struct Stop {
     wire::ReviewMark review = {};
     // For a stop of another kind, only its subject is set, so that actors can be asked about it.
     wire::StatementRecord statement = {};
+    std::string heir = {};  // the asset that inherits it, if the name was statement/<id>/<heir>
 };
 
 // The stop of that name, if it is in force.
@@ -63,7 +65,7 @@ Bytes grading_case_key(std::string_view code);
 const wire::StopAppeal* open_appeal(const ReadView& view, const Context& context, const Stop& stop,
                                     const wire::StopCaseRecord& stop_case);
 
-// Whether the sender is the organisation that is stopped, or has a right in what is stopped.
+// Whether the sender is the organisation that is stopped, or has a right in what is stopped or in its heir.
 bool is_affected(const ReadView& view, const Context& context, const Stop& stop);
 
 // kNotStopped.

@@ -1,33 +1,77 @@
 #include "contracts/rights/content_claims.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <utility>
 
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/rights/asset_records.h"
+#include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/standing.h"
 #include "ledger/model/content_keys.h"
 
 namespace sanquan::contracts {
 namespace {
 
-// An asset has one set of twins, so one that has ties already needs consent like a stranger's.
-// A released twin takes none, because they would join the owners of its former lead.
-bool may_become_twin(const ReadView& view, std::string_view code, const wire::AssetRecord& asset,
-                     const wire::ContentHolder& holder) {
+// A released twin shares nothing, because the newcomer would join the owners of its former lead.
+// Neither does a consented copy, because the owners who consented would not know the newcomer.
+bool shares_owners(const ReadView& view, const wire::AssetRecord& asset,
+                   const wire::ContentHolder& holder) {
     return have_same_owners(asset, load_asset(view, lead_of(view, holder.asset()))) &&
-           !exists(view, keys::content_ties(code)) && !load_ties(view, holder.asset()).released();
+           !holder.consented() && !load_ties(view, holder.asset()).released();
+}
+
+// An asset has one set of twins, so one that has ties already needs consent like a stranger's.
+// A holder stands for its twins, one of which may still have the content.
+wire::CopyTitle own_title(const ReadView& view, std::string_view code,
+                          const wire::AssetRecord& asset, const wire::ContentHolder& holder,
+                          ByteView digest) {
+    if (asset.content() != digest || (load_asset(view, holder.asset()).content() != digest &&
+                                      twins_of(view, holder.asset()).record.lead().empty())) {
+        return wire::COPY_PART;
+    }
+    return exists(view, keys::content_ties(code)) ? wire::COPY_TITLE_UNSPECIFIED : wire::COPY_TWIN;
+}
+
+// Ceded content comes back when all who had the title to it have ended.
+ContentHolders with_title(const ReadView& view, ContentHolders holders) {
+    const auto is_live = [&](const wire::ContentHolder& holder) {
+        return !holder.ceded() &&
+               !has_ended(load_asset(view, lead_of(view, holder.asset())).status());
+    };
+    if (std::ranges::any_of(holders, &wire::ContentHolder::ceded) &&
+        std::ranges::any_of(holders, is_live)) {
+        std::erase_if(holders, [](const auto& holder) { return holder.ceded(); });
+    }
+    return holders;
+}
+
+// Anybody can read a digest during the public notice, and nobody examines a batch.
+bool precedes_batches(const ReadView& view, std::string_view code, ByteView digest,
+                      const ContentHolders& holders) {
+    const auto asset = peek<wire::AssetRecord>(view, keys::asset(code));
+    if (!asset || !asset->certificate().empty() || asset->content() != digest) {
+        return false;
+    }
+    const std::uint64_t since = content_since(view, code, *asset);
+    return std::ranges::all_of(holders, [&](const wire::ContentHolder& holder) {
+        return since < holder.collected_ms() &&
+               load_asset(view, holder.asset()).content() != digest;
+    });
 }
 
 // An ended asset still protects its content for an appeal, for its twins and for co-owners.
 ContentClaim claim_after_end(const ReadView& view, const Context& context, std::string_view code,
-                             const wire::AssetRecord& asset, const ContentHolders& holders) {
+                             const wire::AssetRecord& asset, ByteView digest,
+                             const ContentHolders& holders) {
     ContentClaim claim{holders.front().asset(), wire::COPY_SUCCESSOR};
     for (const wire::ContentHolder& holder : holders) {
         const wire::AssetRecord lead = load_asset(view, lead_of(view, holder.asset()));
-        if (!holder.decided() && may_become_twin(view, code, asset, holder)) {
-            return {holder.asset(), wire::COPY_TWIN};
+        const wire::CopyTitle title = own_title(view, code, asset, holder, digest);
+        if (title != wire::COPY_TITLE_UNSPECIFIED && !holder.decided() &&
+            shares_owners(view, asset, holder)) {
+            return {holder.asset(), title};
         }
         if (context.time.value < lead.appeal_ends_ms() || lead.owners_size() > 1 ||
             !twins_of(view, holder.asset()).record.lead().empty()) {
@@ -38,21 +82,23 @@ ContentClaim claim_after_end(const ReadView& view, const Context& context, std::
 }
 
 ContentClaim claim_against(const ReadView& view, const Context& context, std::string_view code,
-                           const wire::AssetRecord& asset, const ContentHolders& holders) {
+                           const wire::AssetRecord& asset, ByteView digest,
+                           const ContentHolders& holders) {
     ContentClaim claim;
     for (const wire::ContentHolder& holder : holders) {
         const wire::AssetRecord lead = load_asset(view, lead_of(view, holder.asset()));
         if (has_ended(lead.status())) {
             continue;
         }
-        if (may_become_twin(view, code, asset, holder) && can_pass_on(view, context, holder)) {
-            return {holder.asset(), wire::COPY_TWIN};
+        if (shares_owners(view, asset, holder) && can_pass_on(view, context, holder)) {
+            return {holder.asset(), own_title(view, code, asset, holder, digest)};
         }
         if (claim.earlier.empty()) {
             claim.earlier = holder.asset();
         }
     }
-    return claim.earlier.empty() ? claim_after_end(view, context, code, asset, holders) : claim;
+    return claim.earlier.empty() ? claim_after_end(view, context, code, asset, digest, holders)
+                                 : claim;
 }
 
 }  // namespace
@@ -69,6 +115,7 @@ ContentHolders holders_of(const ReadView& view, ByteView digest) {
 }
 
 ContentHolders holders_before(const ReadView& view, std::string_view code, ContentHolders holders) {
+    holders = with_title(view, std::move(holders));
     const std::string first = twins_of(view, code).first;
     holders.erase(std::ranges::find_if(holders,
                                        [&](const wire::ContentHolder& holder) {
@@ -80,7 +127,9 @@ ContentHolders holders_before(const ReadView& view, std::string_view code, Conte
 
 bool can_pass_on(const ReadView& view, const Context& context, const wire::ContentHolder& holder) {
     const wire::AssetRecord lead = load_asset(view, lead_of(view, holder.asset()));
-    if (has_ended(lead.status()) || lead.certificate().empty()) {
+    const wire::ContentTiesRecord ties = load_ties(view, holder.asset());
+    if (has_ended(lead.status()) || lead.certificate().empty() || holder.consented() ||
+        (ties.released() && ties.title() == wire::COPY_CONSENTED)) {
         return false;
     }
     return !holder.decided() ||
@@ -93,17 +142,20 @@ ContentClaim claim_to(const ReadView& view, const Context& context, std::string_
     if (twin_rests(view, code, asset)) {
         return {lead_of(view, code)};
     }
-    const ContentHolders holders = holders_of(view, digest);
+    const ContentHolders holders = with_title(view, holders_of(view, digest));
     const std::string lead = lead_of(view, code);
-    const auto is_own = [&](const auto& holder) { return lead_of(view, holder.asset()) == lead; };
+    const auto is_own = [&](const auto& holder) {
+        return holder.consented() ? holder.asset() == code : lead_of(view, holder.asset()) == lead;
+    };
     if (holders.empty() || std::ranges::any_of(holders, is_own)) {
         return {};
     }
-    ContentClaim claim = claim_against(view, context, code, asset, holders);
+    ContentClaim claim = claim_against(view, context, code, asset, digest, holders);
     if (const auto permit = peek<wire::CopyPermitRecord>(view, keys::copy_permit(code, digest))) {
-        claim.title = permit->title();
+        return {permit->holder().empty() ? claim.earlier : permit->holder(), permit->title()};
     }
-    return claim;
+    return claim.lacks_title() && precedes_batches(view, code, digest, holders) ? ContentClaim()
+                                                                                : claim;
 }
 
 std::string copy_command(std::string_view form, std::string_view code, ByteView digest) {

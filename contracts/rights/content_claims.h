@@ -22,7 +22,7 @@ ContentHolders holders_of(const ReadView& view, ByteView digest);
 // Those of them that came before the asset and its twins.
 ContentHolders holders_before(const ReadView& view, std::string_view code, ContentHolders holders);
 
-// Whether the holder's owners can pass the content on: it is certified, and no appeal can still end its title.
+// Whether the holder's owners can pass the content on: it is certified, has no mere consent, and no appeal can still end its title.
 bool can_pass_on(const ReadView& view, const Context& context, const wire::ContentHolder& holder);
 
 struct ContentClaim {

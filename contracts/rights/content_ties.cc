@@ -56,8 +56,22 @@ std::vector<std::string> copies_of(const ReadView& view, const std::string& code
     if (!ties.copy_of().empty()) {
         codes.insert(ties.copy_of());
     }
+    if (!ties.shares_with().empty()) {
+        codes.insert(ties.shares_with());
+    }
     codes.erase(code);
     return {codes.begin(), codes.end()};
+}
+
+bool withdrawal_stands(const ReadView& view, const wire::StatementRecord& statement) {
+    if (statement.terms().form() != kWithdrawalForm || statement.asset().empty() ||
+        statement.ended_ms() != 0) {
+        return false;
+    }
+    const auto asset = peek_existing<wire::AssetRecord>(view, keys::asset(statement.asset()));
+    return (statement.answered_ms() == 0 && asset->source_class() == wire::PERSONAL_DATA) ||
+           std::ranges::count(twins_of(view, statement.asset()).record.standing(), statement.id(),
+                              &wire::StandingWithdrawal::statement) > 0;
 }
 
 bool is_also_public_data(const ReadView& view, const Context& context, std::string_view code) {

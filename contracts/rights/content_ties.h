@@ -11,8 +11,11 @@
 #include "contracts/core/contract.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_content.pb.h"
+#include "ledger/codec/state_policy.pb.h"
 
 namespace sanquan::contracts {
+
+inline constexpr std::string_view kWithdrawalForm = "consent-withdrawal";
 
 // A blank record for an asset without ties.
 wire::ContentTiesRecord load_ties(const ReadView& view, std::string_view code);
@@ -31,8 +34,11 @@ bool have_same_owners(const wire::AssetRecord& one, const wire::AssetRecord& oth
 
 bool twin_rests(const ReadView& view, std::string_view code, const wire::AssetRecord& asset);
 
-// The asset that `code` is a copy of, and the copies that its owners consented to, ascending.
+// The asset that `code` is a copy of or shares a part with, and the copies that its owners consented to, ascending.
 std::vector<std::string> copies_of(const ReadView& view, const std::string& code);
+
+// Whether the statement is a withdrawal of consent that stops trade. After its answer it still stops the old content.
+bool withdrawal_stands(const ReadView& view, const wire::StatementRecord& statement);
 
 // Whether an asset that is classed as personal data is public data too.
 bool is_also_public_data(const ReadView& view, const Context& context, std::string_view code);

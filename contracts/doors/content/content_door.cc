@@ -19,17 +19,22 @@ Verdict guard_asset(Passage& passage, const Written<wire::AssetRecord>& asset) {
 }
 
 Verdict guard_statement(Passage& passage, const Written<wire::StatementRecord>& written) {
-    if (written.before || !written.after || written.after->asset().empty()) {
+    if (!written.after || written.after->asset().empty()) {
         return kPass;
     }
     const wire::StatementRecord& statement = *written.after;
     const std::string& form = statement.terms().form();
-    if (form == "consent-withdrawal") {
-        note_withdrawal(passage, statement.asset());
-    } else if (form == "deletion-certificate") {
+    if (form == kWithdrawalForm) {
+        return guard_withdrawal(passage, written);
+    }
+    if (written.before) {
+        return kPass;
+    }
+    if (form == "deletion-certificate") {
         return guard_deletion(passage, statement);
-    } else if ((form == kCopyConsentForm || form == kCopyDecisionForm) &&
-               !is_own_form(passage.overlay, passage.context.height, form)) {
+    }
+    if ((form == kCopyConsentForm || form == kCopyDecisionForm) &&
+        !is_own_form(passage.overlay, passage.context.height, form)) {
         return form == kCopyConsentForm ? guard_copy_consent(passage, statement)
                                         : guard_copy_decision(passage, statement);
     }

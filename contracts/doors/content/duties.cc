@@ -39,7 +39,9 @@ void inherit_class(Passage& passage, const std::string& code, const wire::Conten
         passage.outcome.facts.push_back(fact("source_class", wire::SourceClass_Name(inherited)));
     }
     if (inherited == wire::PERSONAL_DATA) {
-        asset.set_desensitised(is_desensitised(passage.before(), earlier, digest));
+        // A desensitised batch says nothing about the rest of a feed.
+        asset.set_desensitised((asset.content() == digest || asset.desensitised()) &&
+                               is_desensitised(passage.before(), earlier, digest));
     }
     store(overlay, keys::asset(code), asset);
 

@@ -31,6 +31,15 @@ Verdict require_only_source(const ReadView& view, const Context& context, const 
             return refuse_clash(code, copy, /*exclusive=*/true);
         }
     }
+    // Its owners' feed may have delivered the content as a batch. Once the asset is sold, the feed no longer can.
+    const wire::AssetRecord asset = load_asset(view, code);
+    for (const wire::ContentHolder& holder : holders_of(view, asset.content())) {
+        if (holder.ceded() && holder.asset() != code &&
+            have_same_owners(asset, load_asset(view, holder.asset())) &&
+            has_running_right(view, context, holder.asset(), wire::USAGE)) {
+            return refuse_clash(code, holder.asset(), /*exclusive=*/true);
+        }
+    }
     const wire::ContentTiesRecord first = load_ties(view, twins.first);
     const bool is_second = first.title() == wire::COPY_CONSENTED && !first.released() &&
                            !is_over(view, context, lead_of(view, first.copy_of()));

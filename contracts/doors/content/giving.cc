@@ -2,6 +2,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/doors/content/guards.h"
+#include "contracts/policy/trade_stops.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/earlier_content.h"
@@ -16,16 +17,6 @@ struct Giving {
     bool exclusive = false;
     bool leaves_owners = true;
 };
-
-// Twins that were certified under earlier rules are tied when one of them next gives a right.
-Verdict tie_old_twin(Passage& passage, const std::string& code, const wire::AssetRecord& asset) {
-    const ReadView& view = passage.overlay;
-    if (asset.content().empty() || exists(view, keys::content_ties(code))) {
-        return kPass;
-    }
-    const ContentClaim claim = claim_to(view, passage.context, code, asset, asset.content());
-    return claim.title == wire::COPY_TWIN ? join_twins(passage, code, claim.earlier) : kPass;
-}
 
 Verdict check_giving(Passage& passage, const Giving& giving, const wire::AssetRecord& asset) {
     const ReadView& view = passage.overlay;
@@ -57,6 +48,20 @@ Verdict check_new_giving(Passage& passage, const Giving& giving, const wire::Ass
                                      : require_duties_of_twins(passage.overlay, giving.code, asset);
 }
 
+// A batch that is another asset's content is bound by that asset's exclusive rights and stops.
+Verdict check_shared_part(const ReadView& view, const Context& context, const std::string& code,
+                          const std::string& other) {
+    if (has_exclusive_right(view, context, other, wire::USAGE) ||
+        has_exclusive_right(view, context, other, wire::OPERATION_MANAGEMENT) ||
+        has_exclusive_right(view, context, code, wire::USAGE)) {
+        return refuse(Code::kContentExclusive,
+                      {fact("asset", code), fact("same_content_as", other)},
+                      {fact("asset", other)});
+    }
+    SANQUAN_TRY_PASS(require_no_clash(view, context, other, wire::USAGE, /*exclusive=*/false));
+    return require_no_trade_stop(own_trade_stops(view, context, other, {}));
+}
+
 Verdict check_delivered_content(const Passage& passage, const wire::OrderRecord& order,
                                 const wire::AssetRecord& asset) {
     const ReadView& view = passage.overlay;
@@ -68,6 +73,10 @@ Verdict check_delivered_content(const Passage& passage, const wire::OrderRecord&
         const ContentClaim claim = claim_to(view, context, code, asset, digest);
         if (claim.lacks_title()) {
             return refuse_copy(code, claim.earlier, digest);
+        }
+        if (claim.title == wire::COPY_PART) {
+            SANQUAN_TRY_PASS(check_shared_part(view, context, code, claim.earlier));
+            SANQUAN_TRY_PASS(require_not_withdrawn(view, context, claim.earlier, digest));
         }
         return require_not_withdrawn(view, context, code, digest);
     }
@@ -117,6 +126,9 @@ Verdict guard_order(Passage& passage, const Written<wire::OrderRecord>& written)
     }
     const ReadView& view = passage.overlay;
     const auto asset = peek_existing<wire::AssetRecord>(view, keys::asset(order.asset()));
+    if (!written.before) {
+        SANQUAN_TRY_PASS(tie_old_twin(passage, order.asset(), *asset));
+    }
     if (asset->derived() || exists(view, keys::content_ties(order.asset()))) {
         const auto listing = peek<wire::ListingRecord>(view, keys::listing(order.listing()));
         const Giving giving{order.asset(), wire::USAGE, listing && listing->terms().exclusive()};

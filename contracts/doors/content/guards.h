@@ -15,6 +15,7 @@ namespace sanquan::contracts::content_door {
 inline constexpr int kTiedAssetsMax = 8;
 
 // taking.cc: a certified asset takes on content.
+void store_holders(Overlay& overlay, ByteView digest, const ContentHolders& holders);
 Verdict guard_content(Passage& passage, const Written<wire::AssetRecord>& asset);
 Verdict guard_batch(Passage& passage, const Written<wire::CollectionRecord>& collection);
 
@@ -23,9 +24,14 @@ void store_twins(Overlay& overlay, const Twins& twins);
 // Whether what happens to the asset binds its twins. A former owner must not reach the asset that it sold.
 bool binds_twins(const ReadView& view, std::string_view code);
 Verdict join_twins(Passage& passage, const std::string& code, const std::string& earlier);
-// Lists the asset among the twins on which rights may be running: kCopiesFull.
+// Lists the asset among the twins that a sale must look at: kCopiesFull.
 Verdict note_licensed(Passage& passage, const std::string& code);
 Verdict guard_owners(Passage& passage, const Written<wire::AssetRecord>& asset);
+
+// old_twins.cc: twins that were certified under earlier rules, and that no record ties.
+// Ties the asset to its twin, or refuses if that twin was sold. `asset` has the owners from before the operation.
+Verdict tie_old_twin(Passage& passage, const std::string& code, const wire::AssetRecord& asset);
+Verdict guard_old_sale(Passage& passage, const Written<wire::AssetRecord>& asset);
 
 // duties.cc: the source class and the channel follow the content.
 bool is_desensitised(const ReadView& view, const wire::ContentHolder& holder, ByteView digest);
@@ -50,11 +56,13 @@ Verdict guard_listing(Passage& passage, const Written<wire::ListingRecord>& list
 Verdict guard_order(Passage& passage, const Written<wire::OrderRecord>& order);
 
 // permits.cc: consent to a copy, and the decision on one.
+// Frees a buyer who signed before the asset's content got another name.
+void note_burden(Overlay& overlay, const Context& context, const std::string& code);
 Verdict guard_copy_consent(Passage& passage, const wire::StatementRecord& consent);
 Verdict guard_copy_decision(Passage& passage, const wire::StatementRecord& decision);
 
 // withdrawals.cc: content stays withdrawn under every name.
-void note_withdrawal(Passage& passage, const std::string& code);
+Verdict guard_withdrawal(Passage& passage, const Written<wire::StatementRecord>& withdrawal);
 // How many withdrawals content that the asset takes on now is clear of.
 std::uint64_t settle_withdrawals(Passage& passage, const std::string& code);
 Verdict guard_deletion(Passage& passage, const wire::StatementRecord& certificate);

@@ -45,8 +45,9 @@ struct CopyCase {
 };
 
 void store_permit(Overlay& overlay, const CopyCase& copy, wire::CopyTitle title,
-                  const wire::StatementRecord& statement) {
+                  const wire::StatementRecord& statement, const std::string& holder) {
     wire::CopyPermitRecord permit;
+    permit.set_holder(holder);
     permit.set_title(title);
     permit.set_statement(statement.id());
     store(overlay, keys::copy_permit(copy.code, copy.digest), permit);
@@ -78,16 +79,6 @@ Verdict may_consent(const ReadView& view, const Context& context, const std::str
         }
     }
     return kPass;
-}
-
-// A buyer who signed before the consent is not bound. A sale looks for revisions only where an index of grants exists.
-void note_burden(Overlay& overlay, const Context& context, const std::string& code) {
-    note_revision(overlay, context, code);
-    if (!exists(overlay, keys::grants(code))) {
-        wire::GrantIndexRecord index;
-        index.set_usage_until_ms(context.time.value);
-        store(overlay, keys::grants(code), index);
-    }
 }
 
 Verdict list_copy(Passage& passage, const std::string& lead, const std::string& code) {
@@ -169,11 +160,23 @@ void open_appeals(Passage& passage, const std::set<std::string>& owners,
 
 }  // namespace
 
+// A sale looks for revisions only where an index of grants exists.
+void note_burden(Overlay& overlay, const Context& context, const std::string& code) {
+    note_revision(overlay, context, code);
+    if (!exists(overlay, keys::grants(code))) {
+        wire::GrantIndexRecord index;
+        index.set_usage_until_ms(context.time.value);
+        store(overlay, keys::grants(code), index);
+    }
+}
+
 Verdict guard_copy_consent(Passage& passage, const wire::StatementRecord& consent) {
     const ReadView& view = passage.overlay;
     const Context& context = passage.context;
     const CopyCase copy(view, consent);
-    const ContentClaim claim = claim_to(view, context, copy.code, copy.asset, copy.digest);
+    wire::AssetRecord with_content = copy.asset;
+    with_content.set_content(copy.digest);
+    const ContentClaim claim = claim_to(view, context, copy.code, with_content, copy.digest);
     if (!claim.lacks_title()) {
         return copy.refuse_needless();
     }
@@ -182,7 +185,7 @@ Verdict guard_copy_consent(Passage& passage, const wire::StatementRecord& consen
         if (share_of(load_asset(view, lead), context.sender) > 0 &&
             can_pass_on(view, context, holder)) {
             SANQUAN_TRY_PASS(may_consent(view, context, lead));
-            store_permit(passage.overlay, copy, wire::COPY_CONSENTED, consent);
+            store_permit(passage.overlay, copy, wire::COPY_CONSENTED, consent, holder.asset());
             return list_copy(passage, lead, copy.code);
         }
     }
@@ -212,7 +215,7 @@ Verdict guard_copy_decision(Passage& passage, const wire::StatementRecord& decis
     if (const auto owners = overruled_owners(view, context, copy); !owners.empty()) {
         open_appeals(passage, owners, decision);
     }
-    store_permit(passage.overlay, copy, wire::COPY_DECIDED, decision);
+    store_permit(passage.overlay, copy, wire::COPY_DECIDED, decision, "");
     return kPass;
 }
 

@@ -13,28 +13,48 @@
 namespace sanquan::contracts::content_door {
 namespace {
 
-void store_holders(Overlay& overlay, ByteView digest, const ContentHolders& holders) {
-    wire::ContentHoldersRecord record;
-    record.mutable_holders()->Add(holders.begin(), holders.end());
-    store(overlay, keys::content_holders(digest), record);
-}
-
 ContentHolders::iterator find_holder(ContentHolders& holders, const std::string& code) {
     return std::ranges::find_if(holders, [&](const auto& one) { return one.asset() == code; });
 }
 
 // The first holder stays, because its duties reach every later one. A full list refuses nobody.
-void add_holder(const ReadView& view, ContentHolders& holders, const wire::ContentHolder& holder) {
-    if (std::ssize(holders) >= kTiedAssetsMax) {
-        const auto ended = std::find_if(holders.begin() + 1, holders.end(), [&](const auto& one) {
-            return has_ended(load_asset(view, lead_of(view, one.asset())).status());
-        });
-        if (ended == holders.end()) {
-            return;
-        }
-        holders.erase(ended);
+// Those who lost a decision must not keep its winner out.
+wire::ContentHolder* add_holder(const ReadView& view, ContentHolders& holders,
+                                const wire::ContentHolder& holder, bool is_decided) {
+    if (const auto own = find_holder(holders, holder.asset()); own != holders.end()) {
+        return &*own;
     }
-    holders.push_back(holder);
+    if (std::ssize(holders) >= kTiedAssetsMax) {
+        const auto spare = std::find_if(holders.begin() + 1, holders.end(), [&](const auto& one) {
+            return one.ceded() || has_ended(load_asset(view, lead_of(view, one.asset())).status());
+        });
+        if (spare == holders.end() && !is_decided) {
+            return nullptr;
+        }
+        holders.erase(spare == holders.end() ? spare - 1 : spare);
+    }
+    return &holders.emplace_back(holder);
+}
+
+// A buyer of the asset must learn that a part of its content has another name.
+void note_shared_part(Passage& passage, const std::string& code, const std::string& other) {
+    wire::ContentTiesRecord ties = load_ties(passage.overlay, code);
+    ties.set_shares_with(other);
+    store(passage.overlay, keys::content_ties(code), ties);
+    note_burden(passage.overlay, passage.context, code);
+}
+
+// An exclusive right on a feed covers its batches. Only an exclusive licence covers former content.
+Verdict require_part_free(const Passage& passage, const wire::ContentHolder& earlier) {
+    const auto is_taken = [&](wire::Right right) {
+        return has_exclusive_right(passage.overlay, passage.context, earlier.asset(), right);
+    };
+    if (is_taken(wire::USAGE) ||
+        (earlier.collected_ms() != 0 && is_taken(wire::OPERATION_MANAGEMENT))) {
+        return refuse(Code::kContentExclusive, {fact("asset", earlier.asset())},
+                      {fact("after", "the end of the exclusive right")});
+    }
+    return kPass;
 }
 
 Verdict become_copy(Passage& passage, const std::string& code, const ContentClaim& claim,
@@ -42,24 +62,54 @@ Verdict become_copy(Passage& passage, const std::string& code, const ContentClai
     Overlay& overlay = passage.overlay;
     passage.outcome.facts.push_back(fact("copy_of", claim.earlier));
     passage.outcome.facts.push_back(fact("copy_title", wire::CopyTitle_Name(claim.title)));
-    wire::ContentTiesRecord ties = load_ties(overlay, code);
-    ties.set_copy_of(claim.earlier);
-    ties.set_title(claim.title);
-    store(overlay, keys::content_ties(code), ties);
-    if (claim.title == wire::COPY_TWIN) {
+    const bool is_part = claim.title == wire::COPY_PART;
+    // One batch does not make a feed the copy of another asset.
+    if (is_part && load_asset(overlay, code).content() != digest) {
+        note_shared_part(passage, code, claim.earlier);
+    } else {
+        SANQUAN_TRY_PASS(is_part ? require_part_free(passage, earlier) : Verdict(kPass));
+        wire::ContentTiesRecord ties = load_ties(overlay, code);
+        // A consent to other content keeps its effect on exclusive licences.
+        if (!is_part || ties.title() != wire::COPY_CONSENTED) {
+            ties.set_copy_of(claim.earlier);
+            ties.set_title(claim.title);
+        }
+        store(overlay, keys::content_ties(code), ties);
+    }
+    if (is_part) {
+        note_shared_part(passage, claim.earlier, code);
+    } else if (claim.title == wire::COPY_TWIN) {
         SANQUAN_TRY_PASS(join_twins(passage, code, claim.earlier));
     }
-    // A decision against an asset that has ended frees the true owner of what a squatter declared.
-    if (claim.title != wire::COPY_DECIDED ||
-        !has_ended(load_asset(overlay, lead_of(overlay, claim.earlier)).status())) {
+    // A decision says that the earlier asset was no original, so nothing that its owners declared binds.
+    if (claim.title != wire::COPY_DECIDED) {
         inherit_duties(passage, code, earlier, digest);
     }
     return kPass;
 }
 
-// `holder` describes the asset. `is_named` says that digest/<content> names it if nobody came before.
-Verdict take_content(Passage& passage, wire::ContentHolder holder, ByteView digest, bool is_named) {
-    const std::string code = holder.asset();
+// Of two assets of the same owners, the title to a part goes to the one whose whole content it is.
+void list_copy_as_holder(const ReadView& view, ContentHolders& holders,
+                         const wire::ContentHolder& holder, const wire::ContentHolder& earlier,
+                         wire::CopyTitle title) {
+    const bool is_decided = title == wire::COPY_DECIDED;
+    wire::ContentHolder* own = add_holder(view, holders, holder, is_decided);
+    if (own == nullptr) {
+        return;
+    }
+    own->set_decided(is_decided);
+    own->set_consented(title == wire::COPY_CONSENTED);
+    own->set_ceded(title == wire::COPY_PART && holder.collected_ms() != 0);
+    own->set_origin(is_decided ? holder.asset() : earlier.origin());
+    const auto giver = find_holder(holders, earlier.asset());
+    if (title == wire::COPY_PART && !own->ceded() && giver != holders.end()) {
+        giver->set_ceded(true);
+    }
+}
+
+// Unless it is a batch, digest/<content> names the asset if nobody came before.
+Verdict take_content(Passage& passage, const wire::ContentHolder& holder, ByteView digest) {
+    const std::string& code = holder.asset();
     // The contract has already entered the asset under digest/<content> in place of one that ended.
     const ReadView& before = passage.before();
     const ContentClaim claim =
@@ -68,16 +118,19 @@ Verdict take_content(Passage& passage, wire::ContentHolder holder, ByteView dige
         return refuse_copy(code, claim.earlier, digest);
     }
     ContentHolders holders = holders_of(before, digest);
-    if (!claim.earlier.empty()) {
-        SANQUAN_TRY_PASS(
-            become_copy(passage, code, claim, *find_holder(holders, claim.earlier), digest));
-    }
-    if (holders.empty() && is_named && holder.withdrawals() == 0 && holder.since_ms() == 0) {
+    if (holders.empty() && holder.collected_ms() == 0 && holder.withdrawals() == 0 &&
+        holder.since_ms() == 0) {
         return kPass;
     }
-    if (holders.empty() || claim.title > wire::COPY_TWIN) {
-        holder.set_decided(claim.title == wire::COPY_DECIDED);
-        add_holder(passage.overlay, holders, holder);
+    if (!claim.earlier.empty()) {
+        const auto giver = find_holder(holders, claim.earlier);
+        const wire::ContentHolder earlier = giver == holders.end() ? holders.front() : *giver;
+        SANQUAN_TRY_PASS(become_copy(passage, code, claim, earlier, digest));
+        if (claim.title != wire::COPY_TWIN) {
+            list_copy_as_holder(passage.overlay, holders, holder, earlier, claim.title);
+        }
+    } else if (holders.empty() || load_asset(before, code).certificate().empty()) {
+        holders.assign(1, holder);  // its registration came before every batch
     }
     store_holders(passage.overlay, digest, holders);
     return kPass;
@@ -113,6 +166,12 @@ void unmark_raw_content(Passage& passage, const std::string& code, ByteView dige
 
 }  // namespace
 
+void store_holders(Overlay& overlay, ByteView digest, const ContentHolders& holders) {
+    wire::ContentHoldersRecord record;
+    record.mutable_holders()->Add(holders.begin(), holders.end());
+    store(overlay, keys::content_holders(digest), record);
+}
+
 Verdict guard_content(Passage& passage, const Written<wire::AssetRecord>& asset) {
     const wire::AssetRecord& was = *asset.before;
     const wire::AssetRecord& is = *asset.after;
@@ -132,8 +191,11 @@ Verdict guard_content(Passage& passage, const Written<wire::AssetRecord>& asset)
     if (changes && was.desensitised()) {
         unmark_raw_content(passage, code, is.content());
     }
-    return is_first || changes ? take_content(passage, holder, is.content(), /*is_named=*/true)
-                               : kPass;
+    if (!is_first && !changes) {
+        return kPass;
+    }
+    SANQUAN_TRY_PASS(take_content(passage, holder, is.content()));
+    return is_first ? kPass : note_licensed(passage, code);
 }
 
 Verdict guard_batch(Passage& passage, const Written<wire::CollectionRecord>& collection) {
@@ -143,8 +205,9 @@ Verdict guard_batch(Passage& passage, const Written<wire::CollectionRecord>& col
     wire::ContentHolder holder;
     holder.set_asset(std::string(collection.id));
     holder.set_withdrawals(settle_withdrawals(passage, holder.asset()));
-    return take_content(passage, holder, *collection.after->contents().rbegin(),
-                        /*is_named=*/false);
+    holder.set_collected_ms(passage.context.time.value);
+    SANQUAN_TRY_PASS(take_content(passage, holder, *collection.after->contents().rbegin()));
+    return note_licensed(passage, holder.asset());
 }
 
 }  // namespace sanquan::contracts::content_door

@@ -17,6 +17,14 @@ bool is_licensed(const ReadView& view, const Context& context, const std::string
            has_running_right(view, context, code, wire::USAGE);
 }
 
+// A twin that has taken on more content would give all of it away with the sale of another.
+bool has_more_content(const ReadView& view, const std::string& code, ByteView digest) {
+    const wire::AssetRecord twin = load_asset(view, code);
+    return !has_ended(twin.status()) && binds_twins(view, code) &&
+           ((twin.processings() > 0 && twin.content() != digest) ||
+            exists(view, keys::collection(code)));
+}
+
 Verdict refuse_in_use(const std::string& code, const std::string& other) {
     return refuse(Code::kContentInUse, {fact("asset", code), fact("same_content_as", other)},
                   {fact("command", "sanquan asset change-status --asset " + other +
@@ -29,7 +37,8 @@ Verdict require_nothing_kept(const Passage& passage, const Written<wire::AssetRe
     const ReadView& view = passage.before();
     const std::string code(asset.id);
     for (const std::string& other : twins.licensed()) {
-        if (other != code && is_licensed(view, passage.context, other)) {
+        if (other != code && (is_licensed(view, passage.context, other) ||
+                              has_more_content(view, other, asset.before->content()))) {
             return refuse_in_use(code, other);
         }
     }
@@ -85,7 +94,7 @@ Verdict join_twins(Passage& passage, const std::string& code, const std::string&
             SANQUAN_TRY_PASS(note_licensed(passage, code));
         }
     }
-    return kPass;
+    return exists(overlay, keys::collection(code)) ? note_licensed(passage, code) : kPass;
 }
 
 Verdict note_licensed(Passage& passage, const std::string& code) {
@@ -95,7 +104,8 @@ Verdict note_licensed(Passage& passage, const std::string& code) {
         return kPass;
     }
     const auto is_idle = [&](const std::string& twin) {
-        return !is_licensed(passage.overlay, passage.context, twin);
+        return !is_licensed(passage.overlay, passage.context, twin) &&
+               !has_more_content(passage.overlay, twin, {});
     };
     licensed.erase(std::remove_if(licensed.begin(), licensed.end(), is_idle), licensed.end());
     if (licensed.size() >= kTiedAssetsMax) {
@@ -117,6 +127,7 @@ Verdict guard_owners(Passage& passage, const Written<wire::AssetRecord>& asset) 
         SANQUAN_TRY_PASS(
             require_sources_not_withdrawn(overlay, passage.context, std::string(asset.id), sold));
     }
+    SANQUAN_TRY_PASS(guard_old_sale(passage, asset));
     const auto ties = peek<wire::ContentTiesRecord>(overlay, keys::content_ties(asset.id));
     if (!ties) {
         return kPass;

@@ -8,80 +8,83 @@
 #include "contracts/core/rows.h"
 #include "contracts/doors/content/guards.h"
 #include "contracts/policy/statements.h"
+#include "contracts/policy/stop_cases.h"
+#include "contracts/policy/withdrawn_content.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/content_verdicts.h"
-#include "contracts/rights/sources.h"
 #include "ledger/model/content_keys.h"
 
 namespace sanquan::contracts::content_door {
 namespace {
 
-// An open withdrawal from before the upgrade was never counted.
-std::uint64_t withdrawals_of(const ReadView& view, const Context& context,
-                             const std::string& code) {
-    const std::uint64_t counted = twins_of(view, code).record.withdrawals();
-    if (counted > 0) {
-        return counted;
+// BOUND: each withdrawal covers all that the earlier ones do. One that drops out is missed only if offices overrule
+// all of these.
+constexpr int kStandingWithdrawalsMax = 32;
+
+void count_withdrawal(Passage& passage, const std::string& code, const std::string& statement) {
+    Twins twins = twins_of(passage.overlay, code);
+    auto& standing = *twins.record.mutable_standing();
+    if (standing.size() >= kStandingWithdrawalsMax) {
+        standing.erase(standing.begin());
     }
-    const auto open =
-        live_statements(view, context.time, {"consent-withdrawal", keys::asset(code)});
-    return !open.empty() && binds_twins(view, code) ? 1 : 0;
+    twins.record.set_withdrawals(twins.record.withdrawals() + 1);
+    wire::StandingWithdrawal& added = *standing.Add();
+    added.set_statement(statement);
+    added.set_number(twins.record.withdrawals());
+    added.set_time_ms(passage.context.time.value);
+    store_twins(passage.overlay, twins);
 }
 
-// The asset's own twins count, and the holders before them: a copy must not stop the original.
-std::string withdrawn_from(const ReadView& view, const Context& context, const std::string& code,
-                           ByteView digest) {
-    const std::string first = twins_of(view, code).first;
-    const bool is_decided = load_ties(view, first).title() == wire::COPY_DECIDED;
-    for (const wire::ContentHolder& holder : holders_of(view, digest)) {
-        const std::string& other = holder.asset();
-        const bool is_own = twins_of(view, other).first == first;
-        const bool is_overruled =
-            !is_own && is_decided && has_ended(load_asset(view, lead_of(view, other)).status());
-        if (!is_overruled && withdrawals_of(view, context, other) > holder.withdrawals()) {
-            return other;
-        }
-        if (is_own) {
-            break;
-        }
-    }
-    return {};
-}
-
-Verdict refuse_withdrawn(const std::string& code, const std::string& withdrawn) {
-    return refuse(Code::kContentWithdrawn, {fact("asset", code), fact("withdrawn_from", withdrawn)},
-                  {fact("first", "process_asset")});
-}
-
-// A step that leaves the digest as it is does not make the product younger.
-std::uint64_t product_since(const ReadView& view, const std::string& code,
-                            const wire::AssetRecord& product) {
-    for (const wire::ContentHolder& holder : holders_of(view, product.content())) {
-        if (holder.asset() == code) {
-            return holder.since_ms();
-        }
-    }
-    return content_since(view, code, product);
+Verdict refuse_withdrawn(const ReadView& view, const std::string& code,
+                         const std::string& statement) {
+    const std::string from = find_statement(view, statement)->asset();
+    return refuse(Code::kContentWithdrawn, {fact("asset", code), fact("withdrawn_from", from)},
+                  {fact("first", "process_asset"),
+                   fact("command", "sanquan stops appeal statement/" + statement +
+                                       (from == code ? "" : "/" + code))});
 }
 
 }  // namespace
 
-void note_withdrawal(Passage& passage, const std::string& code) {
-    if (!binds_twins(passage.overlay, code)) {
-        return;
+// Only personal data needs consent. A withdrawal ends only when an office overrules it.
+Verdict guard_withdrawal(Passage& passage, const Written<wire::StatementRecord>& withdrawal) {
+    Overlay& overlay = passage.overlay;
+    const Context& context = passage.context;
+    const wire::StatementRecord& statement = *withdrawal.after;
+    const std::string& code = statement.asset();
+    Twins twins = twins_of(overlay, code);
+    if (withdrawal.before) {
+        auto& standing = *twins.record.mutable_standing();
+        const auto own =
+            std::ranges::find(standing, statement.id(), &wire::StandingWithdrawal::statement);
+        if (statement.ended_ms() != 0 && own != standing.end()) {
+            standing.erase(own);
+            store_twins(overlay, twins);
+        }
+        return kPass;
     }
-    Twins twins = twins_of(passage.overlay, code);
-    twins.record.set_withdrawals(twins.record.withdrawals() + 1);
-    twins.record.set_withdrawn_ms(passage.context.time.value);
-    store_twins(passage.overlay, twins);
+    const TimeMs open{load_stop_case(overlay, stop_case_key(statement)).pause_until_ms()};
+    if (context.time < open && !may_overrule(overlay, context, statement)) {
+        return refuse(Code::kStopRepeated,
+                      {fact("form", kWithdrawalForm), fact("sender", context.sender)},
+                      {fact("not_before", open),
+                       deciders_fact(is_made_by_office(overlay, context, statement))});
+    }
+    if (twins.record.withdrawals() == 0) {
+        settle_withdrawals(passage, code);
+    } else if (withdrawal_stands(overlay, statement) && binds_twins(overlay, code)) {
+        count_withdrawal(passage, code, statement.id());
+    }
+    return kPass;
 }
 
 std::uint64_t settle_withdrawals(Passage& passage, const std::string& code) {
-    const std::uint64_t withdrawals = withdrawals_of(passage.overlay, passage.context, code);
-    if (withdrawals > twins_of(passage.overlay, code).record.withdrawals()) {
-        note_withdrawal(passage, code);
+    if (twins_of(passage.overlay, code).record.withdrawals() == 0) {
+        for (const auto& mark : uncounted_withdrawals(passage.overlay, passage.context, code)) {
+            count_withdrawal(passage, code, mark.id());
+        }
     }
-    return withdrawals;
+    return twins_of(passage.overlay, code).record.withdrawals();
 }
 
 Verdict guard_deletion(Passage& passage, const wire::StatementRecord& certificate) {
@@ -96,8 +99,8 @@ Verdict guard_deletion(Passage& passage, const wire::StatementRecord& certificat
     }
     const bool is_counted = twins_of(view, code).record.withdrawals() > 0;
     if (content_since(view, code, asset) < withdrawal->made_ms() ||
-        (is_counted && !withdrawn_from(view, passage.context, code, asset.content()).empty())) {
-        return refuse_withdrawn(code, code);
+        (is_counted && !withdrawal_of(view, passage.context, code, asset.content()).empty())) {
+        return refuse_withdrawn(view, code, withdrawal->id());
     }
     return kPass;
 }
@@ -122,10 +125,10 @@ Verdict guard_derivation(Passage& passage, const Written<wire::DerivationRecord>
 // A withdrawal stops trade only under the policy, as it does on the asset itself.
 Verdict require_not_withdrawn(const ReadView& view, const Context& context, const std::string& code,
                               ByteView digest) {
-    const std::string withdrawn = withdrawn_from(view, context, code, digest);
+    const std::string withdrawn = withdrawal_of(view, context, code, digest);
     return withdrawn.empty() || !policy_applies(view, context.height)
                ? kPass
-               : refuse_withdrawn(code, withdrawn);
+               : refuse_withdrawn(view, code, withdrawn);
 }
 
 Verdict require_sources_not_withdrawn(const ReadView& view, const Context& context,
@@ -133,17 +136,8 @@ Verdict require_sources_not_withdrawn(const ReadView& view, const Context& conte
     if (!policy_applies(view, context.height)) {
         return kPass;
     }
-    const auto derivation = peek_existing<wire::DerivationRecord>(view, keys::derivation(code));
-    const auto sources = sources_of(view, derivation->inputs());
-    SANQUAN_ASSERT(sources.has_value());  // the derivation was refused otherwise
-    for (const wire::AggregationInput& source : *sources) {
-        const std::uint64_t withdrawn_ms = twins_of(view, source.asset()).record.withdrawn_ms();
-        if (withdrawn_ms > derivation->time_ms() &&
-            withdrawn_ms > product_since(view, code, product)) {
-            return refuse_withdrawn(code, source.asset());
-        }
-    }
-    return kPass;
+    const std::string withdrawn = withdrawal_of_source(view, code, product);
+    return withdrawn.empty() ? kPass : refuse_withdrawn(view, code, withdrawn);
 }
 
 }  // namespace sanquan::contracts::content_door

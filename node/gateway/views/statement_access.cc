@@ -4,6 +4,7 @@
 #include "contracts/policy/actors.h"
 #include "contracts/policy/statement_stops.h"
 #include "contracts/policy/stop_cases.h"
+#include "contracts/rights/content_ties.h"
 #include "contracts/rights/rights_query.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/state_keys.h"
@@ -19,7 +20,8 @@ bool decides_on_statement(const StateSnapshot& state, const contracts::Context& 
            (has_role(state, reader, wire::LEADING_GROUP) ||
             (contracts::is_impartial_office(view, context, statement, reader) &&
              !contracts::is_made_by_office(view, context, statement))) &&
-           contracts::stop_effect(view, context, statement) != contracts::StopEffect::kNone;
+           (contracts::stop_effect(view, context, statement) != contracts::StopEffect::kNone ||
+            contracts::withdrawal_stands(view, statement));
 }
 
 }  // namespace

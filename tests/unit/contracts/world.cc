@@ -58,7 +58,11 @@ World::World(RulesVersion rules) {
 }
 
 void World::set_rules(RulesVersion rules) {
-    if (rules != this->rules()) {
+    const RulesVersion before = this->rules();
+    if (before > kFirstRules && before < rules) {
+        // The ledger remembers the version that it began with.
+        contracts::schedule_upgrade({rules, Height{0}}, height_, overlay_);
+    } else if (rules != before) {
         parameter(std::string(kRulesParameter), rules);
     }
 }

@@ -1,0 +1,84 @@
+// Nothing leads from a digest to the twins that were certified under earlier rules. Such a twin is tied when it next
+// trades, and a sale leaves the sellers' names for the twins that are still unknown.
+#include <algorithm>
+
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
+#include "contracts/core/versions.h"
+#include "contracts/doors/content/guards.h"
+#include "contracts/rights/asset_records.h"
+#include "ledger/codec/state_party.pb.h"
+
+namespace sanquan::contracts::content_door {
+namespace {
+
+// Every block reads this record anyway, so a ledger that began under version 3 looks up no digest.
+bool may_have_old_twins(const ReadView& view, const wire::AssetRecord& asset) {
+    const auto rules = peek<wire::ParameterRecord>(view, keys::parameter(kRulesParameter));
+    return !asset.content().empty() && rules &&
+           (rules->versions(0).activation_height() > 0 ||
+            !has(static_cast<RulesVersion>(rules->versions(0).value()),
+                 Change::kRightsFollowContent));
+}
+
+bool is_kept_by_sellers(const ReadView& view, const wire::AssetRecord& asset) {
+    return std::ranges::any_of(holders_of(view, asset.content()), [&](const auto& holder) {
+        return std::ranges::all_of(asset.owners(), [&](const wire::OwnershipShare& owner) {
+            return std::ranges::count(holder.first_sellers(), owner.organisation()) > 0;
+        });
+    });
+}
+
+void note_first_sellers(Overlay& overlay, const std::string& code, const wire::AssetRecord& asset) {
+    ContentHolders holders = holders_of(overlay, asset.content());
+    if (holders.empty() || !holders.front().first_sellers().empty() ||
+        lead_of(overlay, holders.front().asset()) != lead_of(overlay, code)) {
+        return;
+    }
+    for (const wire::OwnershipShare& owner : asset.owners()) {
+        holders.front().add_first_sellers(owner.organisation());
+    }
+    store_holders(overlay, asset.content(), holders);
+}
+
+}  // namespace
+
+Verdict tie_old_twin(Passage& passage, const std::string& code, const wire::AssetRecord& asset) {
+    const ReadView& view = passage.before();
+    if (!may_have_old_twins(view, asset) || load_ties(view, code).released()) {
+        return kPass;
+    }
+    const ContentClaim claim = claim_to(view, passage.context, code, asset, asset.content());
+    if (claim.lacks_title() && is_kept_by_sellers(view, asset)) {
+        return refuse_copy(code, claim.earlier, asset.content());
+    }
+    // An earlier step of the same operation may have tied it.
+    return claim.title == wire::COPY_TWIN && load_ties(passage.overlay, code).first_twin().empty()
+               ? join_twins(passage, code, claim.earlier)
+               : kPass;
+}
+
+Verdict guard_old_sale(Passage& passage, const Written<wire::AssetRecord>& asset) {
+    const ReadView& view = passage.before();
+    const wire::AssetRecord& was = *asset.before;
+    if (!may_have_old_twins(view, was)) {
+        return kPass;
+    }
+    const std::string code(asset.id);
+    const ContentClaim claim = claim_to(view, passage.context, code, was, was.content());
+    if (claim.lacks_title()) {
+        const wire::AssetRecord lead = load_asset(view, lead_of(view, claim.earlier));
+        if (have_same_owners(lead, *asset.after)) {
+            return kPass;  // it goes to those who own the content
+        }
+        // A twin with other ties cannot join, so its sellers would keep the content unseen.
+        if (have_same_owners(lead, was) && !has_ended(lead.status())) {
+            return refuse_copy(code, claim.earlier, was.content());
+        }
+    }
+    SANQUAN_TRY_PASS(tie_old_twin(passage, code, was));
+    note_first_sellers(passage.overlay, code, was);
+    return kPass;
+}
+
+}  // namespace sanquan::contracts::content_door

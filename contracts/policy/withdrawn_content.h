@@ -1,0 +1,25 @@
+// Which withdrawal of consent stops an asset's content. Pure. contracts/doors/content counts them.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "contracts/core/contract.h"
+#include "ledger/codec/state_asset.pb.h"
+#include "ledger/codec/state_policy.pb.h"
+
+namespace sanquan::contracts {
+
+// The open withdrawals that count for an asset on which none has been counted yet.
+std::vector<wire::StatementMark> uncounted_withdrawals(const ReadView& view, const Context& context,
+                                                       const std::string& code);
+
+// The id of the latest withdrawal that stops this content of the asset; empty if there is none.
+std::string withdrawal_of(const ReadView& view, const Context& context, const std::string& code,
+                          ByteView digest);
+
+// The same for a withdrawal on one of a product's sources.
+std::string withdrawal_of_source(const ReadView& view, const std::string& code,
+                                 const wire::AssetRecord& product);
+
+}  // namespace sanquan::contracts
