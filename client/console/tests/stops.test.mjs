@@ -64,7 +64,9 @@ test('a stop shows with its appeal, keeps buyers away, and is decided at the des
   await act('X-SECRECY-AUTHORITY', 'freeze', { ...freeze, evidence: 'cd'.repeat(32) });
   await holder.sees('This asset is frozen');
   await act(['X-LEADING-GROUP-1', 'X-LEADING-GROUP-2'], 'decide_stop', { subject, reason: 'still no grounds' });
-  await holder.sees('ended a stop.');
+  await holder.sees('decided on a stop.');
+  await visit(first, `#/asset/${asset}`);
+  await first.sees('ended a stop.');
 });
 
 test('a copy, an officer that has yet to sign and a held price say what they wait for', async () => {

@@ -13,6 +13,10 @@ const SENTENCES: Record<string, [string, string]> = {
   COPY_TWIN: ['两者的所有权人相同，视为同一资产。', 'Both have the same owners, so they count as one asset.'],
   COPY_CONSENTED: ['在先资产的所有权人已同意该副本。', 'The earlier asset’s owners have consented to the copy.'],
   COPY_DECIDED: ['主管部门已决定准许该副本。', 'An authority has decided to allow the copy.'],
+  COPY_PART: [
+    '其内容是在先资产的一个批次或先前内容。',
+    'Its content is a batch or former content of the earlier asset.',
+  ],
   COPY_SUCCESSOR: ['在先资产已终止，无须同意。', 'The earlier asset has ended, so no consent is needed.'],
 };
 </script>
