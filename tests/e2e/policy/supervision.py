@@ -118,7 +118,8 @@ def inspection(walk):
 
 
 @row(62, "6.1", "informatisation authority; seller",
-     word="Revenue and costs are the seller's figures. The ceiling limits each payment, not their sum, a sale of ownership or a product with new content.")
+     word="Revenue and costs are the seller's figures. "
+          "The ceiling limits each payment, not their sum, a sale of ownership or a product with new content.")
 def public_assets(walk):
     """Fees for public data stay within the sector's ceiling in every currency, and the seller publishes each year's accounts
     by the end of June."""
