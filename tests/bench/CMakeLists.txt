@@ -8,3 +8,4 @@ sanquan_program(bench_ledger SOURCES ledger_bench.cc DEPENDS sanquan_store sanqu
 sanquan_program(bench_invariants SOURCES invariants_bench.cc DEPENDS sanquan_contracts sanquan_store sanquan_bench_options)
 sanquan_program(bench_voucher SOURCES voucher_bench.cc DEPENDS sanquan_voucher sanquan_bench_options)
 sanquan_program(bench_journal SOURCES journal_bench.cc DEPENDS sanquan_gateway)
+sanquan_program(bench_doors SOURCES doors_bench.cc DEPENDS sanquan_contract_world sanquan_bench_options)
