@@ -24,9 +24,9 @@ class Contents {
         }
         const auto original = board.asset(first->second);
         const std::string victim = first_of(honest_owners_of(board, original));
-        // Whoever owns the copy too, or has sold it, has lost nothing.
-        if (victim.empty() || owners_[copy].contains(victim) || move.signers.contains(victim) ||
-            original.status() == wire::ASSET_CANCELLED ||
+        // Whoever never had this content, owns the copy too, or has sold the copy has lost nothing.
+        if (!holders_[content].contains(victim) || owners_[copy].contains(victim) ||
+            move.signers.contains(victim) || original.status() == wire::ASSET_CANCELLED ||
             (original.content() != content) != wants_emptied_) {
             return "";
         }
@@ -52,6 +52,7 @@ class Contents {
             }
             for (const auto& owner : asset.owners()) {
                 owners_[id].insert(owner.organisation());
+                holders_[asset.content()].insert(owner.organisation());
             }
         }
         const auto& terms = move.operation.make_statement();
@@ -69,6 +70,7 @@ class Contents {
     bool wants_emptied_;
     std::map<Bytes, std::string> first_;
     std::map<std::string, Parties> owners_;  // of each asset, past and present
+    std::map<Bytes, Parties> holders_;       // who owned an asset while it had the content
     std::map<std::string, Waiver> permits_;  // by the content in hexadecimal
 };
 

@@ -78,11 +78,21 @@ Check finding_ignored() {
 }
 
 Check withdrawal_ignored() {
-    return [withdrawn = std::set<Bytes>()](const Board& board,
-                                           const Move& move) mutable -> std::string {
+    return [withdrawn = std::set<Bytes>(), decided = std::set<std::string>()](
+               const Board& board, const Move& move) mutable -> std::string {
         if (move.sender == "CA" && move.operation.make_statement().form() == "consent-withdrawal") {
-            withdrawn.insert(board.asset(board.statement(move.subject).asset()).content());
+            const auto source = board.asset(board.statement(move.subject).asset());
+            if (!source.certificate().empty() || !board.waives(Waiver::kUncertified)) {
+                withdrawn.insert(source.content());
+            }
         }
+        if (const auto& terms = move.operation.make_statement();
+            terms.form() == "copy-decision" && board.waives(Waiver::kDecidedWithdrawal)) {
+            for (const auto& value : terms.values()) {
+                decided.insert(value.value());
+            }
+        }
+        std::erase_if(withdrawn, [&](const Bytes& one) { return decided.contains(to_hex(one)); });
         const std::string asset = asset_handed_over(board, move);
         const auto order = order_delivered(board, move);
         return withdrawn.contains(order ? order->delivered() : board.asset(asset).content())
