@@ -14,8 +14,14 @@ namespace sanquan::contracts {
 namespace {
 
 // Whom the decision went against: the owners when it was upheld, else the objector.
-Verdict may_appeal(const Context& context, const wire::AppealObjection& operation,
-                   const wire::AssetRecord& asset, bool upheld) {
+Verdict may_appeal(const ReadView& view, const Context& context,
+                   const wire::AppealObjection& operation, const wire::AssetRecord& asset,
+                   bool upheld) {
+    // SECURITY: paid licences and products end with the asset, so silent owners must not give one office the last word.
+    if (upheld && context.has(Change::kStopsEnd) &&
+        holds_role(view, context, context.sender, wire::LEADING_GROUP)) {
+        return kPass;
+    }
     const bool may =
         upheld ? share_of(asset, context.sender) > 0 : operation.objector() == context.sender;
     return may ? kPass
@@ -61,7 +67,7 @@ Verdict AppealObjectionContract::check(const Preflighted<Operation>& stage, cons
     }
     const wire::AssetRecord asset = load_asset(view, operation.asset());
     const bool upheld = objection->state() == wire::OBJECTION_UPHELD;
-    SANQUAN_TRY_PASS(may_appeal(context, operation, asset, upheld));
+    SANQUAN_TRY_PASS(may_appeal(view, context, operation, asset, upheld));
     if (context.time.value >= objection->appeal_ends_ms()) {
         return refuse(Code::kAppealEnded, {fact("now", context.time)},
                       {fact("before", TimeMs{objection->appeal_ends_ms()})});

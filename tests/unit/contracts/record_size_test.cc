@@ -66,6 +66,7 @@ const std::map<std::string, std::size_t> kBytes = {
     {"application", kId},
     {"asset", kId},
     {"assets", kId},
+    {"BatchesOfDay.day", 10},
     {"broker", kId},
     {"buyer", kId},
     {"by", kId},
