@@ -2,10 +2,13 @@
 #pragma once
 
 #include <algorithm>
+#include <cstdint>
+#include <optional>
 #include <string_view>
 #include <vector>
 
 #include "contracts/core/contract.h"
+#include "contracts/policy/rule_book.h"
 #include "ledger/codec/transaction.pb.h"
 
 namespace sanquan::contracts {
@@ -28,7 +31,11 @@ class Passage {
           overlay(state),
           outcome(result),
           before_(state, start),
-          keys_(state.unchecked_keys(start)) {}
+          keys_(state.unchecked_keys(start)) {
+        for (const ByteView key : keys_) {
+            tables_ |= bit_of(key.substr(0, key.find('/')));
+        }
+    }
 
     // A door reads the operation only for what its signers stated. What happened stands in the records.
     const wire::Operation& operation;
@@ -39,15 +46,38 @@ class Passage {
     [[nodiscard]] const ReadView& before() const { return before_; }
 
     // Calls `guard` once for each record of `table` that the operation wrote, until one is refused.
+    // Most operations write none, so that case costs one comparison.
     template <typename Record, typename Guard>
-    Verdict each(std::string_view table, const Guard& guard) {
+    [[gnu::always_inline]] Verdict each(std::string_view table, const Guard& guard) {
+        return (tables_ & bit_of(table)) == 0 ? kPass : visit<Record>(table, guard);
+    }
+
+    // Returns `ask()`, whose answer cannot change within a block, and asks it only once in each.
+    template <typename Ask>
+    bool once_a_block(std::optional<bool> RuleBook::DoorSettings::* setting, const Ask& ask) const {
+        if (context.rule_book == nullptr) {
+            return ask();
+        }
+        std::optional<bool>& answer = context.rule_book->doors.*setting;
+        if (!answer) {
+            answer = ask();
+        }
+        return *answer;
+    }
+
+  private:
+    template <typename Record, typename Guard>
+    Verdict visit(std::string_view table, const Guard& guard) {
         for (auto key = keys_.begin(); key != keys_.end(); ++key) {
             if (!is_in(table, *key) || std::find(keys_.begin(), key, *key) != key) {
                 continue;
             }
+            if (latest_.key.data() != key->data() || latest_.position != overlay.position()) {
+                latest_ = {*key, overlay.position(), before_.share(*key), overlay.share(*key)};
+            }
             const Written<Record> written{key->substr(table.size() + 1),
-                                          parsed<Record>(before_.share(*key)),
-                                          parsed<Record>(overlay.share(*key))};
+                                          parsed<Record>(latest_.before),
+                                          parsed<Record>(latest_.after)};
             if (Verdict verdict = guard(*this, written); verdict.refused()) {
                 return verdict;
             }
@@ -55,7 +85,6 @@ class Passage {
         return kPass;
     }
 
-  private:
     class Before final : public ReadView {
       public:
         Before(const Overlay& overlay, Overlay::Position start)
@@ -72,6 +101,12 @@ class Passage {
         Overlay::Position start_;
     };
 
+    // Tables may share a bit.
+    static constexpr std::uint64_t bit_of(std::string_view table) {
+        const std::size_t mixed = (table.size() * 11) + static_cast<std::uint8_t>(table.back());
+        return std::uint64_t{1} << (mixed % 64);
+    }
+
     static bool is_in(std::string_view table, std::string_view key) {
         return key.size() > table.size() && key[table.size()] == '/' && key.starts_with(table);
     }
@@ -83,6 +118,14 @@ class Passage {
 
     Before before_;
     std::vector<ByteView> keys_;
+    std::uint64_t tables_ = 0;
+    // One door after another asks for the same asset or order. It is read again only if a door wrote meanwhile.
+    struct {
+        ByteView key;
+        Overlay::Position position = 0;
+        SharedValue before;
+        SharedValue after;
+    } latest_;
 };
 
 }  // namespace sanquan::contracts

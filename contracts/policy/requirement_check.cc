@@ -15,12 +15,12 @@ namespace {
 
 // A proposal cannot change how a default form is indexed, so those need no read.
 // A network may have its own form under the name of a later default.
-const wire::Form& indexed_form(const ReadView& view, Height height, const std::string& name,
-                               wire::Form& storage) {
+const wire::Form& indexed_form(const ReadView& view, const Context& context,
+                               const std::string& name, wire::Form& storage) {
     if (default_rows(kFirstRowRules, kFormTable).contains(name)) {
-        return find_default(view, height, kFormTable, name)->form();
+        return default_rows(context.rules, kFormTable).find(name)->second.form();
     }
-    storage = find_row_version(view, height, kFormTable, name)
+    storage = find_row_version(view, context.height, kFormTable, name)
                   .value_or(wire::RuleRowVersion())
                   .row()
                   .form();
@@ -174,7 +174,7 @@ std::vector<wire::StatementMark> RequirementCheck::candidates(const Requirement&
         return {};
     }
     wire::Form storage;
-    const wire::Form& form = indexed_form(view_, context_.height, name, storage);
+    const wire::Form& form = indexed_form(view_, context_, name, storage);
     if (form.review() != wire::REVIEW_KIND_UNSPECIFIED) {
         return live_reviews(view_, context_.time, form.review(), subject);
     }
@@ -233,7 +233,7 @@ Verdict RequirementCheck::check_statements(const Requirement& requirement,
     }
     const std::string& name = requirement.forms.front();
     wire::Form storage;
-    return statement_missing(name, indexed_form(view_, context_.height, name, storage), subject);
+    return statement_missing(name, indexed_form(view_, context_, name, storage), subject);
 }
 
 Verdict RequirementCheck::check_listed(const Requirement& requirement) {

@@ -5,6 +5,7 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -26,6 +27,13 @@ class RuleBook {
 
     // Those in force for any sector, ascending by key. Every call must name the same height.
     const Rows& at(const ReadView& view, Height height, std::string_view gate);
+
+    // What the doors would otherwise read for every operation (Passage::once_a_block).
+    struct DoorSettings {
+        std::optional<bool> counts_datasets;
+        std::optional<bool> began_without_doors;
+        std::optional<bool> has_former_periods;
+    } doors;
 
   private:
     std::map<std::string, Rows, std::less<>> gates_;

@@ -9,3 +9,6 @@ sanquan_program(bench_invariants SOURCES invariants_bench.cc DEPENDS sanquan_con
 sanquan_program(bench_voucher SOURCES voucher_bench.cc DEPENDS sanquan_voucher sanquan_bench_options)
 sanquan_program(bench_journal SOURCES journal_bench.cc DEPENDS sanquan_gateway)
 sanquan_program(bench_doors SOURCES doors_bench.cc DEPENDS sanquan_contract_world sanquan_bench_options)
+if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
+  target_link_libraries(bench_doors PRIVATE ${JEMALLOC_LIBRARY}) # as the node does
+endif()

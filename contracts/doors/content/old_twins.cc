@@ -12,13 +12,18 @@
 namespace sanquan::contracts::content_door {
 namespace {
 
-// Every block reads this record anyway, so a ledger that began under version 3 looks up no digest.
-bool may_have_old_twins(const ReadView& view, const wire::AssetRecord& asset) {
+bool began_without_doors(const ReadView& view) {
     const auto rules = peek<wire::ParameterRecord>(view, keys::parameter(kRulesParameter));
-    return !asset.content().empty() && rules &&
-           (rules->versions(0).activation_height() > 0 ||
-            !has(static_cast<RulesVersion>(rules->versions(0).value()),
-                 Change::kRightsFollowContent));
+    return rules && (rules->versions(0).activation_height() > 0 ||
+                     !has(static_cast<RulesVersion>(rules->versions(0).value()),
+                          Change::kRightsFollowContent));
+}
+
+// A ledger that began under version 3 looks up no digest.
+bool may_have_old_twins(const Passage& passage, const wire::AssetRecord& asset) {
+    return !asset.content().empty() &&
+           passage.once_a_block(&RuleBook::DoorSettings::began_without_doors,
+                                [&] { return began_without_doors(passage.before()); });
 }
 
 bool is_kept_by_sellers(const ReadView& view, const wire::AssetRecord& asset) {
@@ -45,7 +50,7 @@ void note_first_sellers(Overlay& overlay, const std::string& code, const wire::A
 
 Verdict tie_old_twin(Passage& passage, const std::string& code, const wire::AssetRecord& asset) {
     const ReadView& view = passage.before();
-    if (!may_have_old_twins(view, asset) || load_ties(view, code).released()) {
+    if (!may_have_old_twins(passage, asset) || load_ties(view, code).released()) {
         return kPass;
     }
     const ContentClaim claim = claim_to(view, passage.context, code, asset, asset.content());
@@ -61,7 +66,7 @@ Verdict tie_old_twin(Passage& passage, const std::string& code, const wire::Asse
 Verdict guard_old_sale(Passage& passage, const Written<wire::AssetRecord>& asset) {
     const ReadView& view = passage.before();
     const wire::AssetRecord& was = *asset.before;
-    if (!may_have_old_twins(view, was)) {
+    if (!may_have_old_twins(passage, was)) {
         return kPass;
     }
     const std::string code(asset.id);

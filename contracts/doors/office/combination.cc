@@ -139,7 +139,10 @@ class Tally {
 };
 
 bool counts_datasets(const Passage& passage) {
-    return parameter(passage.overlay, passage.context, Parameter::kCombinationReviewRequired) != 0;
+    return passage.once_a_block(&RuleBook::DoorSettings::counts_datasets, [&] {
+        return parameter(passage.overlay, passage.context, Parameter::kCombinationReviewRequired) !=
+               0;
+    });
 }
 
 Verdict count_dataset(Passage& passage, const std::string& buyer, std::string_view asset,

@@ -65,6 +65,11 @@ void date_former_periods(Passage& passage) {
         return former.until_ms() == 0 && former.activation_height() <= passage.context.height.value;
     };
     static const Bytes kKey = keys::former_periods();
+    // A period that this block lowers comes into force in a later one, so it needs no time yet.
+    if (!passage.once_a_block(&RuleBook::DoorSettings::has_former_periods,
+                              [&] { return exists(passage.overlay, kKey); })) {
+        return;
+    }
     const auto stored = peek<wire::FormerPeriodsRecord>(passage.overlay, kKey);
     if (!stored || std::none_of(stored->periods().begin(), stored->periods().end(), lacks_time)) {
         return;
