@@ -2620,6 +2620,13 @@ components:
         objector: {type: string}
         reason: {type: string}
         evidence: {$ref: "#/components/schemas/Hex"}
+    AppealStop:
+      type: object
+      description: "A stop is named by its subject: \"asset/<code>\", \"organisation/<id>\", \"listing/<id>\"  the freeze of that record \"suspension/<code>\" \"review/<code>/<kind>[/<sector>]\"                    a negative review, such as \"review/<code>/ETHICS\" \"grading/<code>\"                                     a grading as core data \"statement/<id>\"                                     a statement that stands in the way of a requirement"
+      properties:
+        subject: {type: string}
+        reason: {type: string}
+        evidence: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the grounds"}
     ApplicationRecord:
       type: object
       required: [id, order, organisation, purpose, output, published, recorded_ms]
@@ -2639,6 +2646,7 @@ components:
         name: {$ref: "#/components/schemas/Text"}
         lead: {type: string, description: "organisation that becomes lead sector authority"}
         reason: {type: string}
+        application: {type: string, description: "id of the lead's statement pilot-application, which holds its implementation plan"}
     AssetRecord:
       type: object
       description: "asset/<code>"
@@ -2702,6 +2710,18 @@ components:
       required: [amount]
       properties:
         amount: {$ref: "#/components/schemas/Amount"}
+    BatchesOfDay:
+      type: object
+      required: [day, batches]
+      properties:
+        day: {type: string, description: "in China Standard Time, such as \"2027-03-31\""}
+        batches: {$ref: "#/components/schemas/Number64"}
+    BatchesRecord:
+      type: object
+      description: "batches/<asset>: how many new batches of live data were recorded on each of the latest days."
+      required: [days]
+      properties:
+        days: {type: array, items: {$ref: "#/components/schemas/BatchesOfDay"}, description: "ascending"}
     BidRecord:
       type: object
       description: "\"bid/<tender>/<organisation>\""
@@ -2808,6 +2828,19 @@ components:
         threshold: {type: integer, format: int64, minimum: 0}
         evidence: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the documents shown"}
         kind: {$ref: "#/components/schemas/OrganisationKind", description: "of an organisation that was registered without one"}
+    CollectedDataset:
+      type: object
+      required: [asset, time_ms, unasked]
+      properties:
+        asset: {type: string}
+        time_ms: {$ref: "#/components/schemas/Number64"}
+        unasked: {type: boolean, description: "a licence that its holder did not sign"}
+    CollectedRecord:
+      type: object
+      description: "collected/<organisation>/<sector or region>: the latest datasets that it and the companies that it holds have acquired. It is kept only while combination.review_required is 1."
+      required: [datasets]
+      properties:
+        datasets: {type: array, items: {$ref: "#/components/schemas/CollectedDataset"}, description: "oldest first"}
     CollectionRecord:
       type: object
       description: "collection/<asset>"
@@ -2820,6 +2853,12 @@ components:
         order: {type: string}
         reason: {type: string}
         evidence: {$ref: "#/components/schemas/Hex"}
+    ComplaintTimeRecord:
+      type: object
+      description: "complaint-time/<order>: only for a paid delivery whose acceptance deadline left the buyer too little time."
+      required: [until_ms]
+      properties:
+        until_ms: {$ref: "#/components/schemas/Number64"}
     ConfirmOrganisation:
       type: object
       description: "The informatisation authority confirms that a company which an exchange entered really holds the entry's keys."
@@ -2835,6 +2874,38 @@ components:
         operator: {type: string, description: "eq, gt, gteq, lt, lteq, neq, isA, isPartOf, isAnyOf, isNoneOf"}
         right_operand: {type: array, items: {type: string}}
         unit: {type: string, description: "ISO 4217 for payAmount"}
+    ContentHolder:
+      type: object
+      description: "A certified asset that has the content, or had it. It stands for its twins too."
+      required: [asset, since_ms, withdrawals, desensitised, decided, consented, ceded, origin, collected_ms, first_sellers]
+      properties:
+        asset: {type: string}
+        since_ms: {$ref: "#/components/schemas/Number64", description: "set for a product only"}
+        withdrawals: {$ref: "#/components/schemas/Number64", description: "TwinsRecord.withdrawals when it took the content"}
+        desensitised: {type: boolean}
+        decided: {type: boolean}
+        consented: {type: boolean, description: "it has the content for itself alone, and cannot pass it on"}
+        ceded: {type: boolean, description: "it may deliver the content only while its owners own a holder that has not ceded it"}
+        origin: {type: string, description: "the decided holder that its title goes back to: no earlier holder binds it"}
+        collected_ms: {$ref: "#/components/schemas/Number64", description: "set for a batch only"}
+        first_sellers: {type: array, items: {type: string}, description: "on an upgraded ledger: the owners at its first sale under rules version 3"}
+    ContentHoldersRecord:
+      type: object
+      description: "digest-holders/<content>: earliest first. Without this record, digest/<content> names the only holder."
+      required: [holders]
+      properties:
+        holders: {type: array, items: {$ref: "#/components/schemas/ContentHolder"}}
+    ContentTiesRecord:
+      type: object
+      description: "content-ties/<asset>: exists only for a copy, an asset that has copies, and after a withdrawal of consent."
+      required: [copy_of, title, first_twin, released, shares_with]
+      properties:
+        copy_of: {type: string}
+        title: {$ref: "#/components/schemas/CopyTitle"}
+        first_twin: {type: string, description: "whose record holds `twins`; empty if this one does"}
+        twins: {$ref: "#/components/schemas/TwinsRecord"}
+        released: {type: boolean, description: "a twin that keeps its rights by consent or decision, whoever owns the lead"}
+        shares_with: {type: string, description: "the latest asset with which it shares a batch or former content"}
     ContentVerdictsRecord:
       type: object
       description: "digest-verdicts/<content>: exists only while something is held against the content."
@@ -2860,6 +2931,18 @@ components:
         value: {$ref: "#/components/schemas/Money"}
         appraiser: {type: string}
         time_ms: {$ref: "#/components/schemas/Number64"}
+    CopyPermitRecord:
+      type: object
+      description: "copy-permit/<asset>/<content>: the asset may take on this content."
+      required: [title, statement, holder]
+      properties:
+        title: {$ref: "#/components/schemas/CopyTitle"}
+        statement: {type: string}
+        holder: {type: string, description: "whose owners consented"}
+    CopyTitle:
+      type: string
+      description: "Why an asset may have content that a certified asset had before it. · COPY_TWIN: it has the same owners · COPY_CONSENTED: the earlier asset's owners consented · COPY_DECIDED: an authority decided · COPY_SUCCESSOR: the earlier asset has ended · COPY_PART: it has the same owners, and one of the two has the content only as a batch or had it earlier"
+      enum: [COPY_TITLE_UNSPECIFIED, COPY_TWIN, COPY_CONSENTED, COPY_DECIDED, COPY_SUCCESSOR, COPY_PART]
     CreateListing:
       type: object
       properties:
@@ -2953,6 +3036,14 @@ components:
         source_class_before: {$ref: "#/components/schemas/SourceClass"}
         owner_before: {type: string}
         evidence: {$ref: "#/components/schemas/Hex", description: "for a change of owner"}
+    DecideStop:
+      type: object
+      description: "Ends a stop or upholds it. For an incident or finding that was answered, it accepts or rejects the answer."
+      properties:
+        subject: {type: string, description: "as in AppealStop"}
+        uphold: {type: boolean}
+        reason: {type: string}
+        until_ms: {$ref: "#/components/schemas/Number64", description: "for an upheld statement; 0: the longest term"}
     DeclareStageNotNeeded:
       type: object
       properties:
@@ -3097,6 +3188,30 @@ components:
         form: {type: string, description: "Record: the cited statement has this form and is in force. Digest: the signer's organisation is the subject of a statement in force that has this form and this digest as its key, such as a staff credential."}
         actors: {type: array, items: {type: string}, description: "organisation: what it must be"}
         past: {type: boolean, description: "date: today at the latest, in China Standard Time"}
+    FormerPeriod:
+      type: object
+      description: "The value that a parameter had before it was lowered. Periods that began under it keep their length."
+      required: [parameter, value, activation_height, until_ms]
+      properties:
+        parameter: {type: string}
+        value: {$ref: "#/components/schemas/Number64"}
+        activation_height: {$ref: "#/components/schemas/Number64", description: "of the lower value"}
+        until_ms: {$ref: "#/components/schemas/Number64", description: "when the lower value came into force; 0 until then"}
+    FormerPeriodsRecord:
+      type: object
+      description: "former-periods/all"
+      required: [periods]
+      properties:
+        periods: {type: array, items: {$ref: "#/components/schemas/FormerPeriod"}}
+    FranchiseEndRecord:
+      type: object
+      description: "franchise-end/<franchise>: the franchise ended before its term. Its own record says when."
+      required: [awarded_until_ms, ended_by, decision, proposal]
+      properties:
+        awarded_until_ms: {$ref: "#/components/schemas/Number64"}
+        ended_by: {type: string, description: "the company that surrendered it, or the authority that revoked it"}
+        decision: {type: string, description: "the authority's statement; empty after a surrender"}
+        proposal: {type: string, description: "by which the leading group ratified that statement"}
     FranchiseRecord:
       type: object
       description: "\"franchise/<id>\""
@@ -3301,6 +3416,12 @@ components:
       required: [grants]
       properties:
         grants: {type: array, items: {type: string}, description: "Newest last; when the list is full, revoked and ended ones leave it (grant/<id> stays), and a licence that is settled while it is full of live ones does not join it."}
+    HoldsRecord:
+      type: object
+      description: "holds/<asset>: the objections that can hold the price of its orders in escrow."
+      required: [objections]
+      properties:
+        objections: {type: array, items: {$ref: "#/components/schemas/OpenObjection"}}
     IssueMoney:
       type: object
       properties:
@@ -3439,6 +3560,13 @@ components:
       properties:
         currency: {type: string, description: "ISO 4217"}
         amount: {$ref: "#/components/schemas/Amount"}
+    NamedOfficerRecord:
+      type: object
+      description: "officer-named/<asset>: the registration named a responsible officer that has not signed."
+      required: [organisation, owners]
+      properties:
+        organisation: {type: string}
+        owners: {type: array, items: {type: string}, description: "at that time, ascending; the offer lapses when they change"}
     Negotiate:
       type: object
       properties:
@@ -3561,6 +3689,14 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: "#/components/schemas/OpenItem"}}
+    OpenObjection:
+      type: object
+      description: "An objection that is open, or an owner's open appeal against an upheld one."
+      required: [objector, since_ms, upheld]
+      properties:
+        objector: {type: string}
+        since_ms: {$ref: "#/components/schemas/Number64"}
+        upheld: {type: boolean}
     OpenTender:
       type: object
       properties:
@@ -3649,6 +3785,8 @@ components:
         set_channel: {$ref: "#/components/schemas/SetChannel"}
         make_statement: {$ref: "#/components/schemas/MakeStatement"}
         end_statement: {$ref: "#/components/schemas/EndStatement"}
+        appeal_stop: {$ref: "#/components/schemas/AppealStop"}
+        decide_stop: {$ref: "#/components/schemas/DecideStop"}
         revise_dataset: {$ref: "#/components/schemas/ReviseDataset"}
         separate_asset: {$ref: "#/components/schemas/SeparateAsset"}
     OrderRecord:
@@ -3731,6 +3869,24 @@ components:
         value: {$ref: "#/components/schemas/Number64"}
         version: {$ref: "#/components/schemas/Number64", description: "1 at genesis"}
         activation_height: {$ref: "#/components/schemas/Number64"}
+    PendingAnswer:
+      type: object
+      description: "An answer that an office has not accepted yet."
+      required: [form, question, until_ms, rejected]
+      properties:
+        form: {type: string, description: "of the question"}
+        question: {type: string, description: "statement id"}
+        until_ms: {$ref: "#/components/schemas/Number64", description: "from here on, the offices' silence counts as acceptance"}
+        rejected: {type: boolean}
+    PilotRecord:
+      type: object
+      description: "pilot/<sector>: the application that the approval of a pilot sector cited."
+      required: [application, plan, organisation, time_ms]
+      properties:
+        application: {type: string}
+        plan: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the implementation plan"}
+        organisation: {type: string}
+        time_ms: {$ref: "#/components/schemas/Number64"}
     PlaceOrder:
       type: object
       properties:
@@ -3750,6 +3906,16 @@ components:
         reason: {type: string}
         evidence: {$ref: "#/components/schemas/Hex"}
         time_ms: {$ref: "#/components/schemas/Number64"}
+    PledgeRecord:
+      type: object
+      description: "grant-pledge/<grant>: a product that rests on this grant was sold. It says whose revocation spares the product."
+      required: [asset, owners_bound, grantor_bound, sellers, spared]
+      properties:
+        asset: {type: string}
+        owners_bound: {type: boolean, description: "the asset's owners, whoever they are by then"}
+        grantor_bound: {type: boolean, description: "whoever passed this right on"}
+        sellers: {type: array, items: {type: string}, description: "the latest sellers of such products, newest last"}
+        spared: {type: boolean, description: "the grant was revoked, and still serves the products that rest on it"}
     ProcessAsset:
       type: object
       properties:
@@ -3863,6 +4029,7 @@ components:
         spatial: {type: string}
         count: {$ref: "#/components/schemas/Number64"}
         paid: {$ref: "#/components/schemas/Money"}
+        reference: {type: string, description: "optional, unique per sender: a repeated use is refused and pays nothing"}
     RedeemMoney:
       type: object
       properties:
@@ -3930,6 +4097,12 @@ components:
         when: {type: string, description: "such as \"level gteq IMPORTANT\"; empty: always"}
         needs: {type: string, description: "such as \"risk-assessment of asset\""}
         clause: {type: integer, format: int64, minimum: 0, description: "row of docs/POLICY.md"}
+    ReservedUsesRecord:
+      type: object
+      description: "reserved-uses/<grant>: a contributed licence took these uses from its product's limit in advance."
+      required: [count]
+      properties:
+        count: {$ref: "#/components/schemas/Number64"}
     ResolveComplaint:
       type: object
       properties:
@@ -4091,6 +4264,7 @@ components:
         requirement: {$ref: "#/components/schemas/Requirement"}
         exponent: {type: integer, format: int64, minimum: 0, description: "of a currency"}
         document: {$ref: "#/components/schemas/Hex", description: "SHA-256 of a standard or schema, or empty"}
+        threshold: {$ref: "#/components/schemas/Money", description: "in the list price-threshold: the amount of a currency that counts as 100,000 yuan"}
     RuleRowRecord:
       type: object
       description: "rule/<table>/<key>: the version in force and those that will follow, ascending by activation height."
@@ -4114,6 +4288,12 @@ components:
         lead: {type: string, description: "organisation; empty: none yet"}
         franchises: {type: array, items: {type: string}, description: "awarded and perhaps not yet ended, in order of award"}
         approved_by: {type: string, description: "pilot sectors"}
+    SellerRecord:
+      type: object
+      description: "grant-seller/<asset>/<organisation>: what the rights of this seller go on earning belongs to the owners."
+      required: [sold_ms]
+      properties:
+        sold_ms: {$ref: "#/components/schemas/Number64"}
     SeparateAsset:
       type: object
       description: "Moves an imported asset from the owner that it was filed under to its real publisher, and starts a new public notice."
@@ -4122,6 +4302,12 @@ components:
         owner: {type: string}
         evidence: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the documents shown"}
         reason: {type: string}
+    SeparationRecord:
+      type: object
+      description: "dataset-separation/<asset>: one office took the asset from owners that had no keys. They may still object."
+      required: [former_owners]
+      properties:
+        former_owners: {type: array, items: {type: string}, description: "oldest first"}
     SetChannel:
       type: object
       description: "The owners and the sector's authority decide how an asset may circulate."
@@ -4185,6 +4371,19 @@ components:
       type: string
       description: "PUBLIC_DATA: 公共数据 · ENTERPRISE_DATA: 企业数据 · PERSONAL_DATA: 个人数据"
       enum: [SOURCE_CLASS_UNSPECIFIED, PUBLIC_DATA, ENTERPRISE_DATA, PERSONAL_DATA]
+    SourceRecord:
+      type: object
+      description: "grant-source/<asset>: what the buyers of products need to know about one of their sources."
+      required: [pledged_until_ms, owners_max, number, changed_ms, seller, earlier_ms, pledged_ms, buyer]
+      properties:
+        pledged_until_ms: {$ref: "#/components/schemas/Number64", description: "until then, the owners do not take the asset from the products that were sold"}
+        owners_max: {type: integer, format: int64, minimum: 0, description: "more owners would make such a product unsaleable"}
+        number: {$ref: "#/components/schemas/Number64", description: "counts the changes of control and of the asset's own source grants"}
+        changed_ms: {$ref: "#/components/schemas/Number64"}
+        seller: {type: string, description: "the last change concerns only the products of this owner, which gave up control"}
+        earlier_ms: {$ref: "#/components/schemas/Number64"}
+        pledged_ms: {$ref: "#/components/schemas/Number64", description: "when the pledge last grew"}
+        buyer: {type: string, description: "of all those products; empty once there have been several"}
     SplitPart:
       type: string
       enum: [SPLIT_PART_UNSPECIFIED, TAX, EXCHANGE_FEE, SERVICE_FEE, OPERATOR, OWNER]
@@ -4204,6 +4403,14 @@ components:
       required: [owners]
       properties:
         owners: {type: array, items: {$ref: "#/components/schemas/OwnershipShare"}, description: "ascending organisation, sum 10,000"}
+    StandingWithdrawal:
+      type: object
+      description: "A withdrawal of consent that no office has overruled."
+      required: [statement, number, time_ms]
+      properties:
+        statement: {type: string}
+        number: {$ref: "#/components/schemas/Number64", description: "TwinsRecord.withdrawals when it was counted"}
+        time_ms: {$ref: "#/components/schemas/Number64"}
     StatementIndexRecord:
       type: object
       description: "statements/<form>/<subject>[/<digest of key>]: statements that nobody has ended, replaced or closed, oldest first."
@@ -4252,6 +4459,45 @@ components:
         ended_by: {type: string}
         end_reason: {type: string}
         successor: {type: string, description: "the statement that replaced or ended it"}
+    StopAppeal:
+      type: object
+      required: [by, stop, reason, evidence, time_ms, decide_by_ms]
+      properties:
+        by: {type: string}
+        stop: {type: string, description: "as AppealStop named it"}
+        reason: {type: string}
+        evidence: {$ref: "#/components/schemas/Hex"}
+        time_ms: {$ref: "#/components/schemas/Number64"}
+        decide_by_ms: {$ref: "#/components/schemas/Number64"}
+    StopCaseRecord:
+      type: object
+      description: "stop-case/<subject>/<form or kind of stop>/<signer, or \"-\" for any office>: all such stops share one term and one appeal, so that signing a stop again gains no time."
+      required: [since_ms, ends_ms, released_ms, lapsed_ms, upheld_ms, upheld_until_ms, pause_until_ms]
+      properties:
+        since_ms: {$ref: "#/components/schemas/Number64", description: "when the running term began"}
+        ends_ms: {$ref: "#/components/schemas/Number64", description: "the stops lapse here unless they are upheld; 0: no term is running"}
+        released_ms: {$ref: "#/components/schemas/Number64", description: "when the latest of them ended or will end without a decision; 0: not known yet"}
+        lapsed_ms: {$ref: "#/components/schemas/Number64", description: "stops made before this time have lapsed"}
+        upheld_ms: {$ref: "#/components/schemas/Number64", description: "stops made up to this time were upheld …"}
+        upheld_until_ms: {$ref: "#/components/schemas/Number64", description: "… and last until this one"}
+        pause_until_ms: {$ref: "#/components/schemas/Number64", description: "after an overruled stop, the signer cannot repeat it alone before this time"}
+        appeal: {$ref: "#/components/schemas/StopAppeal", description: "while it is undecided"}
+        decision: {$ref: "#/components/schemas/StopDecision", description: "the latest"}
+    StopDecision:
+      type: object
+      required: [by, upheld, reason, time_ms]
+      properties:
+        by: {type: string}
+        upheld: {type: boolean}
+        reason: {type: string}
+        time_ms: {$ref: "#/components/schemas/Number64"}
+    StopWatchRecord:
+      type: object
+      description: "stop-watch/<subject>: exists once a statement has stopped the asset, the organisation, or an asset of the organisation. A sale looks for stops only if its seller has this record."
+      required: [since_ms, answers]
+      properties:
+        since_ms: {$ref: "#/components/schemas/Number64"}
+        answers: {type: array, items: {$ref: "#/components/schemas/PendingAnswer"}}
     StopsRecord:
       type: object
       description: "stops/asset/<code>, stops/organisation/<id>"
@@ -4345,6 +4591,19 @@ components:
         language: {type: string, description: "BCP 47"}
         title: {type: string}
         description: {type: string}
+    TwinsRecord:
+      type: object
+      description: "What an asset shares with its twins: the assets that its owners had certified with the same content."
+      required: [lead, licensed, copies, withdrawals, standing, class_of, channel_of, public_data]
+      properties:
+        lead: {type: string, description: "its owners own the content: the twin that was sold last. Empty without twins."}
+        licensed: {type: array, items: {type: string}, description: "the twins on which rights may be running, or that have taken on more content"}
+        copies: {type: array, items: {type: string}, description: "the assets that the owners consented to"}
+        withdrawals: {$ref: "#/components/schemas/Number64", description: "of consent, ever"}
+        standing: {type: array, items: {$ref: "#/components/schemas/StandingWithdrawal"}, description: "the latest of them, oldest first"}
+        class_of: {type: string, description: "the twin whose source class binds all"}
+        channel_of: {type: string, description: "the twin whose channel binds all"}
+        public_data: {type: boolean, description: "the content keeps the duties of public data while it is classed as personal data"}
     UnconfirmedRecord:
       type: object
       description: "unconfirmed/<organisation>: an exchange entered this company, and no authority has seen its evidence yet."
@@ -4457,6 +4716,8 @@ components:
         set_channel: {oneOf: [{$ref: "#/components/schemas/SetChannel"}, {type: "null"}]}
         make_statement: {oneOf: [{$ref: "#/components/schemas/MakeStatement"}, {type: "null"}]}
         end_statement: {oneOf: [{$ref: "#/components/schemas/EndStatement"}, {type: "null"}]}
+        appeal_stop: {oneOf: [{$ref: "#/components/schemas/AppealStop"}, {type: "null"}]}
+        decide_stop: {oneOf: [{$ref: "#/components/schemas/DecideStop"}, {type: "null"}]}
         revise_dataset: {oneOf: [{$ref: "#/components/schemas/ReviseDataset"}, {type: "null"}]}
         separate_asset: {oneOf: [{$ref: "#/components/schemas/SeparateAsset"}, {type: "null"}]}
     VoucherRecord:
@@ -4473,6 +4734,12 @@ components:
         settled_ms: {$ref: "#/components/schemas/Number64"}
         issued_ms: {$ref: "#/components/schemas/Number64"}
         profile: {type: string, description: "\"demo\" or \"production\""}
+    WasPublicRecord:
+      type: object
+      description: "was-public/<asset>: exists once a revision has withdrawn the asset from the public."
+      required: [until_ms]
+      properties:
+        until_ms: {$ref: "#/components/schemas/Number64", description: "whoever paid for a licence by then may still publish what it builds"}
     YearlySumRecord:
       type: object
       description: "statement-sum/<organisation>/<year>/<form>/<field>: ending a statement subtracts nothing."

@@ -152,6 +152,7 @@ Asked target_of(const std::string& path, const std::string& id) {
         {"/v1/statements/{id}",
          {std::string("/v1/statements/") + kStatement, "/v1/statements/ST-1"}},
         {"/v1/records", {"/v1/records?key=network", "/v1/records"}},
+        {"/v1/stops", {"/v1/stops?subject=asset/" + asset, "/v1/stops"}},
         {"/v1/market/orders/{id}", {"/v1/market/orders/order-1", "/v1/market/orders/order-2"}},
         {"/v1/organisations/{id}", {"/v1/organisations/X-AUDITOR", "/v1/organisations/X-NOBODY"}},
         {"/v1/balances/{organisation}", {"/v1/balances/X-AUDITOR", "/v1/balances/nobody"}},
