@@ -33,7 +33,9 @@ class Passage {
           before_(state, start),
           keys_(state.unchecked_keys(start)) {
         for (const ByteView key : keys_) {
-            tables_ |= bit_of(key.substr(0, key.find('/')));
+            const std::uint64_t bit = bit_of(key.substr(0, key.find('/')));
+            repeated_tables_ |= tables_ & bit;
+            tables_ |= bit;
         }
     }
 
@@ -68,17 +70,23 @@ class Passage {
   private:
     template <typename Record, typename Guard>
     Verdict visit(std::string_view table, const Guard& guard) {
+        const auto ask = [&] {
+            return guard(*this, Written<Record>{latest_.key.substr(table.size() + 1),
+                                                parsed<Record>(latest_.before),
+                                                parsed<Record>(latest_.after)});
+        };
+        const std::uint64_t bit = bit_of(table);
+        if ((repeated_tables_ & bit) == 0 && latest_.position == overlay.position() &&
+            is_in(table, latest_.key)) {
+            return ask();
+        }
         for (auto key = keys_.begin(); key != keys_.end(); ++key) {
             if (!is_in(table, *key) || std::find(keys_.begin(), key, *key) != key) {
                 continue;
             }
-            if (latest_.key.data() != key->data() || latest_.position != overlay.position()) {
-                latest_ = {*key, overlay.position(), before_.share(*key), overlay.share(*key)};
-            }
-            const Written<Record> written{key->substr(table.size() + 1),
-                                          parsed<Record>(latest_.before),
-                                          parsed<Record>(latest_.after)};
-            if (Verdict verdict = guard(*this, written); verdict.refused()) {
+            const Overlay::Position now = overlay.position();
+            latest_ = {*key, now, before_.share(*key), overlay.value_at(now, *key)};
+            if (Verdict verdict = ask(); verdict.refused()) {
                 return verdict;
             }
         }
@@ -101,9 +109,11 @@ class Passage {
         Overlay::Position start_;
     };
 
-    // Tables may share a bit.
+    // Tables may share a bit. With these factors, none that a sale or an order writes does.
     static constexpr std::uint64_t bit_of(std::string_view table) {
-        const std::size_t mixed = (table.size() * 11) + static_cast<std::uint8_t>(table.back());
+        const std::size_t mixed = (table.size() * 4) +
+                                  (std::size_t{static_cast<std::uint8_t>(table.front())} * 5) +
+                                  static_cast<std::uint8_t>(table.back());
         return std::uint64_t{1} << (mixed % 64);
     }
 
@@ -119,6 +129,7 @@ class Passage {
     Before before_;
     std::vector<ByteView> keys_;
     std::uint64_t tables_ = 0;
+    std::uint64_t repeated_tables_ = 0;  // with more than one write
     // One door after another asks for the same asset or order. It is read again only if a door wrote meanwhile.
     struct {
         ByteView key;

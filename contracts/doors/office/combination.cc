@@ -181,11 +181,12 @@ Verdict count_grant(Passage& passage, const Written<wire::GrantRecord>& grant) {
 
 Verdict count_new_owners(Passage& passage, const Written<wire::AssetRecord>& asset) {
     // An asset that goes through public notice was registered or returned to its owner, not acquired.
-    if (!asset.before || !asset.after || asset.after->status() == wire::ASSET_PUBLIC_NOTICE) {
+    if (!asset.before || !asset.after || asset.after->status() == wire::ASSET_PUBLIC_NOTICE ||
+        !counts_datasets(passage)) {
         return kPass;
     }
     for (const wire::OwnershipShare& owner : asset.after->owners()) {
-        if (share_of(*asset.before, owner.organisation()) == 0 && counts_datasets(passage)) {
+        if (share_of(*asset.before, owner.organisation()) == 0) {
             SANQUAN_TRY_PASS(count_dataset(passage, owner.organisation(), asset.id));
         }
     }

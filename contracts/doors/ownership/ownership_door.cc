@@ -8,22 +8,16 @@
 #include "contracts/doors/doors.h"
 #include "contracts/doors/ownership/handover.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/content_ties.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 namespace {
 
-bool has_same_owners(const wire::AssetRecord& before, const wire::AssetRecord& after) {
-    return std::ranges::equal(before.owners(), after.owners(), [](const auto& a, const auto& b) {
-        return a.basis_points() == b.basis_points() && a.organisation() == b.organisation();
-    });
-}
-
 bool can_consent(const Passage& passage, const std::string& owner) {
-    return passage.context.signers.contains(owner) ||
-           ask_party(passage.overlay, passage.context, owner, [](PartyRecords& party) {
-               return party.organisation() != nullptr && party.organisation()->threshold() != 0;
-           });
+    return ask_party(passage.overlay, passage.context, owner, [](PartyRecords& party) {
+        return party.organisation() != nullptr && party.organisation()->threshold() != 0;
+    });
 }
 
 // Nearly every sale is of this kind, and the contract has then done all there is to do. Before it is licensed, an asset
@@ -55,7 +49,7 @@ Verdict guard_owners(Passage& passage, const Written<wire::AssetRecord>& asset) 
     if (!asset.before || !asset.after) {
         return kPass;
     }
-    if (has_same_owners(*asset.before, *asset.after)) {
+    if (have_same_owners(*asset.before, *asset.after)) {
         return guard_source_state(passage, asset);
     }
     if (is_plain_sale(passage, asset)) {
