@@ -34,11 +34,12 @@ Verdict require_party(const Context& context, Code code, const std::string& want
 }  // namespace
 
 Found<wire::ListingRecord> find_listing(const ReadView& view, const std::string& id) {
-    auto record = load<wire::ListingRecord>(view, keys::listing(id));
+    // An order asks for its listing several times, and a copy costs less than parsing it again.
+    const auto record = peek<wire::ListingRecord>(view, keys::listing(id));
     if (!record) {
         return {{}, refuse(Code::kListingUnknown, {fact("listing", id)})};
     }
-    return {std::move(*record), kPass};
+    return {*record, kPass};
 }
 
 Found<wire::OrderRecord> find_order(const ReadView& view, const std::string& id) {
@@ -200,7 +201,7 @@ wire::GrantRight settlement_terms(const ReadView& view, const wire::OrderRecord&
 }
 
 void reach_stage(Overlay& overlay, const std::string& asset, wire::Stage stage) {
-    if (load_existing<wire::AssetRecord>(overlay, keys::asset(asset)).stage() < stage) {
+    if (peek_existing<wire::AssetRecord>(overlay, keys::asset(asset))->stage() < stage) {
         advance_stage(overlay, asset, stage);
     }
 }

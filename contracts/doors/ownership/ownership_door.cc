@@ -15,9 +15,10 @@ namespace sanquan::contracts {
 namespace {
 
 bool can_consent(const Passage& passage, const std::string& owner) {
-    return ask_party(passage.overlay, passage.context, owner, [](PartyRecords& party) {
-        return party.organisation() != nullptr && party.organisation()->threshold() != 0;
-    });
+    return passage.context.signers.contains(owner) ||
+           ask_party(passage.overlay, passage.context, owner, [](PartyRecords& party) {
+               return party.organisation() != nullptr && party.organisation()->threshold() != 0;
+           });
 }
 
 // Nearly every sale is of this kind, and the contract has then done all there is to do. Before it is licensed, an asset
