@@ -6,6 +6,7 @@
 #include "contracts/assets/freeze.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/policy/stop_cases.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/standing.h"
@@ -56,6 +57,12 @@ void drop_spent_verdicts(wire::ContentVerdictsRecord& verdicts, TimeMs now) {
     if (verdicts.security_level() == wire::GENERAL) {
         verdicts.clear_security_level();
     }
+}
+
+// A sector's authority speaks only for its own asset. These speak for every asset with the content.
+bool judges_ethics_of_content(const ReadView& view, const Context& context) {
+    return holds_role(view, context, context.sender, wire::INFORMATISATION_AUTHORITY) ||
+           (context.has(Change::kStopsEnd) && has_group_signed(view, context));
 }
 
 template <typename Edit>
@@ -126,7 +133,7 @@ void record_content_review(Overlay& overlay, const Context& context,
         } else if (review.kind() == wire::SECURITY_REVIEW) {
             verdicts.set_security_negative(!review.passed());
         } else if (review.kind() == wire::ETHICS && review.passed() &&
-                   holds_role(overlay, context, context.sender, wire::INFORMATISATION_AUTHORITY)) {
+                   judges_ethics_of_content(overlay, context)) {
             for (wire::AssetVerdict& verdict : *verdicts.mutable_assets()) {
                 verdict.clear_ethics_negative();
             }
