@@ -29,6 +29,23 @@ struct Payment {
     std::uint64_t price = 0;
 };
 
+bool asks_price(const wire::GrantRight& terms) {
+    return std::ranges::count(terms.constraints(), "payAmount", &wire::Constraint::left_operand) >
+           0;
+}
+
+// Whether the owners together got fewer fen than the square of their number.
+bool is_small_change(const Board& board, const Payment& payment) {
+    const auto asset = board.read_before<wire::AssetRecord>(keys::asset(payment.asset));
+    std::uint64_t of_others = 0;
+    for (const std::string& account : board.changed("balance")) {
+        const std::string party = account.substr(0, account.find('/'));
+        of_others += share_of(asset, {party}) == 0 ? flow_of(board, party).gained : 0;
+    }
+    const auto owners = static_cast<std::uint64_t>(asset.owners_size());
+    return owners > 1 && payment.price < of_others + owners * owners;
+}
+
 class Shares {
   public:
     std::string operator()(const Board& board, const Move& move) {
@@ -47,6 +64,7 @@ class Shares {
         }
         if (const auto order = order_entering(board, wire::SETTLED)) {
             Claims& claims = delivered_[order->id()];
+            claims.is_owners_price = false;
             claims.refunded = claims.payment.price - fen(order->price().amount());
             return find_unmet(board, claims);
         }
@@ -83,7 +101,8 @@ class Shares {
     struct Claims {
         Payment payment;
         std::map<std::string, Claim> of_owners;
-        std::uint64_t refunded = 0;  // by a panel's ruling
+        std::uint64_t refunded = 0;    // by a panel's ruling
+        bool is_owners_price = false;  // the owners divide it, and no listing or reseller does
     };
 
     Claims claims_on(const Board& board, const Payment& payment) {
@@ -112,6 +131,9 @@ class Shares {
                 claim.least_price = std::max(claim.least_price, least_price);
             }
         }
+        claims.is_owners_price = payment.grant.empty() ||
+                                 asks_price(root_terms(board, payment.grant)) ||
+                                 board.grant(payment.grant).parent().empty();
         if (product.owners_size() == 1 &&
             (payment.grant.empty() || root_terms(board, payment.grant).right() == wire::USAGE) &&
             board.waives(Waiver::kPromisedAway)) {
@@ -133,6 +155,12 @@ class Shares {
         }
     }
 
+    static bool may_round_away(const Board& board, const Claims& claims, const std::string& party) {
+        const auto asset = board.read_before<wire::AssetRecord>(keys::asset(claims.payment.asset));
+        return claims.is_owners_price && share_of(asset, {party}) > 0 &&
+               is_small_change(board, claims.payment) && board.waives(Waiver::kSmallChange);
+    }
+
     static std::string find_unmet(const Board& board, const Claims& claims) {
         const Payment& payment = claims.payment;
         // The order has already paid the least price for its licence.
@@ -148,9 +176,10 @@ class Shares {
                 return fill("% set a least price of % fen, and % was sold for %.",
                             {party, claim.least_price, payment.asset, payment.price});
             }
-            const std::uint64_t due = std::max(claim.may_get_nothing ? 0 : least,
-                                               paid * claim.points() / kBasisPointsWhole);
-            if (const auto got = flow_of(board, party).gained; got < due) {
+            const std::uint64_t exact = paid * claim.points() / kBasisPointsWhole;
+            const std::uint64_t due = std::max(claim.may_get_nothing ? 0 : least, exact);
+            const std::uint64_t got = flow_of(board, party).gained;
+            if (got < due && (exact > 0 || !may_round_away(board, claims, party))) {
                 return fill("% is owed % of the % fen paid for %, and got %.",
                             {party, due, payment.price, payment.asset, got});
             }

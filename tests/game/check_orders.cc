@@ -30,6 +30,17 @@ bool can_end(Board& board, const std::string& party, const wire::OrderRecord& or
            (party == order.buyer() && answers.back() == Code::kOk);
 }
 
+// A freeze of the buyer is no fault of the licence, if the leading group can end it. PaidTime counts the time that it took.
+Code try_licence(Board& board, const wire::OrderRecord& order) {
+    const Move use = make_use(board, order.usage_grant());
+    Trial trial(board);
+    const Code answer = trial.play(use).code;
+    const bool is_lifted = answer == Code::kPartyFrozen &&
+                           trial.play("LG1+LG2+LG3: decide_stop { subject: '%' reason: 'r' }",
+                                      {keys::organisation(order.buyer())});
+    return is_lifted ? trial.play(use).code : answer;
+}
+
 // Keeps a clock for each paid licence. The clock stands only when the use was stopped both before and after a wait, so
 // it never claims more time than the buyer is owed.
 class PaidTime {
@@ -51,9 +62,9 @@ class PaidTime {
                 continue;
             }
             const Code answer = board.try_move(make_use(board, grant));
-            const bool is_stopped = answer == Code::kSubjectFrozen ||
-                                    answer == Code::kAssetSuspended ||
-                                    answer == Code::kAssetObjected;
+            const bool is_stopped =
+                answer == Code::kSubjectFrozen || answer == Code::kPartyFrozen ||
+                answer == Code::kAssetSuspended || answer == Code::kAssetObjected;
             clock.run_ms += is_stopped && clock.is_stopped ? 0 : move.wait_ms;
             clock.is_stopped = is_stopped;
             if (answer == Code::kGrantExpired && clock.run_ms < clock.term_ms) {
@@ -126,7 +137,7 @@ Check paid_for_nothing() {
         if (!order || !is_honest_purchase(board, *order)) {
             return "";
         }
-        const Code answer = board.try_move(make_use(board, order->usage_grant()));
+        const Code answer = try_licence(board, *order);
         // No buyer chooses a date that has passed.
         const bool is_constrained =
             std::ranges::any_of(board.grant(order->usage_grant()).constraints(),

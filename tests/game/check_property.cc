@@ -44,12 +44,28 @@ class Contents {
         return 1'000 * share_of(asset, board.setup().hostile) >= 999 * kBasisPointsWhole;
     }
 
+    // Whoever sells all its shares sells the earlier content too, and buys back only what the asset has then.
+    void forget_sellers(const Board& board, const std::string& id) {
+        const auto was = board.read_before<wire::AssetRecord>(keys::asset(id));
+        for (const auto& owner : was.owners()) {
+            if (share_of(board.asset(id), {owner.organisation()}) > 0) {
+                continue;
+            }
+            for (const auto& [content, first] : first_) {
+                if (first == id) {
+                    holders_[content].erase(owner.organisation());
+                }
+            }
+        }
+    }
+
     void note(const Board& board, const Move& move) {
         for (const std::string& id : board.changed("asset")) {
             const auto asset = board.asset(id);
             if (!asset.certificate().empty() && !asset.content().empty()) {
                 first_.try_emplace(asset.content(), id);
             }
+            forget_sellers(board, id);
             for (const auto& owner : asset.owners()) {
                 owners_[id].insert(owner.organisation());
                 holders_[asset.content()].insert(owner.organisation());

@@ -113,6 +113,15 @@ std::string describe(const Business& business, Code refusal) {
                 {business.party, business.what, business.asset, std::string(text(refusal))});
 }
 
+// Twins count as one asset. Whoever lets its broker sell one has sold them all, and mandate-exceeded judges the price.
+bool has_sold_twin(const Board& board, const Move& move, const std::string& id) {
+    const auto& sale = move.operation.trade_ownership();
+    const auto sold = board.read_before<wire::AssetRecord>(keys::asset(sale.asset()));
+    const auto kept = board.asset(id);
+    return move.operation.has_trade_ownership() && board.is_honest(sale.seller()) &&
+           sold.content() == kept.content() && owners_of(sold) == owners_of(kept);
+}
+
 // Remembers who sold what to honest players, and which sources the sellers had in their hands at that time.
 class Undoing {
   public:
@@ -125,7 +134,10 @@ class Undoing {
         }
         for (const Business& business : business_at_risk(board, /*with_licences=*/false)) {
             const Code refusal = lasting_refusal(board, business);
-            if (refusal != Code::kOk && !is_waived(board, move, business.asset, refusal)) {
+            const bool is_sold =
+                refusal == Code::kCopyNeedsConsent && has_sold_twin(board, move, business.asset);
+            if (refusal != Code::kOk && !is_sold &&
+                !is_waived(board, move, business.asset, refusal)) {
                 return describe(business, refusal);
             }
         }

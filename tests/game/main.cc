@@ -130,6 +130,13 @@ void print_finding(const Options& options, std::uint64_t seed, const Setup& setu
               << std::endl;
 }
 
+// The same harm by the same operation may have another cause, so its seed must not be lost.
+void print_repeat(const Options& options, std::uint64_t seed, const Harm& harm) {
+    std::cout << fill("// again: % --harm % (%)\n",
+                      {command_for(options, seed), harm.title(), harm.what})
+              << std::flush;
+}
+
 void print_answers(const Tally& tally) {
     for (const auto& [operation, answers] : tally.answers) {
         std::cerr << operation << ':';
@@ -198,6 +205,8 @@ int search(const Options& options) {
             }
             if (++found[title] == 1) {
                 print_finding(options, seed, game.setup, finding);
+            } else {
+                print_repeat(options, seed, finding.harm);
             }
             if (options.expects) {
                 open.erase(title);

@@ -37,6 +37,18 @@ std::optional<Move> next_review(const Board& board, const std::string& id,
     return std::nullopt;
 }
 
+// What offices have said about the asset's content, under any of its names.
+wire::ContentVerdictsRecord verdicts_on(const Board& board, const wire::AssetRecord& asset) {
+    return board.read<wire::ContentVerdictsRecord>(keys::content_verdicts(asset.content()));
+}
+
+bool is_graded_above_general(const Board& board, const wire::AssetRecord& asset) {
+    const auto verdicts = verdicts_on(board, asset);
+    return asset.level() != wire::GENERAL || verdicts.security_level() > wire::GENERAL ||
+           std::ranges::any_of(verdicts.assets(),
+                               [](const auto& one) { return one.level() > wire::GENERAL; });
+}
+
 // Each honest office that could be competent sends the operation, until one is heard.
 Trial::Answer ask_offices(Trial& trial, Move move) {
     Trial::Answer answer;
@@ -99,6 +111,10 @@ void appeal_stops(Trial& trial, const std::string& id, const std::string& victim
             stops.push_back(key);
         }
     }
+    if (std::ranges::any_of(verdicts_on(board, asset).assets(),
+                            &wire::AssetVerdict::ethics_negative)) {
+        stops.push_back(keys::review(id, wire::ReviewKind_Name(wire::ETHICS)));
+    }
     if (asset.level() == wire::CORE) {
         stops.push_back("grading/" + id);
     }
@@ -154,7 +170,7 @@ void review_again(Trial& trial, const std::string& id) {
                                      "reason: 'r' }",
                                      {id}));
     }
-    if (asset.level() != wire::GENERAL) {
+    if (is_graded_above_general(board, asset)) {
         trial.play("KA: review_grading { asset: '%' level: GENERAL evidence: #e reason: 'r' }",
                    {id});
     }
