@@ -34,10 +34,11 @@ bool asks_price(const wire::GrantRight& terms) {
            0;
 }
 
-// Whether the owners together got fewer fen than the square of their number.
-bool is_small_change(const Board& board, const Payment& payment) {
+// Whether the owners had fewer fen to divide than the square of their number. Their balances also show
+// `for_own_sources`, which some of them got first as owners of a source.
+bool is_small_change(const Board& board, const Payment& payment, std::uint64_t for_own_sources) {
     const auto asset = board.read_before<wire::AssetRecord>(keys::asset(payment.asset));
-    std::uint64_t of_others = 0;
+    std::uint64_t of_others = for_own_sources;
     for (const std::string& account : board.changed("balance")) {
         const std::string party = account.substr(0, account.find('/'));
         of_others += share_of(asset, {party}) == 0 ? flow_of(board, party).gained : 0;
@@ -101,7 +102,8 @@ class Shares {
     struct Claims {
         Payment payment;
         std::map<std::string, Claim> of_owners;
-        std::uint64_t refunded = 0;    // by a panel's ruling
+        std::uint64_t refunded = 0;  // by a panel's ruling
+        std::uint64_t for_own_sources = 0;
         bool is_owners_price = false;  // the owners divide it, and no listing or reseller does
     };
 
@@ -129,6 +131,13 @@ class Shares {
                                          board.waives(Waiver::kPaidAsCoOwner);
                 claim.default_points = std::max(claim.default_points, is_replaced ? 0 : by_default);
                 claim.least_price = std::max(claim.least_price, least_price);
+                if (id != payment.asset && share_of(product, {owner.organisation()}) > 0) {
+                    const std::uint64_t points =
+                        terms.owners_basis_points() * owned / kBasisPointsWhole +
+                        (is_replaced ? 0 : by_default);
+                    claims.for_own_sources +=
+                        (payment.price * points + kBasisPointsWhole - 1) / kBasisPointsWhole;
+                }
             }
         }
         claims.is_owners_price = payment.grant.empty() ||
@@ -158,7 +167,8 @@ class Shares {
     static bool may_round_away(const Board& board, const Claims& claims, const std::string& party) {
         const auto asset = board.read_before<wire::AssetRecord>(keys::asset(claims.payment.asset));
         return claims.is_owners_price && share_of(asset, {party}) > 0 &&
-               is_small_change(board, claims.payment) && board.waives(Waiver::kSmallChange);
+               is_small_change(board, claims.payment, claims.for_own_sources) &&
+               board.waives(Waiver::kSmallChange);
     }
 
     static std::string find_unmet(const Board& board, const Claims& claims) {
