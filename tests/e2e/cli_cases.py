@@ -1,5 +1,6 @@
 """The command line as a person follows it: what README.md shows, and the examples that its help prints, run in their order."""
 
+import hashlib
 import json
 import os
 import pathlib
@@ -104,6 +105,7 @@ def parties(cli):
     cli.run("govern", "pilot-sector")
     cli.ids["PROPOSAL"] = cli.run("govern", "propose")["subject"]
     cli.run("govern", "vote")
+    cli.run("govern", "threshold")
     form = cli.network.directory / "form.json"
     form.write_text(json.dumps(cli.answer(["forms", "show", "inspection"])))
     for command in ("require", "code-list", "form", "policy"):
@@ -181,7 +183,9 @@ def asset(cli):
     cli.run("asset", "change-status", SUSPEND="RESUME")
     cli.ids["GRANT"] = cli.run("right", "grant")["subject"]
     cli.run("asset", "license")
-    cli.run("govern", "freeze")
+    # A second freeze needs another office and new evidence.
+    cli.run("govern", "freeze", **{"secrecy-authority": "cyber-security-authority",
+                                   hashlib.sha256(b"test").hexdigest(): "ab" * 32})
     cli.run("stops", "appeal")
     cli.run("stops", "decide")
     cli.run("asset", "skip-stage")
