@@ -88,9 +88,15 @@ class PaidTime {
 }  // namespace
 
 Check wrong_data_delivered() {
-    return [](const Board& board, const Move& move) -> std::string {
+    // An open order keeps the content that was ordered, even if the asset is processed meanwhile.
+    return [ordered = std::map<std::string, Bytes>()](const Board& board,
+                                                      const Move& move) mutable -> std::string {
+        for (const std::string& id : board.changed("order")) {
+            ordered.try_emplace(id, board.asset(board.order(id).asset()).content());
+        }
         const auto order = order_delivered(board, move);
         if (!order || !board.is_honest(order->buyer()) ||
+            order->delivered() == ordered[order->id()] ||
             order->delivered() == board.asset(order->asset()).content() ||
             board.read<wire::DatasetRecord>(keys::dataset(order->asset())).dataset().real_time()) {
             return "";
