@@ -109,6 +109,8 @@ class Walk(Play):
 
     def sees(self, command, *texts, reader=AUDITOR):
         """The screen of a command, which must show all `texts`. The public reads with `reader=None`."""
+        if command == "waiting":
+            command += " --top 1000"  # all rows share the offices, and what they left open comes first
         screen = self.cli(*shlex.split(command), *(["--as", reader] if reader else [])).stdout
         for text in texts:
             expect(f"`{command}` shows {text}:\n{screen}", text in screen)
