@@ -55,7 +55,11 @@ Trial::Answer ask_offices(Trial& trial, Move move) {
     for (const char* office : {"IA", "LG1", "LG2", "SA1", "SA2", "CA", "KA"}) {
         move.sender = office;
         move.signers = {office};
-        if (trial.board().is_honest(office) && (answer = trial.play(move))) {
+        if (!trial.board().is_honest(office)) {
+            continue;
+        }
+        answer = trial.play(move);
+        if (answer) {
             break;
         }
     }

@@ -12,8 +12,20 @@
 namespace sanquan::contracts::testing {
 namespace {
 
+using Arguments = std::vector<std::string>;
+
+void add_party_commands(Vocabulary& words) {
+    // ORGANISATION REGION
+    words.commands["locate"] = [](World& world, const Arguments& arguments) {
+        world.organisation(arguments.at(0), arguments.at(1), 1);
+    };
+    // ORGANISATION SECTOR
+    words.commands["co_authority"] = [](World& world, const Arguments& arguments) {
+        world.role(arguments.at(0), wire::SECTOR_AUTHORITY, arguments.at(1));
+    };
+}
+
 Vocabulary policy_set_words() {
-    using Arguments = std::vector<std::string>;
     Vocabulary words = party_words();
     words.functions.merge(market_words().functions);
     // FIELD=VALUE…: a statement's values and evidence. A tilde stands for a space.
@@ -74,14 +86,7 @@ Vocabulary policy_set_words() {
             .append(" source_class: ")
             .append(arguments.at(1));
     };
-    // ORGANISATION REGION
-    words.commands["locate"] = [](World& world, const Arguments& arguments) {
-        world.organisation(arguments.at(0), arguments.at(1), 1);
-    };
-    // ORGANISATION SECTOR
-    words.commands["co_authority"] = [](World& world, const Arguments& arguments) {
-        world.role(arguments.at(0), wire::SECTOR_AUTHORITY, arguments.at(1));
-    };
+    add_party_commands(words);
     return words;
 }
 
