@@ -33,20 +33,31 @@ def first_owners(sales):
     return owners
 
 
-def mandate_limits(sales, codes, currency):
-    """For each party, limits that allow the assets, the price range and the total of its own deals."""
-    purchases = purchases_of(sales)
+def deals_of(sales):
     deals = {}
     for sale in sales:
         for party in sale.parties:
             deals.setdefault(party, []).append(sale)
+    return deals
+
+
+def big_traders(sales):
+    """Parties with more assets than a mandate can name. On a strict network they must sign for themselves."""
+    return {party for party, own in deals_of(sales).items() if len({sale.asset for sale in own}) > MANDATE_ASSETS_MAX}
+
+
+def mandate_limits(sales, codes, currency):
+    """For each party but the big traders, limits that allow the assets, the price range and the total of its own deals."""
+    purchases, unmandated = purchases_of(sales), big_traders(sales)
     limits = {}
-    for party, own in deals.items():
+    for party, own in deals_of(sales).items():
+        if party in unmandated:
+            continue
         prices = [max(sale.price, 1) for sale in own]  # a limit cannot be zero
         assets = sorted({codes[sale.asset] for sale in own})
         limits[party] = {"price_min": cast.money(currency, min(prices)), "price_max": cast.money(currency, max(prices)),
                          "total": cast.money(currency, max(purchases.get(party, 0), 1)),
-                         "assets": assets if len(assets) <= MANDATE_ASSETS_MAX else []}
+                         "assets": assets}
     return limits
 
 
@@ -64,15 +75,16 @@ def trade_operation(number, sale, codes, currency):
     }}
 
 
-def mandated(operations, exchange):
-    return {"as": exchange, "also": [], "mode": "INDEPENDENT", "operations": operations}
+def mandated(operations, exchange, unmandated=frozenset()):
+    named = {operation["trade_ownership"].get(side) for operation in operations for side in ("seller", "buyer")}
+    return {"as": exchange, "also": sorted(named & unmandated), "mode": "INDEPENDENT", "operations": operations}
 
 
 def transactions(sales, codes, currency, exchange):
     """The sales in their original order.
 
     The first sales are signed by everybody whom they name, as many sales in a transaction as signatures fit into one;
-    the rest go in batches that the exchange signs under the parties' mandates.
+    the rest go in batches that the exchange signs under the parties' mandates, and that big traders cosign.
     """
     signed, number = 0, 0
     while signed < SIGNED_BY_BOTH and number < len(sales):
@@ -90,5 +102,6 @@ def transactions(sales, codes, currency, exchange):
         yield {"as": first, "also": others, "mode": "INDEPENDENT", "operations": operations}
         signed += both
     rest = [trade_operation(at, sales[at], codes, currency) for at in range(number, len(sales))]
+    unmandated = big_traders(sales)
     for start in range(0, len(rest), BATCH):
-        yield mandated(rest[start:start + BATCH], exchange)
+        yield mandated(rest[start:start + BATCH], exchange, unmandated)
