@@ -109,9 +109,11 @@ def rolling_upgrade(old, new, rules):
         with under_load(network) as answers:
             for count, node in enumerate(network.nodes, 1):
                 replace_program(network, node, new)
-                if behind := network.nodes[count:]:
+                # Any node of the first release holds the proposal back. Later ones do so until three validators are ready.
+                if (behind := network.nodes[count:]) and (rules == 1 or count < 3):
                     expect_behind(today, node, behind, rules + 1)
-                    expect_behind(today, behind[0], behind, rules + 1)
+                    # A node of the second release learns only the version that it shares with a peer, so it names all.
+                    expect_behind(today, behind[0], behind if rules == 1 else network.nodes, rules + 1)
                 print(f"  {node.name} runs the new program at height {network.height()}", flush=True)
             wait_for_rules(network.nodes, rules)
             decide(network, operate(today, *proposal_of(rules + 1)))
@@ -142,10 +144,10 @@ def missed_upgrade(old, new, rules):
         height = str(network.height() + 8)
         decide(network, operate(with_client(network, new), *proposal_of(rules + 1), "--at-height", height))
         wait_for_rules(others, rules + 1)
-        network.start([late])
+        late.start()
         wait_for("the old program meets the proposal", lambda: STOP_OF_RULES[rules] in late.log(), 60)
         network.submit(3, node=others[0])
-        late.stop()
+        late.stop()  # the second release has exited by itself
         late.program = new / "sanquan-node"
         network.start([late])
         wait_for_rules([late], rules + 1)
