@@ -22,7 +22,6 @@ struct DefaultRow {
     std::string_view gate = {};
     std::string_view when = {};
     std::string_view needs = {};
-    bool retires = false;
     std::string_view threshold = {};
 };
 
@@ -30,10 +29,9 @@ struct DefaultRow {
 #define SANQUAN_FORM(key, en, zh, form) {kFormTable, key, en, zh, {}, form},
 #define SANQUAN_REQUIREMENT(key, clause, gate, when, needs, en, zh) \
     {kRequirementTable, key, en, zh, {}, {}, clause, gate, when, needs},
-#define SANQUAN_RETIRED(table, key) {table, key, {}, {}, {}, {}, 0, {}, {}, {}, true},
 #define SANQUAN_THRESHOLD(currency, amount)                                                      \
     {kThresholdTable, currency, "Counts as 100,000 yuan", "视同 10 万元", {}, {}, 0, {}, {}, {}, \
-     false,           amount},
+     amount},
 
 // Ledgers replay with these rows, so they never change.
 constexpr auto kRowsOf2 = std::to_array<DefaultRow>({
@@ -55,7 +53,6 @@ constexpr auto kRowsOf3 = std::to_array<DefaultRow>({
 #undef SANQUAN_ENTRY
 #undef SANQUAN_FORM
 #undef SANQUAN_REQUIREMENT
-#undef SANQUAN_RETIRED
 #undef SANQUAN_THRESHOLD
 
 void add_default(const DefaultRow& entry, RowsByTable& tables) {
@@ -63,7 +60,6 @@ void add_default(const DefaultRow& entry, RowsByTable& tables) {
     SANQUAN_ASSERT(row.key().empty());
     row.set_table(std::string(entry.table));
     row.set_key(std::string(entry.key));
-    row.set_retired(entry.retires);
     row.set_sector(std::string(entry.sector));
     row.mutable_title()->set_en(std::string(entry.en));
     row.mutable_title()->set_zh(std::string(entry.zh));
@@ -98,14 +94,7 @@ const RowsByTable& changes_of_3() {
 RowsByTable with_changes(RowsByTable tables, const RowsByTable& changes) {
     for (const auto& [table, rows] : changes) {
         for (const auto& [key, change] : rows) {
-            wire::RuleRow& row = tables[table][key];
-            if (change.retired()) {
-                // A retired row keeps its content, which old records still refer to.
-                SANQUAN_ASSERT(!row.key().empty());
-                row.set_retired(true);
-            } else {
-                row = change;
-            }
+            tables[table][key] = change;
         }
     }
     return tables;

@@ -15,7 +15,6 @@ namespace {
 
 constexpr ByteView kMandateReference = "mandate";
 // BOUND: assets in all live mandates of a grantor for one broker together, which every trade under one of them reads.
-constexpr int kAssetsMax = 256;
 
 bool is_strictly_ascending(const google::protobuf::RepeatedPtrField<std::string>& list) {
     return std::adjacent_find(list.begin(), list.end(), std::greater_equal<>()) == list.end();
@@ -52,13 +51,13 @@ Verdict check_room(const wire::GrantMandate& operation, const ReadView& view,
     const std::uint64_t most = parameter(view, context, Parameter::kMandatesPerBroker);
     const LiveMandates live = live_mandates(view, context, operation.broker());
     const std::uint64_t assets = live.assets + static_cast<std::uint64_t>(operation.assets_size());
-    if (live.ids.size() < most && assets <= kAssetsMax) {
+    if (live.ids.size() < most && assets <= kMandateAssetsMax) {
         return kPass;
     }
     return refuse(Code::kTooManyMandates,
                   {fact("mandates", live.ids.size()), fact("assets", assets)},
                   {fact("mandates_below", most),
-                   fact("assets_at_most", static_cast<std::uint64_t>(kAssetsMax))});
+                   fact("assets_at_most", static_cast<std::uint64_t>(kMandateAssetsMax))});
 }
 
 // A floor is a seller's: in the ceiling's currency, above nothing and not above the ceiling.
@@ -147,7 +146,7 @@ Verdict GrantMandateContract::preflight(const Operation& operation, const Contex
     SANQUAN_TRY_PASS(check_price_min(operation));
     SANQUAN_TRY_PASS(check_mandate_total(operation));
     const auto& assets = operation.assets();
-    const bool assets_fit = assets.size() <= kAssetsMax && is_strictly_ascending(assets) &&
+    const bool assets_fit = assets.size() <= kMandateAssetsMax && is_strictly_ascending(assets) &&
                             std::all_of(assets.begin(), assets.end(), [](const std::string& code) {
                                 return !code.empty() && code.size() <= limits::kIdentifierBytesMax;
                             });
@@ -155,7 +154,7 @@ Verdict GrantMandateContract::preflight(const Operation& operation, const Contex
         amount_of(operation.price_max()).is_zero() || !assets_fit) {
         return refuse(Code::kMandateShape,
                       {fact("assets", static_cast<std::uint64_t>(assets.size()))},
-                      {fact("assets_at_most", static_cast<std::uint64_t>(kAssetsMax))});
+                      {fact("assets_at_most", static_cast<std::uint64_t>(kMandateAssetsMax))});
     }
     if (operation.valid_until_ms() <= context.time.value) {
         return refuse(Code::kBadPeriod, {fact("valid_until", TimeMs{operation.valid_until_ms()}),

@@ -7,6 +7,8 @@
 
 namespace sanquan {
 
+inline constexpr int kMandateAssetsMax = 256;
+
 // The fields that the mandate lacks for the sides that it allows, such as "total, assets"; empty if it has them all.
 inline std::string missing_limits(const wire::GrantMandate& terms) {
     std::string names;

@@ -10,5 +10,9 @@ inline Bytes stop_case(ByteView subject, ByteView topic, ByteView signer = {}) {
     return join({"stop-case", subject, topic, signer.empty() ? "-" : signer});
 }
 inline Bytes stop_watch(ByteView subject) { return join({"stop-watch", subject}); }
+// The same key as stop_watch(organisation(id)), made in one step, because every sale reads it.
+inline Bytes organisation_stop_watch(ByteView id) {
+    return join({"stop-watch", "organisation", id});
+}
 
 }  // namespace sanquan::keys

@@ -133,14 +133,7 @@ Changes Overlay::changes() const {
 }
 
 SharedValue Overlay::value_at(Position position, ByteView key) const {
-    // A key that unchecked_keys() returned is nearly always among the latest writes, and its address finds it there.
-    constexpr std::size_t kLatestWrites = 8;
-    const auto latest = std::span(journal_).last(std::min(journal_.size(), kLatestWrites));
-    const auto known = std::ranges::find_if(latest, [&](const Undo& undo) {
-        const Bytes& written = slots_[undo.slot].entry->first;
-        return written.data() == key.data() && written.size() == key.size();
-    });
-    const Slot* slot = known == latest.end() ? find_written(key) : &slots_[known->slot];
+    const Slot* slot = find_written(key);
     if (slot == nullptr) {
         return parent_.share(key);
     }

@@ -15,6 +15,7 @@
 #include "ledger/crypto/digest.h"
 #include "ledger/crypto/random.h"
 #include "ledger/model/key_possession.h"
+#include "ledger/model/mandate_limits.h"
 #include "ledger/model/wire_keys.h"
 
 namespace sanquan::cli {
@@ -32,7 +33,6 @@ constexpr std::size_t kPartyChunk = 50;
 constexpr std::size_t kChunksInFlight = 16;
 constexpr std::chrono::seconds kNoticeDeadline{30};
 constexpr std::chrono::milliseconds kNoticePoll{250};
-constexpr std::size_t kMandateAssetsMax = 256;  // as the rules allow
 constexpr std::uint64_t kMandateTermMs = 30ULL * 24 * 3'600 * 1'000;
 
 Digest evidence(const std::string& text) { return hash(HashAlgorithm::kSha256, {text}); }

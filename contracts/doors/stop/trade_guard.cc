@@ -30,7 +30,7 @@ Verdict check_change_of_owners(Passage& passage, const Written<wire::AssetRecord
             continue;
         }
         has_changed = true;
-        if (exists(passage.overlay, keys::join({"stop-watch", "organisation", seller}))) {
+        if (exists(passage.overlay, keys::organisation_stop_watch(seller))) {
             is_watched = true;
             SANQUAN_TRY_PASS(require_no_trade_stop(
                 own_trade_stops(passage.overlay, passage.context, written.id, seller)));
