@@ -157,6 +157,11 @@ Result<std::vector<SearchTable::Match>> SearchTable::match(const SearchQuestion&
     return all;
 }
 
+bool SearchTable::is_hit(std::size_t row, Match match, const SearchQuestion& question) const {
+    return match != Match::kNone && rows_[row].is_current &&
+           (rows_[row].is_open || question.sees_closed);
+}
+
 void SearchTable::add_counts(const std::vector<std::uint32_t>& counts, SearchResult& result) const {
     std::map<std::string_view, std::vector<std::pair<std::uint32_t, std::string_view>>> facets;
     for (const auto& [value, number] : values_) {
@@ -179,6 +184,15 @@ Result<SearchResult> SearchTable::find(const SearchQuestion& question) const {
     SearchResult result;
     result.work = static_cast<double>(rows_.size() + values_.size()) / kRowsPerToken;
     SANQUAN_TRY_ASSIGN(const auto matches, match(question, result.work));
+    if (question.wants_all) {
+        for (const auto& [code, row] : row_of_) {
+            if (is_hit(row, matches[row], question)) {
+                result.codes.emplace_back(code.data(), code.size());
+            }
+        }
+        result.total = result.codes.size();
+        return result;
+    }
     std::vector<std::uint32_t> wanted(question.filters.size());
     std::ranges::transform(question.filters, wanted.begin(), [&](const FacetValue& filter) {
         const auto known = values_.find(filter);
@@ -192,8 +206,7 @@ Result<SearchResult> SearchTable::find(const SearchQuestion& question) const {
         const auto has = [&](std::uint32_t value) {
             return std::ranges::find(row.values, value) != row.values.end();
         };
-        if (matches[i] == Match::kNone || !row.is_current ||
-            !(row.is_open || question.sees_closed) || !std::ranges::all_of(wanted, has)) {
+        if (!is_hit(i, matches[i], question) || !std::ranges::all_of(wanted, has)) {
             continue;
         }
         ++result.total;

@@ -32,6 +32,7 @@ struct SearchQuestion {
     bool sees_closed = false;
     std::string cursor;  // empty, or the last hit's rank (one digit) and asset code
     std::size_t limit = 1;
+    bool wants_all = false;  // every match, in code order, without filters, pages or counts
 };
 
 struct SearchResult {
@@ -74,6 +75,7 @@ class SearchTable {
     void set_facets(Row& row, const CatalogueEntry& entry);
     Status mark(const Bytes& prefix, std::vector<Match>& matches, double& work) const;
     Result<std::vector<Match>> match(const SearchQuestion& question, double& work) const;
+    [[nodiscard]] bool is_hit(std::size_t row, Match match, const SearchQuestion& question) const;
     void add_counts(const std::vector<std::uint32_t>& counts, SearchResult& result) const;
 
     // Key: audience, term, the batch's first row. Value: two bytes per row, its offset and its Match.

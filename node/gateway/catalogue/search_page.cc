@@ -35,8 +35,7 @@ Status check_search_filters(const Call& call) {
     return {};
 }
 
-Result<SearchQuestion> read_search(const Call& call, const MaybeViewer& viewer) {
-    SANQUAN_TRY(check_search_filters(call));
+Result<SearchQuestion> read_search_words(const Call& call, const MaybeViewer& viewer) {
     const std::string words = call.parameter("q").value_or("");
     if (words.size() > kQuestionBytesMax || !check_utf8(words)) {
         return fail(Code::kBadRequest, "q: write at most 512 bytes of UTF-8");
@@ -47,6 +46,15 @@ Result<SearchQuestion> read_search(const Call& call, const MaybeViewer& viewer) 
         (question.prefixes.empty() && words.find_first_not_of(' ') != std::string::npos)) {
         return fail(Code::kBadRequest, "q: write 1 to 64 words or Chinese characters");
     }
+    wire::AssetRecord closed;
+    closed.set_access(wire::NON_PUBLIC);
+    question.sees_closed = may_list(closed, viewer);
+    return question;
+}
+
+Result<SearchQuestion> read_search(const Call& call, const MaybeViewer& viewer) {
+    SANQUAN_TRY(check_search_filters(call));
+    SANQUAN_TRY_ASSIGN(SearchQuestion question, read_search_words(call, viewer));
     for (const char* facet : kFacets) {
         if (const auto value = call.parameter(facet)) {
             question.filters.emplace_back(facet, *value);
@@ -59,9 +67,6 @@ Result<SearchQuestion> read_search(const Call& call, const MaybeViewer& viewer) 
         question.cursor = *cursor;
     }
     SANQUAN_TRY_ASSIGN(question.limit, read_limit(call));
-    wire::AssetRecord closed;
-    closed.set_access(wire::NON_PUBLIC);
-    question.sees_closed = may_list(closed, viewer);
     return question;
 }
 
@@ -83,6 +88,13 @@ bool is_search(const Call& call) {
     return std::ranges::any_of(
         std::array{"q", "facets", "access", "catalogue", "publisher", "license", "format", "gone"},
         [&](const char* name) { return call.query.contains(name); });
+}
+
+Result<SearchResult> find_all_assets(SearchIndex& index, const Call& call,
+                                     const MaybeViewer& viewer) {
+    SANQUAN_TRY_ASSIGN(SearchQuestion question, read_search_words(call, viewer));
+    question.wants_all = true;
+    return index.find(question);
 }
 
 Result<Answer> search_page(const LedgerService& ledger, SearchIndex& index, const Call& call,

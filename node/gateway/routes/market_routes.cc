@@ -1,4 +1,5 @@
 // Listings and orders.
+#include <algorithm>
 #include <boost/json/object.hpp>
 #include <type_traits>
 
@@ -7,16 +8,19 @@
 #include "contracts/market/disputes.h"
 #include "contracts/market/price_hold.h"
 #include "contracts/market/stranded_orders.h"
+#include "contracts/rights/earlier_content.h"
 #include "contracts/rights/rights_query.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/model/state_keys.h"
+#include "node/gateway/catalogue/search_page.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/asset_access.h"
 #include "node/gateway/views/effective_status.h"
 #include "node/gateway/views/listing.h"
+#include "node/gateway/views/listing_about.h"
 
 namespace sanquan::node {
 namespace {
@@ -45,6 +49,9 @@ bool may_read_trade(const StateSnapshot& state, const wire::ListingRecord& listi
 
 bool may_read_trade(const StateSnapshot& state, const wire::OrderRecord& order,
                     const MaybeViewer& viewer) {
+    if (viewer && viewer->only_delivers) {
+        return order.seller() == viewer->organisation;
+    }
     const bool is_on_panel = viewer && !order.complaint().empty() &&
                              names(contracts::dispute_of(*state.view, order), viewer->organisation);
     return is_on_panel || sees(state, order, order.asset(), viewer);
@@ -76,52 +83,93 @@ json::value show(const StateSnapshot& /*now*/, const StateSnapshot& /*state*/,
 }
 
 // One page as {name: [...]} of the records under `prefix` that have ?status=, that `fits` takes, and that the viewer may
-// see.
-template <typename Record, typename Fits>
+// see. `finish` may add to a shown record, or leave it out.
+template <typename Record, typename Fits, typename Finish>
 Result<Answer> list_records(const RouteContext& context, const Call& call,
                             const MaybeViewer& viewer, const std::string& name,
-                            const std::string& prefix, char serial_of, const Fits& fits) {
+                            const std::string& prefix, char serial_of, const Fits& fits,
+                            const Finish& finish) {
     SANQUAN_TRY_ASSIGN(const auto status, read_status<decltype(Record().status())>(call));
     const auto now = call.parameter("at") ? std::optional(context.ledger.state()) : std::nullopt;
     EffectiveStatus effective(context.ledger.chain(), viewer);
     SANQUAN_TRY_ASSIGN(
-        auto page, read_page(
-                       context.ledger, call, prefix, given_id(serial_of),
-                       [&](const StateSnapshot& state, const std::string&, const Bytes& value) {
-                           const auto record = decode<Record>(value, limits::kStateValueBytesMax);
-                           return record && may_read_trade(state, *record, viewer);
-                       },
-                       [&](const StateSnapshot& state, const std::string&,
-                           const Bytes& value) -> Result<Shown> {
-                           SANQUAN_TRY_ASSIGN(auto record,
-                                              decode<Record>(value, limits::kStateValueBytesMax));
-                           // SECURITY: opening an asset does not open the time in which it was closed.
-                           if ((status && record.status() != *status) || !fits(record) ||
-                               (now && !may_read_trade(state, record, viewer))) {
-                               return Shown();
-                           }
-                           return Shown(show(now ? *now : state, state, record, viewer, effective));
-                       }));
+        auto page,
+        read_page(
+            context.ledger, call, prefix, given_id(serial_of),
+            [&](const StateSnapshot& state, const std::string&, const Bytes& value) {
+                const auto record = decode<Record>(value, limits::kStateValueBytesMax);
+                return record && may_read_trade(state, *record, viewer);
+            },
+            [&](const StateSnapshot& state, const std::string&,
+                const Bytes& value) -> Result<Shown> {
+                SANQUAN_TRY_ASSIGN(auto record, decode<Record>(value, limits::kStateValueBytesMax));
+                // SECURITY: opening an asset does not open the time in which it was closed.
+                if ((status && record.status() != *status) || !fits(record) ||
+                    (now && !may_read_trade(state, record, viewer))) {
+                    return Shown();
+                }
+                return finish(state, record,
+                              show(now ? *now : state, state, record, viewer, effective));
+            }));
     Answer answer = page_answer(name, std::move(page));
     answer.work += effective.work();
     return answer;
 }
 
+Result<bool> read_switch(const Call& call, const std::string& name) {
+    const std::string value = call.parameter(name).value_or("false");
+    if (value != "true" && value != "false") {
+        return fail(Code::kBadRequest, name + ": write true or false");
+    }
+    return value == "true";
+}
+
 Result<Answer> list_listings(const RouteContext& context, const Call& call,
                              const MaybeViewer& viewer) {
     const auto sector = call.parameter("sector");
-    return list_records<wire::ListingRecord>(
-        context, call, viewer, "listings", "listing/", 'L',
-        [&](const auto& listing) { return !sector || listing.sector() == *sector; });
+    const bool has_words = call.parameter("q").has_value();
+    SANQUAN_TRY_ASSIGN(const bool only_open, read_switch(call, "open"));
+    SANQUAN_TRY_ASSIGN(const bool has_details, read_switch(call, "details"));
+    if (call.parameter("at") && (has_words || only_open || has_details)) {
+        return fail(Code::kBadRequest, "q, open and details ask about the present; leave out at");
+    }
+    SearchResult found;
+    if (has_words) {
+        SANQUAN_TRY_ASSIGN(found, find_all_assets(context.indexes->search(), call, viewer));
+    }
+    const auto fits = [&](const wire::ListingRecord& listing) {
+        return (!sector || listing.sector() == *sector) &&
+               (!only_open || listing.status() == wire::LISTED) &&
+               (!has_words || std::ranges::binary_search(found.codes, listing.terms().asset()));
+    };
+    const auto finish = [&](const StateSnapshot& state, const wire::ListingRecord& listing,
+                            json::value shown) {
+        if (only_open && shown.at("effective_status") != json::value("LISTED")) {
+            return Shown();
+        }
+        if (has_words || has_details) {
+            shown.as_object()["about"] = listing_about(*state.view, listing);
+        }
+        return Shown(std::move(shown));
+    };
+    SANQUAN_TRY_ASSIGN(Answer answer,
+                       list_records<wire::ListingRecord>(context, call, viewer, "listings",
+                                                         "listing/", 'L', fits, finish));
+    answer.work += found.work;
+    return answer;
 }
 
 Result<Answer> list_orders(const RouteContext& context, const Call& call, const Viewer& viewer) {
     const auto asset = call.parameter("asset");
     const auto delivered = call.parameter("delivered");
     return list_records<wire::OrderRecord>(
-        context, call, viewer, "orders", "order/", 'O', [&](const auto& order) {
+        context, call, viewer, "orders", "order/", 'O',
+        [&](const auto& order) {
             return (!asset || order.asset() == *asset) &&
                    (!delivered || to_hex(order.delivered()) == *delivered);
+        },
+        [](const StateSnapshot&, const auto&, json::value shown) {
+            return Shown(std::move(shown));
         });
 }
 
@@ -220,6 +268,12 @@ Result<Answer> show_record(const RouteContext& context, const Bytes& key, const 
     body[name] = show(state, state, record, viewer, effective);
     if constexpr (std::is_same_v<Record, wire::OrderRecord>) {
         add_dispute(state, context.ledger.chain().profile, record, body);
+        if (const auto asset = load_asset(state, record.asset())) {
+            body["ordered_content"] = to_hex(contracts::content_at(
+                *state.view, record.asset(), *asset, TimeMs{record.placed_ms()}));
+        }
+    } else {
+        body["about"] = listing_about(*state.view, record);
     }
     add_payment_terms(state, context.ledger.chain(), record, body);
     return json_answer(stamp_of(state), std::move(body));
@@ -231,7 +285,7 @@ void add_market_routes(Router& router, const RouteContextPtr& context) {
     router.add(
         {"GET",
          "/v1/market/listings",
-         {"sector", "status", "at", "zone", "cursor", "limit"},
+         {"q", "open", "details", "sector", "status", "at", "zone", "cursor", "limit"},
          public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
              return list_listings(*context, call, viewer);
          })});

@@ -1,0 +1,25 @@
+#include "node/gateway/views/listing_about.h"
+
+#include "contracts/core/records.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/codec/state_party.pb.h"
+#include "ledger/model/delivery_keys.h"
+#include "ledger/model/state_keys.h"
+#include "node/index/catalogue_entry.h"
+
+namespace sanquan::node {
+
+boost::json::object listing_about(const ReadView& view, const wire::ListingRecord& listing) {
+    const CatalogueEntry entry = load_entry(view, listing.terms().asset());
+    const auto seller =
+        contracts::load<wire::OrganisationRecord>(view, keys::organisation(listing.seller()))
+            .value_or(wire::OrganisationRecord());
+    return {{"title", to_json(entry.dataset().title())},
+            {"description", to_json(entry.details().description())},
+            {"seller_name", to_json(seller.name())},
+            {"media_type", entry.dataset().media_type()},
+            {"content", to_hex(entry.asset.content())},
+            {"has_service", view.get(keys::service(listing.seller())).has_value()}};
+}
+
+}  // namespace sanquan::node
