@@ -1,6 +1,4 @@
 // `sanquan import trades`: reads a spreadsheet, checks its sales, sends them and writes a result file.
-#include <unistd.h>
-
 #include <algorithm>
 #include <filesystem>
 #include <iostream>
@@ -8,6 +6,7 @@
 #include <system_error>
 
 #include "client/cli/shell/command.h"
+#include "client/cli/shell/confirm.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/write_file.h"
@@ -98,17 +97,12 @@ const char* reason_not_to_send(const Context& context, const TradeFlags& flags,
         return context.say("Nothing was sent, because --strict requires every row to pass.",
                            "未发送任何交易：--strict 要求每一行都通过检查。");
     }
-    if (flags.yes || context.json || isatty(STDIN_FILENO) == 0 || isatty(STDERR_FILENO) == 0 ||
-        std::ranges::none_of(trades, &TradeRow::is_to_send)) {
+    if (flags.yes || !can_ask(context) || std::ranges::none_of(trades, &TradeRow::is_to_send)) {
         return nullptr;
     }
-    std::cerr << trades_summary(context, trades)
-              << context.say("Sign and send the rows that passed? [y/N] ",
-                             "是否签名并发送通过检查的行？[y/N] ");
-    std::string answer;
-    std::getline(std::cin, answer);
-    answer = upper_cell(answer);
-    return answer == "Y" || answer == "YES" || answer == "是"
+    std::cerr << trades_summary(context, trades);
+    return ask_yes(
+               context.say("Sign and send the rows that passed?", "是否签名并发送通过检查的行？"))
                ? nullptr
                : context.say("Nothing was sent.", "未发送任何交易。");
 }
