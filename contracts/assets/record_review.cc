@@ -10,6 +10,7 @@
 #include "contracts/core/rows.h"
 #include "contracts/core/rules.h"
 #include "contracts/policy/stand_ins.h"
+#include "contracts/rights/as_seen.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "ledger/model/asset_code.h"
@@ -148,6 +149,7 @@ Verdict RecordReviewContract::check(const Preflighted<Operation>& stage, const R
     if (has_ended(asset.status())) {
         return refuse(Code::kAssetEnded, {fact("status", name_of(asset.status()))});
     }
+    SANQUAN_TRY_PASS(require_as_seen(view, operation.asset(), operation.seen()));
     SANQUAN_TRY_PASS(check_term(operation, stage.context, view));
     return stage.context.has(Change::kRuleRows) ? check_review_form(operation, stage.context, view)
                                                 : kPass;

@@ -5,6 +5,7 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
+#include "contracts/rights/as_seen.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "ledger/model/asset_code.h"
@@ -47,6 +48,7 @@ Verdict ReviewGradingContract::check(const Preflighted<Operation>& stage, const 
     if (has_ended(asset.status())) {
         return refuse(Code::kAssetEnded, {fact("status", name_of(asset.status()))});
     }
+    SANQUAN_TRY_PASS(require_as_seen(view, operation.asset(), operation.seen()));
     if (operation.level() < asset.security_level() && !security) {
         return refuse(Code::kNotGradingAuthority,
                       {fact("sender", context.sender), fact("level", name_of(operation.level())),

@@ -1,10 +1,11 @@
-// ChangeListing: approval by the exchange, pause and resumption and delisting by the seller, revocation by an authority.
+// ChangeListing: approval or refusal by the exchange, pause and resumption and delisting by the seller, revocation by an authority.
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/policy/stand_ins.h"
+#include "contracts/rights/as_seen.h"
 #include "contracts/rights/asset_rules.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/state_keys.h"
@@ -41,12 +42,24 @@ const ListingEdge* find_edge(wire::ListingChange change, wire::ListingStatus fro
     return nullptr;
 }
 
+bool checks_listing(const ReadView& view, const wire::ListingRecord& listing,
+                    const Context& context) {
+    const bool is_venue = context.sender == listing.terms().exchange() &&
+                          holds_role(view, context, context.sender, wire::EXCHANGE);
+    return is_venue || replaces_silent_exchange(view, context, listing);
+}
+
+bool refuses_listing(const ReadView& view, const wire::ListingRecord& listing,
+                     wire::ListingChange change, const Context& context) {
+    return context.has(Change::kListingsRefused) && change == wire::DELIST &&
+           listing.status() == wire::COMPLIANCE_CHECK && context.sender != listing.seller() &&
+           checks_listing(view, listing, context);
+}
+
 Verdict check_actor(const ReadView& view, const wire::ListingRecord& listing,
                     wire::ListingChange change, const Context& context) {
     if (change == wire::APPROVE) {
-        const bool is_venue = context.sender == listing.terms().exchange() &&
-                              holds_role(view, context, context.sender, wire::EXCHANGE);
-        return is_venue || replaces_silent_exchange(view, context, listing)
+        return checks_listing(view, listing, context)
                    ? kPass
                    : refuse(Code::kNotTheExchange, {{"sender", context.sender}},
                             {{"sender", listing.terms().exchange()}});
@@ -78,7 +91,9 @@ Verdict ChangeListingContract::check(const Preflighted<Operation>& stage, const 
     if (verdict.refused()) {
         return verdict;
     }
-    SANQUAN_TRY_PASS(check_actor(view, listing, operation.change(), stage.context));
+    SANQUAN_TRY_PASS(refuses_listing(view, listing, operation.change(), stage.context)
+                         ? check_reason(operation.reason())
+                         : check_actor(view, listing, operation.change(), stage.context));
     if (operation.change() != wire::REVOKE_LISTING) {
         SANQUAN_TRY_PASS(require_not_frozen(view, stage.context, keys::listing(listing.id())));
     }
@@ -87,6 +102,7 @@ Verdict ChangeListingContract::check(const Preflighted<Operation>& stage, const 
                       {{"listing.status", wire::ListingStatus_Name(listing.status())},
                        {"change", wire::ListingChange_Name(operation.change())}});
     }
+    SANQUAN_TRY_PASS(require_as_seen(view, listing.terms().asset(), operation.seen()));
     if (operation.change() == wire::APPROVE || operation.change() == wire::UNPAUSE) {
         return tradable(view, stage.context, listing.terms().asset(), purposes_of(listing.terms()));
     }
@@ -96,9 +112,14 @@ Verdict ChangeListingContract::check(const Preflighted<Operation>& stage, const 
 Outcome ChangeListingContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     const auto& operation = stage.operation;
     auto listing = find_listing(overlay, operation.listing()).record;
+    const bool is_refusal = refuses_listing(overlay, listing, operation.change(), stage.context);
     listing.set_status(find_edge(operation.change(), listing.status())->to);
     store(overlay, keys::listing(listing.id()), listing);
-    return {listing.id(), {{"status", wire::ListingStatus_Name(listing.status())}}};
+    Outcome outcome{listing.id(), {{"status", wire::ListingStatus_Name(listing.status())}}};
+    if (is_refusal) {
+        outcome.facts.push_back(fact("reason", operation.reason()));
+    }
+    return outcome;
 }
 
 }  // namespace sanquan::contracts
