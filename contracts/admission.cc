@@ -8,6 +8,7 @@
 #include "contracts/core/rules.h"
 #include "contracts/core/wire_versions.h"
 #include "contracts/governance/upgrade_rules.h"
+#include "contracts/parties/delivery_keys.h"
 #include "contracts/parties/key_records.h"
 #include "contracts/rights/rights_query.h"
 #include "ledger/base/limits.h"
@@ -33,19 +34,12 @@ Result<SignatureCounts> signatures_needed(const std::set<std::string>& signers,
     return needed;
 }
 
-// Finds the key of one signature and counts it for its organisation.
-Result<PublicKey> count_signature(const wire::Signature& signature, TimeMs time,
-                                  const ReadView& view, SignatureCounts& counts) {
-    const auto record = peek<wire::KeyRecord>(view, keys::key(signature.key_id()));
-    if (!record) {
-        return fail(Code::kUnknownKey, "key " + to_hex(signature.key_id()));
+Status check_live(const wire::KeyRecord& key, ByteView key_id, TimeMs time) {
+    if (is_live(key, time)) {
+        return {};
     }
-    if (!is_live(*record, time)) {
-        return fail(Code::kKeyRevoked, "key " + to_hex(signature.key_id()) + " of " +
-                                           record->organisation() + " at " + iso_time(time));
-    }
-    ++counts[record->organisation()];
-    return to_public_key(record->key());
+    return fail(Code::kKeyRevoked,
+                "key " + to_hex(key_id) + " of " + key.organisation() + " at " + iso_time(time));
 }
 
 // Each signer named in the body meets its threshold, and nobody else signed.
@@ -101,14 +95,40 @@ Status check_place(const Transaction& transaction, const BlockContext& block,
 
 }  // namespace
 
+Result<SigningKeyRecord> find_signing_key(const wire::TransactionBody& body, ByteView key_id,
+                                          std::size_t signatures, TimeMs time,
+                                          const ReadView& view) {
+    if (auto ordinary = peek<wire::KeyRecord>(view, keys::key(key_id))) {
+        SANQUAN_TRY(check_live(*ordinary, key_id, time));
+        return SigningKeyRecord{std::move(ordinary), /*only_delivers=*/false};
+    }
+    auto record = find_delivery_key(view, key_id);
+    if (!record) {
+        return fail(Code::kUnknownKey, "key " + to_hex(key_id));
+    }
+    SANQUAN_TRY(check_live(*record, key_id, time));
+    // SECURITY: the one guard of a delivery key. Since it signs alone, it adds to no threshold.
+    if (signatures != 1 || !may_delivery_key_sign(body, record->organisation())) {
+        return fail(Code::kDeliveryKeyOnly,
+                    "key " + to_hex(key_id) + " of " + record->organisation());
+    }
+    return SigningKeyRecord{std::move(record), /*only_delivers=*/true};
+}
+
 Result<std::vector<PublicKey>> signing_keys(const Transaction& transaction, TimeMs time,
                                             const ReadView& view) {
     SANQUAN_TRY_ASSIGN(const auto needed, signatures_needed(signers_of(transaction.body), view));
     SignatureCounts counts;
     std::vector<PublicKey> keys;
     for (const auto& signature : transaction.signatures) {
-        SANQUAN_TRY_ASSIGN(auto key, count_signature(signature, time, view, counts));
-        keys.push_back(std::move(key));
+        SANQUAN_TRY_ASSIGN(const auto key,
+                           find_signing_key(transaction.body, signature.key_id(),
+                                            transaction.signatures.size(), time, view));
+        keys.push_back(to_public_key(key.record->key()));
+        if (key.only_delivers) {
+            return keys;
+        }
+        ++counts[key.record->organisation()];
     }
     SANQUAN_TRY(check_thresholds(needed, counts));
     return keys;

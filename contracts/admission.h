@@ -3,10 +3,12 @@
 // rules have no say here.
 #pragma once
 
+#include <cstddef>
 #include <functional>
 
 #include "contracts/core/block_context.h"
 #include "ledger/base/result.h"
+#include "ledger/codec/state_party.pb.h"
 #include "ledger/crypto/signature.h"
 #include "ledger/model/transaction.h"
 #include "ledger/state/read_view.h"
@@ -21,7 +23,7 @@ using SignatureCheck =
 // Whether the sender and every cosigner exist and meet their signature thresholds with keys that are
 // valid at the block's time, and nobody else signed. `block` says where the transaction shall stand:
 // its chain, height and time. kExpired, kWindowTooLong, kUnknownOrganisation, kUnknownKey,
-// kKeyRevoked, kSignerNotNamed, kThresholdNotMet, kSigInvalid.
+// kKeyRevoked, kSignerNotNamed, kThresholdNotMet, kDeliveryKeyOnly, kSigInvalid.
 Status check_admission(const Transaction& transaction, const BlockContext& block,
                        const ReadView& parent, const SignatureCheck& signature_check);
 
@@ -30,9 +32,20 @@ Status check_admission(const Transaction& transaction, const BlockContext& block
 Status check_vocabulary(const wire::TransactionBody& body, ByteView body_bytes,
                         const BlockContext& block, const ReadView& parent);
 
+struct SigningKeyRecord {
+    Shared<wire::KeyRecord> record;
+    bool only_delivers = false;
+};
+
+// The live key behind one of a body's `signatures`, if it may sign that body. Admission, execution and dry runs all ask
+// here. kUnknownKey, kKeyRevoked, kDeliveryKeyOnly.
+Result<SigningKeyRecord> find_signing_key(const wire::TransactionBody& body, ByteView key_id,
+                                          std::size_t signatures, TimeMs time,
+                                          const ReadView& view);
+
 // The keys that signed, in the order of the signatures: each is live, and they meet the thresholds of the sender and of every
 // cosigner, and nobody else's are among them; the signatures themselves are not verified. Asked again before a transaction is
-// executed. kUnknownKey, kKeyRevoked, kSignerNotNamed, kThresholdNotMet.
+// executed. A delivery key stands for the whole threshold. kSignerNotNamed, kThresholdNotMet and the codes above.
 Result<std::vector<PublicKey>> signing_keys(const Transaction& transaction, TimeMs time,
                                             const ReadView& view);
 

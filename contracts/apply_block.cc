@@ -7,13 +7,15 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/party_records.h"
 #include "contracts/invariants/invariant.h"
+#include "contracts/parties/delivery_keys.h"
 #include "contracts/policy/rule_book.h"
 #include "contracts/quotas/daily_quota.h"
 #include "contracts/registry.h"
+#include "contracts/trade_log.h"
 #include "ledger/base/assert.h"
 #include "ledger/codec/block.pb.h"
 #include "ledger/codec/canonical.h"
-#include "ledger/model/state_keys.h"
+#include "ledger/model/delivery_keys.h"
 #include "ledger/state/read_cache.h"
 
 namespace sanquan::contracts {
@@ -64,6 +66,7 @@ struct Workspace {
     Overlay overlay{before};
     RuleBook rule_book;
     PartyBook party_book{overlay};
+    TradeLog trade_log{overlay};
     wire::Receipt receipt;  // reused, which saves allocating its results again
     std::vector<std::string> alarms;
 };
@@ -80,10 +83,12 @@ class TransactionRun {
                    signers_,    block.rules,  block.is_restart},
           body_(body),
           overlay_(workspace.overlay),
+          trade_log_(workspace.trade_log),
           alarms_(workspace.alarms) {
         context_.valid_until = TimeMs{body.valid_until_ms()};
         context_.rule_book = &workspace.rule_book;
         context_.party_book = &workspace.party_book;
+        context_.trade_log = block.has(Change::kTradesProvable) ? &trade_log_ : nullptr;
     }
 
     // Returns the encoded receipt.
@@ -92,6 +97,7 @@ class TransactionRun {
         receipt.set_transaction_id(context_.transaction.bytes());
         receipt.set_height(context_.height.value);
         receipt.set_index(index);
+        trade_log_.begin_transaction(index, body_.nonce());
         if (body_.mode() == wire::ATOMIC) {
             run_atomic(receipt);
         } else {
@@ -105,18 +111,21 @@ class TransactionRun {
     void run_independent(wire::Receipt& receipt) {
         for (int i = 0; i < body_.operations_size(); ++i) {
             overlay_.begin();
+            const std::size_t trades = trade_log_.size();
             wire::OperationResult& result = *receipt.add_results();
             if (run_operation(i, result) &&
                 may_stay(is_free_of_quota(body_.operations(i)), result)) {
                 overlay_.commit();
             } else {
                 overlay_.rollback();
+                trade_log_.rollback(trades);
             }
         }
     }
 
     void run_atomic(wire::Receipt& receipt) {
         overlay_.begin();
+        const std::size_t trades = trade_log_.size();
         bool accepted = true;
         for (int i = 0; accepted && i < body_.operations_size(); ++i) {
             accepted = run_operation(i, *receipt.add_results());
@@ -129,6 +138,7 @@ class TransactionRun {
         } else {
             receipt.set_code(last.code());
             overlay_.rollback();
+            trade_log_.rollback(trades);
         }
     }
 
@@ -184,6 +194,7 @@ class TransactionRun {
     Context context_;  // refers to signers_
     const wire::TransactionBody& body_;
     Overlay& overlay_;
+    TradeLog& trade_log_;
     std::vector<std::string>& alarms_;
     DailyQuota quota_{context_, overlay_};
 };
@@ -196,7 +207,12 @@ bool has_written(const Overlay& overlay, const Bytes& prefix) {
 // SECURITY: admission asked the parent's state. A key that this block has revoked since signs nothing more: whoever stole it
 // would else answer the claim, or the revocation, with a fresh key of its own.
 Verdict check_still_signed(const Transaction& transaction, TimeMs time, const Overlay& overlay) {
-    if (!has_written(overlay, keys::key("")) && !has_written(overlay, keys::organisation(""))) {
+    const wire::TransactionBody& body = transaction.body;
+    const bool keys_changed = has_written(overlay, keys::key("")) ||
+                              has_written(overlay, keys::organisation("")) ||
+                              (may_delivery_key_sign(body, body.sender()) &&
+                               has_written(overlay, keys::delivery_key("")));
+    if (!keys_changed) {
         return kPass;  // the answer is admission's
     }
     const auto keys = signing_keys(transaction, time, overlay);
@@ -228,6 +244,7 @@ BlockResult apply_block(const BlockContext& context,
         block.receipts.push_back(run.run(index, workspace.receipt));
         ++index;
     }
+    workspace.trade_log.save(context);
     block.valid = block_holds(workspace.overlay, context.rules, workspace.alarms);
     block.alarms = std::move(workspace.alarms);
     block.writes = std::move(workspace.overlay).take_writes();

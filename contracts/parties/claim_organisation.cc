@@ -10,11 +10,14 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/core/wire_versions.h"
+#include "contracts/parties/delivery_keys.h"
 #include "contracts/parties/key_records.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 namespace {
+
+constexpr ByteView kClaimedAnew = "claimed anew";
 
 Verdict check_second_signature(const wire::ClaimOrganisation& operation, const Context& context,
                                const ReadView& view) {
@@ -86,8 +89,10 @@ Outcome ClaimOrganisationContract::apply(const Checked<Operation>& checked, Over
     auto organisation = load_existing<wire::OrganisationRecord>(overlay, key);
     const auto replaced = static_cast<std::uint64_t>(organisation.keys_size());
     for (const Bytes& old : organisation.keys()) {
-        mark_revoked(old, "claimed anew", context, overlay);
+        mark_revoked(keys::key(old), kClaimedAnew, context, overlay);
     }
+    // SECURITY: the thief may have added a delivery key, and sent buyers to a server of its own.
+    end_service(operation.id(), kClaimedAnew, context, overlay);
     if (operation.kind() != wire::ORGANISATION_KIND_UNSPECIFIED) {
         organisation.set_kind(operation.kind());
     }

@@ -5,6 +5,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "ledger/model/delivery_keys.h"
 #include "ledger/model/key_possession.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/model/wire_keys.h"
@@ -36,6 +37,11 @@ Verdict check_registration(const wire::KeyRegistration& registration) {
 bool is_live(const wire::KeyRecord& key, TimeMs time) {
     return key.revoked_ms() == 0 && key.valid_from_ms() <= time.value &&
            (key.valid_until_ms() == 0 || time.value < key.valid_until_ms());
+}
+
+Shared<wire::KeyRecord> find_any_key(const ReadView& view, ByteView key_id) {
+    auto ordinary = peek<wire::KeyRecord>(view, keys::key(key_id));
+    return ordinary ? ordinary : peek<wire::KeyRecord>(view, keys::delivery_key(key_id));
 }
 
 std::uint64_t count_live_keys(const wire::OrganisationRecord& organisation, const ReadView& view,
@@ -105,7 +111,7 @@ Verdict check_new_keys(const Registrations& registrations, ByteView organisation
             return refuse(Code::kKeyAlgorithmNotAdmitted, {fact("algorithm", name(key.algorithm))});
         }
         const KeyId id = to_public_key(registration.key()).id();
-        if (const auto taken = load<wire::KeyRecord>(view, keys::key(id.view()))) {
+        if (const auto taken = find_any_key(view, id.view())) {
             return refuse(Code::kKeyTaken,
                           {fact("key", id.hex()), fact("organisation", taken->organisation())});
         }
@@ -123,22 +129,25 @@ Verdict check_new_keys(const Registrations& registrations, ByteView organisation
     return kPass;
 }
 
+wire::KeyRecord make_key_record(const wire::KeyRegistration& registration, ByteView organisation) {
+    wire::KeyRecord record;
+    record.set_organisation(std::string(organisation));
+    *record.mutable_key() = registration.key();
+    record.set_valid_from_ms(registration.valid_from_ms());
+    record.set_valid_until_ms(registration.valid_until_ms());
+    return record;
+}
+
 void add_keys(const Registrations& registrations, ByteView organisation_id,
               wire::OrganisationRecord& organisation, Overlay& overlay) {
     for (const auto& registration : registrations) {
-        wire::KeyRecord record;
-        record.set_organisation(std::string(organisation_id));
-        *record.mutable_key() = registration.key();
-        record.set_valid_from_ms(registration.valid_from_ms());
-        record.set_valid_until_ms(registration.valid_until_ms());
         const KeyId id = to_public_key(registration.key()).id();
-        store(overlay, keys::key(id.view()), record);
+        store(overlay, keys::key(id.view()), make_key_record(registration, organisation_id));
         organisation.add_keys(id.bytes());
     }
 }
 
-void mark_revoked(ByteView key_id, ByteView reason, const Context& context, Overlay& overlay) {
-    const Bytes key = keys::key(key_id);
+void mark_revoked(ByteView key, ByteView reason, const Context& context, Overlay& overlay) {
     auto record = load_existing<wire::KeyRecord>(overlay, key);
     record.set_revoked_ms(context.time.value);
     record.set_revoked_by(context.sender);

@@ -14,6 +14,9 @@ namespace sanquan::contracts {
 // Whether a signature by this key counts in a block of that time.
 bool is_live(const wire::KeyRecord& key, TimeMs time);
 
+// The record of an ordinary key or a delivery key. No id is both.
+Shared<wire::KeyRecord> find_any_key(const ReadView& view, ByteView key_id);
+
 // How many of the organisation's keys are live.
 std::uint64_t count_live_keys(const wire::OrganisationRecord& organisation, const ReadView& view,
                               TimeMs time);
@@ -42,12 +45,14 @@ Verdict check_new_keys(
 Verdict check_possession(const wire::KeyRegistration& registration, ByteView organisation,
                          const Context& context);
 
+wire::KeyRecord make_key_record(const wire::KeyRegistration& registration, ByteView organisation);
+
 // Writes the key records and appends their ids to `organisation`, which the caller stores.
 void add_keys(const google::protobuf::RepeatedPtrField<wire::KeyRegistration>& registrations,
               ByteView organisation_id, wire::OrganisationRecord& organisation, Overlay& overlay);
 
-// Marks the key as revoked by the sender; the caller takes it off its organisation's list.
-void mark_revoked(ByteView key_id, ByteView reason, const Context& context, Overlay& overlay);
+// Marks the key record at `key` as revoked by the sender; the caller takes it off its organisation's list.
+void mark_revoked(ByteView key, ByteView reason, const Context& context, Overlay& overlay);
 
 // No node has or had the key (a TLS key's digest or a vote key's id): kNodeKeyTaken.
 Verdict require_new_node_key(const ReadView& view, ByteView key);

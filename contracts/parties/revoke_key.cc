@@ -1,12 +1,14 @@
 // RevokeKey: by the organisation itself, or by the informatisation authority for another; from the
 // next transaction on the key signs nothing. Never one when fewer live ones than the threshold needs
 // would be left: an organisation that lost control of its keys is claimed again instead.
+// A delivery key counts toward no threshold, so it can always be revoked.
 #include <algorithm>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
+#include "contracts/parties/delivery_keys.h"
 #include "contracts/parties/key_records.h"
 #include "ledger/model/state_keys.h"
 
@@ -15,6 +17,16 @@ namespace {
 
 const std::string& owner_of(const wire::RevokeKey& operation, const Context& context) {
     return operation.organisation().empty() ? context.sender : operation.organisation();
+}
+
+void revoke_ordinary_key(const wire::RevokeKey& operation, const Context& context,
+                         Overlay& overlay) {
+    mark_revoked(keys::key(operation.key_id()), operation.reason(), context, overlay);
+    const Bytes owner_key = keys::organisation(owner_of(operation, context));
+    auto organisation = load_existing<wire::OrganisationRecord>(overlay, owner_key);
+    auto& list = *organisation.mutable_keys();
+    list.erase(std::remove(list.begin(), list.end(), operation.key_id()), list.end());
+    store(overlay, owner_key, organisation);
 }
 
 }  // namespace
@@ -40,7 +52,7 @@ Verdict RevokeKeyContract::check(const Preflighted<Operation>& preflighted, cons
                 {fact("sender", owner), fact("first", "a proposal that revokes the role")});
         }
     }
-    const auto key = load<wire::KeyRecord>(view, keys::key(operation.key_id()));
+    const auto key = find_any_key(view, operation.key_id());
     if (!key || key->organisation() != owner) {
         return refuse(Code::kKeyNotOfOrganisation,
                       {hex_fact("key", operation.key_id()), fact("organisation", owner)});
@@ -48,6 +60,9 @@ Verdict RevokeKeyContract::check(const Preflighted<Operation>& preflighted, cons
     if (key->revoked_ms() != 0) {
         return refuse(Code::kKeyAlreadyRevoked, {hex_fact("key", operation.key_id()),
                                                  fact("revoked", TimeMs{key->revoked_ms()})});
+    }
+    if (find_delivery_key(view, operation.key_id())) {
+        return kPass;
     }
     const auto organisation =
         load_existing<wire::OrganisationRecord>(view, keys::organisation(owner));
@@ -63,12 +78,11 @@ Verdict RevokeKeyContract::check(const Preflighted<Operation>& preflighted, cons
 Outcome RevokeKeyContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     const std::string& owner = owner_of(operation, context);
-    mark_revoked(operation.key_id(), operation.reason(), context, overlay);
-    const Bytes owner_key = keys::organisation(owner);
-    auto organisation = load_existing<wire::OrganisationRecord>(overlay, owner_key);
-    auto& list = *organisation.mutable_keys();
-    list.erase(std::remove(list.begin(), list.end(), operation.key_id()), list.end());
-    store(overlay, owner_key, organisation);
+    if (find_delivery_key(overlay, operation.key_id())) {
+        revoke_delivery_key(operation.key_id(), operation.reason(), context, overlay);
+    } else {
+        revoke_ordinary_key(operation, context, overlay);
+    }
     return {to_hex(operation.key_id()), {fact("organisation", owner)}};
 }
 

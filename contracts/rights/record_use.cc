@@ -18,16 +18,15 @@
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/standing.h"
+#include "contracts/rights/use_chain.h"
 #include "contracts/rights/use_payment.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/state_market.pb.h"
-#include "ledger/model/right_keys.h"
+#include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 
 namespace {
-
-constexpr ByteView kUseReference = "use";
 
 // The grant itself counts its uses, and so does each that it rests on and that limits them. Elsewhere
 // in the chain no count is in the way: who passed a right on could end it by stating endless uses.
@@ -37,10 +36,7 @@ bool is_counted(const wire::RecordUse& operation, const GrantLink& link) {
 
 std::uint64_t used_before(const ReadView& view, const wire::RecordUse& operation,
                           const GrantLink& link) {
-    const auto usage = is_counted(operation, link)
-                           ? load<wire::UsageRecord>(view, keys::use(link.id))
-                           : std::nullopt;
-    return usage ? usage->count() : 0;
+    return is_counted(operation, link) ? uses_at(view, link) : 0;
 }
 
 Verdict check_count(const wire::RecordUse& operation, const GrantLink& link, std::uint64_t before) {
@@ -92,22 +88,6 @@ Verdict check_link(const wire::RecordUse& operation, const Context& context, con
         verdict.refusal().facts.push_back(fact("used_before", before));
     }
     return verdict;
-}
-
-// The grants at which a use counts: up to a licence that an order paid for. Its uses were taken from
-// what it rests on when it was delivered, and lie within what that allows, so that no seller uses up
-// what it sold.
-std::vector<GrantLink> counting_links(const ReadView& view, std::vector<GrantLink> chain) {
-    const auto sold = std::find_if(chain.begin(), chain.end(), [](const GrantLink& link) {
-        return !link.record.order().empty();
-    });
-    if (sold != chain.end()) {
-        chain.erase(sold + 1, chain.end());
-    } else if (auto limit = derivation_limit(view, chain.front().record.asset());
-               limit && !exists(view, keys::reserved_uses(chain.back().id))) {
-        chain.push_back(std::move(*limit));
-    }
-    return chain;
 }
 
 std::uint64_t add_use(const wire::RecordUse& operation, const Context& context,

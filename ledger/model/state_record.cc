@@ -6,6 +6,7 @@
 #include "ledger/base/limits.h"
 #include "ledger/codec/agreement.pb.h"
 #include "ledger/codec/canonical.h"
+#include "ledger/codec/delivery.pb.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_content.pb.h"
 #include "ledger/codec/state_market.pb.h"
@@ -55,6 +56,8 @@ constexpr RecordType kTypes[] = {
     {"dataset-id", &make<wire::DatasetIdRecord>, 1},
     {"dataset-revision", &make<wire::DatasetRevisionRecord>, 2},
     {"dataset-separation", &make<wire::SeparationRecord>, 3},
+    {"delivery-key", &make<wire::KeyRecord>, 3},
+    {"delivery-keys", &make<wire::DeliveryKeysRecord>, 3},
     {"derivation", &make<wire::DerivationRecord>, 1},
     {"digest", &make<wire::DatasetIdRecord>, 2},
     {"digest-holders", &make<wire::ContentHoldersRecord>, 3},
@@ -113,6 +116,7 @@ constexpr RecordType kTypes[] = {
     {"rule", &make<wire::RuleRowRecord>, 2},
     {"rule-index", &make<wire::RuleIndexRecord>, 2},
     {"sector", &make<wire::SectorRecord>, 1},
+    {"service", &make<wire::ServiceRecord>, 3},
     {"statement", &make<wire::StatementRecord>, 2},
     {"statement-due", &make<wire::StatementLinkRecord>, 2},
     {"statement-of", &make<wire::StatementLinkRecord>, 2},
@@ -124,6 +128,7 @@ constexpr RecordType kTypes[] = {
     {"stops", &make<wire::StopsRecord>, 2},
     {"supply", &make<wire::SupplyRecord>, 1},
     {"tender", &make<wire::TenderRecord>, 1},
+    {"trades", &make<wire::TradesRecord>, 3},
     {"unconfirmed", &make<wire::UnconfirmedRecord>, 2},
     {"use", &make<wire::UsageRecord>, 1},
     {"voucher", &make<wire::VoucherRecord>, 1},

@@ -11,6 +11,7 @@
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/bought.h"
 #include "contracts/rights/channels.h"
+#include "contracts/rights/use_chain.h"
 #include "contracts/rights/use_payment.h"
 
 namespace sanquan::contracts::right_door {
@@ -36,16 +37,6 @@ std::optional<wire::Money> payment_in(const Written<wire::UsageRecord>& usage) {
         }
     }
     return std::nullopt;
-}
-
-// The owners of the day are paid under an owner's grant, so the largest of them replaces a grantor who has sold.
-std::string seller_of_use(const ReadView& view, const wire::GrantRecord& grant) {
-    const wire::AssetRecord asset = load_asset(view, grant.asset());
-    if (!grant.parent().empty() || share_of(asset, grant.grantor()) > 0) {
-        return grant.grantor();
-    }
-    return std::ranges::max_element(asset.owners(), {}, &wire::OwnershipShare::basis_points)
-        ->organisation();
 }
 
 Licensing licensing_of_use(const Use& use, const std::string& seller, const std::string& buyer) {

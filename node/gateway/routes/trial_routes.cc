@@ -105,20 +105,15 @@ Result<Answer> prepare(const RouteContext& context, const Call& call) {
 }
 
 // The organisation that signed with a live key; codes as at admission.
-Result<std::string> check_signature(const wire::Signature& signature, const Bytes& message,
-                                    const contracts::BlockContext& block, const ReadView& view) {
-    const std::string key_id = to_hex(signature.key_id());
-    const auto record = contracts::load<wire::KeyRecord>(view, keys::key(signature.key_id()));
-    if (!record) {
-        return fail(Code::kUnknownKey, "key " + key_id);
+Result<std::string> check_signature(const Trial& trial, const wire::Signature& signature,
+                                    const Bytes& message, TimeMs time, const ReadView& view) {
+    const auto signatures = static_cast<std::size_t>(trial.envelope.signatures_size());
+    SANQUAN_TRY_ASSIGN(const auto key, contracts::find_signing_key(trial.body, signature.key_id(),
+                                                                   signatures, time, view));
+    if (!verify(contracts::to_public_key(key.record->key()), message, signature.signature())) {
+        return fail(Code::kSigInvalid, "invalid signature by key " + to_hex(signature.key_id()));
     }
-    if (!contracts::is_live(*record, block.time)) {
-        return fail(Code::kKeyRevoked, "key " + key_id + " of " + record->organisation());
-    }
-    if (!verify(contracts::to_public_key(record->key()), message, signature.signature())) {
-        return fail(Code::kSigInvalid, "invalid signature by key " + key_id);
-    }
-    return record->organisation();
+    return key.record->organisation();
 }
 
 // The sender, who asks, and the cosigners whose signatures are there. The others have not agreed to be asked about: taking
@@ -129,7 +124,8 @@ Result<std::set<std::string>> signers_of(const Trial& trial, const contracts::Bl
     const Bytes message = transaction_message(block.chain, trial.envelope.body());
     std::map<std::string, std::set<std::string>> keys_used;  // by organisation
     for (const auto& signature : trial.envelope.signatures()) {
-        SANQUAN_TRY_ASSIGN(const auto signer, check_signature(signature, message, block, view));
+        SANQUAN_TRY_ASSIGN(const auto signer,
+                           check_signature(trial, signature, message, block.time, view));
         if (!named.contains(signer)) {
             return fail(Code::kSignerNotNamed, signer + " is neither sender nor cosigner");
         }

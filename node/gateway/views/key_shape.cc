@@ -91,6 +91,7 @@ constexpr KeyPattern kKeyPatterns[] = {
     {"stop-watch/organisation/PARTY", SecretPart::kKey},
     {"stops/asset/ASSET", SecretPart::kNeither},
     {"stops/organisation/PARTY", SecretPart::kNeither},
+    {"trades/*", SecretPart::kNeither},
     {"use/ID", SecretPart::kDigest},
     {"voucher/ID", SecretPart::kDigest},
     {"was-public/ASSET", SecretPart::kDigest},

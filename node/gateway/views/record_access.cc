@@ -18,11 +18,11 @@ namespace sanquan::node {
 namespace {
 
 constexpr std::string_view kPublic[] = {
-    "network",        "governance",    "sector",       "region", "currency",
-    "parameter",      "node",          "node-key",     "nodes",  "epoch",
-    "epochs",         "role",          "organisation", "key",    "supply",
-    "franchise",      "franchise-end", "pilot",        "tender", "unconfirmed",
-    "former-periods", "acceptance",    "stakes",       "rule",   "rule-index"};
+    "network",      "governance",   "sector",         "region",     "currency",      "parameter",
+    "node",         "node-key",     "nodes",          "epoch",      "epochs",        "role",
+    "organisation", "key",          "supply",         "franchise",  "franchise-end", "pilot",
+    "tender",       "unconfirmed",  "former-periods", "acceptance", "stakes",        "rule",
+    "rule-index",   "delivery-key", "delivery-keys",  "service"};
 
 // As for reading it: an open asset's record is everybody's, another one any registered organisation's. That a code is
 // not in use is no secret.

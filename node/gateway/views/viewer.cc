@@ -9,7 +9,7 @@
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/crypto/digest.h"
-#include "ledger/model/state_keys.h"
+#include "ledger/model/delivery_keys.h"
 
 namespace sanquan::node {
 namespace {
@@ -64,9 +64,18 @@ Status check_time(const std::string& timestamp, TimeMs now) {
     return {};
 }
 
-// The record of a key that is in force.
-Result<wire::KeyRecord> active_key(const StateSnapshot& state, const KeyId& id) {
-    const auto bytes = state.view->get(keys::key(id.view()));
+struct ActiveKey {
+    wire::KeyRecord record;
+    bool only_delivers = false;
+};
+
+// A key that is in force.
+Result<ActiveKey> active_key(const StateSnapshot& state, const KeyId& id) {
+    auto bytes = state.view->get(keys::key(id.view()));
+    const bool only_delivers = !bytes;
+    if (only_delivers) {
+        bytes = state.view->get(keys::delivery_key(id.view()));
+    }
     if (!bytes) {
         return refuse("key " + id.hex() + " is not registered");
     }
@@ -77,12 +86,24 @@ Result<wire::KeyRecord> active_key(const StateSnapshot& state, const KeyId& id) 
     if (revoked || ended || record.valid_from_ms() > now) {
         return refuse("key " + id.hex() + " is revoked or outside its validity period");
     }
-    return record;
+    return ActiveKey{std::move(record), only_delivers};
 }
 
-Viewer viewer_of(const StateSnapshot& state, const std::string& organisation) {
+// SECURITY: every other route, also one that is added later, takes a delivery key for an anonymous caller.
+bool knows_delivery_keys(std::string_view path) {
+    constexpr std::string_view kOneOrder = "/v1/market/orders/";
+    return path == "/v1/access" || path == "/v1/market/orders" ||
+           (path.starts_with(kOneOrder) && path.find('/', kOneOrder.size()) == path.npos);
+}
+
+MaybeViewer viewer_of(const Call& call, const StateSnapshot& state, const ActiveKey& key) {
+    const std::string& organisation = key.record.organisation();
     Viewer viewer;
     viewer.organisation = organisation;
+    if (key.only_delivers) {
+        viewer.only_delivers = true;
+        return knows_delivery_keys(call.path) ? MaybeViewer(viewer) : MaybeViewer();
+    }
     viewer.sees_everything = has_role(state, organisation, wire::AUDITOR) ||
                              has_role(state, organisation, wire::INFORMATISATION_AUTHORITY);
     return viewer;
@@ -103,21 +124,22 @@ Result<MaybeViewer> identify(const Call& call, const Chain& chain, const StateSn
         if (!call.certificate_key) {
             return MaybeViewer();
         }
-        const auto record = active_key(state, call.certificate_key->id());
+        const auto known = active_key(state, call.certificate_key->id());
         // Browsers offer whatever certificate they have: one that nobody registered leaves its
         // holder anonymous.
-        return record ? std::optional(viewer_of(state, record->organisation())) : MaybeViewer();
+        return known ? viewer_of(call, state, *known) : MaybeViewer();
     }
     SANQUAN_TRY_ASSIGN(const auto challenge, parse_challenge(call.authorization));
     SANQUAN_TRY(check_time(challenge.timestamp, call.received));
-    SANQUAN_TRY_ASSIGN(const auto record, active_key(state, challenge.key));
+    SANQUAN_TRY_ASSIGN(const auto known, active_key(state, challenge.key));
+    const wire::KeyRecord& record = known.record;
     const PublicKey key{static_cast<KeyAlgorithm>(record.key().algorithm()), record.key().key()};
     const Bytes message =
         challenge_message(chain, call.method, call.target, challenge.timestamp, call.body);
     if (!verify(key, message, challenge.signature)) {
         return refuse("the signature does not verify");
     }
-    return std::optional(viewer_of(state, record.organisation()));
+    return viewer_of(call, state, known);
 }
 
 bool has_role(const StateSnapshot& state, const std::string& organisation, wire::Role role,

@@ -21,6 +21,13 @@ namespace sanquan::node {
 struct Viewer {
     std::string organisation;
     bool sees_everything = false;  // auditor, informatisation authority
+    // Known by a delivery key. Only the routes that viewer.cc lists meet such a viewer.
+    bool only_delivers = false;
+
+    // Whose budget of reads pays. A broken-into server must not use up that of its organisation.
+    [[nodiscard]] std::string account() const {
+        return only_delivers ? organisation + "/server" : organisation;
+    }
 };
 using MaybeViewer = std::optional<Viewer>;  // none: anonymous
 
@@ -28,7 +35,7 @@ using MaybeViewer = std::optional<Viewer>;  // none: anonymous
 Bytes challenge_message(const Chain& chain, std::string_view method, std::string_view target,
                         std::string_view timestamp, ByteView body);
 
-// Nothing for an anonymous caller; kAuthenticationFailed for one who claims and cannot prove.
+// Nothing for an anonymous caller, nor for a delivery key outside its routes; kAuthenticationFailed for one who claims and cannot prove.
 Result<MaybeViewer> identify(const Call& call, const Chain& chain, const StateSnapshot& state);
 
 // Whether the organisation has the role now; `scope` is the sector or provider kind.

@@ -1,6 +1,7 @@
 // The words of the market's table.
 #include "contracts/core/records.h"
 #include "contracts/market/sale_terms.h"
+#include "contracts/rights/as_seen.h"
 #include "contracts/money/balances.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/state_asset.pb.h"
@@ -37,6 +38,10 @@ Vocabulary market_words() {
     vocabulary.functions["sale_grants"] = [](const World& world,
                                              const std::vector<std::string>& arguments) {
         return escaped(sale_terms(world.state(), arguments.at(0)).grants);
+    };
+    vocabulary.functions["seen"] = [](const World& world,
+                                      const std::vector<std::string>& arguments) {
+        return escaped(present_as_seen(world.state(), arguments.at(0)).view());
     };
     vocabulary.questions["officer"] = [](const World& world,
                                          const std::vector<std::string>& arguments) {

@@ -230,6 +230,7 @@ constexpr std::size_t kSectors = kSourcesMax;  // of a derived asset
 const std::map<std::string, std::size_t> kCounts = {
     {"NetworkRecord.key_algorithms", 3},
     {"OrganisationRecord.keys", 64},  // the most that parameter party.keys_max may be
+    {"DeliveryKeysRecord.keys", 16},
     {"GovernanceRecord.members", 64},
     {"NodeRecord.tls_keys", 2},
     {"NodesRecord.names", limits::kValidatorsMax + 1'000},  // ledger/model/genesis_checks.cc
@@ -380,7 +381,7 @@ TEST_CASE("the largest record of each kind fits into a state value", "[contracts
          {wire::OrganisationRecord::descriptor()->file(), wire::AssetRecord::descriptor()->file(),
           wire::PledgeRecord::descriptor()->file(), wire::OrderRecord::descriptor()->file(),
           wire::AgreementRecord::descriptor()->file(), wire::StatementRecord::descriptor()->file(),
-          wire::PilotRecord::descriptor()->file()}) {
+          wire::PilotRecord::descriptor()->file(), wire::ServiceRecord::descriptor()->file()}) {
         for (int i = 0; i < file->message_type_count(); ++i) {
             const auto* type = file->message_type(i);
             if (!type->name().ends_with("Record")) {

@@ -8,5 +8,6 @@ namespace sanquan::contracts::testing {
 Vocabulary party_words();
 Vocabulary asset_words();
 Vocabulary market_words();
+Vocabulary server_words();
 
 }  // namespace sanquan::contracts::testing

@@ -103,13 +103,40 @@ OperationEntry add_key() {
                     "End time (default: until revoked)", "失效时间（默认至吊销）"}}};
 }
 
+OperationEntry add_delivery_key() {
+    OperationEntry entry = add_key();
+    entry.sample.operation = "add_delivery_key";
+    entry.command = "add-delivery-key";
+    entry.about =
+        "Add a key that can only deliver, for a server (`sanquan serve` does this itself)";
+    entry.about_zh = "为服务器增加一个交付专用密钥（`sanquan serve` 会自行办理）";
+    return entry;
+}
+
+OperationEntry publish_service() {
+    constexpr auto kExample = R"({
+        "address": "files.example.org:8443",
+        "tls_key": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"})";
+    return {.sample = {"publish_service", kExchange, "", kExample},
+            .command = "publish-service",
+            .about =
+                "Tell buyers where to download the sender's files; without options, withdraw the "
+                "address",
+            .about_zh = "公布买方下载发送方文件的地址；不带选项则撤回该地址",
+            .fields = {{"address", "address", K::kText, kMay, "HOST:PORT of the https server",
+                        "https 服务器的 主机:端口"},
+                       {"tls-key", "tls_key", K::kText, kMay,
+                        "SHA-256 of the server's public TLS key, hexadecimal",
+                        "服务器 TLS 公钥的 SHA-256，十六进制"}}};
+}
+
 OperationEntry revoke_key() {
     constexpr auto kExample = R"({
         "key_id": "KEY-ID", "reason": "replaced by a new key"})";
     return {.sample = {"revoke_key", kExchange, "", kExample},
             .command = "revoke-key",
-            .about = "Revoke a signing key",
-            .about_zh = "吊销签名密钥",
+            .about = "Revoke a signing key or a delivery key",
+            .about_zh = "吊销签名密钥或交付专用密钥",
             .fields = {{"key", "key_id", K::kText, kMust, "Key id, 32 hexadecimal digits",
                         "密钥编号，32 位十六进制"},
                        {"organisation", "organisation", K::kOrganisation, kMay,
@@ -239,8 +266,8 @@ OperationGroup org() {
             "Organisations, roles, money and mandates",
             "机构、角色、资金与委托",
             {register_organisation(), claim_organisation(), confirm_organisation(), add_key(),
-             revoke_key(), set_threshold(), grant_role(), revoke_role(), issue_money(),
-             redeem_money(), grant_mandate(), revoke_mandate()}};
+             add_delivery_key(), publish_service(), revoke_key(), set_threshold(), grant_role(),
+             revoke_role(), issue_money(), redeem_money(), grant_mandate(), revoke_mandate()}};
 }
 
 }  // namespace sanquan::cli::groups

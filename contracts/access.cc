@@ -1,0 +1,272 @@
+#include "contracts/access.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
+#include "contracts/doors/content/guards.h"
+#include "contracts/market/market_rules.h"
+#include "contracts/odrl/odrl.h"
+#include "contracts/parties/key_records.h"
+#include "contracts/registry.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
+#include "contracts/rights/content_ties.h"
+#include "contracts/rights/content_verdicts.h"
+#include "contracts/rights/earlier_content.h"
+#include "contracts/rights/grants.h"
+#include "contracts/rights/rights_query.h"
+#include "contracts/rights/use_chain.h"
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::contracts {
+namespace {
+
+// Runs the operation as if `sender` had signed it alone.
+Verdict try_out(const wire::Operation& operation, const std::string& sender, const Context& now,
+                Overlay& scratch) {
+    const std::set<std::string> signers{sender};
+    const Context context{now.chain, now.height, now.time, {}, 0, sender, signers, now.rules};
+    Execution execution = execute(operation, context, scratch);
+    if (auto* refusal = std::get_if<Refusal>(&execution.result)) {
+        return std::move(*refusal);
+    }
+    return kPass;
+}
+
+AccessTerms terms_of_grant(const ReadView& view, const Context& now, const std::string& id) {
+    const wire::GrantRecord grant = load_term(view, id);
+    AccessTerms terms;
+    terms.basis = AccessBasis::kGrant;
+    terms.asset = grant.asset();
+    terms.seller = seller_of_use(view, grant);
+    terms.holder = grant.holder();
+    terms.order = grant.order();
+    terms.grant = id;
+    terms.fingerprint = grant.order().empty() ? load_asset(view, grant.asset()).content()
+                                              : find_order(view, grant.order()).record.delivered();
+    terms.until_ms = running_term(view, now, id).until;
+    for (const GrantLink& link : counting_links(view, grant_chain(view, id))) {
+        const Constraints& constraints = link.record.constraints();
+        terms.is_paid_by_use = terms.is_paid_by_use || has_operand(constraints, "payAmount");
+        terms.is_metered =
+            terms.is_metered || terms.is_paid_by_use || has_operand(constraints, "count");
+        if (const auto most = most_uses(constraints)) {
+            const std::uint64_t left = *most - std::min(*most, uses_at(view, link));
+            terms.uses_left = std::min(left, terms.uses_left.value_or(left));
+        }
+    }
+    return terms;
+}
+
+AccessTerms terms_of_order(const ReadView& view, const wire::OrderRecord& order) {
+    AccessTerms terms;
+    terms.basis = AccessBasis::kOrder;
+    terms.asset = order.asset();
+    terms.seller = order.seller();
+    terms.holder = order.buyer();
+    terms.order = order.id();
+    terms.must_deliver = order.status() == wire::FUNDED;
+    terms.fingerprint = terms.must_deliver
+                            ? content_at(view, order.asset(), load_asset(view, order.asset()),
+                                         TimeMs{order.placed_ms()})
+                            : order.delivered();
+    terms.until_ms = promised_licence(view, order).valid_until_ms();
+    return terms;
+}
+
+std::optional<AccessTerms> terms_of_licence(const ReadView& view, const Context& now,
+                                            const AccessQuestion& question) {
+    if (question.order.empty()) {
+        return require_grant(view, question.grant).passed()
+                   ? std::optional(terms_of_grant(view, now, question.grant))
+                   : std::nullopt;
+    }
+    const auto [order, verdict] = find_order(view, question.order);
+    if (verdict.refused()) {
+        return std::nullopt;
+    }
+    return order.status() == wire::SETTLED ? terms_of_grant(view, now, order.usage_grant())
+                                           : terms_of_order(view, order);
+}
+
+bool is_in_open_channel(const ReadView& view, const std::string& code) {
+    const auto record = peek<wire::ChannelRecord>(view, keys::channel(code));
+    // A revision may have narrowed the access level since the channel was set.
+    return record && record->channel() == wire::CHANNEL_OPEN &&
+           load_asset(view, code).access() == wire::PUBLIC;
+}
+
+AccessTerms terms_of_open_channel(const ReadView& view, const std::string& code) {
+    const wire::AssetRecord asset = load_asset(view, code);
+    AccessTerms terms;
+    terms.asset = code;
+    terms.seller = largest_owner(asset);
+    terms.fingerprint = asset.content();
+    return terms;
+}
+
+// Data of unknown class has the duties of public data, as in the requirements.
+bool is_raw_public_data(const ReadView& view, const Context& now, const AccessTerms& terms) {
+    const wire::AssetRecord asset = load_asset(view, terms.asset);
+    const bool is_public =
+        asset.source_class() <= wire::PUBLIC_DATA || is_also_public_data(view, now, terms.asset);
+    if (!is_public || asset.derived()) {
+        return false;
+    }
+    const auto first = peek<wire::ProcessingRecord>(view, keys::processing(terms.asset, 1));
+    return !first || first->steps().empty() || first->steps(0).input() == terms.fingerprint;
+}
+
+// A download states no place, recipient or payment, and it is counted apart. Of the constraints, only time can refuse it.
+Verdict require_time_permits(const ReadView& view, const Context& now, const std::string& grant) {
+    UseFacts facts;
+    facts.time = now.time;
+    Constraints broken;
+    for (const GrantLink& link : counting_links(view, grant_chain(view, grant))) {
+        for (const wire::Constraint& constraint : link.record.constraints()) {
+            if (evaluate(constraint, facts) == Truth::kFalse) {
+                *broken.Add() = constraint;
+            }
+        }
+    }
+    return permits(broken, facts);
+}
+
+void drop_constraints(const std::vector<GrantLink>& chain, Overlay& scratch) {
+    for (GrantLink link : chain) {
+        link.record.clear_constraints();
+        store(scratch, keys::grant(link.id), link.record);
+    }
+    const Bytes key = keys::derivation(chain.front().record.asset());
+    if (auto derivation = load<wire::DerivationRecord>(scratch, key)) {
+        derivation->clear_constraints();
+        store(scratch, key, *derivation);
+    }
+}
+
+Verdict try_use(const std::string& grant, const Context& now, Overlay& scratch) {
+    SANQUAN_TRY_PASS(require_time_permits(scratch, now, grant));
+    const auto chain = grant_chain(scratch, grant);
+    wire::Operation operation;
+    wire::RecordUse& use = *operation.mutable_record_use();
+    use.set_grant(grant);
+    use.set_action(wire::USE);
+    use.set_count(1);
+    if (const std::string order = counting_links(scratch, chain).back().record.order();
+        !order.empty()) {
+        use.set_purpose(find_order(scratch, order).record.purpose());
+    }
+    drop_constraints(chain, scratch);
+    return try_out(operation, chain.front().record.holder(), now, scratch);
+}
+
+// The licence exists only from the settlement on, so a download under an order is judged by the licence that it would give.
+Verdict try_order(const AccessTerms& terms, const Context& now, Overlay& scratch) {
+    if (terms.must_deliver) {
+        wire::Operation operation;
+        operation.mutable_deliver()->set_order(terms.order);
+        operation.mutable_deliver()->set_delivered(terms.fingerprint);
+        SANQUAN_TRY_PASS(try_out(operation, terms.seller, now, scratch));
+    }
+    const wire::OrderRecord order = find_order(scratch, terms.order).record;
+    if (order.status() != wire::DELIVERY_ACCEPTED) {
+        SANQUAN_TRY_PASS(require_order_status(order, wire::DELIVERED));
+    }
+    SANQUAN_TRY_PASS(require_not_frozen(scratch, now, keys::listing(order.listing())));
+    if (find_listing(scratch, order.listing()).record.status() == wire::LISTING_REVOKED) {
+        return refuse(Code::kListingStatus);
+    }
+    const wire::GrantRight licence = settlement_terms(scratch, order, now.time);
+    return try_use(write_grant({licence, order.seller(), 0, order.id()}, now, scratch), now,
+                   scratch);
+}
+
+// A use that was recorded stays good for its download, even if it was the last one.
+Verdict require_recorded_use(const ReadView& view, const AccessTerms& terms,
+                             const std::string& reference) {
+    const auto use = reference.empty()
+                         ? nullptr
+                         : peek<wire::ReferenceRecord>(
+                               view, keys::reference(terms.holder, kUseReference, reference));
+    if (use && use->subject() == terms.grant) {
+        return kPass;
+    }
+    return refuse(terms.uses_left == 0U ? Code::kUseCountExceeded : Code::kAccessUseNeeded);
+}
+
+Verdict check_licensed_file(const ReadView& view, const Context& now, const AccessTerms& terms,
+                            const std::string& use) {
+    SANQUAN_TRY_PASS(require_active(view, now, terms.seller));
+    if (terms.must_deliver && terms.fingerprint.empty()) {
+        return refuse(Code::kAccessNoContent);
+    }
+    Overlay scratch(view);
+    SANQUAN_TRY_PASS(terms.basis == AccessBasis::kOrder ? try_order(terms, now, scratch)
+                                                        : try_use(terms.grant, now, scratch));
+    if (terms.fingerprint.empty()) {
+        return refuse(Code::kAccessNoContent);
+    }
+    if (is_raw_public_data(view, now, terms) && !is_in_open_channel(view, terms.asset)) {
+        return refuse(Code::kAccessRawPublicData);
+    }
+    return terms.is_metered ? require_recorded_use(view, terms, use) : kPass;
+}
+
+Verdict check_open_file(const ReadView& view, const Context& now, const AccessTerms& terms,
+                        const std::string& server) {
+    SANQUAN_TRY_PASS(require_active(view, now, server));
+    SANQUAN_TRY_PASS(tradable(view, now, terms.asset, {}));
+    SANQUAN_TRY_PASS(
+        content_door::require_not_withdrawn(view, now, terms.asset, terms.fingerprint));
+    return terms.fingerprint.empty() ? refuse(Code::kAccessNoContent) : kPass;
+}
+
+bool may_ask_about(const AccessQuestion& question, const AccessTerms& terms) {
+    const bool is_party = question.asker == terms.seller ||
+                          (question.asker == terms.holder && !question.only_delivers);
+    return is_party && (question.asset.empty() || question.asset == terms.asset);
+}
+
+Verdict judge_access(const ReadView& view, const Context& now, const AccessQuestion& question,
+                     Access& access) {
+    if (question.order.empty() && question.grant.empty()) {
+        if (!is_in_open_channel(view, question.asset)) {
+            return refuse(Code::kAccessNotOpen);
+        }
+        access.terms = terms_of_open_channel(view, question.asset);
+        return check_open_file(view, now, *access.terms, question.asker);
+    }
+    // SECURITY: somebody else's order looks like one that does not exist.
+    const auto terms = terms_of_licence(view, now, question);
+    if (!terms || !may_ask_about(question, *terms)) {
+        return refuse(Code::kAccessUnknown);
+    }
+    access.terms = terms;
+    if (question.key && (!access.signer || access.signer->organisation() != terms->holder)) {
+        return refuse(Code::kAccessWrongKey);
+    }
+    return check_licensed_file(view, now, *terms, question.use);
+}
+
+}  // namespace
+
+Access decide_access(const ReadView& view, const BlockContext& block,
+                     const AccessQuestion& question) {
+    Access access;
+    if (question.key) {
+        auto record = load<wire::KeyRecord>(view, keys::key(*question.key));
+        if (record && is_live(*record, block.time)) {
+            access.signer = std::move(record);
+        }
+    }
+    const Verdict verdict = judge_access(view, question_context(block), question, access);
+    access.code = verdict.refused() ? verdict.refusal().code : Code::kOk;
+    return access;
+}
+
+}  // namespace sanquan::contracts

@@ -1,0 +1,57 @@
+// Whether a seller's server may send an asset's file: the answer behind /v1/access.
+//
+// It tries the delivery and a use out on a scratch state, so every contract, requirement and door has its say. It adds only
+// what concerns files. No block depends on it. Pure.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "contracts/core/block_context.h"
+#include "ledger/base/error.h"
+#include "ledger/codec/state_party.pb.h"
+#include "ledger/state/read_view.h"
+
+namespace sanquan::contracts {
+
+struct AccessQuestion {
+    std::string asker;  // the seller or the holder; anybody for the open channel
+    bool only_delivers =
+        false;  // the asker is a server, which learns nothing about its organisation's purchases
+    std::string asset;  // may be empty beside an order or a grant
+    std::string order;  // at most one of these two; neither for the open channel
+    std::string grant;
+    std::string use;           // the reference of the use that pays for this download
+    std::optional<Bytes> key;  // the id of the key that signed the request
+};
+
+enum class AccessBasis : std::uint8_t { kOrder, kGrant, kOpen };
+
+struct AccessTerms {
+    AccessBasis basis = AccessBasis::kOpen;
+    std::string asset;
+    std::string seller;
+    std::string holder;
+    std::string order;
+    std::string grant;
+    Bytes fingerprint;
+    bool must_deliver = false;  // the order is funded, and its delivery is not recorded yet
+    bool is_metered = false;    // each download spends a use
+    bool is_paid_by_use = false;
+    std::optional<std::uint64_t> uses_left;
+    std::uint64_t until_ms = 0;  // 0: no end
+};
+
+// SECURITY: it holds a code but no facts, because a refusal's facts are meant for the operation's sender alone.
+struct Access {
+    Code code = Code::kOk;
+    std::optional<AccessTerms> terms;       // only for their parties
+    std::optional<wire::KeyRecord> signer;  // if the question names a live ordinary key
+};
+
+// A missing use is reported last, so kAccessUseNeeded and kUseCountExceeded mean that nothing else stands in the way.
+Access decide_access(const ReadView& view, const BlockContext& block,
+                     const AccessQuestion& question);
+
+}  // namespace sanquan::contracts

@@ -1,0 +1,12 @@
+// The state keys of the records in delivery.proto.
+#pragma once
+
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::keys {
+
+inline Bytes delivery_key(ByteView key_id) { return join({"delivery-key", to_hex(key_id)}); }
+inline Bytes delivery_keys(ByteView organisation) { return join({"delivery-keys", organisation}); }
+inline Bytes service(ByteView organisation) { return join({"service", organisation}); }
+
+}  // namespace sanquan::keys

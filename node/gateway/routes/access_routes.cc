@@ -1,0 +1,139 @@
+// What a seller's server and its buyers ask: where the server is, and whether it may send a file.
+#include <algorithm>
+#include <boost/json/object.hpp>
+
+#include "contracts/access.h"
+#include "contracts/core/checks.h"
+#include "contracts/core/records.h"
+#include "contracts/parties/delivery_keys.h"
+#include "contracts/parties/key_records.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/model/delivery_keys.h"
+#include "ledger/model/organisation_id.h"
+#include "node/gateway/routes/routes.h"
+
+namespace sanquan::node {
+namespace {
+
+namespace json = boost::json;
+
+// In tokens. A server asks once a second for each download, so its budget must cover hundreds of them.
+constexpr double kAccessWork = 1;
+
+Result<contracts::AccessQuestion> read_access_question(const Call& call, const Viewer& viewer) {
+    contracts::AccessQuestion question{.asker = viewer.organisation,
+                                       .only_delivers = viewer.only_delivers,
+                                       .asset = call.parameter("asset").value_or(""),
+                                       .order = call.parameter("order").value_or(""),
+                                       .grant = call.parameter("grant").value_or(""),
+                                       .use = call.parameter("use").value_or(""),
+                                       .key = std::nullopt};
+    if (!question.order.empty() && !question.grant.empty()) {
+        return fail(Code::kBadRequest, "give order or grant, not both");
+    }
+    if (question.order.empty() && question.grant.empty() && question.asset.empty()) {
+        return fail(Code::kBadRequest, "give order or grant, or the asset for the open channel");
+    }
+    if (const auto text = call.parameter("key")) {
+        const auto id = KeyId::parse(*text);
+        if (!id) {
+            return fail(Code::kBadRequest, "key must be a key id of 32 hexadecimal digits");
+        }
+        question.key = id->bytes();
+    }
+    return question;
+}
+
+std::string_view basis_name(contracts::AccessBasis basis) {
+    if (basis == contracts::AccessBasis::kOpen) {
+        return "OPEN";
+    }
+    return basis == contracts::AccessBasis::kOrder ? "ORDER" : "GRANT";
+}
+
+void add_access_terms(const contracts::AccessTerms& terms, json::object& body) {
+    body["basis"] = basis_name(terms.basis);
+    body["asset"] = terms.asset;
+    body["seller"] = terms.seller;
+    body["holder"] = terms.holder;
+    body["order"] = terms.order;
+    body["grant"] = terms.grant;
+    body["fingerprint"] = to_hex(terms.fingerprint);
+    body["deliver"] = terms.must_deliver;
+    body["metered"] = terms.is_metered;
+    body["paid_by_use"] = terms.is_paid_by_use;
+    if (terms.uses_left) {
+        body["uses_left"] = std::to_string(*terms.uses_left);
+    }
+    body["until_ms"] = std::to_string(terms.until_ms);
+}
+
+// An idle ledger's newest block is old, and a licence must end on time all the same.
+TimeMs present_time(const StateSnapshot& state, const Call& call) {
+    return TimeMs{std::max(state.time.value + 1, call.received.value)};
+}
+
+Result<Answer> show_access(const RouteContext& context, const Call& call, const Viewer& viewer) {
+    SANQUAN_TRY_ASSIGN(const auto question, read_access_question(call, viewer));
+    const StateSnapshot state = context.ledger.state();
+    const auto block = contracts::block_on(*state.view, context.ledger.chain(), state.height.next(),
+                                           present_time(state, call));
+    const contracts::Access access = contracts::decide_access(*state.view, block, question);
+    json::object body;
+    body["allowed"] = access.code == Code::kOk;
+    body["code"] = info(access.code).text;
+    body["number"] = static_cast<std::uint32_t>(access.code);
+    if (access.signer) {
+        body["signer"] = json::object{{"organisation", access.signer->organisation()},
+                                      {"key", to_json(access.signer->key())}};
+    }
+    if (access.terms) {
+        add_access_terms(*access.terms, body);
+    }
+    Answer answer = json_answer(stamp_of(state), std::move(body));
+    answer.work = kAccessWork;
+    return answer;
+}
+
+Result<Answer> show_service(const RouteContext& context, const Call& call) {
+    const std::string& id = call.value("organisation");
+    SANQUAN_TRY(check_organisation_id(id));
+    const StateSnapshot state = context.ledger.state();
+    const ReadView& view = *state.view;
+    if (!contracts::find_organisation(view, id)) {
+        return fail(Code::kNotFound, "organisation " + id);
+    }
+    json::array key_list;
+    const wire::DeliveryKeysRecord listed = contracts::delivery_keys_of(view, id);
+    for (const Bytes& key_id : listed.keys()) {
+        const auto key =
+            contracts::load_existing<wire::KeyRecord>(view, keys::delivery_key(key_id));
+        key_list.push_back(
+            json::object{{"key_id", to_hex(key_id)},
+                         {"key", to_json(key.key())},
+                         {"live", contracts::is_live(key, present_time(state, call))},
+                         {"valid_from_ms", std::to_string(key.valid_from_ms())},
+                         {"valid_until_ms", std::to_string(key.valid_until_ms())}});
+    }
+    const auto service = contracts::load<wire::ServiceRecord>(view, keys::service(id));
+    json::object body;
+    body["organisation"] = id;
+    body["service"] = service ? json::value(to_json(*service)) : json::value();
+    body["delivery_keys"] = std::move(key_list);
+    return json_answer(stamp_of(state), std::move(body));
+}
+
+}  // namespace
+
+void add_access_routes(Router& router, const RouteContextPtr& context) {
+    router.add("GET", "/v1/access", {"asset", "order", "grant", "use", "key"},
+               member_read(context, [context](const Call& call, const Viewer& viewer) {
+                   return show_access(*context, call, viewer);
+               }));
+    router.add("GET", "/v1/services/{organisation}", {},
+               public_read(context, [context](const Call& call, const MaybeViewer&) {
+                   return show_service(*context, call);
+               }));
+}
+
+}  // namespace sanquan::node

@@ -1,0 +1,123 @@
+// Goal: a delivery key signs its organisation's deliveries, alone, and nothing else. Method: signed transactions of X-DUO,
+// whose threshold is two, at admission and in blocks.
+#include "contracts/admission.h"
+#include "contracts/apply_block.h"
+#include "ledger/codec/block.pb.h"
+#include "ledger/model/key_possession.h"
+#include "ledger/model/wire_keys.h"
+#include "tests/support/catch.h"
+#include "tests/unit/contracts/signed_transaction.h"
+
+namespace sanquan::contracts {
+namespace {
+
+// A ledger on which X-DUO has the delivery key "server".
+struct DuoServer {
+    DuoServer() {
+        const SigningKey key = testing::key_of("server");
+        wire::Operation add;
+        auto& registration = *add.mutable_add_delivery_key()->mutable_key();
+        *registration.mutable_key() = to_wire(key.public_key());
+        registration.set_possession(
+            key.sign(possession_message(genesis.chain, "X-DUO", key.public_key())));
+        REQUIRE(run({by_owners(add)}) == std::vector{Code::kOk});
+    }
+
+    [[nodiscard]] BlockContext block() const {
+        return {genesis.chain, Height{1}, TimeMs{genesis.message.time_ms() + 1}, kNewestRules};
+    }
+    [[nodiscard]] wire::TransactionBody body(const std::vector<wire::Operation>& operations) const {
+        return testing::body_of(genesis, "X-DUO", operations);
+    }
+    [[nodiscard]] Transaction by_owners(const wire::Operation& operation) const {
+        return testing::signed_transaction(genesis, body({operation}), {"X-DUO", "X-DUO-2"});
+    }
+    [[nodiscard]] Code admit(const wire::TransactionBody& signed_body,
+                             const std::vector<std::string>& key_names = {"server"}) const {
+        const Status admitted =
+            check_admission(testing::signed_transaction(genesis, signed_body, key_names), block(),
+                            state, [](const PublicKey& key, ByteView message, ByteView signature) {
+                                return verify(key, message, signature).has_value();
+                            });
+        return admitted ? Code::kOk : admitted.error().code;
+    }
+    std::vector<Code> run(const std::vector<Transaction>& transactions) {
+        std::vector<const Transaction*> pointers;
+        pointers.reserve(transactions.size());
+        for (const Transaction& transaction : transactions) {
+            pointers.push_back(&transaction);
+        }
+        const BlockResult result = apply_block(block(), pointers, state);
+        state.apply(result.writes);
+        std::vector<Code> codes;
+        for (const Bytes& bytes : result.receipts) {
+            wire::Receipt receipt;
+            REQUIRE(receipt.ParseFromString(bytes));
+            codes.push_back(static_cast<Code>(receipt.code()));
+        }
+        return codes;
+    }
+
+    Genesis genesis = testing::decoded_sample();
+    testing::MapView state{*genesis_state(genesis)};
+};
+
+wire::Operation some_delivery() {
+    wire::Operation operation;
+    operation.mutable_deliver()->set_order("O-1");
+    operation.mutable_deliver()->set_delivered(Bytes(kDigestBytes, 'x'));
+    return operation;
+}
+
+TEST_CASE("a delivery key signs no other operation", "[contracts][delivery_key]") {
+    const DuoServer duo;
+    CHECK(duo.admit(duo.body({some_delivery(), some_delivery()})) == Code::kOk);
+    const auto& kinds = *wire::Operation::descriptor();
+    for (int i = 0; i < kinds.field_count(); ++i) {
+        wire::Operation other;
+        wire::Operation::GetReflection()->MutableMessage(&other, kinds.field(i));
+        if (other.has_submit_draft()) {
+            *other.mutable_submit_draft()->add_operations() = some_delivery();
+        }
+        CAPTURE(kinds.field(i)->name());
+        const auto key =
+            find_signing_key(duo.body({some_delivery(), other}),
+                             testing::key_of("server").id().view(), 1, duo.block().time, duo.state);
+        CHECK((key ? Code::kOk : key.error().code) ==
+              (other.has_deliver() ? Code::kOk : Code::kDeliveryKeyOnly));
+    }
+}
+
+TEST_CASE("a delivery key signs alone, and for its own organisation", "[contracts][delivery_key]") {
+    const DuoServer duo;
+    const wire::Operation issue = testing::issue("X-OW", 5, "a");
+    CHECK(duo.admit(duo.body({issue})) == Code::kDeliveryKeyOnly);
+    CHECK(duo.admit(duo.body({issue}), {"X-DUO", "server"}) == Code::kDeliveryKeyOnly);
+    CHECK(duo.admit(duo.body({some_delivery()}), {"X-DUO", "server"}) == Code::kDeliveryKeyOnly);
+
+    auto cosigned = duo.body({some_delivery()});
+    cosigned.add_cosigners("X-OW");
+    CHECK(duo.admit(cosigned) == Code::kDeliveryKeyOnly);
+    CHECK(duo.admit(cosigned, {"X-OW", "server"}) == Code::kDeliveryKeyOnly);
+
+    auto foreign = testing::body_of(duo.genesis, "X-OW", {some_delivery()});
+    CHECK(duo.admit(foreign) == Code::kDeliveryKeyOnly);
+    foreign.add_cosigners("X-DUO");
+    CHECK(duo.admit(foreign, {"X-OW", "server"}) == Code::kDeliveryKeyOnly);
+}
+
+TEST_CASE("a revoked delivery key signs nothing more, even in the same block",
+          "[contracts][delivery_key]") {
+    DuoServer duo;
+    wire::Operation revoke;
+    revoke.mutable_revoke_key()->set_key_id(testing::key_of("server").id().bytes());
+    revoke.mutable_revoke_key()->set_reason("broken into");
+    const Transaction delivery =
+        testing::signed_transaction(duo.genesis, duo.body({some_delivery()}), {"server"});
+    CHECK(duo.run({delivery, duo.by_owners(revoke), delivery}) ==
+          std::vector{Code::kOrderUnknown, Code::kOk, Code::kKeyRevoked});
+    CHECK(duo.admit(delivery.body) == Code::kKeyRevoked);
+}
+
+}  // namespace
+}  // namespace sanquan::contracts
