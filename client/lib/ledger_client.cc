@@ -221,9 +221,14 @@ Result<SubmitAnswer> LedgerClient::submit(const SignedTransaction& transaction, 
 }
 
 Result<json::object> LedgerClient::get(const std::string& target) {
+    return get(target, kReadTimeout);
+}
+
+Result<json::object> LedgerClient::get(const std::string& target,
+                                       std::chrono::milliseconds timeout) {
     HttpRequest request;
     request.target = target;
-    SANQUAN_TRY_ASSIGN(const auto response, send(std::move(request), kReadTimeout));
+    SANQUAN_TRY_ASSIGN(const auto response, send(std::move(request), timeout));
     if (response.status != 200) {
         return tl::unexpected(problem_error(response));
     }

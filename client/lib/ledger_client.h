@@ -59,6 +59,7 @@ class LedgerClient {
     // The JSON object that GET `target` answers; the problem's code and detail when the API
     // refuses.
     Result<boost::json::object> get(const std::string& target);
+    Result<boost::json::object> get(const std::string& target, std::chrono::milliseconds timeout);
     // The file that GET `target` answers (vouchers, trust files, genesis).
     Result<Bytes> get_file(const std::string& target);
     // As get_file, with the headers: a page of CSV names the next page in `next_cursor`.

@@ -11,7 +11,8 @@ install(CODE "execute_process(COMMAND python3 \"${CMAKE_CURRENT_SOURCE_DIR}/mend
               \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/${documents}\" COMMAND_ERROR_IS_FATAL ANY)" COMPONENT programs)
 install(FILES completion.bash DESTINATION share/bash-completion/completions RENAME sanquan COMPONENT programs)
 install(FILES ../node.example.toml DESTINATION share/doc/sanquan-node/examples COMPONENT node)
-# Only the package gets the unit, which needs the package's user and /usr/bin.
+# Only the packages get the units, which need /usr/bin, and for a node the package's user.
+install(FILES sanquan-serve@.service DESTINATION lib/systemd/system COMPONENT programs EXCLUDE_FROM_ALL)
 install(FILES sanquan-node@.service DESTINATION lib/systemd/system COMPONENT node EXCLUDE_FROM_ALL)
 
 function(sanquan_manuals program component)

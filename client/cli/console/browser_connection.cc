@@ -8,14 +8,13 @@
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/read.hpp>
 #include <boost/beast/http/string_body.hpp>
-#include <boost/json/object.hpp>
-#include <boost/json/serialize.hpp>
 #include <cctype>
 #include <chrono>
 #include <mutex>
 #include <thread>
 #include <vector>
 
+#include "client/cli/shell/problem_document.h"
 #include "ledger/base/limits.h"
 
 namespace sanquan::cli {
@@ -93,16 +92,8 @@ class LoopbackConnection final : public BrowserConnection {
     }
 
     void refuse(unsigned status, const Error& error) override {
-        const CodeInfo& code = info(error.code);
-        const boost::json::object problem{
-            {"type", std::string("urn:sanquan:code:").append(code.text)},
-            {"title", chinese_ ? code.chinese : code.english},
-            {"status", status},
-            {"code", code.text},
-            {"number", static_cast<std::uint32_t>(error.code)},
-            {"detail", error.context}};
         answer(status, {{"Content-Type", "application/problem+json"}},
-               boost::json::serialize(problem));
+               problem_document(error, status, chinese_));
     }
 
     bool write(std::string_view bytes) override {

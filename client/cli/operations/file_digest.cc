@@ -1,15 +1,12 @@
 #include "client/cli/operations/file_digest.h"
 
-#include <openssl/evp.h>
-
 #include <chrono>
 #include <cstdint>
 #include <fstream>
 #include <iostream>
-#include <memory>
 #include <vector>
 
-#include "ledger/base/assert.h"
+#include "client/cli/operations/running_digest.h"
 #include "ledger/base/bytes.h"
 #include "ledger/base/ids.h"
 
@@ -30,18 +27,13 @@ Result<std::string> load_file_digest(const Context& context, const std::string& 
                                      ByteView salt) {
     constexpr std::streamsize kMebibyte = 1'048'576;
     constexpr std::chrono::seconds kProgressInterval{2};
-    const std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> hasher(EVP_MD_CTX_new(),
-                                                                         &EVP_MD_CTX_free);
-    SANQUAN_ASSERT(hasher != nullptr &&
-                   EVP_DigestInit_ex(hasher.get(), EVP_sha256(), nullptr) == 1);
-    SANQUAN_ASSERT(EVP_DigestUpdate(hasher.get(), salt.data(), salt.size()) == 1);
+    RunningDigest hasher(salt);
     std::ifstream file(path, std::ios::binary);
     std::vector<char> chunk(kMebibyte);
     auto reported = std::chrono::steady_clock::now();
     for (std::uint64_t chunks = 0; file.good(); ++chunks) {
         file.read(chunk.data(), kMebibyte);
-        SANQUAN_ASSERT(EVP_DigestUpdate(hasher.get(), chunk.data(),
-                                        static_cast<std::size_t>(file.gcount())) == 1);
+        hasher.add({chunk.data(), static_cast<std::size_t>(file.gcount())});
         if (const auto now = std::chrono::steady_clock::now();
             now - reported >= kProgressInterval) {
             std::cerr << context.say("Hashing the file: {0} MiB\n", "正在计算文件摘要：{0} MiB\n",
@@ -53,9 +45,7 @@ Result<std::string> load_file_digest(const Context& context, const std::string& 
         return fail(Code::kIo,
                     "cannot read '" + path + "'; give --file the path of one readable file");
     }
-    Digest digest;
-    SANQUAN_ASSERT(EVP_DigestFinal_ex(hasher.get(), digest.octets.data(), nullptr) == 1);
-    return to_hex(digest.view());
+    return hasher.digest().hex();
 }
 
 }  // namespace sanquan::cli

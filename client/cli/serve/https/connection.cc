@@ -1,0 +1,252 @@
+#include "client/cli/serve/https/connection.h"
+
+#include <netinet/tcp.h>
+
+#include <algorithm>
+#include <boost/asio/post.hpp>
+#include <boost/asio/write.hpp>
+#include <boost/beast/http/status.hpp>
+
+namespace sanquan::cli {
+namespace {
+
+namespace asio = boost::asio;
+namespace http = boost::beast::http;
+using std::chrono::seconds;
+using std::chrono::steady_clock;
+using SocketError = boost::system::error_code;
+
+constexpr std::size_t kRequestBytesMax = 8'192;
+constexpr std::uint64_t kPieceBytes = 64U << 10U;
+// BOUND: what the kernel holds unsent. It is still sent if a permission ends just after the last piece.
+constexpr int kUnsentBytesMax = 256 << 10;
+constexpr seconds kRequestTimeout{10};
+constexpr seconds kStalledTimeout{60};
+constexpr seconds kRenewalInterval{1};
+// A download whose permission has run out sends nothing. It waits this long for a renewal, which another node may give.
+constexpr seconds kRenewalGrace{3};
+
+std::string response_head(const ServerResponse& response, bool keep_alive) {
+    const auto reason = http::obsolete_reason(http::int_to_status(response.status));
+    std::string head = "HTTP/1.1 " + std::to_string(response.status) + " ";
+    head.append(reason.data(), reason.size()).append("\r\n");
+    for (const auto& [name, value] : response.headers) {
+        head.append(name).append(": ").append(value).append("\r\n");
+    }
+    head.append("Cache-Control: no-store\r\nX-Content-Type-Options: nosniff\r\nContent-Length: ");
+    head.append(std::to_string(response.body ? response.body_bytes : response.text.size()));
+    return head.append(keep_alive ? "\r\n\r\n" : "\r\nConnection: close\r\n\r\n");
+}
+
+}  // namespace
+
+BuyerConnection::BuyerConnection(ServerParts& parts, Socket socket, std::string peer)
+    : parts_(parts), stream_(std::move(socket), parts.tls), peer_(std::move(peer)) {}
+
+std::function<void(const SocketError&, std::size_t)> BuyerConnection::then(Step next) {
+    return [self = shared_from_this(), next](const SocketError& error, std::size_t /*count*/) {
+        if (error) {
+            self->close({Code::kUnreachable, "the buyer closed the connection"});
+        } else if (!self->closed_) {
+            std::invoke(next, *self);
+        }
+    };
+}
+
+void BuyerConnection::offload(asio::thread_pool& workers, std::function<void()> work,
+                              std::function<void()> done) {
+    asio::post(workers, [self = shared_from_this(), work = std::move(work),
+                         done = std::move(done)]() mutable {
+        work();
+        work = nullptr;
+        auto& network = self->parts_.network;
+        asio::post(network, [self = std::move(self), done = std::move(done)] {
+            if (!self->closed_) {
+                done();
+            }
+        });
+    });
+}
+
+void BuyerConnection::write(Step next) {
+    deadline_ = steady_clock::now() + (body_ ? kStalledTimeout : kRequestTimeout);
+    asio::async_write(stream_, asio::buffer(output_, output_bytes_), then(next));
+}
+
+void BuyerConnection::start() {
+    const int on = 1;
+    const int socket = stream_.next_layer().native_handle();
+    ::setsockopt(socket, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
+    ::setsockopt(socket, IPPROTO_TCP, TCP_NOTSENT_LOWAT, &kUnsentBytesMax, sizeof kUnsentBytesMax);
+    deadline_ = steady_clock::now() + kRequestTimeout;
+    stream_.async_handshake(asio::ssl::stream_base::server,
+                            [next = then(&BuyerConnection::await_request)](
+                                const SocketError& error) { next(error, 0); });
+}
+
+void BuyerConnection::await_request() {
+    deadline_ = steady_clock::now() + kRequestTimeout;
+    parser_.emplace().header_limit(kRequestBytesMax);
+    input_.resize(kRequestBytesMax);
+    parse_request();
+}
+
+void BuyerConnection::parse_request() {
+    SocketError error = http::error::need_more;
+    if (input_bytes_ > 0 && parser_) {
+        const std::size_t used = parser_->put(asio::buffer(input_, input_bytes_), error);
+        input_.erase(0, used).resize(kRequestBytesMax);
+        input_bytes_ -= used;
+    }
+    if (error == http::error::need_more && input_bytes_ < kRequestBytesMax) {
+        stream_.async_read_some(asio::buffer(input_) + input_bytes_,
+                                [this, next = then(&BuyerConnection::parse_request)](
+                                    const SocketError& failure, std::size_t count) {
+                                    input_bytes_ += count;
+                                    next(failure, count);
+                                });
+    } else if (error) {
+        keep_alive_ = false;
+        respond({.status = 400});
+    } else {
+        handle_request();
+    }
+}
+
+void BuyerConnection::handle_request() {
+    const auto& message = parser_.value().get();
+    // No request has a body, and the answer to HEAD must not be read as the start of the next one.
+    keep_alive_ = message.keep_alive() && parser_->is_done() && message.method() == http::verb::get;
+    ServerRequest request{peer_,
+                          message.method_string(),
+                          message.target(),
+                          message[http::field::authorization],
+                          message[http::field::range],
+                          message[http::field::accept_language]};
+    handling_ = true;
+    deadline_ = steady_clock::now() + kStalledTimeout;
+    const auto response = std::make_shared<ServerResponse>();
+    offload(
+        parts_.handlers,
+        [this, response, request = std::move(request)] { *response = parts_.handler(request); },
+        [this, response] { respond(std::move(*response)); });
+}
+
+void BuyerConnection::respond(ServerResponse response) {
+    handling_ = false;
+    output_ = response_head(response, keep_alive_) + response.text;
+    output_bytes_ = output_.size();
+    body_ = std::move(response.body);
+    body_bytes_ = response.body_bytes;
+    sent_bytes_ = 0;
+    permitted_until_ = response.permitted_until;
+    renewal_due_ = std::min(steady_clock::now() + kRenewalInterval,
+                            permitted_until_ - std::chrono::milliseconds(kRenewalInterval) / 2);
+    write(body_ ? &BuyerConnection::read_piece : &BuyerConnection::finish_response);
+}
+
+void BuyerConnection::read_piece() {
+    if (sent_bytes_ == body_bytes_) {
+        end_body({});
+        finish_response();
+        return;
+    }
+    output_.resize(std::min(kPieceBytes, body_bytes_ - sent_bytes_));
+    if (!body_->next_read_blocks()) {
+        accept_piece(body_->read(output_));
+        return;
+    }
+    const auto count = std::make_shared<Result<std::size_t>>();
+    offload(
+        parts_.readers, [this, count, body = body_] { *count = body->read(output_); },
+        [this, count] { accept_piece(*count); });
+}
+
+void BuyerConnection::accept_piece(const Result<std::size_t>& count) {
+    if (!count) {
+        close(count.error());
+        return;
+    }
+    output_bytes_ = *count;
+    send_piece();
+}
+
+// SECURITY: this is the only place that sends a file's bytes, and it sends none without a current permission.
+void BuyerConnection::send_piece() {
+    paused_ = steady_clock::now() >= permitted_until_;
+    if (!paused_) {
+        write(&BuyerConnection::count_piece);
+    }
+}
+
+void BuyerConnection::count_piece() {
+    sent_bytes_ += output_bytes_;
+    read_piece();
+}
+
+void BuyerConnection::tick(SteadyTime now) {
+    if (now > deadline_) {
+        close({Code::kTimeout, "the connection made no progress"});
+    } else if (body_ && now > permitted_until_ + kRenewalGrace) {
+        close({Code::kLedgerUnavailable, "the permission was not renewed"});
+    } else if (body_ && now >= renewal_due_) {
+        renew();
+    }
+}
+
+void BuyerConnection::renew() {
+    const auto asked = steady_clock::now();
+    renewal_due_ = SteadyTime::max();
+    const auto until = std::make_shared<Result<SteadyTime>>();
+    offload(
+        parts_.renewals, [until, body = body_] { *until = body->renew(); },
+        [this, until, asked, renewed = std::weak_ptr(body_)] {
+            // The answer may belong to an earlier download on this connection.
+            if (!body_ || renewed.lock() != body_) {
+                return;
+            }
+            if (!*until) {
+                close(until->error());
+                return;
+            }
+            permitted_until_ = std::max(permitted_until_, **until);
+            renewal_due_ = asked + kRenewalInterval;
+            if (paused_) {
+                send_piece();
+            }
+        });
+}
+
+void BuyerConnection::end_body(const Status& outcome) {
+    body_->end(sent_bytes_, outcome);
+    // A worker runs the destructor.
+    asio::post(parts_.readers, [body = std::exchange(body_, nullptr)] {});
+}
+
+void BuyerConnection::finish_response() {
+    output_ = std::string();
+    if (keep_alive_) {
+        await_request();
+        return;
+    }
+    // Waiting for the peer to close keeps a reset from destroying the answer before it is read.
+    deadline_ = steady_clock::now() + kRequestTimeout;
+    stream_.async_shutdown([self = shared_from_this()](const SocketError&) { self->close({}); });
+}
+
+void BuyerConnection::close(const Error& reason) {
+    if (std::exchange(closed_, true)) {
+        return;
+    }
+    if (body_) {
+        const linger reset{.l_onoff = 1, .l_linger = 0};
+        ::setsockopt(stream_.next_layer().native_handle(), SOL_SOCKET, SO_LINGER, &reset,
+                     sizeof reset);
+        end_body(tl::unexpected(reason));
+    }
+    // Asio's own destructor would switch the reset off again, so the socket is closed here.
+    SocketError ignored;
+    std::ignore = stream_.next_layer().close(ignored);
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,183 @@
+#include "client/cli/serve/https/server.h"
+
+#include <sys/resource.h>
+
+#include <algorithm>
+#include <boost/asio/signal_set.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <csignal>
+#include <map>
+
+#include "client/cli/serve/https/connection.h"
+#include "ledger/crypto/tls_certificate.h"
+
+namespace sanquan::cli {
+namespace {
+
+using boost::asio::ip::tcp;
+
+// BOUND: a connection takes about 0.2 MB while it sends a file, and half of that while it is idle.
+constexpr std::size_t kConnectionsMax = 1'024;
+// Connections of one address that have no request running. Anybody can open them, without a key.
+constexpr std::size_t kIdlePerAddressMax = 256;
+constexpr std::chrono::milliseconds kTickInterval{100};
+constexpr std::chrono::seconds kLastDownloads{2};
+
+Status configure_tls(boost::asio::ssl::context& tls, const ServerSettings& settings) {
+    SSL_CTX* native = tls.native_handle();
+    if (SSL_CTX_set_min_proto_version(native, TLS1_3_VERSION) != 1 ||
+        SSL_CTX_set_num_tickets(native, 0) != 1) {
+        return fail(Code::kInternal, "this OpenSSL build does not support TLS 1.3");
+    }
+    SSL_CTX_set1_groups_list(native, kTlsKeyExchanges);
+    try {
+        tls.use_certificate_chain(boost::asio::buffer(settings.certificate_pem));
+        tls.use_private_key(boost::asio::buffer(settings.key_pem), boost::asio::ssl::context::pem);
+    } catch (const boost::system::system_error& error) {
+        return fail(Code::kKeyInvalid, "the service's TLS key: " + error.code().message());
+    }
+    return {};
+}
+
+// A download needs up to four descriptors, and the usual soft limit is 1,024.
+void raise_descriptor_limit() {
+    rlimit limit{};
+    if (::getrlimit(RLIMIT_NOFILE, &limit) == 0) {
+        limit.rlim_cur = limit.rlim_max;
+        ::setrlimit(RLIMIT_NOFILE, &limit);
+    }
+}
+
+class Listener {
+  public:
+    explicit Listener(ServerParts& parts)
+        : parts_(parts),
+          acceptor_(parts.network.get_executor()),
+          timer_(parts.network),
+          signals_(parts.network, SIGTERM, SIGINT) {}
+
+    Status listen(const client::HostPort& place) {
+        try {
+            tcp::resolver resolver(parts_.network);
+            const tcp::endpoint endpoint =
+                *resolver.resolve(place.host, std::to_string(place.port)).begin();
+            acceptor_ = Acceptor(parts_.network.get_executor(), endpoint);
+        } catch (const boost::system::system_error& error) {
+            return fail(Code::kAddressInUse,
+                        client::host_port(place.host, std::to_string(place.port)) + ": " +
+                            error.code().message());
+        }
+        signals_.async_wait([this](const boost::system::error_code&, int) {
+            stop_at_ = std::chrono::steady_clock::now() + kLastDownloads;
+            acceptor_.close();
+        });
+        tick();
+        return {};
+    }
+
+  private:
+    using Acceptor =
+        boost::asio::basic_socket_acceptor<tcp, boost::asio::io_context::executor_type>;
+
+    void accept() {
+        accepting_ = true;
+        acceptor_.async_accept(remote_, [this](const boost::system::error_code& error,
+                                               BuyerConnection::Socket socket) {
+            // After an error, such as a lack of descriptors, the next tick tries again.
+            accepting_ = false;
+            if (!error && !stop_at_) {
+                admit(std::move(socket));
+                accept();
+            }
+        });
+    }
+
+    void admit(BuyerConnection::Socket socket) {
+        constexpr std::string_view kMapped = "::ffff:";
+        std::string peer = remote_.address().to_string();
+        peer.erase(0, peer.starts_with(kMapped) ? kMapped.size() : 0);
+        if (make_room(peer)) {
+            connections_.push_back(
+                std::make_shared<BuyerConnection>(parts_, std::move(socket), std::move(peer)));
+            connections_.back()->start();
+        }
+    }
+
+    // At a limit, the address with the most idle connections loses its oldest, so idlers cannot lock buyers out.
+    bool make_room(const std::string& peer) {
+        forget_closed();
+        if (connections_.size() < kIdlePerAddressMax) {
+            return true;
+        }
+        std::map<std::string_view, std::size_t> idle;
+        for (const auto& connection : connections_) {
+            idle[connection->peer()] += connection->is_idle() ? 1U : 0U;
+        }
+        if (connections_.size() < kConnectionsMax && idle[peer] < kIdlePerAddressMax) {
+            return true;
+        }
+        const auto most = std::ranges::max_element(idle, {}, &decltype(idle)::value_type::second);
+        const auto oldest = std::ranges::find_if(connections_, [&](const auto& connection) {
+            return connection->is_idle() && connection->peer() == most->first;
+        });
+        if (oldest == connections_.end()) {
+            return false;
+        }
+        (*oldest)->close({});
+        return true;
+    }
+
+    void forget_closed() {
+        std::erase_if(connections_, [](const auto& connection) { return connection->is_closed(); });
+    }
+
+    void tick() {
+        const auto now = std::chrono::steady_clock::now();
+        for (const auto& connection : connections_) {
+            if (stop_at_ && (connection->is_idle() || now > *stop_at_)) {
+                connection->close({Code::kUnreachable, "the service is stopping"});
+            }
+            connection->tick(now);
+        }
+        forget_closed();
+        if (stop_at_ && connections_.empty()) {
+            parts_.network.stop();
+            return;
+        }
+        if (!accepting_ && !stop_at_) {
+            accept();
+        }
+        timer_.expires_after(kTickInterval);
+        timer_.async_wait([this](const boost::system::error_code&) { tick(); });
+    }
+
+    ServerParts& parts_;
+    Acceptor acceptor_;
+    boost::asio::steady_timer timer_;
+    boost::asio::signal_set signals_;
+    tcp::endpoint remote_;
+    std::vector<std::shared_ptr<BuyerConnection>> connections_;  // oldest first
+    std::optional<SteadyTime> stop_at_;
+    bool accepting_ = false;
+};
+
+}  // namespace
+
+Status run_https_server(const ServerSettings& settings) {
+    raise_descriptor_limit();
+    // A log reader or a store that goes away must not end the service.
+    std::ignore = std::signal(SIGPIPE, SIG_IGN);
+    ServerParts parts{settings.handler};
+    SANQUAN_TRY(configure_tls(parts.tls, settings));
+    Listener listener(parts);
+    SANQUAN_TRY(listener.listen(settings.listen));
+    settings.on_listening();
+    parts.network.run();
+    // Requests and renewals that have not begun are dropped. The readers still have to end the bodies.
+    parts.handlers.stop();
+    parts.renewals.stop();
+    parts.readers.join();
+    return {};
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,40 @@
+// A file descriptor that closes itself, with the few calls that the delivery service needs. Any thread.
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <utility>
+
+#include "ledger/base/result.h"
+
+namespace sanquan::cli {
+
+class OpenFile {
+  public:
+    // `flags` are those of open(2); a new file is for its owner alone. kNotFound, kIo. The message does not name the file.
+    static Result<OpenFile> open(const std::filesystem::path& file, int flags);
+
+    OpenFile(OpenFile&& other) noexcept : descriptor_(std::exchange(other.descriptor_, -1)) {}
+    OpenFile& operator=(OpenFile&&) = delete;
+    OpenFile(const OpenFile&) = delete;
+    OpenFile& operator=(const OpenFile&) = delete;
+    ~OpenFile();
+
+    [[nodiscard]] int descriptor() const { return descriptor_; }
+
+  private:
+    explicit OpenFile(int descriptor) : descriptor_(descriptor) {}
+
+    int descriptor_;
+};
+
+// Creates the folder and its parents. The folder itself is for its owner alone. kIo.
+Status make_private_folder(const std::filesystem::path& folder);
+
+// Holds the lock of that name until the result is destroyed, or the process ends. Without `wait`: kAddressInUse.
+Result<OpenFile> lock_file(const std::filesystem::path& file, bool wait);
+
+// The text of `errno`.
+std::string last_system_error();
+
+}  // namespace sanquan::cli

@@ -1,0 +1,212 @@
+#include "client/cli/serve/serve_command.h"
+
+#include <ctime>
+#include <iostream>
+
+#include "client/cli/processes/free_ports.h"
+#include "client/cli/serve/delivery_service.h"
+#include "client/cli/serve/open_file.h"
+#include "client/cli/serve/service_keys.h"
+#include "client/cli/shell/reader.h"
+#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/shell_word.h"
+#include "ledger/crypto/tls_certificate.h"
+#include "ledger/model/genesis.h"
+
+namespace sanquan::cli {
+namespace {
+
+// Buyers trust the key that the ledger names, and read nothing else in the certificate.
+constexpr std::int64_t kCertificateSeconds = std::int64_t{10} * 365 * 86'400;
+
+struct ServeFlags {
+    std::string as;
+    std::string address;
+    std::string listen;
+    std::uint32_t downloads_per_buyer = 64;
+};
+
+// Publishes whatever is missing, and returns the keys that the ledger then lists.
+Result<ServiceKeys> open_service_keys(Context& context, const ServeFlags& flags,
+                                      const std::filesystem::path& folder,
+                                      PublishedService& service) {
+    SANQUAN_TRY_ASSIGN(auto keys, load_service_keys(folder, service));
+    if (keys) {
+        if (!flags.address.empty() && flags.address != service.address) {
+            SANQUAN_TRY(publish_service_address(context, service, flags.address));
+            service.address = flags.address;
+        }
+        return *std::move(keys);
+    }
+    // A trial on the seller's laptop must not take over from its real server.
+    if (!service.address.empty()) {
+        return fail(
+            Code::kServiceElsewhere,
+            context.say("the keys of the service at {0} are not in {1}, or were revoked; "
+                        "`sanquan serve rotate` replaces them",
+                        "{0} 处服务的密钥不在 {1} 中，或已被吊销；可用 `sanquan serve rotate` 更换",
+                        service.address, folder.string()));
+    }
+    std::string address = flags.address.empty() ? flags.listen : flags.address;
+    if (address.empty()) {
+        SANQUAN_TRY_ASSIGN(const auto ports, free_ports("127.0.0.1", 1));
+        address = client::host_port("127.0.0.1", std::to_string(ports.front()));
+    }
+    SANQUAN_TRY(replace_service_keys(context, folder, service, address));
+    SANQUAN_TRY_ASSIGN(service, load_published_service(context, service.seller));
+    SANQUAN_TRY_ASSIGN(keys, load_service_keys(folder, service));
+    if (!keys) {
+        return fail(Code::kBadAnswer, context.say("the node does not list the new keys yet; run "
+                                                  "this command again",
+                                                  "节点尚未列出新密钥，请重新运行本命令"));
+    }
+    return *std::move(keys);
+}
+
+// A published name or public address often belongs to a router, so the service then listens on all addresses.
+Result<client::HostPort> listening_place(const ServeFlags& flags, const std::string& address) {
+    auto place = client::parse_host_port(flags.listen.empty() ? address : flags.listen);
+    if (!place) {
+        return fail(Code::kBadRequest, "--listen HOST:PORT");
+    }
+    if (flags.listen.empty() && !client::is_loopback(place->host)) {
+        place->host = place->host.find(':') == std::string::npos ? "0.0.0.0" : "::";
+    }
+    return *place;
+}
+
+Result<LedgerLinkSettings> ledger_link_settings(Context& context, const std::string& seller) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(auto nodes, context.nodes());
+    auto file = read_whole_file(profile->genesis, kGenesisBytesMax);
+    if (!file) {
+        file = client::LedgerClient(profile->chain, nodes).get_file("/v1/genesis?format=binary");
+    }
+    SANQUAN_TRY(file);
+    SANQUAN_TRY_ASSIGN(const auto genesis, decode_genesis(*file));
+    if (genesis.chain.id != profile->chain.id) {
+        return fail(Code::kBadProfile, context.say("the genesis file belongs to another chain",
+                                                   "创世文件属于另一条链"));
+    }
+    return LedgerLinkSettings{profile->chain, std::move(nodes), seller,
+                              std::chrono::milliseconds(genesis.message.heartbeat_ms())};
+}
+
+void announce_service(const Context& context, const ServeFlags& flags,
+                      const PublishedService& service, std::size_t files) {
+    std::string text =
+        context.say("Serving the files of {0} at {1} (listed files: {2}). Press Ctrl-C to stop.\n",
+                    "正在 {1} 交付 {0} 的文件（清单中共 {2} 个）。按 Ctrl-C 停止。\n",
+                    visible(service.seller), visible(service.address), files);
+    if (files == 0) {
+        text += context.say("Files appear here as soon as `sanquan sell` has registered them.\n",
+                            "文件经 `sanquan sell` 登记后即可交付。\n");
+    }
+    const auto place = client::parse_host_port(service.address);
+    if (place && client::is_loopback(place->host)) {
+        text += context.say("Only buyers on this machine can connect. To publish a real address:\n",
+                            "目前只有本机的买方可以连接。如需公布对外地址：\n");
+        text += "  sanquan serve --address HOST:PORT" + flag_with("as", flags.as) + '\n';
+    }
+    show(context,
+         {{"event", "serving"},
+          {"seller", service.seller},
+          {"address", service.address},
+          {"tls_pin", service.tls_pin},
+          {"files", files}},
+         text);
+    std::cout.flush();
+}
+
+Status run_serve(Context& context, const ServeFlags& flags) {
+    if (flags.as.empty()) {
+        return fail(Code::kBadRequest, context.say("name the seller: sanquan serve --as SELLER",
+                                                   "请指定卖方：sanquan serve --as 卖方"));
+    }
+    SANQUAN_TRY_ASSIGN(auto published, load_published_service(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const auto folder, service_folder(context, published.seller));
+    SANQUAN_TRY(make_private_folder(folder));
+    const auto lock = lock_file(folder / "serve.lock", /*wait=*/false);
+    if (!lock && lock.error().code == Code::kAddressInUse) {
+        return fail(Code::kAddressInUse,
+                    context.say("`sanquan serve` is already running from {0}",
+                                "`sanquan serve` 已在 {0} 运行", folder.string()));
+    }
+    if (!lock) {
+        return tl::unexpected(lock.error());
+    }
+    SANQUAN_TRY_ASSIGN(const auto list, load_served_files(folder));
+    SANQUAN_TRY_ASSIGN(const auto keys, open_service_keys(context, flags, folder, published));
+    SANQUAN_TRY_ASSIGN(const auto place, listening_place(flags, published.address));
+    SANQUAN_TRY_ASSIGN(const auto ledger, ledger_link_settings(context, published.seller));
+    const std::int64_t now = std::time(nullptr);
+    SANQUAN_TRY_ASSIGN(const Bytes certificate,
+                       make_self_signed_certificate(keys.tls, "sanquan-serve", now - 86'400,
+                                                    now + kCertificateSeconds));
+    const SecretBytes tls_key = keys.tls.plain_pem();
+    ServiceLog log(context);
+    // It is made only after the announcement, which scripts expect as the first line.
+    std::optional<DeliveryService> service;
+    Status served = run_https_server(
+        {place, certificate, tls_key.view(),
+         [&service](const ServerRequest& request) { return service.value().answer(request); },
+         [&] {
+             const TimeMs start = client::now_ms();
+             announce_service(context, flags, published, list.files.size());
+             service.emplace(DeliverySettings{folder, ledger, flags.downloads_per_buyer, start},
+                             keys.delivery, log);
+         }});
+    if (!served && served.error().code == Code::kAddressInUse) {
+        served.error().context +=
+            context.say("; publish another with --address HOST:PORT, or give --listen",
+                        "；请用 --address 主机:端口 公布其他地址，或指定 --listen");
+    }
+    return served;
+}
+
+}  // namespace
+
+Option* add_host_port_option(Subcommand& command, const Context& context, const std::string& name,
+                             std::string& value, const std::string& about) {
+    const auto problem = [&context](const std::string& text) -> std::string {
+        return client::parse_host_port(text)
+                   ? ""
+                   : context.say("write HOST:PORT, such as data.example.org:8443",
+                                 "请写作 主机:端口，如 data.example.org:8443");
+    };
+    return command.add_option(name, value, about)->check(problem, "HOST:PORT");
+}
+
+void add_serve_command(Subcommand& app, Context& context) {
+    const auto flags = std::make_shared<ServeFlags>();
+    auto* serve = app.add_subcommand(
+        "serve", context.say("Deliver your files to those whom the ledger allows",
+                             "向账本许可的买方交付文件"));
+    serve->add_option("--as", flags->as, context.say("The seller", "卖方"));
+    add_host_port_option(*serve, context, "--address", flags->address,
+                         context.say("Publish this address for buyers (default: the published "
+                                     "one, or at first a free port on 127.0.0.1)",
+                                     "向买方公布此地址（默认沿用已公布的地址；首次运行时为 "
+                                     "127.0.0.1 上的空闲端口）"));
+    add_host_port_option(
+        *serve, context, "--listen", flags->listen,
+        context.say("Listen here, if a router or proxy holds the published address",
+                    "已公布的地址属于路由器或代理时，改在此处监听"));
+    serve
+        ->add_option(
+            "--downloads-per-buyer", flags->downloads_per_buyer,
+            context.say("Downloads that one buyer may run at once", "每个买方可同时进行的下载数"))
+        ->in_range(1U, 1'024U);
+    serve->footer(
+        example_footer(context,
+                       "sanquan serve --as lake-weather\n"
+                       "sanquan serve --address data.example.org:8443 --as lake-weather"));
+    const auto has_run = std::make_shared<bool>(false);
+    add_service_key_commands(*serve, context, *has_run);
+    // The parser calls this after a subcommand too.
+    on_call(serve, context, [&context, flags, has_run] {
+        return *has_run ? Status() : run_serve(context, *flags);
+    });
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,19 @@
+// `sanquan serve`, and its commands for keys: prepare, rotate and revoke.
+#pragma once
+
+#include <string>
+
+#include "client/cli/shell/command.h"
+
+namespace sanquan::cli {
+
+void add_serve_command(Subcommand& app, Context& context);
+
+// Each of them sets `has_run`.
+void add_service_key_commands(Subcommand& serve, Context& context, bool& has_run);
+
+// An option that takes HOST:PORT.
+Option* add_host_port_option(Subcommand& command, const Context& context, const std::string& name,
+                             std::string& value, const std::string& about);
+
+}  // namespace sanquan::cli

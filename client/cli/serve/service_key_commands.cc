@@ -1,0 +1,188 @@
+// `sanquan serve prepare | rotate | revoke`. They run where the seller's ordinary keys are.
+#include <algorithm>
+
+#include "client/cli/serve/open_file.h"
+#include "client/cli/serve/serve_command.h"
+#include "client/cli/serve/served_files.h"
+#include "client/cli/serve/service_keys.h"
+#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/shell_word.h"
+#include "client/cli/shell/write_file.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+struct ServiceKeyFlags {
+    std::string as;
+    std::string address;
+    fs::path directory;
+    fs::path out;
+};
+
+// Copies a file unless there is none, or the copy exists already.
+Status copy_if_absent(const fs::path& from, const fs::path& to) {
+    std::error_code error;
+    if (fs::exists(from, error)) {
+        fs::copy_file(from, to, fs::copy_options::skip_existing, error);
+    }
+    return error ? fail(Code::kIo, "cannot copy " + from.string() + ": " + error.message())
+                 : Status();
+}
+
+// SECURITY: the folder goes to a server, so it must not be one that holds ordinary keys or anything else.
+Status check_server_folder(const Context& context, const fs::path& directory,
+                           const std::string& seller) {
+    std::error_code ignored;
+    const bool is_new = !fs::exists(directory, ignored) || fs::is_empty(directory, ignored);
+    const auto profile = client::load_profile(directory);
+    const bool was_prepared = profile && !fs::exists(profile->keys_dir, ignored) &&
+                              fs::exists(directory / "serve" / seller, ignored);
+    if (is_new || was_prepared) {
+        return {};
+    }
+    return fail(
+        Code::kBadRequest,
+        context.say("{0} holds other files; name a new folder, or one that this command made",
+                    "{0} 中已有其他文件；请指定新目录，或由本命令生成的目录", directory.string()));
+}
+
+Status write_server_profile(client::Profile profile, const fs::path& directory,
+                            const std::string& seller) {
+    SANQUAN_TRY(copy_if_absent(profile.genesis, directory / "genesis.bin"));
+    profile.genesis = "genesis.bin";
+    profile.keys_dir = "keys";
+    profile.passphrase_file = "passphrase";
+    std::erase_if(profile.organisations, [&](const auto& one) { return one.id != seller; });
+    std::size_t number = 0;
+    for (auto& node : profile.nodes) {
+        if (!node.ca_file.empty()) {
+            const std::string name = fmt::format("ca-{}.pem", ++number);
+            SANQUAN_TRY(copy_if_absent(std::exchange(node.ca_file, name), directory / name));
+        }
+    }
+    return replace_file(directory / "client.toml", client::profile_toml(profile));
+}
+
+Result<std::string> chosen_address(const Context& context, const ServiceKeyFlags& flags,
+                                   const PublishedService& service) {
+    if (flags.address.empty() && service.address.empty()) {
+        return fail(Code::kBadRequest,
+                    context.say("no address is published yet; give --address HOST:PORT",
+                                "尚未公布地址；请给出 --address 主机:端口"));
+    }
+    return flags.address.empty() ? service.address : flags.address;
+}
+
+// Makes and publishes new keys in `folder`. `next` says what the user does then.
+Status renew_service(Context& context, const ServiceKeyFlags& flags,
+                     const PublishedService& service, const fs::path& folder,
+                     const std::string& next) {
+    SANQUAN_TRY_ASSIGN(const auto address, chosen_address(context, flags, service));
+    SANQUAN_TRY(replace_service_keys(context, folder, service, address, flags.out));
+    if (flags.out.empty()) {
+        show(context,
+             {{"seller", service.seller},
+              {"address", address},
+              {"folder", folder.string()},
+              {"revoked_keys", service.delivery_keys.size()}},
+             context.say("Published {0} with new keys. Earlier delivery keys revoked: {1}.\n",
+                         "已公布 {0} 及新密钥，并吊销原有交付密钥 {1} 个。\n", visible(address),
+                         service.delivery_keys.size()) +
+                 next);
+    }
+    return {};
+}
+
+Status prepare_server(Context& context, const ServiceKeyFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(const auto service, load_published_service(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const auto own_folder, service_folder(context, service.seller));
+    SANQUAN_TRY(chosen_address(context, flags, service));
+    SANQUAN_TRY(check_server_folder(context, flags.directory, service.seller));
+    const fs::path folder = flags.directory / "serve" / service.seller;
+    SANQUAN_TRY(make_private_folder(flags.directory));
+    SANQUAN_TRY(make_private_folder(folder));
+    SANQUAN_TRY(write_server_profile(*profile, flags.directory, service.seller));
+    SANQUAN_TRY(copy_if_absent(own_folder / kFileListName, folder / kFileListName));
+    return renew_service(
+        context, flags, service, folder,
+        context.say("{0} holds no key that can sell or pay. Copy it to the server, check the "
+                    "paths in {1}, and run there:\n",
+                    "{0} 中没有可用于出售或付款的密钥。请将其复制到服务器，核对 {1} "
+                    "中的路径，然后运行：\n",
+                    visible(flags.directory.string()), visible((folder / kFileListName).string())) +
+            "  sanquan serve" + flag_with("profile", flags.directory.string()) +
+            flag_with("as", flags.as) + '\n');
+}
+
+Status rotate_service(Context& context, const ServiceKeyFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto service, load_published_service(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const auto folder, service_folder(context, service.seller));
+    return renew_service(
+        context, flags, service, folder,
+        context.say("Start the service again on this machine:\n  sanquan serve{0}\n",
+                    "请在本机重新启动服务：\n  sanquan serve{0}\n", flag_with("as", flags.as)));
+}
+
+Status revoke_service(Context& context, const ServiceKeyFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto service, load_published_service(context, flags.as));
+    SANQUAN_TRY(withdraw_service(context, service, flags.out));
+    if (flags.out.empty()) {
+        show(context, {{"seller", service.seller}, {"revoked_keys", service.delivery_keys.size()}},
+             context.say("The service is withdrawn. Delivery keys revoked: {0}. To serve again:\n"
+                         "  sanquan serve{1}\n",
+                         "已撤回交付服务，并吊销交付密钥 {0} 个。如需恢复：\n  sanquan serve{1}\n",
+                         service.delivery_keys.size(), flag_with("as", flags.as)));
+    }
+    return {};
+}
+
+}  // namespace
+
+void add_service_key_commands(Subcommand& serve, Context& context, bool& has_run) {
+    const auto flags = std::make_shared<ServiceKeyFlags>();
+    const auto add = [&](const std::string& name, const std::string& about,
+                         const std::string& example, decltype(&prepare_server) run) {
+        auto* command = serve.add_subcommand(name, about);
+        command->add_option("--as", flags->as, context.say("The seller", "卖方"))->required();
+        command->add_option(
+            "--out", flags->out,
+            context.say("Write the transaction to this file, for signers on other "
+                        "machines (sanquan cosign)",
+                        "不发送，写入该文件，供其他机器上的签名方使用（sanquan cosign）"));
+        command->footer(example_footer(context, example));
+        on_call(command, context, [&context, &has_run, flags, run] {
+            has_run = true;
+            return run(context, *flags);
+        });
+        return command;
+    };
+    auto* prepare =
+        add("prepare",
+            context.say(
+                "Make a server's folder with new keys that can only deliver; revoke the old ones",
+                "为服务器生成只含交付用新密钥的目录，并吊销旧密钥"),
+            "sanquan serve prepare server --address data.example.org:8443 --as lake-weather",
+            &prepare_server);
+    prepare
+        ->add_option("folder", flags->directory, context.say("The folder to make", "要生成的目录"))
+        ->required();
+    auto* rotate =
+        add("rotate",
+            context.say("Make new keys for a service on this machine; revoke the old ones",
+                        "为本机的交付服务生成新密钥，并吊销旧密钥"),
+            "sanquan serve rotate --as lake-weather", &rotate_service);
+    for (auto* command : {prepare, rotate}) {
+        add_host_port_option(*command, context, "--address", flags->address,
+                             context.say("The address for buyers (default: the published one)",
+                                         "向买方公布的地址（默认沿用已公布的地址）"));
+    }
+    add("revoke",
+        context.say("Revoke all delivery keys and withdraw the address",
+                    "吊销全部交付密钥并撤回已公布的地址"),
+        "sanquan serve revoke --as lake-weather", &revoke_service);
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,167 @@
+#include "client/cli/serve/service_keys.h"
+
+#include <algorithm>
+
+#include "client/cli/operations/send_transaction.h"
+#include "client/cli/serve/open_file.h"
+#include "client/cli/shell/reader.h"
+#include "client/cli/shell/receipt_text.h"
+#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/signing_keys.h"
+#include "client/lib/download_request.h"
+#include "ledger/crypto/key_store.h"
+#include "ledger/crypto/tls_certificate.h"
+#include "ledger/model/key_possession.h"
+#include "ledger/model/wire_keys.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+fs::path delivery_key_file(const fs::path& folder, const std::string& key_id) {
+    return folder / "keys" / ("delivery-" + key_id + ".pem");
+}
+
+fs::path tls_key_file(const fs::path& folder, const std::string& pin) {
+    return folder / "keys" / ("tls-" + pin + ".pem");
+}
+
+Status save_service_key(const fs::path& folder, const fs::path& file, const SigningKey& key) {
+    SANQUAN_TRY(make_private_folder(folder));
+    SANQUAN_TRY(make_private_folder(file.parent_path()));
+    const fs::path passphrase_file = folder / "passphrase";
+    if (std::error_code ignored; !fs::exists(passphrase_file, ignored)) {
+        SANQUAN_TRY(create_passphrase_file(passphrase_file.string()));
+    }
+    SANQUAN_TRY_ASSIGN(const auto passphrase, load_passphrase(passphrase_file.string()));
+    return save_key(file.string(), key, passphrase);
+}
+
+void remove_other_keys(const fs::path& delivery_file, const fs::path& tls_file) {
+    std::error_code ignored;
+    for (const auto& entry : fs::directory_iterator(delivery_file.parent_path(), ignored)) {
+        const std::string name = entry.path().filename().string();
+        if ((name.starts_with("delivery-") || name.starts_with("tls-")) &&
+            entry.path() != delivery_file && entry.path() != tls_file) {
+            fs::remove(entry.path(), ignored);
+        }
+    }
+}
+
+std::vector<wire::Operation> delivery_key_revocations(const PublishedService& service,
+                                                      const std::string& reason) {
+    std::vector<wire::Operation> operations;
+    for (const std::string& id : service.delivery_keys) {
+        auto& revocation = *operations.emplace_back().mutable_revoke_key();
+        revocation.set_key_id(from_hex(id).value_or(Bytes()));
+        revocation.set_reason(reason);
+    }
+    return operations;
+}
+
+wire::Operation service_publication(const std::string& address, const std::string& tls_pin) {
+    wire::Operation operation;
+    operation.mutable_publish_service()->set_address(address);
+    operation.mutable_publish_service()->set_tls_key(from_hex(tls_pin).value_or(Bytes()));
+    return operation;
+}
+
+Status send_service_change(Context& context, const std::string& seller,
+                           std::vector<wire::Operation> operations, const fs::path& out) {
+    if (!out.empty()) {
+        return send_operations(context, std::move(operations), {seller, {}, "sealed", out});
+    }
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    client::TransactionBuilder builder(profile->chain, seller);
+    builder.ledger_time(context.ledger_time()).mode(wire::ATOMIC);
+    for (auto& operation : operations) {
+        builder.add(std::move(operation));
+    }
+    SANQUAN_TRY_ASSIGN(const auto built, builder.build());
+    SANQUAN_TRY_ASSIGN(const auto transaction, sign_whole(context, built, {seller}));
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, ""));
+    SANQUAN_TRY_ASSIGN(const auto answer, ledger.submit(transaction, client::Stage::kSealed));
+    return answer.accepted ? Status()
+                           : fail(Code::kRefusedByLedger, receipt_line(context, answer.body));
+}
+
+}  // namespace
+
+Result<PublishedService> load_published_service(Context& context, const std::string& as) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    const std::string seller = profile->organisation_id(as);
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, ""));
+    SANQUAN_TRY_ASSIGN(const auto body,
+                       ledger.get("/v1/services/" + client::encode_segment(seller)));
+    const auto& record = member_object(body, "service");
+    PublishedService service{
+        seller, member_text(record, "address"), member_text(record, "tls_key"), {}};
+    for (const auto& key : member_objects(body, "delivery_keys")) {
+        service.delivery_keys.push_back(member_text(key, "key_id"));
+    }
+    // SECURITY: these texts come from a node and go into file names.
+    const auto is_hex = [](const std::string& text) { return from_hex(text).has_value(); };
+    if (!is_hex(service.tls_pin) || !std::ranges::all_of(service.delivery_keys, is_hex)) {
+        return fail(Code::kBadAnswer, "a key of the service is not hexadecimal");
+    }
+    return service;
+}
+
+Result<std::optional<ServiceKeys>> load_service_keys(const fs::path& folder,
+                                                     const PublishedService& service) {
+    std::error_code ignored;
+    const auto id = std::ranges::find_if(service.delivery_keys, [&](const std::string& one) {
+        return fs::exists(delivery_key_file(folder, one), ignored);
+    });
+    const fs::path tls_file = tls_key_file(folder, service.tls_pin);
+    if (id == service.delivery_keys.end() || !fs::exists(tls_file, ignored)) {
+        return std::optional<ServiceKeys>();
+    }
+    SANQUAN_TRY_ASSIGN(const auto passphrase, load_passphrase((folder / "passphrase").string()));
+    SANQUAN_TRY_ASSIGN(auto delivery,
+                       load_key(delivery_key_file(folder, *id).string(), passphrase));
+    SANQUAN_TRY_ASSIGN(auto tls, load_key(tls_file.string(), passphrase));
+    return std::optional(ServiceKeys{std::move(delivery), std::move(tls)});
+}
+
+Status replace_service_keys(Context& context, const fs::path& folder,
+                            const PublishedService& service, const std::string& address,
+                            const fs::path& out) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(const auto ordinary, signing_keys(context)(service.seller));
+    // The chain may allow only some algorithms, and it allows that of the seller's own key.
+    const auto delivery = SigningKey::generate(ordinary.front()->public_key().algorithm);
+    const auto tls = SigningKey::generate(KeyAlgorithm::kEcdsaP256);
+    SANQUAN_TRY_ASSIGN(const auto pin, spki_hash(tls));
+    const fs::path delivery_file = delivery_key_file(folder, delivery.id().hex());
+    const fs::path tls_file = tls_key_file(folder, pin.hex());
+    SANQUAN_TRY(save_service_key(folder, delivery_file, delivery));
+    SANQUAN_TRY(save_service_key(folder, tls_file, tls));
+
+    auto operations = delivery_key_revocations(service, "replaced");
+    auto& registration = *operations.emplace_back().mutable_add_delivery_key()->mutable_key();
+    *registration.mutable_key() = to_wire(delivery.public_key());
+    registration.set_possession(
+        delivery.sign(possession_message(profile->chain, service.seller, delivery.public_key())));
+    operations.push_back(service_publication(address, pin.hex()));
+    SANQUAN_TRY(send_service_change(context, service.seller, std::move(operations), out));
+    if (out.empty()) {
+        remove_other_keys(delivery_file, tls_file);
+    }
+    return {};
+}
+
+Status publish_service_address(Context& context, const PublishedService& service,
+                               const std::string& address) {
+    return send_service_change(context, service.seller,
+                               {service_publication(address, service.tls_pin)}, {});
+}
+
+Status withdraw_service(Context& context, const PublishedService& service, const fs::path& out) {
+    auto operations = delivery_key_revocations(service, "withdrawn");
+    operations.push_back(service_publication("", ""));
+    return send_service_change(context, service.seller, std::move(operations), out);
+}
+
+}  // namespace sanquan::cli
