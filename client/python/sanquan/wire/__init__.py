@@ -2,6 +2,7 @@
 
 from .agreement import *  # noqa: F403
 from .common import *  # noqa: F403
+from .delivery import *  # noqa: F403
 from .operations_party import *  # noqa: F403
 from .operations_asset import *  # noqa: F403
 from .operations_market import *  # noqa: F403

@@ -171,6 +171,7 @@ class AppealObjection(typing.TypedDict, total=False):
 
 class CertifyAsset(typing.TypedDict, total=False):
     asset: str
+    seen: bytes | str
 
 
 class ReviewGrading(typing.TypedDict, total=False):
@@ -178,6 +179,7 @@ class ReviewGrading(typing.TypedDict, total=False):
     level: Level
     evidence: bytes | str
     reason: str
+    seen: bytes | str
 
 
 AssetStatusChange = typing.Literal[
@@ -307,3 +309,4 @@ class RecordReview(typing.TypedDict, total=False):
     valid_until_ms: int | str
     reason: str
     sector: str
+    seen: bytes | str

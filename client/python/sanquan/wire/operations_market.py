@@ -66,6 +66,7 @@ class ChangeListing(typing.TypedDict, total=False):
     listing: str
     change: ListingChange
     reason: str
+    seen: bytes | str
 
 
 NegotiationMessage = typing.Literal[

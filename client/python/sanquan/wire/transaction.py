@@ -10,6 +10,8 @@ from .agreement import ChangeAgreement
 from .agreement import ShareRevenue
 from .agreement import MakeCounterEntry
 from .common import Signature
+from .delivery import AddDeliveryKey
+from .delivery import PublishService
 from .operations_party import RegisterOrganisation
 from .operations_party import ClaimOrganisation
 from .operations_party import ConfirmOrganisation
@@ -179,6 +181,8 @@ class Operation(typing.TypedDict, total=False):
     decide_stop: DecideStop
     revise_dataset: ReviseDataset
     separate_asset: SeparateAsset
+    add_delivery_key: AddDeliveryKey
+    publish_service: PublishService
 
 
 class TransactionBody(typing.TypedDict, total=False):
