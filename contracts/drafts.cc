@@ -41,6 +41,7 @@ Context context_in_draft(const Context& context, const wire::DraftRecord& draft,
     Context inner{context.chain,     context.height, context.time, context.transaction, 0,
                   draft.submitter(), parties,        context.rules};
     inner.rule_book = context.rule_book;
+    inner.trade_log = context.trade_log;
     inner.drafted = TimeMs{draft.submitted_ms()};
     // Ids are made of it: no other operation of the transaction, in a draft or not, has the same.
     inner.operation_index =

@@ -15,6 +15,7 @@
 #include "contracts/quotas/open_items.h"
 #include "contracts/rights/channels.h"
 #include "contracts/rights/stops.h"
+#include "contracts/trade_log.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -115,6 +116,8 @@ Execution execute(const wire::Operation& operation, const Context& context, Over
         Verdict verdict = pass_doors({operation, context, overlay, start, *outcome});
         if (verdict.refused()) {
             execution.result = std::move(verdict.refusal());
+        } else if (context.trade_log != nullptr) {
+            context.trade_log->note(operation, context, overlay, start);
         }
     }
     // A step of a draft or an agreement has its own signers, so the doors must not judge it again with those of the whole.

@@ -27,6 +27,7 @@ namespace sanquan::contracts {
 
 class PartyBook;
 class RuleBook;
+class TradeLog;
 
 // What an accepted operation did.
 struct Outcome {
@@ -52,6 +53,7 @@ struct Context {
     // What this block has read so far. The books save time and affect no result.
     RuleBook* rule_book = nullptr;
     PartyBook* party_book = nullptr;
+    TradeLog* trade_log = nullptr;  // none outside a block, and before rules version 3
 
     [[nodiscard]] BlockContext block() const { return {chain, height, time, rules, is_restart}; }
     [[nodiscard]] bool has(Change change) const { return contracts::has(rules, change); }

@@ -1,5 +1,7 @@
 #include "contracts/money/balances.h"
 
+#include <algorithm>
+
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
@@ -20,6 +22,28 @@ void set_balance(Overlay& overlay, ByteView organisation, ByteView currency, Amo
 }
 
 }  // namespace
+
+Amount balance_in(const SharedValue& value) {
+    return value ? *Amount::decode(value->as<wire::BalanceRecord>()->amount()) : Amount();
+}
+
+std::vector<BalanceChange> balance_changes(const Overlay& overlay) {
+    constexpr ByteView kPrefix = "balance/";
+    std::vector<BalanceChange> changes;
+    for (const auto& [key, was, is] : overlay.changes()) {
+        if (!key.starts_with(kPrefix)) {
+            continue;
+        }
+        const Amount before = balance_in(was);
+        const Amount after = balance_in(is);
+        if (before != after) {
+            changes.push_back({Bytes(key.substr(kPrefix.size(), key.rfind('/') - kPrefix.size())),
+                               *std::max(before, after).minus(std::min(before, after)),
+                               after < before});
+        }
+    }
+    return changes;
+}
 
 Amount balance_of(const ReadView& view, ByteView organisation, ByteView currency) {
     const auto record = peek<wire::BalanceRecord>(view, keys::balance(organisation, currency));

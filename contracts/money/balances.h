@@ -23,4 +23,15 @@ void credit_owners(Overlay& overlay,
                    const google::protobuf::RepeatedPtrField<wire::OwnershipShare>& owners,
                    const wire::Money& money);
 
+// The amount in the value of a balance's key.
+Amount balance_in(const SharedValue& value);
+
+struct BalanceChange {
+    std::string party;
+    Amount amount;
+    bool is_debit = false;
+};
+// The balances that changed since the innermost savepoint.
+std::vector<BalanceChange> balance_changes(const Overlay& overlay);
+
 }  // namespace sanquan::contracts

@@ -10,9 +10,11 @@ sanquan_library(
           social_credit_code.cc
           state_keys.cc
           state_record.cc
+          trade_leaves.cc
           transaction.cc
           weight.cc
           wire_keys.cc
   ALONE social_credit_code.cc
   DEPENDS sanquan_codec sanquan_crypto sanquan_display
   HEADERS hot)
+sanquan_library(fact_money SOURCES fact_money.cc DEPENDS sanquan_base Boost::json)

@@ -11,6 +11,7 @@
 #include "ledger/model/wire_keys.h"
 #include "ledger/proof/big_endian.h"
 #include "ledger/proof/merkle.h"
+#include "ledger/proof/merkle_path.h"
 #include "ledger/proof/state_proof.h"
 #include "ledger/proof/trust.h"
 
@@ -57,26 +58,6 @@ Result<HeaderChain> check_headers(const Chain& chain, const wire::Voucher& vouch
         found.digests.push_back(block_digest(chain, bytes));
     }
     return found;
-}
-
-// The root that the siblings lead to, from the leaf up.
-Result<MerkleRoot> follow_path(HashAlgorithm algorithm, const Digest& leaf,
-                               const wire::MerklePath& path) {
-    if (path.siblings_size() > static_cast<int>(kMerkleProofHashesMax) ||
-        path.sides().size() != static_cast<std::size_t>(path.siblings_size())) {
-        return fail(Code::kProofInvalid, "the path has one side a sibling, at most 64");
-    }
-    Digest node = leaf;
-    for (int i = 0; i < path.siblings_size(); ++i) {
-        SANQUAN_TRY_ASSIGN(const Digest sibling, Digest::from_bytes(path.siblings(i)));
-        const char side = path.sides()[static_cast<std::size_t>(i)];
-        if (side != 0 && side != 1) {
-            return fail(Code::kProofInvalid, "a side is 0 or 1");
-        }
-        node = side == 1 ? merkle_node_hash(algorithm, sibling, node)
-                         : merkle_node_hash(algorithm, node, sibling);
-    }
-    return MerkleRoot::from(node);
 }
 
 Status check_receipt(const wire::ReceiptClaim& claim, const HeaderChain& chain,
@@ -260,24 +241,6 @@ Result<wire::Voucher> start_voucher(const VoucherParts& parts) {
 Bytes seal(wire::Voucher& voucher) {
     voucher.set_checksum(checksum_of(voucher).bytes());
     return encode(voucher);
-}
-
-// Siblings and sides of leaf `index`, as RFC 6962 splits a list: at the largest power of two below its size.
-void add_path(HashAlgorithm algorithm, std::span<const Digest> leaves, std::size_t index,
-              wire::MerklePath& path) {
-    if (leaves.size() <= 1) {
-        return;
-    }
-    std::size_t split = 1;
-    while (split * 2 < leaves.size()) {
-        split *= 2;
-    }
-    const auto left = leaves.first(split);
-    const auto right = leaves.subspan(split);
-    const bool in_left = index < split;
-    add_path(algorithm, in_left ? left : right, in_left ? index : index - split, path);
-    path.add_siblings(merkle_root(algorithm, in_left ? right : left).bytes());
-    path.mutable_sides()->push_back(in_left ? '\0' : '\1');
 }
 
 }  // namespace

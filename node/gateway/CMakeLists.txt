@@ -5,7 +5,7 @@ sanquan_library(
   FOLDERS . http views catalogue routes
   EXCEPT http/request_head.cc
   DEPENDS sanquan_address_count sanquan_handler_loop sanquan_http_head sanquan_model sanquan_json_format sanquan_json sanquan_state_view
-          sanquan_index sanquan_reports sanquan_store sanquan_console_files
+          sanquan_index sanquan_reports sanquan_store sanquan_console_files sanquan_fact_money sanquan_voucher
   PRIVATE_DEPENDS OpenSSL::SSL Threads::Threads
   HEADERS hot)
 # gcc 12 takes Asio's recycling of coroutine frames for a mismatched delete.

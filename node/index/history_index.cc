@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t kPlaceBytes = 16;
 // Raise it whenever keys, rows or their derivation change.
-constexpr std::string_view kVersion = "5";
+constexpr std::string_view kVersion = "6";
 constexpr auto kCatchUpTime = std::chrono::milliseconds(500);
 // BOUND: with more blocks missing, a question does not queue, so that a rebuild leaves a thread to those who submit.
 // A history can answer from what there is; a walk cannot.

@@ -5,7 +5,7 @@
 //          "f", "g" -> height(8)                  the first block with a history, and with rows
 //          "j" height(8) -> rows                  for every block from "g" on, so that a gap shows
 //          list(1) subject 0x00 height(8) transaction(4) operation(4)   in the narrowest HistoryList only
-//          ("P" party | "A" asset | "K" kind) 0x00 span(8)              blocks that have such a row
+//          ("P" party | "A" asset | "K" kind | "R" reference) 0x00 span(8)   blocks that have such a row
 //          "b" party 0x00 currency                a balance that has moved
 //          "m" asset                              an asset whose price is or was shared
 #pragma once
@@ -24,6 +24,7 @@ constexpr char kRows = 'j';
 constexpr char kParty = 'P';
 constexpr char kAsset = 'A';
 constexpr char kKind = 'K';
+constexpr char kReference = 'R';
 constexpr char kAccount = 'b';
 constexpr char kShared = 'm';
 
@@ -50,6 +51,12 @@ inline Bytes term(char list, ByteView name) {
     key.reserve(name.size() + 18);
     key.append(1, list).append(name).push_back('\0');
     return key;
+}
+
+// A reference may be longer than a term, so it is filed under its start.
+inline ByteView reference_start(ByteView reference) {
+    constexpr std::size_t kStartBytes = 64;
+    return reference.substr(0, kStartBytes);
 }
 
 inline Bytes rows(std::uint64_t height) { return with_number(Bytes(1, kRows), height); }

@@ -16,6 +16,9 @@ std::vector<Bytes> terms_for(const journal::Filter& filter) {
     if (is_subject(filter.asset)) {
         return {index_keys::term(index_keys::kAsset, filter.asset)};
     }
+    if (const ByteView start = index_keys::reference_start(filter.reference); is_subject(start)) {
+        return {index_keys::term(index_keys::kReference, start)};
+    }
     if (is_subject(filter.party)) {
         return {index_keys::term(index_keys::kParty, filter.party)};
     }

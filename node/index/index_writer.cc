@@ -134,6 +134,7 @@ void IndexWriter::add_rows(const std::vector<journal::Row>& rows, KvBatch& batch
     for (const journal::Row& row : rows) {
         file(index_keys::kKind, journal::word_of(row.kind), span);
         file(index_keys::kAsset, row.asset, span);
+        file(index_keys::kReference, index_keys::reference_start(row.reference), span);
         for (const std::string& source : row.sources) {
             file(index_keys::kAsset, source, span);
         }

@@ -103,3 +103,32 @@ class Input(unittest.TestCase):
             self.assertEqual(error_of(sanquan.PrivateKey.load, file.name, "passphrase").code, "BAD_PASSPHRASE")
             Path(file.name).chmod(0o644)
             self.assertEqual(error_of(sanquan.PrivateKey.load, file.name, "passphrase").code, "KEY_FILE_MODE")
+
+
+class TradeVouchers(unittest.TestCase):
+    FOLDER = ROOT / "tests/vectors/trade_vouchers"
+
+    def verify(self, data):
+        return sanquan.verify_trade(data, (self.FOLDER / "genesis-digest").read_text().strip())
+
+    def load(self, name):
+        return message_class("TradeVoucher").FromString((self.FOLDER / f"{name}.voucher").read_bytes())
+
+    def test_each_kind_shows_its_names_title_and_amounts(self):
+        for name, expected in {"licence": ("licence", "rain", 10_000, [5_000, 5_000]), "use": ("paid-use", "rain", 300, [300]),
+                               "sale": ("sale", "plain", 4_242, []), "shared": ("sale", "shared", 1_000, [999, 1]),
+                               "payee": ("sale", "shared", None, [1])}.items():
+            trade = self.verify(self.load(name).SerializeToString())
+            self.assertEqual((trade.kind, trade.title["en"], trade.price, [one.amount for one in trade.payments]), expected)
+            for party in filter(None, [trade.seller, trade.buyer, *(one.payee for one in trade.payments)]):
+                self.assertEqual(party.name["en"], party.id)
+
+    def test_genuine_parts_do_not_combine_into_another_trade(self):
+        shared, sale = self.load("shared"), self.load("sale")
+        records, claims = list(shared.records), list(shared.claims)
+        for change in ({"records": records[:-1]}, {"records": [*records, records[-1]]}, {"claims": []},
+                       {"records": [*records[:2], sale.records[2], *records[3:]]}, {"claims": claims[::-1]},
+                       {"claims": [sale.claims[0], *claims[1:]]}, {"claims": [*claims, claims[-1]]},
+                       {"claims": [{"leaf": claims[0].leaf.replace(b"\x03\xe8", b"\x03\xe9"), "path": claims[0].path}, *claims[1:]]}):
+            forged = message_class("TradeVoucher")(**{"format": 2, "records": records, "claims": claims, **change})
+            self.assertEqual(error_of(self.verify, forged.SerializeToString()).code, "PROOF_INVALID")

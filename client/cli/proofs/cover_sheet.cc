@@ -7,6 +7,7 @@
 #include <set>
 #include <sstream>
 
+#include "client/cli/proofs/trade_proof.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
 #include "ledger/model/asset_code.h"
@@ -176,6 +177,19 @@ std::string claim_html(const Context& context, const VerifiedFact& fact, std::st
                        : record_text(context, content, 0)));
 }
 
+std::string sheet_top(const Context& context, const VerifiedFact& subject) {
+    const char* title = context.say("Sanquan ledger voucher", "三权账本凭证");
+    std::ostringstream html;
+    html << "<!doctype html>\n<html lang=\"" << context.say("en", "zh-CN") << "\">\n"
+         << kSheetHead << html_element("title", title) << html_element("h1", title)
+         << checking_notice(context) << origin_list(context, subject);
+    return html.str();
+}
+
+std::string enclosure_html(ByteView voucher) {
+    return "<div hidden " + std::string(kVoucherAttribute) + to_base64(voucher) + "\"></div>\n";
+}
+
 }  // namespace
 
 std::vector<Enclosure> gather_enclosures(
@@ -216,13 +230,9 @@ std::vector<Enclosure> gather_enclosures(
 }
 
 std::string make_cover_sheet(const Context& context, const std::vector<Enclosure>& enclosures) {
-    const char* title = context.say("Sanquan ledger voucher", "三权账本凭证");
     const VerifiedFact& subject = enclosures.front().fact;
     std::ostringstream html;
-    html << "<!doctype html>\n<html lang=\"" << context.say("en", "zh-CN") << "\">\n"
-         << kSheetHead << html_element("title", title) << html_element("h1", title)
-         << checking_notice(context) << origin_list(context, subject)
-         << claim_html(context, subject, "h2");
+    html << sheet_top(context, subject) << claim_html(context, subject, "h2");
     if (enclosures.size() > 1) {
         html << html_element("h2", context.say("Supporting vouchers", "随附凭证"));
     }
@@ -231,11 +241,16 @@ std::string make_cover_sheet(const Context& context, const std::vector<Enclosure
              << claim_html(context, enclosures[index].fact, "summary") << "</details>\n";
     }
     for (const auto& enclosure : enclosures) {
-        html << "<div hidden " << kVoucherAttribute << to_base64(enclosure.voucher)
-             << "\"></div>\n";
+        html << enclosure_html(enclosure.voucher);
     }
     html << "</html>\n";
     return html.str();
+}
+
+std::string make_cover_sheet(const Context& context, const VerifiedTrade& trade, ByteView voucher) {
+    return sheet_top(context, trade.basis) + html_element("h2", trade_sentence(context, trade)) +
+           html_element("pre", trade_details(context, trade)) + enclosure_html(voucher) +
+           "</html>\n";
 }
 
 bool is_cover_sheet(ByteView file) {

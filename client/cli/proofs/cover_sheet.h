@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "client/cli/shell/command.h"
-#include "ledger/proof/voucher.h"
+#include "ledger/proof/trade_voucher.h"
 
 namespace sanquan::cli {
 
@@ -25,6 +25,9 @@ std::vector<Enclosure> gather_enclosures(
 
 // The page, in the context's language and zone.
 std::string make_cover_sheet(const Context& context, const std::vector<Enclosure>& enclosures);
+
+// The same for a trade's voucher, which needs no others.
+std::string make_cover_sheet(const Context& context, const VerifiedTrade& trade, ByteView voucher);
 
 // Whether a file is HTML, which no voucher is.
 bool is_cover_sheet(ByteView file);

@@ -1,4 +1,4 @@
-// `sanquan prove receipt | state | rights | trust | checkpoint`: files that `sanquan verify` checks offline.
+// `sanquan prove trade | receipt | state | rights | trust | checkpoint`: files that `sanquan verify` checks offline.
 #include <fmt/core.h>
 
 #include <algorithm>
@@ -8,6 +8,7 @@
 #include <iostream>
 
 #include "client/cli/proofs/cover_sheet.h"
+#include "client/cli/proofs/trade_proof.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/write_file.h"
@@ -23,7 +24,8 @@ namespace {
 namespace json = boost::json;
 
 struct ProveFlags {
-    std::string first;  // transaction id, state key or asset
+    std::string first;  // trade, transaction id, state key or asset
+    std::string reference;
     std::string holder;
     std::string at;
     std::string as;
@@ -33,11 +35,18 @@ struct ProveFlags {
 
 // Says what was written and how a stranger checks it.
 Status tell(Context& context, const std::string& file, std::size_t bytes,
-            const std::string& what_to_verify) {
+            const std::string& what_to_verify, const VerifiedTrade* trade = nullptr) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
-    show(context, {{"file", file}, {"bytes", bytes}},
-         context.say("{0}  {1} bytes\nAnyone can check it offline:\n",
-                     "{0}  {1} 字节\n任何人可离线验证：\n", file, bytes) +
+    json::object object{{"file", file}, {"bytes", bytes}};
+    std::string sentence;
+    if (trade != nullptr) {
+        object["trade"] = trade_json(context, *trade);
+        sentence = trade_sentence(context, *trade) + '\n';
+    }
+    show(context, object,
+         sentence +
+             context.say("{0}  {1} bytes\nAnyone can check it offline:\n",
+                         "{0}  {1} 字节\n任何人可离线验证：\n", file, bytes) +
              fmt::format("  sanquan verify {} --genesis-digest {}\n", what_to_verify,
                          profile->chain.id.hex()));
     return {};
@@ -98,6 +107,26 @@ Status prove(Context& context, const ProveFlags& flags, const std::string& targe
                    : subject.voucher;
     SANQUAN_TRY(replace_file(flags.out, file));
     return tell(context, flags.out, file.size(), flags.out);
+}
+
+Status prove_trade(Context& context, const ProveFlags& flags) {
+    if (flags.first.empty() == flags.reference.empty()) {
+        return fail(Code::kBadRequest,
+                    context.say("give either the trade's id or --reference; list your trades: "
+                                "sanquan trades --as ORGANISATION",
+                                "请给出交易编号或 --reference，二者择一；查看本机构的交易："
+                                "sanquan trades --as ORGANISATION"));
+    }
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
+    const ChainId& chain = profile->chain.id;
+    SANQUAN_TRY_ASSIGN(const ProvenTrade proven,
+                       flags.first.empty() ? fetch_referenced_trade(ledger, chain, flags.reference)
+                                           : fetch_trade_voucher(ledger, chain, flags.first));
+    const Bytes file =
+        flags.html ? make_cover_sheet(context, proven.trade, proven.file) : proven.file;
+    SANQUAN_TRY(replace_file(flags.out, file));
+    return tell(context, flags.out, file.size(), flags.out, &proven.trade);
 }
 
 Status prove_trust(Context& context, const ProveFlags& flags) {
@@ -235,6 +264,27 @@ void add_html_flag(Subcommand& command, const Context& context, ProveFlags& flag
                                  "输出可阅读的网页封面，内含该凭证及相关订单、机构和数据集的凭证"));
 }
 
+void add_trade_proof(Subcommand& prover, Context& context) {
+    const auto trade = std::make_shared<ProveFlags>();
+    auto* command =
+        add_prover(prover, context, "trade",
+                   context.say("Prove one licence, sale or paid use, with names, title and price",
+                               "证明一笔许可、所有权转让或付费使用，附交易双方名称、标题和价格"),
+                   trade);
+    command->add_option("id", trade->first,
+                        context.say("An order, a transaction, or the id from `sanquan trades`",
+                                    "订单编号、提交编号，或 `sanquan trades` 显示的流水号"));
+    command->add_option("--reference", trade->reference,
+                        context.say("Find the trade by its reference instead", "改用业务编号查找"));
+    add_html_flag(*command, context, *trade);
+    command->footer(example_footer(
+        context,
+        "sanquan prove trade O-3fa9… --as data-exchange -o licence.voucher\n"
+        "  sanquan prove trade 812.0.17.0 --as data-exchange --html -o sale.html\n"
+        "  sanquan prove trade --reference PO-2026-17 --as data-exchange -o trade.voucher"));
+    on_call(command, context, [&context, trade] { return prove_trade(context, *trade); });
+}
+
 void add_receipt_proof(Subcommand& prover, Context& context) {
     const auto receipt = std::make_shared<ProveFlags>();
     auto* command = add_prover(
@@ -349,6 +399,7 @@ void add_prove_command(Subcommand& app, Context& context) {
                                   "  sanquan prove rights 530000S0100000001S X-STRANGER --at 120 "
                                   "--as sector-authority -o none.voucher\n"
                                   "  sanquan verify none.voucher"));
+    add_trade_proof(*prover, context);
     add_receipt_proof(*prover, context);
     add_state_proof(*prover, context);
     add_rights_proof(*prover, context);

@@ -8,6 +8,7 @@
 
 #include "client/cli/founding/code_lists.h"
 #include "client/cli/proofs/cover_sheet.h"
+#include "client/cli/proofs/trade_proof.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/reader.h"
@@ -164,14 +165,8 @@ std::string headline(const Context& context, const VerifiedFact& fact) {
     return fmt::format("  {} at height {}", name(fact.kind), fact.height.value);
 }
 
-std::string fact_text(Context& context, const VerifiedFact& fact) {
-    wire::Genesis standard_lists;
-    SANQUAN_ASSERT(load_code_lists({}, standard_lists).has_value());
-    context.directory().stay_offline(fact.chain.id, standard_lists);
-    std::string text =
-        paint(context, 'g', context.say("VERIFIED", "验证通过")) + headline(context, fact) + '\n';
-    text += record_text(context, fact_json(context, fact), 2);
-    text += context.say("\nThis assumes:\n", "\n前提：\n");
+std::string assumptions_text(const Context& context, const VerifiedFact& fact) {
+    std::string text = context.say("\nThis assumes:\n", "\n前提：\n");
     text += fact.anchor_height.value == 0
                 ? context.say("  the anchor is the genesis digest that you trust; network {0}\n",
                               "  锚点为您所信任的创世摘要；网络 {0}\n", fact.network)
@@ -195,11 +190,34 @@ std::string fact_text(Context& context, const VerifiedFact& fact) {
     return text + demo_warning(context, fact.chain);
 }
 
+std::string fact_text(Context& context, const VerifiedFact& fact) {
+    wire::Genesis standard_lists;
+    SANQUAN_ASSERT(load_code_lists({}, standard_lists).has_value());
+    context.directory().stay_offline(fact.chain.id, standard_lists);
+    return paint(context, 'g', context.say("VERIFIED", "验证通过")) + headline(context, fact) +
+           '\n' + record_text(context, fact_json(context, fact), 2) +
+           assumptions_text(context, fact);
+}
+
+std::string proven_trade_text(const Context& context, const VerifiedTrade& trade) {
+    return paint(context, 'g', context.say("VERIFIED", "验证通过")) + context.say("  ", "：") +
+           trade_sentence(context, trade) + '\n' + trade_details(context, trade) +
+           context.say("  Names and title are as the ledger held them on {0}.\n",
+                       "  名称和标题以 {0} 的账本记录为准。\n",
+                       date_text(trade.basis.time, context.zone)) +
+           assumptions_text(context, trade.basis);
+}
+
 // What the reader trusts: a chain id, or a block with the file that brings its bytes.
 struct Trusted {
     ChainId genesis;
     std::optional<Anchor> anchor;
     Bytes checkpoint;
+
+    [[nodiscard]] Result<VerifiedFact> check(ByteView voucher) const {
+        return anchor ? verify_voucher(*anchor, checkpoint, voucher)
+                      : verify_voucher(genesis, voucher);
+    }
 };
 
 Result<ChainId> parse_genesis(Context& context, const std::string& digest) {
@@ -368,30 +386,49 @@ Status verify_trust_file(Context& context, const Trusted& trusted, const std::st
     return {};
 }
 
-Status verify_one(Context& context, const Trusted& trusted, const std::string& file,
-                  const Bytes& voucher, bool only) {
-    const auto fact = trusted.anchor ? verify_voucher(*trusted.anchor, trusted.checkpoint, voucher)
-                                     : verify_voucher(trusted.genesis, voucher);
-    // Of several files each says the whole fact: what is proved, and of which kind of chain.
-    const std::string head = only ? std::string() : plain_name(file) + ":\n";
-    if (!fact) {
-        const Status status = is_trust_file(voucher)
-                                  ? verify_trust_file(context, trusted, file, voucher, head)
-                                  : refuse_file(context, trusted, file, voucher, fact.error());
-        if (!status) {
-            report(context, status.error());
-            context.exit = ExitCode::kRefused;
-        }
-        return {};
-    }
+// `claim` is the member that says what was proven.
+json::object verified_json(const std::string& file, std::string_view claim, json::object proven,
+                           const VerifiedFact& fact) {
     json::object body;
     body["verified"] = true;
     body["file"] = file;
-    body["fact"] = fact_json(context, *fact);
-    body["assumptions"] = assumptions_json(*fact);
-    body["network"] = fact->network;
-    body["profile"] = profile_text(fact->chain);
-    show(context, body, head + fact_text(context, *fact));
+    body[claim] = std::move(proven);
+    body["assumptions"] = assumptions_json(fact);
+    body["network"] = fact.network;
+    body["profile"] = profile_text(fact.chain);
+    return body;
+}
+
+Status show_verified(Context& context, const Trusted& trusted, const std::string& file,
+                     const Bytes& voucher, const std::string& head) {
+    if (is_trade_voucher(voucher)) {
+        const auto trade =
+            verify_trade_voucher(voucher, [&](ByteView part) { return trusted.check(part); });
+        if (!trade) {
+            return refuse_file(context, trusted, file, voucher, trade.error());
+        }
+        show(context, verified_json(file, "trade", trade_json(context, *trade), trade->basis),
+             head + proven_trade_text(context, *trade));
+        return {};
+    }
+    const auto fact = trusted.check(voucher);
+    if (!fact) {
+        return is_trust_file(voucher) ? verify_trust_file(context, trusted, file, voucher, head)
+                                      : refuse_file(context, trusted, file, voucher, fact.error());
+    }
+    show(context, verified_json(file, "fact", fact_json(context, *fact), *fact),
+         head + fact_text(context, *fact));
+    return {};
+}
+
+Status verify_one(Context& context, const Trusted& trusted, const std::string& file,
+                  const Bytes& voucher, bool only) {
+    // Of several files each says the whole fact: what is proved, and of which kind of chain.
+    const std::string head = only ? std::string() : plain_name(file) + ":\n";
+    if (const Status status = show_verified(context, trusted, file, voucher, head); !status) {
+        report(context, status.error());
+        context.exit = ExitCode::kRefused;
+    }
     return {};
 }
 

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <array>
-#include <optional>
 #include <sstream>
 
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
+#include "ledger/model/fact_money.h"
 #include "ledger/model/fact_names.h"
 #include "ledger/model/form_words.h"
 #include "ledger/model/organisation_id.h"
@@ -16,14 +16,6 @@ namespace sanquan::cli {
 namespace {
 
 namespace json = boost::json;
-
-// How the names of facts that hold a bare amount begin.
-constexpr auto kMoneyFacts = std::to_array<std::string_view>(
-    {"amount", "balance", "escrow", "issued", "paid", "price", "refund", "total"});
-// These facts repeat what a user wrote, or name something that the user must type.
-constexpr auto kVerbatimFacts =
-    std::to_array<std::string_view>({"catalogue", "field", "form", "list", "requirement",
-                                     "identifier", "name", "purpose", "reason", "reference"});
 
 struct Reviewer {
     std::string_view kind;
@@ -50,36 +42,13 @@ std::string fact_named(const json::object& result, std::string_view list, std::s
     return {};
 }
 
-// Rules write minor units as "CNY 500" or as "500 CNY".
-std::optional<std::string> money_in_fact(const Context& context, const std::string& value) {
-    const auto gap = value.find(' ');
-    std::string currency = value.substr(0, gap);
-    std::string amount = value.substr(gap + 1);
-    if (Amount::parse(currency)) {
-        currency.swap(amount);
-    }
-    if (!Amount::parse(amount) || currency.size() != 3 ||
-        !std::ranges::all_of(currency,
-                             [](char letter) { return letter >= 'A' && letter <= 'Z'; })) {
-        return std::nullopt;
-    }
-    return context.directory().money(amount, currency);
-}
-
 std::string fact_value(const Context& context, const std::string& name, const std::string& value,
                        const std::string& currency) {
-    if (std::ranges::find(kVerbatimFacts, name) != kVerbatimFacts.end()) {
+    if (is_verbatim_fact(name)) {
         return visible(value);
     }
-    if ((name == "at_least" && !currency.empty()) ||
-        std::ranges::any_of(kMoneyFacts,
-                            [&](std::string_view start) { return name.starts_with(start); })) {
-        if (Amount::parse(value)) {
-            return context.directory().money(value, currency);
-        }
-    }
-    if (const auto money = money_in_fact(context, value)) {
-        return *money;
+    if (const auto money = money_of_fact(name, value, currency)) {
+        return context.directory().money(money->amount, money->currency);
     }
     if (name == "constraint" && std::ranges::count(value, ' ') >= 2) {  // OPERAND OPERATOR VALUE
         const auto first = value.find(' ');
@@ -192,6 +161,16 @@ std::string refusal_advice(const Context& context, Code code, const json::object
     if (code == Code::kReviewMissing || code == Code::kReviewExpired ||
         code == Code::kNotReviewAuthority) {
         return review_advice(context, result);
+    }
+    if (code == Code::kStageOrder) {
+        return context.say(
+            "      `sanquan asset show CODE` lists the steps that are left, and `sanquan sell` "
+            "signs them.\n"
+            "      To leave out a stage: sanquan asset skip-stage --asset CODE --stage STAGE "
+            "--reason REASON\n",
+            "      `sanquan asset show 资产编码` 列出尚待办理的步骤，`sanquan sell` 可一并签署。\n"
+            "      声明某步骤无须办理：sanquan asset skip-stage --asset 资产编码 --stage 步骤 "
+            "--reason 理由\n");
     }
     if (code == Code::kFreezeRenewed) {
         return context.say(

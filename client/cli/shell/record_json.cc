@@ -10,6 +10,7 @@
 #include "ledger/codec/block.pb.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/json_format.h"
+#include "ledger/model/fact_money.h"
 #include "ledger/model/state_record.h"
 
 namespace sanquan::cli {
@@ -50,6 +51,9 @@ json::value decoded_receipt(const Bytes& receipt) {
     }
     json::object object = to_json(*message);
     name_codes(object);
+    for (auto& result : object["results"].as_array()) {
+        add_fact_money(result.as_object());
+    }
     return object;
 }
 

@@ -1,10 +1,12 @@
-// Events from the ledger's tables: alerts, and what waits for the reader.
+// Events from the ledger's tables: alerts, what waits for the reader, and its own rows of the journal.
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/watch/sources.h"
+#include "client/lib/ledger_client.h"
 #include "ledger/display/time_text.h"
 
 namespace sanquan::cli {
@@ -41,7 +43,12 @@ std::string row_text(const Context& context, const json::object& row) {
     };
     line("time", "time: ", "时间：", moment);
     line("asset", "asset: ", "资产：", [&](const auto& code) { return directory.asset(code); });
-    line("party", "party: ", "主体：", [&](const auto& id) { return directory.organisation(id); });
+    const auto named = [&](const std::string& id) { return directory.organisation(id); };
+    line("party", "party: ", "主体：", named);
+    line("seller", "seller: ", "卖方：", named);
+    line("buyer", "buyer: ", "买方：", named);
+    line("price", "price: ", "价格：", money);
+    line("reference", "reference: ", "业务编号：", visible);
     if (const auto* parties = row.if_contains("parties");
         parties != nullptr && parties->is_array() && !row.contains("party")) {
         for (const auto& party : parties->get_array()) {
@@ -64,7 +71,112 @@ json::object row_event(const Context& context, const std::string& type, const st
         {"id", type + '/' + id}, {"type", type}, {"text", row_text(context, row)}, {"data", row}};
 }
 
+struct OrderStep {
+    std::string_view kind;  // of the journal's row
+    const char* english;
+    const char* chinese;
+};
+
+constexpr auto kOrderSteps = std::to_array<OrderStep>({
+    {"order", "was placed", "已下单"},
+    {"delivery", "was delivered", "已交付"},
+    {"acceptance", "was accepted", "已验收"},
+    {"complaint", "has news of a complaint", "有投诉或投诉处理结果"},
+    {"settlement", "was settled", "已结算"},
+    {"refund", "was refunded", "已退款"},
+});
+
+// Empty if the row is not a step of an order.
+std::string order_sentence(const Context& context, const json::object& row) {
+    const std::string kind = member_text(row, "kind");
+    const auto* step = std::ranges::find(kOrderSteps, kind, &OrderStep::kind);
+    return step == kOrderSteps.end()
+               ? std::string()
+               : context.say("Order {0} {1}.", "订单 {0} {1}。", member_text(row, "subject"),
+                             context.say(step->english, step->chinese));
+}
+
+// Empty if the row leaves the organisation's balance as it was.
+std::string payment_sentence(const Context& context, const json::object& row,
+                             const std::string& organisation) {
+    for (const auto& movement : member_objects(row, "movements")) {
+        if (member_text(movement, "party") != organisation) {
+            continue;
+        }
+        const std::string amount = member_text(movement, "amount");
+        const bool is_debit = amount.starts_with('-');
+        const std::string money = context.directory().money(amount.substr(is_debit ? 1 : 0),
+                                                            member_text(row, "currency"));
+        std::string cause =
+            member_text(row, context.chinese && row.contains("kind_zh") ? "kind_zh" : "kind");
+        if (const std::string subject = member_text(row, "subject"); subject.starts_with("O-")) {
+            cause.append(" ").append(subject);
+        }
+        return is_debit
+                   ? context.say("You paid {0} ({1}).", "贵方支出 {0}（{1}）。", money, cause)
+                   : context.say("You received {0} ({1}).", "贵方收入 {0}（{1}）。", money, cause);
+    }
+    return {};
+}
+
+// The row with the members that row_text reads.
+json::object told_row(const json::object& row, const std::string& sentence) {
+    json::object told{{"sentence", sentence}};
+    for (const char* field : {"time", "asset", "seller", "buyer", "reference"}) {
+        told[field] = member_text(row, field);
+    }
+    if (!member_text(row, "asset").empty()) {
+        told["price"] = member_text(row, "amount");
+        told["currency"] = member_text(row, "currency");
+    }
+    return told;
+}
+
 }  // namespace
+
+JournalPosition& position_of(JournalFeed feed, WatchState& state) {
+    return feed == JournalFeed::kPayments ? state.payments : state.orders;
+}
+
+std::string journal_target(JournalFeed feed, const std::string& organisation, WatchState& state) {
+    const JournalPosition& position = position_of(feed, state);
+    std::string target = "/v1/journal?party=" + client::percent_encode(organisation);
+    if (feed == JournalFeed::kOrders) {
+        for (const OrderStep& step : kOrderSteps) {
+            target.append(&step == kOrderSteps.data() ? "&kind=" : ",").append(step.kind);
+        }
+    }
+    return position.cursor.empty()
+               ? target.append("&from=").append(std::to_string(position.height + 1))
+               : target.append("&cursor=").append(client::percent_encode(position.cursor));
+}
+
+Result<bool> note_journal(const Context& context, JournalFeed feed, const std::string& organisation,
+                          const json::object& answer, WatchState& state) {
+    SANQUAN_TRY_ASSIGN(const auto rows, first_rows(answer));
+    context.directory().learn(answer);
+    const std::string type = feed == JournalFeed::kPayments ? "payment" : "order";
+    for (const auto& value : rows) {
+        const auto& row = value.get_object();
+        const std::string sentence = feed == JournalFeed::kPayments
+                                         ? payment_sentence(context, row, organisation)
+                                         : order_sentence(context, row);
+        if (!sentence.empty()) {
+            auto event = row_event(context, type, member_text(row, "id"), told_row(row, sentence));
+            event["data"] = row;
+            state.outbox.push_back(std::move(event));
+        }
+    }
+    JournalPosition& position = position_of(feed, state);
+    const bool was_paging = !position.cursor.empty();
+    position.cursor = member_text(answer, "next_cursor");
+    if (position.cursor.empty()) {
+        // A node that lags must not move the position back.
+        position.height = std::max(position.height, member_number(answer, "height"));
+    }
+    // Pages end at the height of the first, so newer blocks may follow the last one.
+    return was_paging || !position.cursor.empty();
+}
 
 Result<bool> note_alerts(const Context& context, const json::object& answer, WatchState& state) {
     SANQUAN_TRY_ASSIGN(const auto rows, first_rows(answer));

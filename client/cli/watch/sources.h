@@ -15,6 +15,18 @@ Result<bool> note_alerts(const Context& context, const boost::json::object& answ
 // `answer` is /v1/waiting. An item is announced when it appears, and again when it becomes late; kBadAnswer.
 Status note_waiting(const Context& context, const boost::json::object& answer, WatchState& state);
 
+// The organisation's own rows of the journal: those that change its balance, or the steps of its orders.
+enum class JournalFeed : std::uint8_t { kPayments, kOrders };
+
+JournalPosition& position_of(JournalFeed feed, WatchState& state);
+
+// The request for the feed's next page.
+std::string journal_target(JournalFeed feed, const std::string& organisation, WatchState& state);
+
+// `answer` is that page. Returns whether more pages are ready; kBadAnswer.
+Result<bool> note_journal(const Context& context, JournalFeed feed, const std::string& organisation,
+                          const boost::json::object& answer, WatchState& state);
+
 // Asks the nodes. One whose state root differs from the others' counts as diverged, whatever it says.
 std::vector<NodeState> load_health(const std::vector<client::NodeAddress>& addresses);
 

@@ -7,8 +7,10 @@ namespace sanquan::cli {
 void add_watch_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<WatchFlags>();
     auto* watch = app.add_subcommand(
-        "watch", context.say("Send alerts, tasks and node failures to a webhook or a command",
-                             "将交易预警、待办事项和节点故障推送到回调地址或命令"));
+        "watch",
+        context.say(
+            "Send payments, orders, tasks, alerts and node failures to a webhook or a command",
+            "将收付款、订单、待办事项、交易预警和节点故障推送到回调地址或命令"));
     const auto flag = [&](const char* name, bool& value, const char* english, const char* chinese) {
         return watch->add_flag(name, value, context.say(english, chinese));
     };
@@ -26,6 +28,10 @@ void add_watch_command(Subcommand& app, Context& context) {
         ->needs(as)
         ->excludes(alerts);
     flag("--waiting", flags->waiting, "Tasks that wait for you", "本机构的待办事项")->needs(as);
+    flag("--payments", flags->payments, "Money that you pay or receive", "本机构的每笔收付款")
+        ->needs(as);
+    flag("--orders", flags->orders, "Each step of your orders", "本机构订单的每一步进展")
+        ->needs(as);
     flag("--node-health", flags->node_health, "Nodes that fail or recover", "节点故障与恢复");
     auto* webhook = option("--webhook", flags->webhook, "POST each event to this URL",
                            "将每个事件 POST 到该地址");
@@ -38,8 +44,9 @@ void add_watch_command(Subcommand& app, Context& context) {
     option("--state", flags->state, "File that saves progress (default: in the profile)",
            "保存进度的文件（默认位于配置目录）");
     flag("--once", flags->once, "Deliver what is new, then exit", "推送完新事件后退出");
-    flag("--skip-past", flags->skip_past, "On the first run, skip earlier alerts",
-         "首次运行时跳过已有的预警");
+    flag("--skip-past", flags->skip_past,
+         "On the first run, skip earlier alerts, payments and orders",
+         "首次运行时跳过已有的预警、收付款和订单");
     constexpr unsigned kDaySeconds = 86'400;
     option("--interval", flags->interval_seconds, "Seconds between polls", "轮询间隔（秒）")
         ->in_range(1U, kDaySeconds);
@@ -49,6 +56,7 @@ void add_watch_command(Subcommand& app, Context& context) {
     watch->footer(example_footer(
         context,
         "sanquan watch --as regulator --alerts --waiting --node-health --once\n"
+        "  sanquan watch --as data-exchange --payments --orders --once\n"
         "  sanquan watch --as regulator --alerts --exec 'cat >> alerts.jsonl' --once"));
     on_call(watch, context, [&context, flags] { return run_watcher(context, *flags); });
 }

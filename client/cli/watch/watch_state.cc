@@ -45,6 +45,9 @@ Result<WatchState> load_watch_state(const std::filesystem::path& file, const std
                 " is not a watch state of this network and organisation; choose another --state");
     }
     state.alerts_cursor = member_text(saved, "alerts_cursor");
+    state.payments = {member_number(saved, "payments_height"),
+                      member_text(saved, "payments_cursor")};
+    state.orders = {member_number(saved, "orders_height"), member_text(saved, "orders_cursor")};
     state.waiting_height = member_number(saved, "waiting_height");
     state.waiting = std::move(saved["waiting"].get_object());
     state.nodes = std::move(saved["nodes"].get_object());
@@ -55,6 +58,10 @@ Result<WatchState> load_watch_state(const std::filesystem::path& file, const std
 Status save_watch_state(const std::filesystem::path& file, const WatchState& state) {
     const boost::json::object saved{{"reader", state.reader},
                                     {"alerts_cursor", state.alerts_cursor},
+                                    {"payments_height", std::to_string(state.payments.height)},
+                                    {"payments_cursor", state.payments.cursor},
+                                    {"orders_height", std::to_string(state.orders.height)},
+                                    {"orders_cursor", state.orders.cursor},
                                     {"waiting_height", std::to_string(state.waiting_height)},
                                     {"waiting", state.waiting},
                                     {"nodes", state.nodes},

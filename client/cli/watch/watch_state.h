@@ -13,10 +13,20 @@
 
 namespace sanquan::cli {
 
+// How far one feed has read the journal.
+struct JournalPosition {
+    std::uint64_t height = 0;  // every row up to this block was read
+    std::string cursor;        // of the next page, while a later range of blocks is half read
+
+    bool operator==(const JournalPosition&) const = default;
+};
+
 // New events are saved together with the cursors that passed them, so a crash loses none and changes no id.
 struct WatchState {
     std::string reader;  // chain and organisation: the cursors mean nothing for another
     std::string alerts_cursor;
+    JournalPosition payments;
+    JournalPosition orders;
     std::uint64_t waiting_height = 0;
     boost::json::object waiting;  // the ids that were announced
     boost::json::object nodes;    // by name: {condition, height, since_ms}

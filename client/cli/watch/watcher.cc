@@ -8,6 +8,7 @@
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/watch/destination.h"
+#include "client/cli/watch/early_warnings.h"
 #include "client/cli/watch/sources.h"
 #include "ledger/crypto/digest.h"
 
@@ -22,6 +23,11 @@ constexpr unsigned kAttemptsOnce = 3;
 bool is_temporary(const Error& error) {
     return error.code == Code::kRateLimited ||
            (info(error.code).group == CodeGroup::kOperating && error.code != Code::kHistoryPruned);
+}
+
+TimeMs watcher_clock() {
+    return {static_cast<std::uint64_t>(std::chrono::system_clock::now().time_since_epoch() /
+                                       std::chrono::milliseconds(1))};
 }
 
 class Watcher {
@@ -39,10 +45,7 @@ class Watcher {
         for (unsigned failures = 0;;) {
             SANQUAN_TRY(deliver_outbox());
             if (flags_.node_health) {
-                const auto now = std::chrono::system_clock::now().time_since_epoch() /
-                                 std::chrono::milliseconds(1);
-                note_health(context_, load_health(nodes), TimeMs{static_cast<std::uint64_t>(now)},
-                            state_);
+                note_health(context_, load_health(nodes), watcher_clock(), state_);
                 SANQUAN_TRY(deliver_outbox());
             }
             const auto has_more = poll_ledger();
@@ -72,16 +75,41 @@ class Watcher {
         std::this_thread::sleep_for(pause);
     }
 
-    // Returns whether more alerts are ready.
+    // Each poll_ function returns whether more events are ready.
     Result<bool> poll_ledger() {
         const std::string language = context_.say("?lang=en", "?lang=zh");
         if (flags_.waiting) {
-            SANQUAN_TRY_ASSIGN(const auto answer, ledger_->get("/v1/waiting" + language));
+            SANQUAN_TRY_ASSIGN(auto answer, ledger_->get("/v1/waiting" + language));
+            const TimeMs now = std::max(watcher_clock(), TimeMs{member_number(answer, "time_ms")});
+            SANQUAN_TRY(early_warnings_.remove(*ledger_, now, answer));
             SANQUAN_TRY(note_waiting(context_, answer, state_));
         }
-        if (!flags_.alerts && !flags_.combinations) {
-            return false;
+        SANQUAN_TRY_ASSIGN(const bool orders,
+                           flags_.orders ? poll_journal(JournalFeed::kOrders) : false);
+        SANQUAN_TRY_ASSIGN(const bool payments,
+                           flags_.payments ? poll_journal(JournalFeed::kPayments) : false);
+        SANQUAN_TRY_ASSIGN(const bool alerts,
+                           flags_.alerts || flags_.combinations ? poll_alerts(language) : false);
+        return orders || payments || alerts;
+    }
+
+    Result<bool> poll_journal(JournalFeed feed) {
+        JournalPosition& position = position_of(feed, state_);
+        if (flags_.skip_past && position == JournalPosition()) {
+            SANQUAN_TRY_ASSIGN(const auto status, ledger_->get("/v1/status"));
+            position.height = member_number(status, "height");
         }
+        SANQUAN_TRY_ASSIGN(const auto* profile, context_.profile());
+        const std::string organisation = profile->organisation_id(flags_.as);
+        const auto answer = ledger_->get(journal_target(feed, organisation, state_));
+        if (!answer && answer.error().code == Code::kNotFound) {
+            return fail(Code::kTimeout, "the node is behind the page that was read last");
+        }
+        SANQUAN_TRY(answer);
+        return note_journal(context_, feed, organisation, *answer, state_);
+    }
+
+    Result<bool> poll_alerts(const std::string& language) {
         std::string target =
             "/v1/alerts" + language + (flags_.combinations ? "&rule=combination" : "");
         if (!state_.alerts_cursor.empty()) {
@@ -143,6 +171,7 @@ class Watcher {
     WatchFlags flags_;
     Destination destination_;  // none: events are only printed
     std::optional<client::LedgerClient> ledger_;
+    EarlyWarnings early_warnings_;
     WatchState state_;
     WatchState saved_;
     std::chrono::steady_clock::time_point saved_at_;
@@ -159,10 +188,13 @@ Result<Destination> open_destination(const WatchFlags& flags) {
 }  // namespace
 
 Status run_watcher(Context& context, const WatchFlags& flags) {
-    if (!flags.alerts && !flags.combinations && !flags.waiting && !flags.node_health) {
-        return fail(Code::kBadRequest,
-                    context.say("choose what to watch: --alerts, --waiting or --node-health",
-                                "请指定关注内容：--alerts、--waiting 或 --node-health"));
+    if (!flags.alerts && !flags.combinations && !flags.waiting && !flags.payments &&
+        !flags.orders && !flags.node_health) {
+        return fail(
+            Code::kBadRequest,
+            context.say(
+                "choose what to watch: --payments, --orders, --waiting, --alerts or --node-health",
+                "请指定关注内容：--payments、--orders、--waiting、--alerts 或 --node-health"));
     }
     SANQUAN_TRY_ASSIGN(auto destination, open_destination(flags));
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());

@@ -12,6 +12,8 @@ struct WatchFlags {
     bool alerts = false;
     bool combinations = false;  // the alerts of that rule instead
     bool waiting = false;
+    bool payments = false;
+    bool orders = false;
     bool node_health = false;
     std::string webhook;
     std::string secret_file;

@@ -36,7 +36,7 @@ async function trade(stage) {
       ...words,
       '-o',
       file,
-      ...(['state', 'receipt'].includes(words[0]) ? ['--as', 'X-REGULATOR'] : []),
+      ...(['state', 'receipt', 'trade'].includes(words[0]) ? ['--as', 'X-REGULATOR'] : []),
     ]);
     return readFileSync(file);
   };
@@ -81,6 +81,16 @@ test('Verify', async (t) => {
     assert((await verdict(page, cover)).includes(`bought a licence for “${TITLE}”`));
     assert.equal(await page.locator('main img').count(), 0);
     assert.match(await verdict(page, Buffer.from(`${cover}<p data-voucher="AAAA">`)), /Not verified/);
+  });
+
+  await t.test("a trade's voucher brings its names and title", async () => {
+    const voucher = await prove('trade', settlement);
+    for (const file of [voucher, await prove('trade', settlement, '--html')]) {
+      assert.match(await verdict(page, file), /Verified\s+“.+” bought a licence for “<img .+” from “.+” for ¥100.00/);
+    }
+    assert.equal(await page.locator('main img').count(), 0);
+    voucher[voucher.indexOf(TITLE)] ^= 1;
+    assert.match(await verdict(page, voucher), /Not verified/);
   });
 
   await t.test('a genuine voucher of something else never reads as a purchase', async () => {

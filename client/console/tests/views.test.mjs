@@ -84,8 +84,8 @@ test('a supervisor clicks from the totals down to a trade and its voucher', asyn
   await region('Trades').locator('tbody a').first().click();
   const dialogue = page.getByRole('dialog');
   await dialogue.getByText(`¥50.00 · ${owner}`).waitFor();
-  const { fact } = await cli(['verify', await saved(dialogue.getByRole('button', { name: 'Download voucher' }))]);
-  assert.match(JSON.stringify(fact.receipt), /settle/);
+  const { trade } = await cli(['verify', await saved(dialogue.getByRole('button', { name: 'Download voucher' }))]);
+  assert.deepEqual([trade.kind, trade.seller.id], ['licence', maker]);
   await page.keyboard.press('Escape');
   await dialogue.waitFor({ state: 'detached' });
 });

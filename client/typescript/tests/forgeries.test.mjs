@@ -1,8 +1,9 @@
 // Goal: the verifier applies every rule of `sanquan verify`, including those that only validly signed nonsense reaches.
 // Method: we hold the keys of a chain with a set change and a restart, change one field, and hash and sign all that follows.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { digest, encode, importKey, toHex } from "../dist/index.js";
+import { decode, digest, encode, importKey, toHex, verifyFile } from "../dist/index.js";
 import { changes, expectAgreement, LONG, seal, varyEvery } from "./support.mjs";
 
 const filler = (byte) => toHex(new Uint8Array(32).fill(byte));
@@ -129,3 +130,34 @@ for (const [hash, algorithm, step] of [
     t.diagnostic(`both refuse ${refused} of ${forgeries.length}`);
   });
 }
+
+test("a trade's voucher shows its trade, and its genuine parts do not combine into another", () => {
+  const sample = (name) => readFileSync(new URL(`../../../tests/vectors/trade_vouchers/${name}`, import.meta.url));
+  const genesis = String(sample("genesis-digest")).trim();
+  for (const [name, expected] of Object.entries({
+    licence: ["licence", "rain", "10000", ["5000", "5000"]],
+    use: ["paid-use", "rain", "300", ["300"]],
+    sale: ["sale", "plain", "4242", []],
+    shared: ["sale", "shared", "1000", ["999", "1"]],
+    payee: ["sale", "shared", undefined, ["1"]],
+  })) {
+    const { kind, title, price, payments, buyer } = verifyFile(sample(`${name}.voucher`), genesis).trade;
+    assert.deepEqual([kind, title.en, price?.amount, payments.map(({ money }) => money.amount)], expected);
+    assert.equal(buyer?.name.en, buyer?.id);
+  }
+  const [shared, sale] = ["shared", "sale"].map((name) => decode("TradeVoucher", sample(`${name}.voucher`)));
+  const { records, claims } = shared;
+  for (const change of [
+    { records: records.slice(0, -1) },
+    { records: [...records, records.at(-1)] },
+    { records: records.map((record, i) => (i === 2 ? sale.records[2] : record)) },
+    { claims: [] },
+    { claims: [...claims].reverse() },
+    { claims: [sale.claims[0], ...claims.slice(1)] },
+    { claims: [...claims, claims.at(-1)] },
+    { claims: [{ ...claims[0], leaf: claims[0].leaf.replace("03e8", "03e9") }, ...claims.slice(1)] },
+  ]) {
+    const forged = encode("TradeVoucher", { ...shared, ...change });
+    assert.throws(() => verifyFile(forged, genesis), { code: "PROOF_INVALID" });
+  }
+});

@@ -4,6 +4,7 @@
 #include "ledger/model/organisation_id.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/journal_page.h"
+#include "node/gateway/views/referenced_journal.h"
 #include "node/gateway/views/visible_journal.h"
 
 namespace sanquan::node {
@@ -19,7 +20,8 @@ Answer journal_answer(const RouteContext& context, const Call& call, const Visib
 
 Result<Answer> show_journal(const RouteContext& context, const Call& call, const Viewer& viewer) {
     const VisibleJournal rows(context.indexes->history(), context.ledger.state(), viewer);
-    return journal_answer(context, call, rows, load_journal_page(context.ledger, rows, call));
+    const ReferencedJournal searched(rows, context.indexes->history());
+    return journal_answer(context, call, rows, load_journal_page(context.ledger, searched, call));
 }
 
 Result<Answer> show_statement(const RouteContext& context, const Call& call, const Viewer& viewer) {

@@ -7,6 +7,7 @@
 #include "node/gateway/views/history_entry.h"
 #include "node/gateway/views/proof_access.h"
 #include "node/gateway/views/record_access.h"
+#include "node/gateway/views/trade_prover.h"
 #include "node/gateway/views/transaction_view.h"
 
 namespace sanquan::node {
@@ -69,6 +70,38 @@ Result<Answer> prove_state(const RouteContext& context, const Call& call,
     return voucher_answer(std::move(voucher));
 }
 
+Result<Bytes> trade_voucher(TradeProver& prover, const Call& call) {
+    const std::string id = call.parameter("id").value_or("");
+    const std::string reference = call.parameter("reference").value_or("");
+    if (id.empty() == reference.empty()) {
+        return fail(Code::kBadRequest, "give either id or reference");
+    }
+    if (id.empty()) {
+        return prover.prove_reference(reference);
+    }
+    if (id.starts_with("O-")) {
+        return prover.prove_order(id);
+    }
+    if (const auto place = journal::parse_place(id)) {
+        return prover.prove_row(*place);
+    }
+    if (const auto transaction = parse_transaction_id(id)) {
+        return prover.prove_transaction(*transaction);
+    }
+    return fail(Code::kBadRequest,
+                "id must be an order, a transaction, or a row that `sanquan trades` shows, such as "
+                "812.0.17.0");
+}
+
+Answer prove_trade(const RouteContext& context, const Call& call, const Viewer& viewer) {
+    TradeProver prover(context.ledger, context.indexes->history(), viewer);
+    auto file = trade_voucher(prover, call);
+    Answer answer = file ? attachment(*std::move(file), "application/vnd.sanquan.trade-voucher")
+                         : problem(file.error(), call.language);
+    answer.work = prover.work();
+    return answer;
+}
+
 Result<Answer> prove_consistency(const RouteContext& context, const Call& call) {
     SANQUAN_TRY_ASSIGN(const Height from, parse_height(call.parameter("from").value_or("")));
     SANQUAN_TRY_ASSIGN(const Height to, parse_height(call.parameter("to").value_or("")));
@@ -99,6 +132,10 @@ void add_proof_routes(Router& router, const RouteContextPtr& context) {
     router.add("GET", "/v1/proofs/receipt/{id}", {},
                member_read(context, [context](const Call& call, const Viewer& viewer) {
                    return prove_receipt(*context, call, viewer);
+               }));
+    router.add("GET", "/v1/proofs/trade", {"id", "reference"},
+               member_read(context, [context](const Call& call, const Viewer& viewer) {
+                   return prove_trade(*context, call, viewer);
                }));
     router.add("GET", "/v1/proofs/state", {"key", "at"},
                public_read(context, [context](const Call& call, const MaybeViewer& viewer) {

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "ledger/codec/canonical.h"
+#include "ledger/model/fact_money.h"
 #include "node/gateway/views/receipt_json.h"
 
 namespace sanquan::node {
@@ -36,11 +37,21 @@ void append_accepted_result(const wire::OperationResult& result, std::string& ou
     out += R"(,"subject":)";
     append_json_string(result.subject(), out);
     out += R"(,"facts":[)";
+    const auto named =
+        std::find_if(result.facts().begin(), result.facts().end(),
+                     [](const wire::Fact& fact) { return fact.name() == "currency"; });
+    const std::string_view currency =
+        named == result.facts().end() ? "" : std::string_view(named->value());
     for (const auto& fact : result.facts()) {
         out += out.back() == '[' ? R"({"name":)" : R"(,{"name":)";
         append_json_string(fact.name(), out);
         out += R"(,"value":)";
         append_json_string(fact.value(), out);
+        if (const auto money = money_of_fact(fact.name(), fact.value(), currency);
+            money && money->has_currency()) {
+            out.append(R"(,"money":{"currency":")").append(money->currency);
+            out.append(R"(","amount":")").append(money->amount).append(R"("})");
+        }
         out += '}';
     }
     out += "]}";

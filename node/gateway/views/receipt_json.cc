@@ -4,6 +4,7 @@
 #include <boost/json/array.hpp>
 
 #include "ledger/codec/canonical.h"
+#include "ledger/model/fact_money.h"
 #include "ledger/model/fact_names.h"
 
 namespace sanquan::node {
@@ -52,6 +53,7 @@ json::object result_json(const wire::Receipt& receipt, const wire::OperationResu
         object["en"] = info(*code).english;
         object["zh"] = info(*code).chinese;
     }
+    add_fact_money(object);
     return object;
 }
 

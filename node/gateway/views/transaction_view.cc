@@ -58,12 +58,13 @@ Status TransactionView::check_provable() const {
     if (sees_all()) {
         return {};
     }
-    return fail(Code::kForbidden,
-                sees_any()
-                    ? "the receipt also shows other parties' operations; prove yours by its "
-                      "record, such as /v1/proofs/state?key=asset/CODE&at=HEIGHT"
-                    : "a receipt's voucher is available only to its parties, their authority and "
-                      "auditors");
+    // A party to a trade may see nothing of the operation that settled it, so both answers name the trade's voucher.
+    const std::string why =
+        sees_any() ? "the receipt also shows other parties' operations"
+                   : "a receipt's voucher is available only to those whom its operations name, "
+                     "their authority and auditors";
+    return fail(Code::kForbidden, why + "; prove your own trade with: sanquan prove trade " +
+                                      to_hex(receipt_.transaction_id()) + " (/v1/proofs/trade)");
 }
 
 double TransactionView::work() const {

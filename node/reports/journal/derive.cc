@@ -9,6 +9,7 @@
 #include "contracts/agreements/settlement.h"
 #include "contracts/core/records.h"
 #include "contracts/drafts.h"
+#include "contracts/money/balances.h"
 #include "contracts/policy/rule_book.h"
 #include "contracts/registry.h"
 #include "ledger/codec/state_asset.pb.h"
@@ -39,25 +40,10 @@ bool needs_replay(const wire::Operation& operation, const ReadView& parent,
     return !asset || asset->derived() || asset->owners_size() > 1;
 }
 
-Amount balance_in(const SharedValue& value) {
-    return value ? *Amount::decode(value->as<wire::BalanceRecord>()->amount()) : Amount();
-}
-
-// The balances that changed since the innermost savepoint.
 std::vector<Movement> movements_in(const Overlay& overlay) {
-    constexpr ByteView kPrefix = "balance/";
     std::vector<Movement> movements;
-    for (const auto& [key, was, is] : overlay.changes()) {
-        if (!key.starts_with(kPrefix)) {
-            continue;
-        }
-        const Amount before = balance_in(was);
-        const Amount after = balance_in(is);
-        if (before != after) {
-            movements.push_back({Bytes(key.substr(kPrefix.size(), key.rfind('/') - kPrefix.size())),
-                                 *std::max(before, after).minus(std::min(before, after)),
-                                 after < before});
-        }
+    for (contracts::BalanceChange& change : contracts::balance_changes(overlay)) {
+        movements.push_back({std::move(change.party), change.amount, change.is_debit});
     }
     return movements;
 }

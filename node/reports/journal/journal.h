@@ -13,7 +13,7 @@
 
 namespace sanquan::journal {
 
-// An empty field matches every row. The node's index looks up heights, party, asset and kinds.
+// An empty field matches every row. The node's index looks up heights, party, asset, reference and kinds.
 struct Filter {
     Height from{1};
     Height to{UINT64_MAX};  // inclusive

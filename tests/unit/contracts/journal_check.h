@@ -1,5 +1,6 @@
 // Goal: the journal accounts for every operation of every table, to the minor unit, under each rules version.
 // Method: World::run derives the operation's rows, and compares their movements with the balances that really changed.
+// The rows must also give the leaves that the rules hashed, or no node could prove a sale.
 #pragma once
 
 #include <algorithm>
@@ -7,8 +8,11 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/money/balances.h"
+#include "contracts/trade_log.h"
+#include "ledger/proof/merkle.h"
 #include "node/reports/journal/derive.h"
 #include "node/reports/journal/row_bytes.h"
+#include "node/reports/journal/row_leaves.h"
 #include "tests/support/catch.h"
 
 namespace sanquan::contracts::testing {
@@ -27,6 +31,17 @@ class StateBefore final : public ReadView {
     const Changes changes_;
 };
 
+inline void check_trade_leaves(const std::vector<journal::Row>& rows, const Context& context) {
+    std::vector<Digest> hashes;
+    for (const journal::Row& row : rows) {
+        for (const Bytes& leaf :
+             has_leaves(row) ? leaves_of(row, context.chain.hash, "") : std::vector<Bytes>()) {
+            hashes.push_back(merkle_leaf_hash(context.chain.hash, leaf));
+        }
+    }
+    CHECK((context.trade_log->hashes() == hashes));
+}
+
 // `after` holds the writes of a done operation in its innermost savepoint.
 inline void check_journal(const wire::Operation& operation, const Context& context,
                           const std::string& subject, const Overlay& after) {
@@ -41,6 +56,9 @@ inline void check_journal(const wire::Operation& operation, const Context& conte
     const auto rows =
         journal::derive_rows(context.chain, block, before, [](const std::string&) { return true; });
     REQUIRE(rows);
+    if (context.trade_log != nullptr) {
+        check_trade_leaves(*rows, context);
+    }
 
     Overlay booked(before);
     std::vector<journal::Row> stored;

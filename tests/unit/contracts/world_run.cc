@@ -47,6 +47,8 @@ Ran World::run(const std::string& sender, const std::set<std::string>& signers,
     all.insert(sender);
     Context context{chain_, height_, time_, id, 0, sender, all, rules(), is_restart_};
     context.party_book = &party_book_;
+    TradeLog trade_log(overlay_);
+    context.trade_log = context.has(Change::kTradesProvable) ? &trade_log : nullptr;
     if (const Status known = wire_versions().check_fields(context.rules, encode(operation),
                                                           *wire::Operation::descriptor());
         !known) {

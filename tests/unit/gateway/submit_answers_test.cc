@@ -33,6 +33,12 @@ TransactionOutcome varied_outcome(unsigned seed) {
             fact.set_name("name" + words);
             fact.set_value(k == 1 ? "" : words);
         }
+        for (const char* name : {"price", seed % 2 == 0 ? "currency" : "unit", "paid"}) {
+            auto& fact = *result.add_facts();
+            fact.set_name(name);
+            fact.set_value(fact.name() == "price" ? "70"
+                                                  : (fact.name() == "paid" ? "USD 5" : "CNY"));
+        }
     }
     return {{},
             Height{seed + 3},

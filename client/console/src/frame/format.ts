@@ -21,10 +21,9 @@ const grouped = (digits: string) => digits.replace(/\B(?=(\d{3})+$)/g, ',');
 export const count = (number: Whole = 0) => grouped(String(number));
 export const percent = (basisPoints: Whole = 0) => `${Number(basisPoints) / 100}%`;
 
-export function money(value?: Partial<Money> | Whole | null, currency = 'CNY'): string {
+export function money(value?: Partial<Money> | Whole | null, currency = 'CNY', places = exponent(currency)): string {
   if (value === undefined || value === null || value === '') return '–';
   if (typeof value === 'object') return money(value.amount || 0, value.currency);
-  const places = exponent(currency);
   const sign = String(value).startsWith('-') ? '−' : '';
   const digits = String(value)
     .slice(sign.length)

@@ -43,8 +43,8 @@ async function request(
   });
   if (answer.ok) return answer;
   const { code = `HTTP ${answer.status}`, detail } = await answer.json().catch(() => ({}));
-  // A node answers so while it builds its search index.
-  if (code === 'TIMEOUT' && method === 'GET' && Date.now() < deadline) {
+  // A node answers so while it builds an index, and until the next block makes a result provable.
+  if (['TIMEOUT', 'NOT_SEALED'].includes(code) && method === 'GET' && Date.now() < deadline) {
     await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
     return request(method, target, body, deadline);
   }

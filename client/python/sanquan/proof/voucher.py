@@ -13,7 +13,7 @@ from .blocks import check_headers, parse_header
 from .state import StateKind, verify_state
 from .trust import Trust, TrustFile, verify_trust
 
-_BYTES_MAX = 16 << 20
+BYTES_MAX = 16 << 20
 
 
 @dataclass(frozen=True)
@@ -83,8 +83,14 @@ def verify(data: bytes, trusted: str | Anchor) -> Fact:
     return replace(fact, audits=_verify_audits(voucher.checkpoint, chain.message("checkpoint", first.height.to_bytes(8) + digest)))
 
 
+def is_trade_voucher(data: bytes) -> bool:
+    """Whether the file claims format 2, which `verify_trade` reads."""
+    return data.startswith(b"\x08\x02")
+
+
 def _parse_voucher(data: bytes) -> Message:
-    voucher = parse("Voucher", data, _BYTES_MAX)
+    require(not is_trade_voucher(data), "UNSUPPORTED", "this is the voucher of a trade; call verify_trade")
+    voucher = parse("Voucher", data, BYTES_MAX)
     require(voucher.format == 1, "UNSUPPORTED", f"voucher format {voucher.format}")
     checksum, voucher.checksum = voucher.checksum, b""
     require(checksum == sha256(b"sanquan/voucher/v1\0", voucher.SerializeToString()),
@@ -109,14 +115,20 @@ def _verify_from_anchor(voucher: Message, anchor: Anchor) -> Trust:
     return TrustFile(voucher.trust, file.chain.id).verify_from(start)
 
 
-def _verify_receipt(chain: Chain, root: bytes, height: int, claim: Message) -> Json:
-    receipt, path = parse("Receipt", claim.receipt, _BYTES_MAX), claim.path
+def follow_path(chain: Chain, leaf: bytes, path: Message) -> bytes:
+    """The Merkle root that the path leads to from the leaf."""
     require(len(path.sides) == len(path.siblings) <= 64, "PROOF_INVALID", "a path has one side for each of at most 64 siblings")
-    digest = chain.digest(b"\0", claim.receipt)
+    digest = chain.digest(b"\0", leaf)
     for sibling, side in zip(path.siblings, path.sides, strict=True):
         require(len(sibling) == 32 and side <= 1, "PROOF_INVALID", "the path is malformed")
         digest = chain.digest(b"\1", sibling, digest) if side else chain.digest(b"\1", digest, sibling)
-    require(digest == root and receipt.height == height, "PROOF_INVALID", "the receipt is not in the block")
+    return digest
+
+
+def _verify_receipt(chain: Chain, root: bytes, height: int, claim: Message) -> Json:
+    receipt = parse("Receipt", claim.receipt, BYTES_MAX)
+    require(follow_path(chain, claim.receipt, claim.path) == root and receipt.height == height,
+            "PROOF_INVALID", "the receipt is not in the block")
     return receipt_json(receipt)
 
 

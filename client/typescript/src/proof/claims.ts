@@ -2,10 +2,10 @@
 import { numberToBytesBE } from "@noble/curves/utils";
 import { fromHex, isAscending, toHex, utf8 } from "../bytes.js";
 import { decode } from "../codec.js";
-import { type Chain, domainMessage, hexDigest } from "../crypto/digest.js";
+import { type Chain, domainMessage, type HashName, hexDigest } from "../crypto/digest.js";
 import { checkKey, tlsPin, verifySignature } from "../crypto/signature.js";
 import { check } from "../error.js";
-import type { CheckpointClaim, Receipt, ReceiptClaim, Voucher } from "../generated/decoded.js";
+import type { CheckpointClaim, MerklePath, Receipt, ReceiptClaim, Voucher } from "../generated/decoded.js";
 import type { Header } from "./header.js";
 import { verifyState } from "./state.js";
 
@@ -29,21 +29,25 @@ const INVALID = "PROOF_INVALID";
 // The characters that ledger/base/text.cc bars from names.
 const HIDDEN = /[\p{Cc}\p{Co}\p{DI}\p{NChar}\u2800\ufff0-\ufffd\u{13430}-\u{1345f}\u{1d159}]|(?! )\p{Z}|^ | $/u;
 
-function verifyReceipt({ hash }: Chain, block: Header, root: string, claim: ReceiptClaim): Claim {
-  const { siblings = [], sides: encodedSides = "" } = claim.path ?? {};
+/** The Merkle root that the path leads to from the leaf. */
+export function followPath(hash: HashName, leaf: string, path?: MerklePath): string {
+  const { siblings = [], sides: encodedSides = "" } = path ?? {};
   const sides = fromHex(encodedSides);
   check(
     siblings.length <= 64 &&
       sides.length === siblings.length &&
       siblings.every((one, i) => one.length === 64 && sides[i] <= 1),
     INVALID,
-    "the receipt's path is malformed",
+    "a Merkle path is malformed",
   );
-  const top = siblings.reduce(
+  return siblings.reduce(
     (node, sibling, i) => hexDigest(hash, "01", sides[i] ? sibling + node : node + sibling),
-    hexDigest(hash, "00", claim.receipt),
+    hexDigest(hash, "00", leaf),
   );
-  check(top === root, INVALID, "the receipt is not in the block");
+}
+
+function verifyReceipt({ hash }: Chain, block: Header, root: string, claim: ReceiptClaim): Claim {
+  check(followPath(hash, claim.receipt, claim.path) === root, INVALID, "the receipt is not in the block");
   const receipt = decode("Receipt", claim.receipt);
   check(receipt.height === block.height, INVALID, "the receipt names another block");
   return { kind: "receipt", receipt };

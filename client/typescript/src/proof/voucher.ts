@@ -3,12 +3,12 @@
 //   claim -> root in the next header -> headers -> certificate -> validator sets -> genesis digest or checkpoint
 import { decode, encode } from "../codec.js";
 import { domain, hexDigest } from "../crypto/digest.js";
-import { attempt, check } from "../error.js";
+import { check } from "../error.js";
 import type { Voucher } from "../generated/decoded.js";
 import { type Claim, verifyClaim } from "./claims.js";
 import { decodeHeader, type Header, verifyHeaders } from "./header.js";
-import { checkGenesis, claimedSet, decodeTrustFile, networkName, verifyChanges, verifyTrust } from "./trust.js";
-import type { NetworkName, TrustFile, VerifiedTrust } from "./trust.js";
+import { checkGenesis, claimedSet, decodeTrustFile, networkName, verifyChanges } from "./trust.js";
+import type { NetworkName, TrustFile } from "./trust.js";
 import { type ValidatorSet, verifyFinal } from "./validators.js";
 
 /** The genesis digest, or a later block as HEIGHT:DIGEST with its checkpoint file. Never take it from the voucher's sender. */
@@ -110,20 +110,4 @@ export function verifyVoucher(bytes: Uint8Array, trusted: Trusted): VerifiedVouc
       signers,
     },
   };
-}
-
-/** Verifies a voucher, a checkpoint or a trust file, as `sanquan verify` does. */
-export function verifyFile(bytes: Uint8Array, trusted: Trusted): VerifiedVoucher | VerifiedTrust {
-  if (!attempt(() => decodeTrustFile(bytes))) return verifyVoucher(bytes, trusted);
-  check(
-    typeof trusted === "string",
-    "BAD_REQUEST",
-    "a trust file starts at genesis; give the genesis digest instead of an anchor",
-  );
-  return verifyTrust(bytes, trusted);
-}
-
-/** The genesis digest that a file names, for messages. Verifying against it proves nothing: anybody can start a chain. */
-export function claimedGenesis(bytes: Uint8Array): string {
-  return (attempt(() => decodeTrustFile(bytes)) ?? decodeTrustFile(decode("Voucher", bytes).trust)).chain.id;
 }

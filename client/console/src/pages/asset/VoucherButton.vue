@@ -1,13 +1,19 @@
 <script setup lang="ts">
-// Saves the voucher of a transaction, or of a record now or at a height.
+// Saves the voucher of a trade, of a transaction, or of a record now or at a height.
 import { ElButton } from 'element-plus';
 import { downloadProof, get, useAttempt } from '../../frame';
 
-const props = defineProps<{ transaction?: string; record?: string; at?: string; link?: boolean }>();
+const props = defineProps<{ trade?: string; transaction?: string; record?: string; at?: string; link?: boolean }>();
 const { busy, failure, attempt } = useAttempt();
 
 async function save(): Promise<void> {
-  const { transaction, record = '', at } = props;
+  const { trade, transaction, record = '', at } = props;
+  try {
+    if (trade) return await downloadProof(`${trade}.voucher`, '/v1/proofs/trade', { id: trade });
+  } catch (error) {
+    // A sale under older rules has only its transaction's voucher.
+    if ((error as { code?: string }).code !== 'UNSUPPORTED') throw error;
+  }
   if (transaction) return downloadProof(`${transaction.slice(0, 16)}.voucher`, `/v1/proofs/receipt/${transaction}`);
   // Only the next block certifies a height, so the newest one is asked for as the present state.
   const isPast = at && at !== (await get<{ height: string }>('/v1/status')).height;

@@ -88,7 +88,9 @@ const parties = computed(() => [
           {{ t('部分内容仅对其他相关方可见。', 'Some details are shown only to other parties.') }}
         </p>
         <div class="row actions">
-          <VoucherButton :transaction="row.transaction">{{ t('下载凭证', 'Download voucher') }}</VoucherButton>
+          <VoucherButton :trade="row.kind === 'refusal' ? undefined : row.id" :transaction="row.transaction">{{
+            t('下载凭证', 'Download voucher')
+          }}</VoucherButton>
           <a v-if="row.kind === 'settlement' && row.subject" :href="link('record', `order/${row.subject}`)">{{
             t('查看订单', 'See the order')
           }}</a>

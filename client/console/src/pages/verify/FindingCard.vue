@@ -3,15 +3,18 @@
 import { computed } from 'vue';
 import FieldList from '../../frame/components/FieldList.vue';
 import NoticeBar from '../../frame/components/NoticeBar.vue';
+import PartyName from '../../frame/components/PartyName.vue';
 import ResultList from '../../frame/components/ResultList.vue';
 import { t, visible } from '../../frame/language';
-import { receiptOf, type Finding, type Records } from './check';
+import { receiptOf, tradeOf, type Finding, type Records } from './check';
 import ProofBasis from './ProofBasis.vue';
-import { sentence } from './sentence';
+import { sentence, tradeMoney, tradeSentence } from './sentence';
 
 const { finding, records } = defineProps<{ finding: Finding; records: Records }>();
 const proof = computed(() => finding.proofs.at(0));
+const trade = computed(() => tradeOf(proof.value));
 const headline = computed(() => {
+  if (trade.value) return tradeSentence(records, trade.value);
   if (proof.value && 'fact' in proof.value) return sentence(records, proof.value.fact);
   if (proof.value)
     return t(
@@ -56,7 +59,22 @@ const headline = computed(() => {
       )
     }}</NoticeBar>
     <div v-if="proof && 'fact' in proof" class="grid">
-      <section class="stack">
+      <section v-if="trade" class="stack">
+        <h2>{{ t('所证内容', 'What is proven') }}</h2>
+        <FieldList
+          :fields="{
+            id: trade.id,
+            asset: trade.asset,
+            seller: trade.seller?.id,
+            buyer: trade.buyer?.id,
+            grant: trade.grant,
+          }"
+        />
+        <p v-for="({ payee, money }, index) in trade.payments" :key="index">
+          {{ t('收款：', 'Received: ') }}{{ tradeMoney(trade, money) }} · <PartyName :id="payee.id" />
+        </p>
+      </section>
+      <section v-else class="stack">
         <h2>{{ t('所证内容', 'What is proven') }}</h2>
         <FieldList
           :fields="{

@@ -56,9 +56,18 @@ export async function check(file: File, trusted: Trusted): Promise<Finding> {
   }
 }
 
+export const tradeOf = (proof?: Proof) => (proof && 'trade' in proof ? proof.trade : undefined);
+
 export function provenRecords(findings: Finding[]): Records {
   const facts = findings.flatMap(({ proofs }) => proofs).flatMap((proof) => ('fact' in proof ? [proof.fact] : []));
-  return new Map(facts.filter(({ value }) => value).map(({ key = '', value }) => [key, value]));
+  const records: Records = new Map(facts.filter(({ value }) => value).map(({ key = '', value }) => [key, value]));
+  for (const trade of findings.flatMap(({ proofs }) => proofs.flatMap((proof) => tradeOf(proof) ?? []))) {
+    records.set(`dataset/${trade.asset}`, { dataset: { title: trade.title } });
+    for (const party of [trade.seller, trade.buyer, ...trade.payments.map(({ payee }) => payee)]) {
+      if (party) records.set(`organisation/${party.id}`, { name: party.name });
+    }
+  }
+  return records;
 }
 
 export function provenName(records: Records, key: string): Text | undefined {

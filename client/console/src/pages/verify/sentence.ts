@@ -1,5 +1,5 @@
 // Says in one sentence what a voucher proves, and no more than that.
-import type { wire } from '@sanquan/client';
+import type { Trade, wire } from '@sanquan/client';
 import { ASSET_CODE } from '../../frame/fields';
 import { date, money } from '../../frame/format';
 import { t, text, visible, word } from '../../frame/language';
@@ -170,6 +170,38 @@ function receiptSentence(records: Records, fact: Fact): string {
   }
   const operation = word(rule.split('.').pop());
   return t(`${day}，账本执行了“${operation}”。`, `The ledger carried out “${operation}” on ${day}.`);
+}
+
+/** The decimal places come from the voucher, because the offline page knows no network's currencies. */
+export const tradeMoney = ({ exponent }: Trade, sum?: wire.Money) => money(sum?.amount ?? 0, sum?.currency, exponent);
+
+export function tradeSentence(records: Records, proven: Trade): string {
+  const [asset, day] = [title(records, proven.asset), date(proven.time_ms)];
+  if (!proven.buyer) {
+    const [payee, sum] = [party(records, proven.payments[0].payee.id), tradeMoney(proven, proven.payments[0].money)];
+    const source = proven.kind === 'sale' ? t('所有权转让', 'the sale') : t('付费使用', 'a paid use');
+    return t(
+      `${day}，${payee}从${asset}的${source}中获得 ${sum}。`,
+      `${payee} received ${sum} from ${source} of ${asset} on ${day}.`,
+    );
+  }
+  const [buyer, seller] = [party(records, proven.buyer.id), party(records, proven.seller?.id)];
+  const price = tradeMoney(proven, proven.price);
+  if (!proven.price)
+    return t(
+      `${day}，${buyer}从${seller}免费获得${asset}的使用许可。`,
+      `${buyer} got a free licence for ${asset} from ${seller} on ${day}.`,
+    );
+  if (proven.kind === 'paid-use')
+    return t(
+      `${day}，${buyer}依据${seller}的授权使用${asset}，支付 ${price}。`,
+      `${buyer} paid ${price} to use ${asset} under a grant from ${seller} on ${day}.`,
+    );
+  const right = proven.kind === 'sale' ? t('所有权', 'the ownership of') : t('使用许可', 'a licence for');
+  return t(
+    `${day}，${buyer}以 ${price} 向${seller}购得${asset}的${right}。`,
+    `${buyer} bought ${right} ${asset} from ${seller} for ${price} on ${day}.`,
+  );
 }
 
 export function sentence(records: Records, fact: Fact): string {

@@ -135,12 +135,8 @@ export const cancel = (order: string) =>
 const issueVoucher = (order: string) =>
   action(t('发放凭证', 'Issue the voucher'), () => just({ issue_voucher: { order } }));
 
-const saveVoucher = ({ id, voucher }: Order) =>
-  action(t('下载凭证', 'Download the voucher'), () =>
-    downloadProof(`${voucher || id}.voucher`, '/v1/proofs/state', {
-      key: voucher ? `voucher/${voucher}` : `order/${id}`,
-    }),
-  );
+const saveVoucher = ({ id }: Order) =>
+  action(t('下载凭证', 'Download the voucher'), () => downloadProof(`${id}.voucher`, '/v1/proofs/trade', { id }));
 
 const recordApplication = (order: Order) =>
   action(t('登记应用成果', 'Record an application'), () => ({
