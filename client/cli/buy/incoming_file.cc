@@ -1,0 +1,287 @@
+#include "client/cli/buy/incoming_file.h"
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <boost/json/serialize.hpp>
+#include <cerrno>
+#include <cstddef>
+#include <system_error>
+#include <thread>
+#include <utility>
+
+#include "client/cli/operations/file_digest.h"
+#include "client/cli/shell/patience.h"
+#include "client/cli/shell/reader.h"
+#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/write_file.h"
+#include "ledger/codec/strict_json.h"
+
+namespace sanquan::cli::buy {
+namespace {
+
+namespace fs = std::filesystem;
+
+// The note is padded to one sector, so that a single write replaces all of it.
+constexpr std::size_t kNoteBytes = 512;
+constexpr std::size_t kRereadBytes = 1U << 20U;
+// The disk works while the download runs, so that the last sync is short.
+constexpr std::uint64_t kWriteBackBytes = 32U << 20U;
+constexpr int kOpenFlags = O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW;
+constexpr mode_t kOpenMode = 0666;
+
+tl::unexpected<Error> cannot_write(const std::string& name) {
+    const std::string reason = std::generic_category().message(errno);
+    return fail(Code::kIo, "cannot write " + name + ": " + reason);
+}
+
+fs::path folder_of(const fs::path& file) {
+    return file.has_parent_path() ? file.parent_path() : ".";
+}
+
+void sync_folder_of(const fs::path& file) {
+    const int folder = ::open(folder_of(file).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (folder >= 0) {
+        ::fsync(folder);
+        ::close(folder);
+    }
+}
+
+struct stat status_of(int descriptor) {
+    struct stat status = {};
+    ::fstat(descriptor, &status);
+    return status;
+}
+
+}  // namespace
+
+IncomingFile::IncomingFile(const Context& context, fs::path path, std::uint64_t size_max)
+    : context_(context), path_(std::move(path)), size_max_(size_max) {}
+
+Result<std::unique_ptr<IncomingFile>> IncomingFile::open(const Context& context,
+                                                         const fs::path& path,
+                                                         std::uint64_t size_max) {
+    std::error_code ignored;
+    const fs::file_status status = fs::status(path, ignored);
+    if (!path.has_filename() || path == "-" ||
+        (fs::exists(status) && !fs::is_regular_file(status))) {
+        return fail(Code::kBadRequest,
+                    context.say("-o needs the name of a file, not a folder, a device or a pipe",
+                                "-o 须为文件名，不能是目录、设备或管道"));
+    }
+    auto file = std::make_unique<IncomingFile>(context, path, size_max);
+    SANQUAN_TRY(file->lock());
+    file->load_note();
+    file->part_ = ::open(file->beside(".part").c_str(), kOpenFlags, kOpenMode);
+    if (file->part_ < 0) {
+        return cannot_write(file->beside(".part"));
+    }
+    SANQUAN_TRY(file->save_note(/*is_durable=*/false));  // fails on a full disk
+    return file;
+}
+
+IncomingFile::~IncomingFile() {
+    const bool has_bytes = part_ >= 0 && status_of(part_).st_size > 0;
+    if (part_ >= 0) {
+        if (!has_bytes) {
+            ::unlink(beside(".part").c_str());
+        }
+        ::close(part_);
+    }
+    if (note_ >= 0) {
+        if (!has_bytes && use_.empty()) {
+            ::unlink(beside(".part.json").c_str());
+        }
+        ::close(note_);
+    }
+}
+
+Status IncomingFile::lock() {
+    const std::string name = beside(".part.json");
+    Progress progress(context_, context_.say("waiting for another command that receives",
+                                             "正在等待另一条命令接收"));
+    while (true) {
+        const int note = ::open(name.c_str(), kOpenFlags, kOpenMode);
+        if (note < 0) {
+            return cannot_write(path_.string());
+        }
+        // Where the file system has no locks, the fingerprint still catches mixed bytes.
+        const bool is_taken = ::flock(note, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK;
+        // The last holder may have removed the file between the two calls.
+        if (!is_taken && status_of(note).st_nlink > 0) {
+            note_ = note;
+            return {};
+        }
+        ::close(note);
+        progress.update(visible(path_.string()));
+        std::this_thread::sleep_for(kRetryPause);
+    }
+}
+
+void IncomingFile::load_note() {
+    std::string text(kNoteBytes, ' ');
+    const auto parsed = ::pread(note_, text.data(), text.size(), 0) > 0 ? parse_strict_json(text)
+                                                                        : fail(Code::kNotFound);
+    if (!parsed || !parsed->is_object()) {
+        return;
+    }
+    const boost::json::object& note = parsed->get_object();
+    content_ = from_hex(member_text(note, "content")).value_or(Bytes());
+    grant_ = member_text(note, "grant");
+    use_ = member_text(note, "use");
+    if (note.contains("size")) {
+        shape_ = FileShape{member_number(note, "size"),
+                           from_hex(member_text(note, "salt")).value_or(Bytes())};
+    }
+}
+
+Status IncomingFile::save_note(bool is_durable) {
+    boost::json::object note{{"content", to_hex(content_)}, {"grant", grant_}, {"use", use_}};
+    if (shape_) {
+        note["size"] = std::to_string(shape_->size);
+        note["salt"] = to_hex(shape_->salt);
+    }
+    std::string text = boost::json::serialize(note);
+    text.resize(kNoteBytes, ' ');
+    if (::pwrite(note_, text.data(), text.size(), 0) != std::ssize(text) ||
+        (is_durable && ::fsync(note_) != 0)) {
+        return cannot_write(beside(".part.json"));
+    }
+    if (is_durable) {
+        sync_folder_of(path_);
+    }
+    return {};
+}
+
+Result<bool> IncomingFile::is_present(const Bytes& content) {
+    std::error_code ignored;
+    if (!present_ && fs::exists(path_, ignored)) {
+        const Bytes line = read_whole_file(beside(".salt"), kNoteBytes).value_or(Bytes());
+        const Bytes salt = parse_salt(line.substr(0, 2 * kDigestBytes)).value_or(Bytes());
+        SANQUAN_TRY_ASSIGN(const std::string hex, load_file_digest(context_, path_.string(), salt));
+        present_ = from_hex(hex).value_or(Bytes());
+    }
+    return present_ == content;
+}
+
+std::string IncomingFile::use_under(const std::string& grant) const {
+    return grant == grant_ ? use_ : std::string();
+}
+
+Status IncomingFile::note_use(const std::string& grant, const std::string& reference) {
+    grant_ = grant;
+    use_ = reference;
+    return save_note(/*is_durable=*/true);
+}
+
+void IncomingFile::start_hash() {
+    digest_ = RunningDigest(shape_ ? shape_->salt : Bytes());
+    received_ = 0;
+}
+
+Status IncomingFile::hash_part(std::uint64_t length) {
+    Progress progress(context_, context_.say("checking the bytes so far", "正在核对已接收的部分"));
+    start_hash();
+    std::string piece(kRereadBytes, '\0');
+    while (received_ < length) {
+        const ssize_t count =
+            ::pread(part_, piece.data(), piece.size(), static_cast<off_t>(received_));
+        if (count <= 0) {
+            return fail(Code::kIo, "cannot read " + beside(".part"));
+        }
+        digest_.add(ByteView(piece).substr(0, static_cast<std::size_t>(count)));
+        received_ += static_cast<std::uint64_t>(count);
+        progress.update(std::to_string(received_ * 100 / length) + '%');
+    }
+    return {};
+}
+
+Status IncomingFile::resume(const Bytes& content) {
+    const auto length = static_cast<std::uint64_t>(status_of(part_).st_size);
+    if (std::exchange(content_, content) != content || length == 0 || length > size()) {
+        return drop_bytes();
+    }
+    return hash_part(length);
+}
+
+Status IncomingFile::drop_bytes() {
+    shape_.reset();
+    start_hash();
+    return ::ftruncate(part_, 0) == 0 ? Status() : cannot_write(beside(".part"));
+}
+
+Status IncomingFile::begin(const FileShape& shape) {
+    if (received_ > 0 && shape != shape_) {
+        return fail(Code::kSellerAnswerInvalid, "the file's size or salt has changed");
+    }
+    std::error_code ignored;  // space() then answers the largest number
+    const std::uint64_t room = fs::space(folder_of(path_), ignored).available;
+    if (shape.size > size_max_ || shape.size - received_ > room) {
+        return fail(Code::kDownloadTooLarge,
+                    context_.say("the seller announces {0} bytes, and there is room for {1}",
+                                 "卖方声明文件有 {0} 字节，但只能容纳 {1} 字节", shape.size,
+                                 std::min(room, size_max_)));
+    }
+    if (received_ > 0) {
+        return {};
+    }
+    shape_ = shape;
+    start_hash();
+    return save_note(/*is_durable=*/false);
+}
+
+Status IncomingFile::write(ByteView piece) {
+    while (!piece.empty()) {
+        const ssize_t step =
+            ::pwrite(part_, piece.data(), piece.size(), static_cast<off_t>(received_));
+        if (step <= 0) {
+            return cannot_write(beside(".part"));
+        }
+        const auto count = static_cast<std::size_t>(step);
+        digest_.add(piece.substr(0, count));
+        piece.remove_prefix(count);
+        received_ += count;
+        if (received_ % kWriteBackBytes < count) {
+            ::sync_file_range(part_, 0, 0, SYNC_FILE_RANGE_WRITE);
+        }
+    }
+    return {};
+}
+
+Status IncomingFile::move_part(const std::string& name) {
+    if (::fdatasync(part_) != 0 || ::rename(beside(".part").c_str(), name.c_str()) != 0) {
+        return cannot_write(name);
+    }
+    ::close(std::exchange(part_, -1));
+    sync_folder_of(path_);
+    return {};
+}
+
+Status IncomingFile::publish() {
+    // Replacing an equal file would only disturb its readers, such as a service on the same machine.
+    if (present_ == content_) {
+        return keep();
+    }
+    if (shape_ && !shape_->salt.empty()) {
+        SANQUAN_TRY(replace_file(beside(".salt"), to_hex(shape_->salt) + '\n'));
+    } else {
+        ::unlink(beside(".salt").c_str());
+    }
+    SANQUAN_TRY(move_part(path_.string()));
+    ::unlink(beside(".rejected").c_str());  // a later complaint is about this file
+    present_ = content_;
+    use_.clear();
+    return {};
+}
+
+Status IncomingFile::keep() {
+    use_.clear();
+    return drop_bytes();
+}
+
+Status IncomingFile::reject() { return move_part(beside(".rejected")); }
+
+}  // namespace sanquan::cli::buy

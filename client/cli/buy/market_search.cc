@@ -1,0 +1,142 @@
+// `sanquan market search`: finds the listings that can be bought now.
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <iostream>
+#include <memory>
+#include <vector>
+
+#include "client/cli/buy/commands.h"
+#include "client/cli/queries/pages.h"
+#include "client/cli/shell/directory.h"
+#include "client/cli/shell/patience.h"
+#include "client/cli/shell/reader.h"
+#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/record_text.h"
+#include "client/cli/shell/shell_word.h"
+
+namespace sanquan::cli::buy {
+namespace {
+
+constexpr auto kSearchIndexWait = std::chrono::minutes(5);
+constexpr std::size_t kDescriptionBytesMax = 120;
+
+struct MarketSearchFlags {
+    std::vector<std::string> words;
+    std::string sector;
+    std::string as;
+    std::string cursor;
+    unsigned limit = 20;
+    bool all = false;
+};
+
+// Cuts between the characters of UTF-8.
+std::string beginning_of(const std::string& text) {
+    if (text.size() <= kDescriptionBytesMax) {
+        return text;
+    }
+    std::size_t end = kDescriptionBytesMax;
+    while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xc0U) == 0x80U) {
+        --end;
+    }
+    return text.substr(0, end) + "…";
+}
+
+std::vector<std::string> listing_row(const Context& context, const boost::json::object& listing) {
+    boost::json::object about = member_object(listing, "about");
+    boost::json::object terms = member_object(listing, "terms");
+    const char* separator = context.say("; ", "；");
+    std::string seller = value_text(context, "name", about["seller_name"]);
+    if (about["has_service"] != boost::json::value(true)) {
+        seller += context.say(" (no download)", "（无下载服务）");
+    }
+    std::string price = context.say("free", "免费");
+    if (terms.contains("price")) {
+        price = value_text(context, "price", terms["price"]);
+    } else if (member_text(terms, "mode") != "AUTHORISE_MODE") {
+        price = context.say("by agreement", "协议约定");
+    }
+    std::string licence = value_text(context, "licence_term_ms", terms["licence_term_ms"]);
+    for (const auto& constraint : member_objects(terms, "constraints")) {
+        licence += separator + value_text(context, "constraints", constraint);
+    }
+    return {visible(member_text(listing, "id")),
+            value_text(context, "title", about["title"]),
+            seller,
+            price,
+            licence,
+            beginning_of(value_text(context, "description", about["description"]))};
+}
+
+Result<std::string> listings_target(Context& context, const MarketSearchFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const std::string sector, context.directory().sector_code(flags.sector));
+    std::string words;
+    for (const std::string& word : flags.words) {
+        words += word + ' ';
+    }
+    return "/v1/market/listings?open=true&" +
+           (words.empty() ? "details=true&" : "q=" + client::percent_encode(words) + '&') +
+           (sector.empty() ? "" : "sector=" + client::percent_encode(sector) + '&');
+}
+
+Status search_market(Context& context, const MarketSearchFlags& flags) {
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const std::string target, listings_target(context, flags));
+    PageWalk walk{target, "listings", flags.all ? SIZE_MAX : flags.limit, flags.cursor};
+    std::vector<std::vector<std::string>> rows{
+        {context.say("listing", "挂牌编号"), context.say("title", "名称"),
+         context.say("seller", "卖方"), context.say("price", "价格"),
+         context.say("licence", "许可"), context.say("description", "描述")}};
+    const auto take = [&](const boost::json::object& listing) {
+        if (context.json) {
+            show(context, listing, "");
+        } else {
+            rows.push_back(listing_row(context, listing));
+        }
+    };
+    {
+        Progress progress(context, context.say("waiting for the node's search index",
+                                               "正在等待节点建立搜索索引"));
+        SANQUAN_TRY(ask_patiently([&] { return walk_pages(context, ledger, walk, take); },
+                                  Patience(progress, kSearchIndexWait)));
+    }
+    if (!context.json && walk.found == 0) {
+        std::cout << context.say("Nothing on sale matches.\n", "没有符合条件的在售挂牌。\n");
+    } else if (!context.json) {
+        std::cout << table(context, rows) << std::flush;
+        std::cerr << context.say("To buy: sanquan buy {0} -o FILE{1}\n",
+                                 "购买：sanquan buy {0} -o 文件名{1}\n",
+                                 rows.size() == 2 ? rows[1][0] : context.say("LISTING", "挂牌编号"),
+                                 flag_with("as", flags.as.empty() ? "ORG" : flags.as));
+    }
+    if (!context.json && flags.as.empty()) {
+        std::cerr << context.say("Add --as ORG to include non-public assets.\n",
+                                 "加上 --as 机构，可搜索未公开的资产。\n");
+    }
+    std::cerr << (walk.cursor.empty() ? "" : more_pages_line(context, walk.cursor));
+    return {};
+}
+
+}  // namespace
+
+void add_market_search(Subcommand& market, Context& context) {
+    const auto flags = std::make_shared<MarketSearchFlags>();
+    auto* command = market.add_subcommand(
+        "search", context.say("Find licences to buy, by words in Chinese or English",
+                              "按中英文关键词搜索可购买的许可"));
+    command->add_option("words", flags->words,
+                        context.say("Words that must all occur", "须全部出现的关键词"));
+    command->add_option("--sector", flags->sector,
+                        context.say("Only this sector (code or name)", "仅该行业（代码或名称）"));
+    command->add_option("--as", flags->as, context.say("Organisation to query as", "查询方机构"));
+    command->add_option("--limit", flags->limit, context.say("Records per page", "每页记录数"))
+        ->in_range(1, 500);
+    command->add_option("--cursor", flags->cursor,
+                        context.say("Continue from the previous page", "从上一页结束处继续"));
+    command->add_flag("--all", flags->all, context.say("Fetch all pages", "获取所有页"));
+    command->footer(example_footer(
+        context, "sanquan market search rain\n  sanquan market search 降雨 --sector Tourism"));
+    on_call(command, context, [&context, flags] { return search_market(context, *flags); });
+}
+
+}  // namespace sanquan::cli::buy

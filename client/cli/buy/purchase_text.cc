@@ -1,0 +1,105 @@
+#include "client/cli/buy/purchase_text.h"
+
+#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/shell_word.h"
+#include "ledger/display/time_text.h"
+
+namespace sanquan::cli::buy {
+namespace {
+
+std::string buy_command(const Context& context, const PurchaseFlags& flags,
+                        const std::string& reference) {
+    return visible(
+        "sanquan" +
+        flag_with("profile", context.profile_dir == "." ? "" : context.profile_dir.string()) +
+        " buy " + shell_word(flags.listing) + flag_with("out", flags.out.string()) +
+        flag_with("as", flags.as) + flag_with("purpose", flags.purpose) +
+        flag_with("reference", reference) + flag_with("voucher", flags.voucher.string()));
+}
+
+// The order's id makes a reference that no earlier purchase has used, and that is the same whenever it is suggested.
+std::string again_advice(const Context& context, const PurchaseFlags& flags, const Order& order) {
+    return context.say("To buy again on purpose, name a new reference:\n    {0}",
+                       "如确需再次购买，请指定新的业务编号：\n    {0}",
+                       buy_command(context, flags, "after-" + order.record.id()));
+}
+
+}  // namespace
+
+std::string acceptance_notice(const Context& context, const PurchaseFlags& flags) {
+    return flags.inspect
+               ? context.say(
+                     "Accepting ends your right to complain, so with --inspect this command "
+                     "stops before it accepts.",
+                     "验收后不能再投诉。已指定 --inspect，本命令将在验收前停止。")
+               : context.say(
+                     "Accepting ends your right to complain. This command accepts once the "
+                     "fingerprint is right.\nTo open the file first, add --inspect.",
+                     "验收后不能再投诉。指纹核对无误后，本命令即予验收。\n如需先查看文件，请加上 "
+                     "--inspect。");
+}
+
+std::string complaint_advice(const Context& context, const PurchaseFlags& flags,
+                             const Order& order) {
+    const std::string deadline = time_text(order.complaint_deadline, context.zone);
+    const std::string command = buy_command(context, flags, flags.reference);
+    return order.record.has_price()
+               ? context.say(
+                     "You can complain until {0}. If you stay silent, the seller is paid "
+                     "{1}. To complain:\n    {2} --complain REASON",
+                     "可在 {0} 前投诉；逾期未投诉，卖方将获得 {1}。投诉命令：\n    {2} --complain "
+                     "理由",
+                     deadline, price_words(context, order.record.price()), command)
+               : context.say("You can complain until {0}:\n    {1} --complain REASON",
+                             "可在 {0} 前投诉：\n    {1} --complain 理由", deadline, command);
+}
+
+std::string acceptance_advice(const Context& context, const PurchaseFlags& flags) {
+    return context.say("To accept:\n    {0}", "验收命令：\n    {0}",
+                       buy_command(context, flags, flags.reference));
+}
+
+std::string order_advice(const Context& context, const PurchaseFlags& flags, const Order& order) {
+    const std::string id = visible(order.record.id());
+    const std::string command = buy_command(context, flags, flags.reference);
+    const wire::OrderStatus status = order.record.status();
+    if (status == wire::FUNDED) {
+        return context.say(
+            "Order {0} waits for its delivery until {1}. Run this command again before then to "
+            "go on, or afterwards to get your money back. If the seller records a delivery and "
+            "you stay silent, it is paid.\n    {2}",
+            "订单 {0} 等待交付，期限为 {1}。期限前再次运行本命令可继续，期限后运行则取回价款。"
+            "若卖方记录交付而本方未予理会，卖方将获得价款。\n    {2}",
+            id, time_text({order.record.delivery_deadline_ms()}, context.zone), command);
+    }
+    if (status == wire::DELIVERED) {
+        return context.say(
+            "Order {0} is recorded as delivered, and you have not accepted it. "
+            "The same command tries again.\n  {1}",
+            "订单 {0} 已记录交付，本方尚未验收。再次运行本命令可重试。\n  {1}", id,
+            complaint_advice(context, flags, order));
+    }
+    if (status == wire::DELIVERY_ACCEPTED) {
+        return context.say(
+            "Order {0} is accepted, but not settled yet. To finish it later:\n    {1}",
+            "订单 {0} 已验收，尚未结算。稍后可用此命令完成：\n    {1}", id, command);
+    }
+    if (status == wire::COMPLAINED) {
+        return context.say(
+            "You have complained about order {0}. Its price stays in escrow until the "
+            "decision. To follow the case:\n    sanquan trade show {0}{1}\n    sanquan "
+            "waiting{1}",
+            "本方已就订单 {0} 提出投诉，裁定前价款继续托管。查看进展：\n    sanquan trade "
+            "show {0}{1}\n    sanquan waiting{1}",
+            id, flag_with("as", flags.as));
+    }
+    if (status == wire::REFUNDED) {
+        return context.say("Order {0} was refunded. {1}", "订单 {0} 已退款。{1}", id,
+                           again_advice(context, flags, order));
+    }
+    return context.say("Order {0} is settled, and this command will not pay for it again. {1}",
+                       "订单 {0} 已结算，本命令不会重复付款。{1}", id,
+                       again_advice(context, flags, order));
+}
+
+}  // namespace sanquan::cli::buy
