@@ -1,27 +1,20 @@
-"""Goal: the Python client and its documented examples work against a real node.
+"""Goal: the Python client signs, submits and reads on a real node.
 
-Method: one validator with SM3 runs the examples as printed, then the calls that they leave out.
+Method: one validator with SM3 answers the calls that the examples in examples_test.py leave out.
 """
 
 import asyncio
 import json
 import os
-import re
-import subprocess
-import sys
 import unittest
 from datetime import UTC, datetime
 from decimal import Decimal
 
 import sanquan
-from environment import ROOT
+from guarantees.play import Play
 from network import Network
 from offline_test import error_of
 from vouchers import Sm2Key
-
-
-def examples(name):
-    return "".join(re.findall(r"^```python\n(.*?)^```$", (ROOT / name).read_text("utf-8"), re.MULTILINE | re.DOTALL))
 
 
 def issue(reference):
@@ -40,16 +33,16 @@ class Ledger(unittest.TestCase):
         self.bank.acting_as("informatisation-authority").send({"register_organisation": {
             "id": organisation, "name": {"zh": organisation}, "kind": "ENTERPRISE", "region": "530000", "keys": [key], "threshold": 1}})
 
-    def test_printed_examples(self):
-        first_trade = examples("README.md")
-        self.assertEqual(first_trade, examples("README.zh.md"))
-        self.assertLessEqual(first_trade.count("\n"), 15)
-        done = subprocess.run([sys.executable, "-W", "always::ResourceWarning", "-c", first_trade + examples("client/python/README.md")],
-                              cwd=self.network.directory, capture_output=True, text=True, timeout=120, check=False)
-        self.assertEqual((done.returncode, done.stderr), (0, ""), done.stderr)
-        self.assertIn("SELLER_NOT_OWNER", done.stdout)
+    def test_two_organisations_sign_a_sale_of_ownership(self):
+        seller, buyer, price = "X-PLATFORM-COMPANY", self.bank.acting_as("data-exchange"), sanquan.money("125.00")
+        asset = Play(self.network).asset(seller)
+        self.bank.send({"issue_money": {"to": buyer.organisation, "money": price, "reference": "deposit-1"}})
+        terms = {"asset": asset, "seller": seller, "buyer": buyer.organisation, "price": price}
+        sale = buyer.send({"trade_ownership": {**terms, "client_reference": "sale-1"}}, also=[seller])
+        self.assertTrue(sanquan.verify(buyer.receipt_voucher(sale.id), buyer.chain.id).receipt["done"])
         self.assertEqual([row["amount"] for row in self.regulator.journal(kind="sale")], ["12500"])
-        self.assertIn("VERIFIED", self.network.cli("verify", str(self.network.directory / "owner.voucher")).stdout)
+        refusal = error_of(lambda: buyer.send({"trade_ownership": {**terms, "client_reference": "sale-2"}}, also=[seller]))
+        self.assertEqual((refusal.code, refusal.would_pass["seller"]), ("SELLER_NOT_OWNER", buyer.organisation))
 
     def test_a_statement_is_made_and_ended(self):
         authority = self.bank.acting_as("informatisation-authority")

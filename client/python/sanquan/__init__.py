@@ -4,22 +4,33 @@ Start with `Client`, or `AsyncClient` under asyncio. `verify` checks a voucher w
 """
 
 from . import wire
+from .amounts import Money
 from .async_client import AsyncClient
 from .chain import Chain
 from .client import Client
-from .errors import OutcomeUnknown, Refused, SanquanError
+from .errors import OutcomeUnknown, Refused, SanquanError, WrongContent
 from .events import Event
 from .keys import PrivateKey, Signer, key_registration
 from .profile import Node, Profile
+from .proof.trade import Party, Payment, Trade, verify_trade
 from .proof.trust import Trust, verify_trust
 from .proof.voucher import Anchor, Fact, verify
 from .signatures import PublicKey
 from .tables import Report, Table
+from .trade.assets import Sale, Step
+from .trade.cases import Case
+from .trade.fetching import Fetched
+from .trade.listings import Listing, Share
+from .trade.orders import Order
+from .trade.purchase import Purchase
+from .trade.rights import Grant
+from .trade.values import fingerprint
 from .transaction import Outcome, Transaction
 from .units import from_now, money
 
 __all__ = [
-    "Anchor", "AsyncClient", "Chain", "Client", "Event", "Fact", "Node", "Outcome", "OutcomeUnknown", "PrivateKey", "Profile",
-    "PublicKey", "Refused", "Report", "SanquanError", "Signer", "Table", "Transaction", "Trust", "from_now", "key_registration",
-    "money", "verify", "verify_trust", "wire",
+    "Anchor", "AsyncClient", "Case", "Chain", "Client", "Event", "Fact", "Fetched", "Grant", "Listing", "Money", "Node", "Order", "Outcome",
+    "OutcomeUnknown", "Party", "Payment", "PrivateKey", "Profile", "PublicKey", "Purchase", "Refused", "Report", "Sale", "SanquanError",
+    "Share", "Signer", "Step", "Table", "Trade", "Transaction", "Trust", "WrongContent", "fingerprint", "from_now", "key_registration",
+    "money", "verify", "verify_trade", "verify_trust", "wire",
 ]

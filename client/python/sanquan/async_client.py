@@ -10,8 +10,9 @@ from pathlib import Path
 from typing import Literal, Self
 
 from . import wire
+from .amounts import Currencies, Price
 from .codec import Json
-from .errors import Refused, SanquanError, require
+from .errors import SanquanError, require
 from .events import Event, read_events
 from .keys import Signer
 from .profile import Profile
@@ -20,6 +21,19 @@ from .references import UseReferences
 from .signing import KeyRing, LedgerClock
 from .submitter import BUNDLE_SIZE, Submitter
 from .tables import Report, Table
+from .trade.assets import AsyncAssets, Sale
+from .trade.balances import AsyncBalances
+from .trade.cases import AsyncCases
+from .trade.destination import Destination
+from .trade.fetching import Fetched, Fetcher
+from .trade.listings import AsyncListings
+from .trade.orders import AsyncOrders
+from .trade.purchase import Buyer, Purchase
+from .trade.rights import AsyncRights
+from .trade.selling import Description, Seller, SourceClass, Terms
+from .trade.service import Progress
+from .trade.session import Session
+from .trade.values import Duration, HasId, duration_ms, id_of
 from .transaction import VALIDITY_MS, Outcome, Stage, Transaction
 from .transport import CONNECTIONS_MAX, Request, Transport, is_node_specific, is_transient, parse_json, target_of
 
@@ -43,6 +57,7 @@ class AsyncClient:
         self._clock = LedgerClock(self._transport)
         self._references = UseReferences(self._transport)
         self._keys = KeyRing(self.profile, signers or {}, self._transport, self._clock)
+        self._currencies = Currencies(self._transport)
 
     def acting_as(self, organisation: str) -> Self:
         """A client for another organisation, by id or alias. It shares this one's connections and keys."""
@@ -60,6 +75,77 @@ class AsyncClient:
     async def __aexit__(self, *_: object) -> None:
         await self.close()
 
+    @property
+    def listings(self) -> AsyncListings:
+        """What is for sale."""
+        return AsyncListings(self._session)
+
+    @property
+    def orders(self) -> AsyncOrders:
+        """Each step of an order."""
+        return AsyncOrders(self._session)
+
+    @property
+    def assets(self) -> AsyncAssets:
+        """What stands between an asset and its first sale."""
+        return AsyncAssets(self._session)
+
+    @property
+    def rights(self) -> AsyncRights:
+        """Grants and licences."""
+        return AsyncRights(self._session)
+
+    @property
+    def cases(self) -> AsyncCases:
+        """What waits for this office to decide."""
+        return AsyncCases(self._session)
+
+    @property
+    def balances(self) -> AsyncBalances:
+        """What this organisation can spend."""
+        return AsyncBalances(self._session)
+
+    async def buy(self, listing: HasId | str, *, to: str | Path, max_price: Price | None = None, purpose: str | None = None,
+                  reference: str | None = None, inspect: bool = False, overwrite: bool = False, deliver_within: Duration = "1h",
+                  max_size: int | None = None, progress: Progress | None = None) -> Purchase:
+        """Orders a licence, downloads the file, checks it, accepts, settles, and saves the voucher as TO.voucher.
+
+        After any error or crash, repeat the call: it continues, and never pays twice. To buy a listing again, pass a new `reference`.
+        Accepting ends your right to complain. `inspect=True` stops before that, and so do wrong bytes, which raise `WrongContent`.
+        `progress` runs on the client's event loop, so it must not wait for this client.
+        """
+        async with Destination(to, overwrite=overwrite, max_size=max_size) as destination:
+            buyer = Buyer(self._session, destination, progress)
+            purchase = await buyer.receive(await buyer.order(id_of(listing), reference, purpose, max_price, deliver_within))
+            return purchase if inspect else await buyer.close(purchase)
+
+    async def fetch(self, what: HasId | str, *, to: str | Path, max_price: Price | None = None, purpose: str | None = None,
+                    seller: str | None = None, overwrite: bool = False, max_size: int | None = None,
+                    progress: Progress | None = None) -> Fetched:
+        """Downloads and checks the file of an order, a grant, a listing that you bought, or an asset that is open or licensed to you.
+
+        A counted or paid licence spends one use, of at most `max_price`. Repeating an interrupted call spends none.
+        `seller` names the service of an open asset, which is its largest owner's by default.
+        """
+        async with Destination(to, overwrite=overwrite, max_size=max_size) as destination:
+            fetcher = Fetcher(self._session, destination, progress)
+            return await fetcher.fetch(id_of(what), seller and self.profile.organisation_id(seller), purpose, max_price)
+
+    async def sell(self, file: str | Path, *, title: str, sector: str, price: Price, term: Duration, description: str = "",
+                   purposes: Sequence[str] = (), exchange: str | None = None, source: SourceClass | None = None,
+                   level: wire.Level = "GENERAL", access: wire.AccessLevel = "PUBLIC", identifier: str | None = None,
+                   again: bool = False, wait: Duration = "0s") -> Sale:
+        """Registers a file, notes it for `sanquan serve`, and signs every step to its listing that you may sign now.
+
+        The answer's `next` says who must act. Repeat the call to continue, or let it `wait` for the offices, such as "10m".
+        `access` is who may see the description. `again=True` lists a file anew after a refusal or a withdrawal.
+        For co-owners, operators, fees and personal data, use `sanquan sell`.
+        """
+        terms = Terms(await self._currencies.read(price), duration_ms(term), [purposes] if isinstance(purposes, str) else list(purposes),
+                      exchange and self.profile.organisation_id(exchange), again)
+        about = Description(title, description, sector, source, level, access, identifier)
+        return await Seller(self._session, terms).sell(Path(file), about, duration_ms(wait))
+
     async def send(self, *operations: wire.Operation, also: Sequence[str] = (), wait: Literal["final", "sealed"] = "final") -> Outcome:
         """Builds, signs and submits operations. Either all take effect, or none does and this raises `Refused`.
 
@@ -70,7 +156,7 @@ class AsyncClient:
         """
         outcome = await self.submit(await self.sign(await self.build(*operations, also=also), also=also), wait=wait)
         if outcome.accepted is False:
-            raise Refused(outcome, self.profile.language)
+            raise await self._session.refusal(outcome)
         return outcome
 
     async def build(self, *operations: wire.Operation, also: Sequence[str] = (), atomic: bool = True,
@@ -221,6 +307,10 @@ class AsyncClient:
         fact = verify(voucher, self.chain.id)
         require(fact.key == key and fact.at == (fact.height if at is None else at), "BAD_ANSWER", "the node proved something else")
         return voucher
+
+    @property
+    def _session(self) -> Session:
+        return Session(self, self._currencies, self._clock.now_ms, self._reader, self._transport.timeout)
 
     def _parties(self, also: Sequence[str] = ()) -> list[str]:
         require(self.organisation, "NO_SIGNING_KEY", 'this client is anonymous; use client.acting_as("ORGANISATION")')

@@ -1,89 +1,75 @@
 """The synchronous client. It runs an `AsyncClient` on a thread of its own, so it also works in a notebook."""
 
-from __future__ import annotations
-
-import asyncio
 import copy
-import functools
-import os
-import threading
-import weakref
-from collections.abc import AsyncGenerator, Awaitable, Callable, Generator, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
-from typing import Concatenate, ParamSpec, Self, TypeVar
+from typing import Self
 
 from .async_client import AsyncClient
+from .blocking import Blocking, LoopThread, blocking, iterating
 from .errors import SanquanError
 from .keys import Signer
 from .profile import Profile
+from .trade.assets import AsyncAssets
+from .trade.balances import AsyncBalances
+from .trade.cases import AsyncCases
+from .trade.listings import AsyncListings
+from .trade.orders import AsyncOrders
+from .trade.rights import AsyncRights
 from .transaction import Outcome, Stage, Transaction
 
-P = ParamSpec("P")
-T = TypeVar("T")
+
+class Listings(Blocking[AsyncListings]):
+    search = blocking(AsyncListings.search)
+    get = blocking(AsyncListings.get)
+    create = blocking(AsyncListings.create)
+    pause = blocking(AsyncListings.pause)
+    resume = blocking(AsyncListings.resume)
+    withdraw = blocking(AsyncListings.withdraw)
 
 
-class _LoopThread:
-    """An event loop that closes `client` when it is stopped or collected, or when the program exits."""
-
-    def __init__(self, client: AsyncClient) -> None:
-        loop, stopped, process = asyncio.new_event_loop(), asyncio.Event(), os.getpid()
-
-        def serve() -> None:
-            with asyncio.Runner(loop_factory=lambda: loop) as runner:
-                runner.run(stopped.wait())
-                for task in asyncio.all_tasks(loop):
-                    task.cancel()
-                runner.run(client.close())
-
-        def stop() -> None:
-            if os.getpid() == process:
-                loop.call_soon_threadsafe(stopped.set)
-                if threading.current_thread() is not thread:
-                    thread.join(timeout=5)
-
-        thread = threading.Thread(target=serve, name="sanquan", daemon=True)
-        thread.start()
-        self._loop, self._process = loop, process
-        self.stop = weakref.finalize(self, stop)
-
-    def run(self, start: Callable[[], Awaitable[T]]) -> T:
-        async def call() -> T:
-            return await start()
-
-        if not self.stop.alive or os.getpid() != self._process:
-            raise RuntimeError("this Client is closed or was made before a fork; make a new one")
-        future = asyncio.run_coroutine_threadsafe(call(), self._loop)
-        try:
-            return future.result()
-        finally:
-            future.cancel()  # after Ctrl-C
+class Orders(Blocking[AsyncOrders]):
+    create = blocking(AsyncOrders.create)
+    get = blocking(AsyncOrders.get)
+    by_reference = blocking(AsyncOrders.by_reference)
+    list = blocking(AsyncOrders.list)
+    deliver = blocking(AsyncOrders.deliver)
+    accept = blocking(AsyncOrders.accept)
+    complain = blocking(AsyncOrders.complain)
+    cancel = blocking(AsyncOrders.cancel)
+    settle = blocking(AsyncOrders.settle)
+    voucher = blocking(AsyncOrders.voucher)
 
 
-def _blocking(method: Callable[Concatenate[AsyncClient, P], Awaitable[T]]) -> Callable[Concatenate[Client, P], T]:
-    @functools.wraps(method)
-    def call(self: Client, /, *args: P.args, **kwargs: P.kwargs) -> T:
-        return self._thread.run(lambda: method(self._client, *args, **kwargs))
-    return call
+class Assets(Blocking[AsyncAssets]):
+    steps = blocking(AsyncAssets.steps)
 
 
-def _iterating(method: Callable[Concatenate[AsyncClient, P], AsyncGenerator[T, None]],
-               ) -> Callable[Concatenate[Client, P], Generator[T, None, None]]:
-    @functools.wraps(method)
-    def call(self: Client, /, *args: P.args, **kwargs: P.kwargs) -> Generator[T, None, None]:
-        items = method(self._client, *args, **kwargs)  # the loop closes it if the caller abandons it
-        try:
-            while True:
-                yield self._thread.run(items.__anext__)
-        except StopAsyncIteration:
-            return
-    return call
+class Rights(Blocking[AsyncRights]):
+    grant = blocking(AsyncRights.grant)
+    revoke = blocking(AsyncRights.revoke)
+    list = blocking(AsyncRights.list)
 
 
-class Client:
+class Cases(Blocking[AsyncCases]):
+    list = blocking(AsyncCases.list)
+    get = blocking(AsyncCases.get)
+    approve = blocking(AsyncCases.approve)
+    refuse = blocking(AsyncCases.refuse)
+    approve_listing = blocking(AsyncCases.approve_listing)
+    refuse_listing = blocking(AsyncCases.refuse_listing)
+
+
+class Balances(Blocking[AsyncBalances]):
+    get = blocking(AsyncBalances.get)
+    list = blocking(AsyncBalances.list)
+
+
+class Client(Blocking[AsyncClient]):
     """Reads and writes a ledger as one organisation, or reads it anonymously. Threads may share it.
 
-        with Client("net", "data-exchange") as exchange:
-            print(exchange.journal(kind="trade").to_pandas())
+        with Client("net", "lake-ferry") as client:
+            client.buy(client.listings.search("rain")[0], to="rain.csv")
 
     `profile` defaults to $SANQUAN_PROFILE. Keys come from the profile, unless `signers` has some for that organisation.
     Each request tries the profile's validators for up to `timeout` seconds.
@@ -91,14 +77,44 @@ class Client:
 
     def __init__(self, profile: Profile | str | Path | None = None, organisation: str = "", *,
                  signers: Mapping[str, Sequence[Signer]] | None = None, timeout: float = 30) -> None:
-        self._client = AsyncClient(profile, organisation, signers=signers, timeout=timeout)
-        self._thread = _LoopThread(self._client)
+        client = AsyncClient(profile, organisation, signers=signers, timeout=timeout)
+        super().__init__(client, LoopThread(client))
         self.profile, self.chain = self._client.profile, self._client.chain
 
     @property
     def organisation(self) -> str:
         """The id of the organisation that this client acts as."""
         return self._client.organisation
+
+    @property
+    def listings(self) -> Listings:
+        """What is for sale."""
+        return Listings(self._client.listings, self._thread)
+
+    @property
+    def orders(self) -> Orders:
+        """Each step of an order."""
+        return Orders(self._client.orders, self._thread)
+
+    @property
+    def assets(self) -> Assets:
+        """What stands between an asset and its first sale."""
+        return Assets(self._client.assets, self._thread)
+
+    @property
+    def rights(self) -> Rights:
+        """Grants and licences."""
+        return Rights(self._client.rights, self._thread)
+
+    @property
+    def cases(self) -> Cases:
+        """What waits for this office to decide."""
+        return Cases(self._client.cases, self._thread)
+
+    @property
+    def balances(self) -> Balances:
+        """What this organisation can spend."""
+        return Balances(self._client.balances, self._thread)
 
     def acting_as(self, organisation: str) -> Self:
         """A client for another organisation, by id or alias. It shares this one's connections and keys."""
@@ -122,19 +138,22 @@ class Client:
         return self._thread.run(lambda: self._client.submit_all(ready, wait=wait, connections=connections))
 
     submit_all.__doc__ = AsyncClient.submit_all.__doc__
-    send = _blocking(AsyncClient.send)
-    build = _blocking(AsyncClient.build)
-    prepare = _blocking(AsyncClient.prepare)
-    sign = _blocking(AsyncClient.sign)
-    dry_run = _blocking(AsyncClient.dry_run)
-    submit = _blocking(AsyncClient.submit)
-    outcome = _blocking(AsyncClient.outcome)
-    get = _blocking(AsyncClient.get)
-    download = _blocking(AsyncClient.download)
-    pages = _iterating(AsyncClient.pages)
-    items = _iterating(AsyncClient.items)
-    journal = _blocking(AsyncClient.journal)
-    report = _blocking(AsyncClient.report)
-    events = _iterating(AsyncClient.events)
-    receipt_voucher = _blocking(AsyncClient.receipt_voucher)
-    state_voucher = _blocking(AsyncClient.state_voucher)
+    buy = blocking(AsyncClient.buy)
+    fetch = blocking(AsyncClient.fetch)
+    sell = blocking(AsyncClient.sell)
+    send = blocking(AsyncClient.send)
+    build = blocking(AsyncClient.build)
+    prepare = blocking(AsyncClient.prepare)
+    sign = blocking(AsyncClient.sign)
+    dry_run = blocking(AsyncClient.dry_run)
+    submit = blocking(AsyncClient.submit)
+    outcome = blocking(AsyncClient.outcome)
+    get = blocking(AsyncClient.get)
+    download = blocking(AsyncClient.download)
+    pages = iterating(AsyncClient.pages)
+    items = iterating(AsyncClient.items)
+    journal = blocking(AsyncClient.journal)
+    report = blocking(AsyncClient.report)
+    events = iterating(AsyncClient.events)
+    receipt_voucher = blocking(AsyncClient.receipt_voucher)
+    state_voucher = blocking(AsyncClient.state_voucher)

@@ -2,14 +2,19 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
+    from .amounts import Money
     from .transaction import Outcome, Transaction
 
 
 class SanquanError(Exception):
-    """A request, file or value was refused. `status` is the HTTP status if a node answered."""
+    """A request, file or value was refused. `status` is the HTTP status if a server answered, and `problem` its answer."""
+
+    problem: Mapping[str, Any] = {}
 
     def __init__(self, code: str, detail: str, status: int | None = None) -> None:
         super().__init__(code, detail, status)
@@ -20,16 +25,25 @@ class SanquanError(Exception):
 
 
 class Refused(SanquanError):
-    """A rule refused an operation. `facts` is what the rule read, and `would_pass` what it would have accepted."""
+    """A rule refused an operation. `facts` is what the rule read, and `would_pass` what it would have accepted.
 
-    def __init__(self, outcome: Outcome, language: str = "en") -> None:
+    Both hold the receipt's text, in which amounts are minor units. `money` and `would_pass_money` have those amounts as `Money`.
+    """
+
+    def __init__(self, outcome: Outcome, language: str = "en", places: Mapping[str, int] | None = None) -> None:
+        from .amounts import money_in  # that module raises these errors
+
         result = next((one for one in outcome.results if one["code"] != "OK"), outcome.receipt)
         self.outcome = outcome
         self.facts: dict[str, str] = {fact["name"]: fact["value"] for fact in result.get("facts") or []}
         self.would_pass: dict[str, str] = {fact["name"]: fact["value"] for fact in result.get("would_pass") or []}
-        parts = [result.get(language), self.facts and f"facts: {self.facts}", self.would_pass and f"would pass: {self.would_pass}"]
+        self.money: dict[str, Money] = money_in(result.get("facts") or [], places or {})
+        self.would_pass_money: dict[str, Money] = money_in(result.get("would_pass") or [], places or {})
+        facts = self.facts | {name: str(amount) for name, amount in self.money.items()}
+        would_pass = self.would_pass | {name: str(amount) for name, amount in self.would_pass_money.items()}
+        parts = [result.get(language), facts and f"facts: {facts}", would_pass and f"would pass: {would_pass}"]
         super().__init__(result["code"], "\n  ".join([*map(str, filter(None, parts)), f"transaction {outcome.id}"]))
-        self.args = (outcome, language)  # task queues pickle exceptions by their arguments
+        self.args = (outcome, language, places)  # task queues pickle exceptions by their arguments
 
 
 class OutcomeUnknown(SanquanError):
@@ -40,6 +54,16 @@ class OutcomeUnknown(SanquanError):
                                      "error's `transaction` again or ask for its outcome before you build another", cause.status)
         self.transaction = transaction
         self.args = (transaction, cause)
+
+
+class WrongContent(SanquanError):
+    """The seller's bytes have the fingerprint `received` instead of `expected`. They were not accepted, and are kept in `file`."""
+
+    def __init__(self, expected: str, received: str, file: Path, order: str | None = None) -> None:
+        advice = f"; unless you call orders.complain({order!r}, reason=…) before the deadline, the seller is paid" if order else ""
+        super().__init__("WRONG_CONTENT", f"the delivery in {file} should have the fingerprint {expected}, not {received}{advice}")
+        self.expected, self.received, self.file, self.order = expected, received, file, order
+        self.args = (expected, received, file, order)
 
 
 def require(holds: object, code: str, detail: str) -> None:

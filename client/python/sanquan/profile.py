@@ -39,6 +39,7 @@ class Profile:
     keys_dir: Path | None = None
     passphrase_file: Path | None = None
     language: str = "en"
+    folder: Path | None = None
 
     @classmethod
     def load(cls, path: str | Path | None = None) -> Self:
@@ -54,7 +55,7 @@ class Profile:
             return cls(Chain(table["chain_id"], table["hash"]),
                        [Node(**node | {"ca_file": beside(node.get("ca_file"))}) for node in table["nodes"]],
                        {entry["alias"]: entry["id"] for entry in table.get("organisations", [])},
-                       beside(table.get("keys_dir")), beside(table.get("passphrase_file")), table.get("language", "en"))
+                       beside(table.get("keys_dir")), beside(table.get("passphrase_file")), table.get("language", "en"), file.parent)
         except OSError as error:
             raise SanquanError("BAD_PROFILE", f"cannot open {file}; pass the network's folder or set SANQUAN_PROFILE") from error
         except (ValueError, KeyError, TypeError, AttributeError) as error:

@@ -7,7 +7,7 @@ import ssl
 import time
 from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, datetime
 from urllib.parse import quote, urlencode
 
@@ -75,6 +75,7 @@ class Request:
     content_type: str = "application/json"
     signer: Signer | None = None
     in_doubt: bool = False  # set once a node may have acted on it without saying so
+    headers: Mapping[str, str] = field(default_factory=dict)
 
 
 class _KeyPin(aiohttp.Fingerprint):
@@ -98,7 +99,9 @@ async def _read(response: aiohttp.ClientResponse) -> bytes:
 def problem_of(body: bytes, status: int | None = None) -> SanquanError:
     try:
         problem = parse_json(body)
-        return SanquanError(str(problem["code"]), f"{problem['title']} {problem['detail']}".strip(), status or int(problem["status"]))
+        error = SanquanError(str(problem["code"]), f"{problem['title']} {problem['detail']}".strip(), status or int(problem["status"]))
+        error.problem = problem
+        return error
     except (SanquanError, KeyError, TypeError, ValueError, OverflowError):
         return SanquanError("BAD_ANSWER", f"HTTP {status}", status)
 
@@ -163,7 +166,7 @@ class Transport:
             async with self._session.request(method, URL(f"https://{node.address}{request.target}", encoded=True),
                                              data=request.body or None, headers=self._headers(method, request),
                                              ssl=self._tls[node], timeout=timeout, allow_redirects=False) as response:
-                if response.status not in (200, 202):
+                if response.status not in (200, 202, 206):
                     raise problem_of(await _read(response), response.status)
                 yield response
         except SanquanError as error:
@@ -177,7 +180,7 @@ class Transport:
             raise SanquanError(code, f"{node.address} did not answer; run `sanquan doctor`") from error
 
     def _headers(self, method: str, request: Request) -> dict[str, str]:
-        headers = {"Accept-Language": self._profile.language}
+        headers = {"Accept-Language": self._profile.language, **request.headers}
         if request.body:
             headers["Content-Type"] = request.content_type
         if request.signer:

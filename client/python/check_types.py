@@ -1,0 +1,17 @@
+"""Mistakes that mypy must find in a caller's program. It refuses an `ignore` that is not needed, so the lint gate tests each line."""
+
+from typing import assert_type
+
+import sanquan
+
+
+async def mistakes(client: sanquan.Client, other: sanquan.AsyncClient) -> None:
+    assert_type(client.buy(client.listings.search("rain")[0], to="rain.csv").order.price, sanquan.Money | None)
+    assert_type(await other.orders.list(), list[sanquan.Order])
+    client.buy("L-1")  # type: ignore[call-arg]
+    await other.buy("L-1")  # type: ignore[call-arg]
+    client.sell("rain.csv", title="Rain", sector="Tourism", price="5.00:CNY")  # type: ignore[call-arg]
+    client.orders.complain("O-1")  # type: ignore[call-arg]
+    client.orders.create("L-1", max_price=5.0)  # type: ignore[arg-type]
+    client.orders.list(status="PAID")  # type: ignore[arg-type]
+    client.cases.approve("A-1")  # type: ignore[call-arg]

@@ -1,0 +1,113 @@
+"""`client.listings`: what is for sale."""
+
+import secrets
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from typing import get_args
+
+from .. import wire
+from ..amounts import Money, Price
+from ..codec import Json
+from ..errors import Refused
+from .session import Session, collect, segment
+from .values import Duration, HasId, duration_ms, duration_of, end_ms, id_of, sorted_actions, text_of, time_of
+
+
+@dataclass(frozen=True)
+class Listing:
+    """An offer of licences. It can be ordered while its `status` is LISTED. `raw` is the node's whole answer."""
+
+    id: str
+    title: str
+    description: str = field(repr=False)
+    asset: str
+    seller: str
+    seller_name: str = field(repr=False)
+    status: str
+    price: Money | None
+    term: timedelta
+    until: datetime = field(repr=False)
+    actions: tuple[wire.Action, ...] = field(repr=False)
+    purposes: tuple[str, ...] = field(repr=False)
+    exclusive: bool = field(repr=False)
+    media_type: str = field(repr=False)
+    content: str = field(repr=False)  # the file's fingerprint
+    raw: Json = field(repr=False, compare=False)
+
+
+@dataclass(frozen=True)
+class Share:
+    """A payee's part of each price. 10,000 basis points are the whole."""
+
+    part: wire.SplitPart
+    organisation: str
+    basis_points: int
+
+
+class AsyncListings:
+    def __init__(self, session: Session) -> None:
+        self._session, self._client = session, session.client
+
+    async def search(self, words: str = "", *, sector: str | None = None, limit: int | None = None) -> list[Listing]:
+        """The listings that can be ordered now and whose description has all the words. `sector` is a code or a name."""
+        query = {"q": words or None, "sector": sector and await self._session.sector_code(sector), "open": "true", "details": "true"}
+        return await collect(self._client.items("/v1/market/listings", **query), self._read, limit)
+
+    async def get(self, listing: HasId | str) -> Listing:
+        """One listing, whatever its status."""
+        return await self._load(id_of(listing))
+
+    async def create(self, asset: str, *, grant: HasId | str, price: Price, term: Duration, exchange: str,
+                     split: Sequence[Share] | None = None, until: datetime | Duration = "365d", actions: Sequence[wire.Action] = ("USE",),
+                     purposes: Sequence[str] = (), constraints: Sequence[wire.Constraint] = (), exclusive: bool = False,
+                     reference: str | None = None) -> Listing:
+        """Offers licences under your operating right. The exchange must approve the listing; `sell` does all the steps before it.
+
+        By default, you get the whole price as the owner. A repeated `reference` returns the first listing.
+        """
+        name, parts = self._client.profile.organisation_id, get_args(wire.SplitPart)
+        shares = sorted(split or [Share("OWNER", self._session.organisation, 10_000)],
+                        key=lambda share: parts.index(share.part) if share.part in parts else 0)
+        try:
+            outcome = await self._client.send({"create_listing": {
+                "reference": reference or f"listing-{secrets.token_hex(12)}", "asset": asset, "grant": id_of(grant), "mode": "TRADE_MODE",
+                "price": (await self._session.currencies.read(price)).to_wire(), "exchange": name(exchange),
+                "split": [{"part": one.part, "organisation": name(one.organisation), "basis_points": one.basis_points} for one in shares],
+                "actions": sorted_actions(actions), "constraints": list(constraints), "purposes": list(purposes), "exclusive": exclusive,
+                "licence_term_ms": duration_ms(term), "valid_until_ms": end_ms(until, await self._session.now_ms())}})
+        except Refused as refusal:
+            if refusal.code != "REFERENCE_USED" or (first := await self._load(refusal.facts["used_by"])).asset != asset:
+                raise
+            return first
+        return await self._load(outcome.subject, outcome.height)
+
+    async def pause(self, listing: HasId | str) -> Listing:
+        """Takes no orders until you `resume`."""
+        return await self._change(listing, "PAUSE")
+
+    async def resume(self, listing: HasId | str) -> Listing:
+        """Takes orders again."""
+        return await self._change(listing, "UNPAUSE")
+
+    async def withdraw(self, listing: HasId | str) -> Listing:
+        """Ends your listing for good."""
+        return await self._change(listing, "DELIST")
+
+    async def _change(self, listing: HasId | str, change: wire.ListingChange) -> Listing:
+        outcome = await self._client.send({"change_listing": {"listing": id_of(listing), "change": change}})
+        return await self._load(id_of(listing), outcome.height)
+
+    async def _load(self, listing: str, height: int | None = None) -> Listing:
+        answer = await self._session.get_from(height, f"/v1/market/listings/{segment(listing)}")
+        return await self._read(answer["listing"] | {"about": answer.get("about", {})})
+
+    async def _read(self, raw: Json) -> Listing:
+        terms, about, language = raw["terms"], raw.get("about", {}), self._session.language
+        return Listing(
+            id=raw["id"], title=text_of(about.get("title"), language), description=text_of(about.get("description"), language),
+            asset=terms["asset"], seller=raw["seller"], seller_name=text_of(about.get("seller_name"), language),
+            status=raw.get("effective_status") or raw["status"], price=await self._session.currencies.read_optional(terms.get("price")),
+            term=duration_of(terms["licence_term_ms"]), until=time_of(terms["valid_until_ms"]), actions=tuple(terms["actions"]),
+            purposes=tuple(terms["purposes"]), exclusive=terms["exclusive"], media_type=about.get("media_type", ""),
+            content=about.get("content", ""), raw=raw)

@@ -1,0 +1,163 @@
+"""`client.orders`: each step of an order. `client.buy` takes all of the buyer's steps in one call."""
+
+import asyncio
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Literal
+
+from .. import wire
+from ..amounts import Money, Price
+from ..chain import sha256
+from ..codec import Json
+from ..errors import Refused, SanquanError, require
+from ..proof.trade import verify_trade
+from .listings import AsyncListings, Listing
+from .session import Session, collect, segment
+from .values import Duration, HasId, duration_ms, id_of, optional_time_of, time_of
+
+OrderStatus = Literal["FUNDED", "DELIVERED", "DELIVERY_ACCEPTED", "COMPLAINED", "SETTLED", "REFUNDED"]
+_ACCEPTANCE_MS = duration_ms("7d")
+
+
+@dataclass(frozen=True)
+class Order:
+    """A purchase of a licence. The price waits in escrow until the order is settled or refunded.
+
+    `grant` is the licence, from the settlement on. `paid` has what each payee got, as far as you may see it.
+    `content` is the fingerprint that was ordered; `orders.list` leaves it and `complaint_deadline` out.
+    """
+
+    id: str
+    status: OrderStatus
+    listing: str
+    asset: str
+    buyer: str
+    seller: str
+    price: Money | None
+    grant: str | None
+    purpose: str = field(repr=False)
+    placed: datetime = field(repr=False)
+    delivery_deadline: datetime = field(repr=False)
+    acceptance_deadline: datetime = field(repr=False)
+    complaint_deadline: datetime | None = field(repr=False)
+    settled: datetime | None = field(repr=False)
+    content: str | None = field(repr=False)
+    delivered: str | None = field(repr=False)
+    paid: dict[str, Money] = field(repr=False, compare=False)
+    raw: Json = field(repr=False, compare=False)
+
+
+def default_reference(listing: str) -> str:
+    """The command line uses the same, so each finds the other's order."""
+    return f"buy-{listing}"
+
+
+async def check_price(session: Session, price: Money | None, max_price: Price | None) -> None:
+    limit = await session.currencies.read_optional(max_price)
+    require(not price or not limit or (price.currency == limit.currency and price.minor <= limit.minor),
+            "PRICE_ABOVE_LIMIT", f"the price is {price}, and your limit is {limit}")
+
+
+def only_purpose(purposes: tuple[str, ...]) -> str:
+    require(len(purposes) <= 1, "PURPOSE_NOT_OFFERED", f"pass one of these as `purpose`: {', '.join(map(repr, purposes))}")
+    return purposes[0] if purposes else ""
+
+
+class AsyncOrders:
+    def __init__(self, session: Session) -> None:
+        self._session, self._client = session, session.client
+
+    async def create(self, listing: HasId | str, *, reference: str | None = None, purpose: str | None = None,
+                     max_price: Price | None = None, deliver_within: Duration = "1h") -> Order:
+        """Orders a licence and moves its price into escrow. A repeated `reference` returns the first order and pays nothing.
+
+        The default reference is the same for each call on a listing, so pass a new one to buy it again.
+        """
+        reference = reference or default_reference(id_of(listing))
+        order = await self.by_reference(reference)
+        if order is None:
+            offer = listing if isinstance(listing, Listing) else await AsyncListings(self._session).get(listing)
+            await check_price(self._session, offer.price, max_price)
+            order = await self._place(offer, reference, purpose or only_purpose(offer.purposes), duration_ms(deliver_within))
+        require(order.listing == id_of(listing), "REFERENCE_USED", f"{reference!r} belongs to order {order.id} of another listing")
+        return order
+
+    async def get(self, order: HasId | str) -> Order:
+        """An order that you are a party to, as it is now."""
+        return await self._load(id_of(order))
+
+    async def by_reference(self, reference: str) -> Order | None:
+        """The order that you placed under this reference, if any."""
+        order = await self._session.referenced("order", reference)
+        return await self._load(order) if order else None
+
+    async def list(self, *, status: OrderStatus | None = None, asset: str | None = None, limit: int | None = None) -> list[Order]:
+        """The orders that you may see, as buyer, seller, owner or office."""
+        orders = self._client.items("/v1/market/orders", status=status, asset=asset)
+        return await collect(orders, lambda record: self._read({"order": record}), limit)
+
+    async def deliver(self, order: HasId | str, *, content: str) -> Order:
+        """States the fingerprint of what you handed over. `sanquan serve` does this for the files that it serves."""
+        return await self._step(order, {"deliver": {"order": id_of(order), "delivered": content}})
+
+    async def accept(self, order: HasId | str, *, content: str) -> Order:
+        """Confirms the fingerprint of what you received. This ends your right to complain."""
+        return await self._step(order, {"accept_delivery": {"order": id_of(order), "received": content}})
+
+    async def complain(self, order: HasId | str, *, reason: str, evidence: str | None = None) -> Order:
+        """Disputes a delivery, so that the price stays in escrow. `evidence` is a fingerprint, by default that of the reason."""
+        return await self._step(order, {"complain": {"order": id_of(order), "reason": reason,
+                                                     "evidence": evidence or sha256(reason.encode())}})
+
+    async def cancel(self, order: HasId | str, *, reason: str = "") -> Order:
+        """Refunds an undelivered order. The seller may do so at any time, and the buyer after the delivery deadline."""
+        return await self._step(order, {"cancel_order": {"order": id_of(order), "reason": reason}})
+
+    async def settle(self, order: HasId | str) -> Order:
+        """Pays the escrow out and gives the buyer its licence."""
+        return await self._step(order, {"settle_order": {"order": id_of(order)}})
+
+    async def voucher(self, order: HasId | str) -> bytes:
+        """The verified voucher of a settled order. Anybody can check it with `verify_trade`."""
+        voucher = await self._client.download("/v1/proofs/trade", id=id_of(order))
+        trade = await asyncio.to_thread(verify_trade, voucher, self._client.chain.id)
+        require(trade.id == id_of(order), "BAD_ANSWER", "the node proved something else")
+        return voucher
+
+    async def _place(self, listing: Listing, reference: str, purpose: str, delivery_ms: int) -> Order:
+        deliver_by = await self._session.now_ms() + delivery_ms
+        acceptance_ms = min(_ACCEPTANCE_MS, int(listing.raw.get("acceptance_ms_max", 0)) or _ACCEPTANCE_MS)
+        terms: wire.PlaceOrder = {"client_reference": reference, "listing": listing.id, "purpose": purpose,
+                                  "delivery_deadline_ms": deliver_by, "acceptance_deadline_ms": deliver_by + acceptance_ms}
+        if listing.price:
+            terms["price"] = listing.price.to_wire()
+        try:
+            return await self._load((await self._client.send({"place_order": terms})).subject)
+        except Refused as refusal:
+            if refusal.code != "REFERENCE_USED":
+                raise
+            return await self._load(refusal.facts["used_by"])
+
+    async def _step(self, order: HasId | str, operation: wire.Operation) -> Order:
+        return await self._load(id_of(order), (await self._client.send(operation)).height)
+
+    async def _load(self, order: str, height: int | None = None) -> Order:
+        answer = await self._session.get_from(height, f"/v1/market/orders/{segment(order)}")
+        if answer["order"]["id"] != order:
+            raise SanquanError("BAD_ANSWER", "the node showed another order")
+        return await self._read(answer)
+
+    async def _read(self, answer: Json) -> Order:
+        record = answer["order"]
+        price = await self._session.currencies.read_optional(record.get("price"))
+        paid: dict[str, int] = {}
+        for part in record["paid"]:
+            paid[part["organisation"]] = paid.get(part["organisation"], 0) + int(part["amount"])
+        return Order(
+            id=record["id"], status=record["status"], listing=record["listing"], asset=record["asset"], buyer=record["buyer"],
+            seller=record["seller"], price=price, grant=record["usage_grant"] or None, purpose=record["purpose"],
+            placed=time_of(record["placed_ms"]), delivery_deadline=time_of(record["delivery_deadline_ms"]),
+            acceptance_deadline=time_of(record["acceptance_deadline_ms"]), settled=optional_time_of(record["settled_ms"]),
+            complaint_deadline=optional_time_of(answer.get("complaint_deadline_ms")),
+            content=answer.get("ordered_content") or None, delivered=record["delivered"] or None,
+            paid={payee: Money(price.currency, minor, price.places) for payee, minor in paid.items()} if price else {}, raw=answer)

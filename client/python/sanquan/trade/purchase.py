@@ -1,0 +1,83 @@
+"""A whole purchase. The order's status says what is left to do, so any program can continue where another one stopped."""
+
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from .. import wire
+from ..amounts import Price
+from ..errors import SanquanError, WrongContent, require
+from ..proof.trade import Trade, verify_trade
+from .destination import Destination, replace_file
+from .listings import AsyncListings
+from .orders import AsyncOrders, Order, check_price, default_reference
+from .service import Download, Progress, Source
+from .session import Session, segment
+from .values import Duration, HasId, time_of
+
+
+@dataclass(frozen=True)
+class Purchase:
+    """A file that has the fingerprint `content`. `trade` is what the voucher proves; after `inspect=True`, there is none yet."""
+
+    order: Order
+    file: Path
+    content: str = field(repr=False)
+    voucher: Path | None = None
+    trade: Trade | None = field(default=None, repr=False)
+
+
+class Buyer:
+    def __init__(self, session: Session, destination: Destination, progress: Progress | None) -> None:
+        self._session, self._destination, self._progress = session, destination, progress
+        self._orders = AsyncOrders(session)
+
+    async def order(self, listing: str, reference: str | None, purpose: str | None, max_price: Price | None,
+                    deliver_within: Duration) -> Order:
+        """Pays only if the file can arrive."""
+        reference = reference or default_reference(listing)
+        offer: HasId | str = listing
+        if not await self._session.referenced("order", reference):
+            offer = await AsyncListings(self._session).get(listing)
+            await check_price(self._session, offer.price, max_price)
+            require(offer.content, "ACCESS_NO_CONTENT", f"the asset of {listing} has no registered file; use orders.create")
+            await self._destination.holds(offer.content)
+            await self._download(Source(offer.seller, offer.asset, offer.content)).probe()
+        return await self._orders.create(offer, reference=reference, purpose=purpose, max_price=max_price, deliver_within=deliver_within)
+
+    async def receive(self, order: Order) -> Purchase:
+        if order.status == "FUNDED" and time_of(str(await self._session.now_ms())) > order.delivery_deadline:
+            order = await self._orders.cancel(order, reason="not delivered in time")
+        require(order.status != "REFUNDED", "ORDER_REFUNDED", f"order {order.id} was refunded; pass a new `reference` to buy again")
+        require(order.status != "COMPLAINED", "ORDER_DISPUTED", f"the complaint about order {order.id} waits for its decision")
+        if not order.content:
+            raise SanquanError("ACCESS_NO_CONTENT", f"the asset of order {order.id} has no registered file")
+        # The seller records the delivery when we ask for the file.
+        if not await self._destination.holds(order.content) or order.status == "FUNDED":
+            await self._download(Source(order.seller, order.asset, order.content, None if order.grant else order.id, order.grant)).run()
+        await self._session.get_when(lambda answer: answer["order"]["status"] != "FUNDED", f"/v1/market/orders/{segment(order.id)}")
+        content, order = order.content, await self._orders.get(order)
+        if order.status == "DELIVERED" and order.delivered != content:  # a network that is not strict takes any fingerprint
+            raise WrongContent(content, order.delivered or "", self._destination.file, order.id)
+        return Purchase(order, self._destination.file, content)
+
+    async def close(self, purchase: Purchase) -> Purchase:
+        order = purchase.order if purchase.order.status == "SETTLED" else await self._settle(purchase)
+        voucher, file = await self._orders.voucher(order), self._destination.beside("voucher")
+        replace_file(file, voucher)
+        return Purchase(order, purchase.file, purchase.content, file, verify_trade(voucher, self._session.client.chain.id))
+
+    def _download(self, source: Source) -> Download:
+        return Download(self._session, source, self._destination, self._progress)
+
+    async def _settle(self, purchase: Purchase) -> Order:
+        client, order = self._session.client, purchase.order
+        operations: list[wire.Operation] = [{"settle_order": {"order": order.id}}]
+        if order.status == "DELIVERED":
+            operations.insert(0, {"accept_delivery": {"order": order.id, "received": purchase.content}})
+        # An objection may delay the settlement, and the acceptance still stands.
+        outcome = await client.submit(await client.sign(await client.build(*operations, atomic=False)))
+        await self._session.get_from(outcome.height, f"/v1/market/orders/{segment(order.id)}")
+        order = await self._orders.get(order)
+        if order.status != "SETTLED":  # a refusal does not matter if somebody else settled first
+            raise await self._session.refusal(outcome)
+        return order

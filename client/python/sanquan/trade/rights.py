@@ -1,0 +1,72 @@
+"""`client.rights`: grants and licences."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Literal
+
+from .. import wire
+from ..amounts import Price
+from ..codec import Json
+from ..errors import SanquanError
+from .session import Session, collect
+from .values import Duration, HasId, end_ms, id_of, sorted_actions, time_of
+
+OPERATING_ACTIONS: tuple[wire.Action, ...] = ("AGGREGATE", "PROCESS", "LIST", "PRICE", "SUBLICENSE")
+
+
+@dataclass(frozen=True)
+class Grant:
+    """A right in an asset. `state` is OK, or the code that says why it cannot be used now."""
+
+    id: str
+    asset: str
+    grantor: str
+    holder: str
+    right: wire.Right
+    actions: tuple[wire.Action, ...]
+    state: str
+    start: datetime = field(repr=False)
+    until: datetime = field(repr=False)
+    raw: Json = field(repr=False, compare=False)
+
+
+async def _read(raw: Json) -> Grant:
+    record = raw["grant"]
+    return Grant(id=raw["id"], asset=record["asset"], grantor=record["grantor"], holder=record["holder"], right=record["right"],
+                 actions=tuple(record["actions"]), state=raw["state"], start=time_of(record["valid_from_ms"]),
+                 until=time_of(raw.get("effective_until_ms", record["valid_until_ms"])), raw=raw)
+
+
+class AsyncRights:
+    def __init__(self, session: Session) -> None:
+        self._session, self._client = session, session.client
+
+    async def grant(self, asset: str, *, holder: str, right: Literal["OPERATION_MANAGEMENT", "USAGE"], until: datetime | Duration,
+                    start: datetime | None = None, actions: Sequence[wire.Action] | None = None,
+                    constraints: Sequence[wire.Constraint] = (), exclusive: bool = False, parent: HasId | str = "",
+                    owners_basis_points: int = 0, price_min: Price | None = None) -> Grant:
+        """Gives a right that starts now. By default an operator may do all that selling needs, and a user may USE."""
+        now, holder = await self._session.now_ms(), self._client.profile.organisation_id(holder)
+        terms: wire.GrantRight = {
+            "asset": asset, "holder": holder, "right": right, "valid_from_ms": end_ms(start, now) if start else now,
+            "valid_until_ms": end_ms(until, now), "constraints": list(constraints), "exclusive": exclusive, "parent": id_of(parent),
+            "actions": sorted_actions((("USE",) if right == "USAGE" else OPERATING_ACTIONS) if actions is None else actions),
+            "owners_basis_points": owners_basis_points}
+        if price_min is not None:
+            terms["price_min"] = (await self._session.currencies.read(price_min)).to_wire()
+        outcome = await self._client.send({"grant_right": terms})
+        await self._session.get_from(outcome.height, "/v1/rights", asset=asset, holder=holder)
+        for grant in await self.list(asset, holder=holder):
+            if grant.id == outcome.subject:
+                return grant
+        raise SanquanError("BAD_ANSWER", f"grant {outcome.subject} was made, but the node does not list it")
+
+    async def revoke(self, grant: HasId | str, *, reason: str) -> None:
+        """Ends a grant that you made, or one in an asset that you own."""
+        await self._client.send({"revoke_right": {"grant": id_of(grant), "reason": reason}})
+
+    async def list(self, asset: str, *, holder: str | None = None, limit: int | None = None) -> list[Grant]:
+        """The grants in an asset that you may see, newest first."""
+        holder = holder and self._client.profile.organisation_id(holder)
+        return await collect(self._client.items("/v1/rights", "grants", asset=asset, holder=holder), _read, limit)

@@ -1,0 +1,170 @@
+"""Selling a file that one organisation owns alone. The node says which step is ready, and we write its operation ourselves."""
+
+import asyncio
+import mimetypes
+import re
+import time
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Literal
+
+from .. import wire
+from ..amounts import Money
+from ..codec import Json
+from ..errors import Refused, SanquanError, require
+from .assets import Sale
+from .listings import AsyncListings
+from .rights import OPERATING_ACTIONS
+from .served_files import ServedFiles
+from .session import Session, segment
+from .values import duration_ms, fingerprint
+
+SourceClass = Literal["ENTERPRISE_DATA", "PUBLIC_DATA"]
+
+_DAY_MS = duration_ms("1d")
+_OFFER_MS = 365 * _DAY_MS
+_SETTLING_MS = 60 * _DAY_MS  # a licence begins when its order is settled, and must end within the seller's grant
+_POLL_SECONDS = 0.5
+_SKIPPED: dict[str, wire.Stage] = {"aggregate": "AGGREGATED", "process": "PROCESSED"}
+_OWN_STEPS = ("grant", "license", *_SKIPPED, "offer")
+_ENDED = ("ASSET_REFUSED", "ASSET_CANCELLED")
+_OVERTAKEN = ("STAGE_ORDER", "REFERENCE_USED")  # another program, or the transaction of a killed one, came first
+
+
+@dataclass(frozen=True)
+class Description:
+    title: str
+    description: str
+    sector: str
+    source: SourceClass | None
+    level: wire.Level
+    access: wire.AccessLevel
+    identifier: str | None
+
+
+@dataclass(frozen=True)
+class Terms:
+    price: Money
+    term_ms: int
+    purposes: list[str]
+    exchange: str | None
+    again: bool
+
+
+def _text(text: str) -> wire.Text:
+    return {"zh": text} if re.search("[\u4000-\u9fff]", text) else {"en": text}
+
+
+class Seller:
+    def __init__(self, session: Session, terms: Terms) -> None:
+        self._session, self._client, self._terms = session, session.client, terms
+        self._height: int | None = None
+
+    async def sell(self, file: Path, about: Description, wait_ms: int) -> Sale:
+        require(self._terms.price.minor and self._terms.term_ms > 0, "BAD_REQUEST", "the price and the term must be above zero")
+        folder, seller = self._client.profile.folder, self._session.organisation
+        served = ServedFiles(folder, seller) if folder else None
+        known = served.find(file) if served and not about.identifier else None
+        if known and self._terms.again and (await self._load(known["asset"])).raw["asset"]["status"] in _ENDED:
+            known = None
+        content = await asyncio.to_thread(fingerprint, file, bytes.fromhex((known or {}).get("salt", "")))
+        asset = known["asset"] if known else await self._register(await self._registration(file, content, about))
+        sale = await self._load(asset)
+        require(sale.raw["asset"]["status"] not in _ENDED, "SALE_ENDED", f"{asset} was refused or cancelled; pass again=True to start anew")
+        require(sale.raw["asset"]["content"] == content, "NOT_AS_REGISTERED",
+                f"{file} differs from the registered asset {asset}; pass a new `identifier` to sell it as another")
+        require(sale.raw["owners"] == [seller], "BAD_REQUEST", f"{asset} has other owners; continue with `sanquan sell`")
+        if served:
+            await served.add(asset, file)
+        await self._check_listing(sale)
+        deadline = time.monotonic() + wait_ms / 1000
+        while not (sale := await self._advance(sale)).on_sale and time.monotonic() < deadline:
+            await asyncio.sleep(_POLL_SECONDS)
+            sale = await self._load(asset)
+        return sale
+
+    async def _registration(self, file: Path, content: str, about: Description) -> wire.RegisterAsset:
+        seller = self._session.organisation
+        record = (await self._client.get(f"/v1/organisations/{segment(seller)}"))["organisation"]
+        require(about.source or record["kind"] != "GOVERNMENT_BODY", "BAD_REQUEST", "a government body must name the data's `source`")
+        registration: wire.RegisterAsset = {
+            "dataset": {"catalogue": seller, "identifier": about.identifier or file.name, "title": _text(about.title),
+                        "access": about.access, "publisher": record["name"]["en"] or record["name"]["zh"],
+                        "media_type": mimetypes.types_map.get(file.suffix.lower(), "application/octet-stream")},
+            "owners": [{"organisation": seller, "basis_points": 10_000}], "responsible_officer": seller, "content": content,
+            "sector": await self._session.sector_code(about.sector), "region": record["region"], "level": about.level,
+            "source_class": about.source or "ENTERPRISE_DATA"}
+        if about.description:
+            registration["details"] = {"description": _text(about.description)}
+        return registration
+
+    async def _register(self, registration: wire.RegisterAsset) -> str:
+        """A dry run finds an earlier registration without leaving a refusal on the ledger."""
+        try:
+            trial = await self._client.dry_run(await self._client.build({"register_asset": registration}))
+            if not trial.accepted:
+                raise await self._session.refusal(trial)
+            outcome = await self._client.send({"register_asset": registration})
+        except Refused as refusal:
+            if refusal.code != "DUPLICATE_DATASET":
+                raise
+            return refusal.facts["asset"]
+        self._height = outcome.height
+        return outcome.subject
+
+    async def _load(self, asset: str) -> Sale:
+        terms = self._terms
+        answer = await self._session.get_from(
+            self._height, f"/v1/assets/{segment(asset)}/steps", seller=self._session.organisation, term_ms=terms.term_ms,
+            price=f"{terms.price.minor}:{terms.price.currency}", purpose=terms.purposes or None, exchange=terms.exchange)
+        require(answer["code"] == asset, "BAD_ANSWER", "the node showed another asset")
+        return Sale.from_json(answer, self._session.language)
+
+    async def _check_listing(self, sale: Sale) -> None:
+        if sale.listing:
+            listing, terms = await AsyncListings(self._session).get(sale.listing), self._terms
+            require((listing.price, duration_ms(listing.term)) == (terms.price, terms.term_ms), "NOT_AS_REGISTERED",
+                    f"listing {listing.id} has another price or term; withdraw it, and pass again=True")
+
+    async def _advance(self, sale: Sale) -> Sale:
+        """Signs each of our steps at most once, whatever the node says."""
+        unsigned = set(_OWN_STEPS)
+        while step := next((one.name for one in sale.steps if one.state == "ready" and one.name in unsigned), None):
+            unsigned.remove(step)
+            try:
+                self._height = (await self._client.send(self._operation(step, sale))).height
+            except Refused as refusal:
+                if refusal.code not in _OVERTAKEN:
+                    raise
+                self._height = refusal.outcome.height
+            sale = await self._load(sale.asset)
+        for blocked in sale.steps:
+            if blocked.state == "blocked":
+                raise SanquanError(blocked.refusal or "REFUSED_BY_LEDGER", f"{blocked.sentence} See assets.steps({sale.asset!r}).")
+        return sale
+
+    def _operation(self, step: str, sale: Sale) -> wire.Operation:
+        if step in _SKIPPED:
+            return {"declare_stage_not_needed": {"asset": sale.asset, "stage": _SKIPPED[step],
+                                                 "reason": "The file is sold as it was registered."}}
+        if step == "license":
+            return {"license_asset": {"asset": sale.asset, "grant": sale.raw.get("grant", "")}}
+        now, latest = int(sale.raw["stamp"]["time_ms"]), int(sale.raw["grant_until_ms"])
+        if step == "offer":
+            spare = max(latest - now - self._terms.term_ms, 0)
+            return {"create_listing": self._offer(sale.raw, now + min(_OFFER_MS, spare - min(spare // 2, _SETTLING_MS)))}
+        # The ledger counts the longest term from the start, which is a little earlier than the node assumed.
+        until = min(latest - min(latest - now, _DAY_MS) // 100, now + _OFFER_MS + self._terms.term_ms + _SETTLING_MS)
+        return {"grant_right": {"asset": sale.asset, "holder": self._session.organisation, "right": "OPERATION_MANAGEMENT",
+                                "actions": list(OPERATING_ACTIONS), "valid_from_ms": now, "valid_until_ms": until}}
+
+    def _offer(self, way: Json, until_ms: int) -> wire.CreateListing:
+        terms, last = self._terms, way.get("last_listing", {})
+        require(terms.again or last.get("status") not in ("DELISTED", "LISTING_REVOKED"), "SALE_ENDED",
+                f"listing {last.get('id')} was refused or withdrawn; pass again=True to list the file anew")
+        require(terms.exchange or len(way["exchanges"]) == 1, "BAD_REQUEST", f"pass one of these as `exchange`: {way['exchanges']}")
+        # The ledger takes a reference once, so two programs that saw the same last listing cannot both add one.
+        return {"reference": f"sell/{way['code']}/{last.get('id', '')}", "asset": way["code"], "grant": way["grant"], "mode": "TRADE_MODE",
+                "price": terms.price.to_wire(), "licence_term_ms": terms.term_ms, "valid_until_ms": until_ms, "actions": ["USE"],
+                "purposes": terms.purposes, "exchange": terms.exchange or way["exchanges"][0],
+                "split": [{"part": "OWNER", "organisation": self._session.organisation, "basis_points": 10_000}]}

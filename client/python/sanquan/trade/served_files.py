@@ -1,0 +1,38 @@
+"""The list that tells `sanquan serve` which local file is which asset (docs/DELIVERY.md)."""
+
+import json
+import re
+import tomllib
+from pathlib import Path
+
+from ..codec import Json
+from ..errors import SanquanError, require
+from .destination import file_errors, lock_file, replace_file
+
+
+class ServedFiles:
+    def __init__(self, profile_folder: Path, seller: str) -> None:
+        require(re.fullmatch(r"[\w-]+", seller), "BAD_REQUEST", f"{seller!r} is not an organisation id")
+        self._list = profile_folder / "serve" / seller / "files.toml"
+
+    def find(self, file: Path) -> Json | None:
+        """The newest entry of a file."""
+        try:
+            entries = tomllib.loads(self._load()).get("files", [])
+        except ValueError as error:
+            raise SanquanError("BAD_PROFILE", f"{self._list} is malformed: {error}") from error
+        return next((entry for entry in reversed(entries)
+                     if "path" in entry and (self._list.parent / entry["path"]).resolve() == file.resolve()), None)
+
+    async def add(self, asset: str, file: Path) -> None:
+        with file_errors():
+            self._list.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+            with await lock_file(self._list.with_name("files.lock")):
+                if (self.find(file) or {}).get("asset") != asset:
+                    # A string of JSON is one of TOML too, unless it holds DEL or an escaped surrogate.
+                    code, path = (json.dumps(text, ensure_ascii=False).replace("\x7f", r"\u007f") for text in (asset, str(file.absolute())))
+                    replace_file(self._list, f"{self._load()}\n[[files]]\nasset = {code}\npath = {path}\n".encode(), 0o600)
+
+    def _load(self) -> str:
+        with file_errors():
+            return self._list.read_text("utf-8") if self._list.exists() else ""

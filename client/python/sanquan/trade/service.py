@@ -1,0 +1,143 @@
+"""A seller's delivery service, as docs/DELIVERY.md defines it: only the published address, and only with the published TLS key."""
+
+import asyncio
+import os
+import re
+import secrets
+import time
+from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
+from contextlib import asynccontextmanager
+from dataclasses import dataclass
+from typing import BinaryIO
+
+from ..errors import SanquanError, require
+from ..profile import Node, Profile
+from ..transport import Request, Transport, target_of
+from ..units import from_now
+from .destination import Destination
+from .session import Session, segment
+
+Progress = Callable[[int, int], object]
+"""Hears how many bytes have arrived, and how many the file has."""
+
+_CLOCK_ROUNDS = 3
+
+
+@dataclass(frozen=True)
+class Source:
+    """A file, and what entitles us to it. The open channel needs neither an order nor a grant."""
+
+    seller: str
+    asset: str
+    content: str
+    order: str | None = None
+    grant: str | None = None
+    use: str | None = None
+
+
+@asynccontextmanager
+async def _connect(session: Session, seller: str) -> AsyncIterator[Transport]:
+    service = (await session.client.get(f"/v1/services/{segment(seller)}")).get("service")
+    # SECURITY: without a pin, the transport would trust the system's certificate authorities.
+    if not service or not service["tls_key"]:
+        raise SanquanError("NO_SERVICE", f"{seller} has published no delivery service; ask it to run `sanquan serve`")
+    node = Node(service["address"], service["tls_key"])
+    transport = Transport(Profile(session.client.chain, [node], language=session.language), session.timeout)
+    try:
+        yield transport
+    except SanquanError as error:
+        if error.code == "WRONG_SERVER" and error.status is None:
+            raise SanquanError("SELLER_KEY_WRONG", f"{node.address} lacks the TLS key that {seller} published; nothing was sent") from error
+        if error.code == "BAD_ANSWER":
+            raise SanquanError("SELLER_ANSWER_INVALID", f"{node.address} answered {error.detail}", error.status) from error
+        if error.code in ("UNREACHABLE", "TIMEOUT") and error.status is None:
+            raise SanquanError("SELLER_UNREACHABLE", f"{seller} does not answer at {node.address}; repeat the call to continue") from error
+        raise
+    finally:
+        await transport.close()
+
+
+def _read_head(headers: Mapping[str, str], first: int, last: int | None) -> tuple[int, str]:
+    """The file's size and salt, provided that the body is exactly the range that we asked for."""
+    size, salt = headers.get("X-Sanquan-Size", ""), headers.get("X-Sanquan-Salt", "")
+    require(re.fullmatch("[0-9]{1,19}", size) and re.fullmatch("([0-9a-f]{64})?", salt)
+            and headers.get("Content-Length") == str((int(size) if last is None else last + 1) - first),
+            "SELLER_ANSWER_INVALID", "the seller's answer is not the range that we asked for")
+    return int(size), salt
+
+
+class Download:
+    """Keeps trying until nothing new has arrived for the client's `timeout`."""
+
+    def __init__(self, session: Session, source: Source, destination: Destination, progress: Progress | None) -> None:
+        self._session, self._source, self._destination, self._progress = session, source, destination, progress
+        self._clock_offset_ms = 0
+        self._furthest = 0
+        self._deadline = 0.0
+
+    async def probe(self) -> None:
+        """Raises unless the seller offers the file now. We ask before we pay."""
+        request = Request(target_of("/readyz", {"asset": self._source.asset, "content": self._source.content}))
+        await self._patiently(lambda transport: transport.ask(transport.nodes[0], request, self._session.timeout))
+
+    async def run(self) -> None:
+        await self._destination.receive(self._source.content, self._source.order, self._complete)
+
+    async def _complete(self, part: BinaryIO) -> None:
+        try:
+            # A use covers less than twice the file. With one byte safe, all the rest can be lost once and still be fetched again.
+            if self._source.use and part.seek(0, os.SEEK_END) == 0:
+                await self._patiently(lambda transport: self._append(transport, part, last=0))
+                part.flush()
+            if self._destination.size != part.seek(0, os.SEEK_END) or not self._source.use:
+                await self._patiently(lambda transport: self._append(transport, part))
+        except SanquanError as error:
+            if error.status != 416:  # the file is empty, or shorter than the partial one
+                raise
+            part.truncate(0)
+            await self._patiently(lambda transport: self._append(transport, part))
+
+    async def _patiently(self, attempt: Callable[[Transport], Awaitable[object]]) -> None:
+        pause, clock_rounds, self._deadline = 0.05, 0, time.monotonic() + self._session.timeout
+        while True:
+            try:
+                async with _connect(self._session, self._source.seller) as transport:
+                    await attempt(transport)
+                    return
+            except SanquanError as error:
+                server_ms = str(error.problem.get("time_ms"))
+                clock_rounds = clock_rounds + 1 if error.code == "REQUEST_STALE" else 0
+                if 0 < clock_rounds <= _CLOCK_ROUNDS and re.fullmatch("[0-9]{1,19}", server_ms):
+                    self._clock_offset_ms = int(server_ms) - from_now()
+                elif (error.code == "SELLER_UNREACHABLE" or error.status in (429, 503)) and time.monotonic() < self._deadline:
+                    await asyncio.sleep(pause := min(2 * pause, 1))
+                else:
+                    raise
+
+    async def _append(self, transport: Transport, part: BinaryIO, last: int | None = None) -> None:
+        first = part.seek(0, os.SEEK_END)
+        if first >= (self._destination.size or 0):  # asking for the last byte again has the delivery recorded
+            first = max(first - 1, 0)
+        span = f"bytes={first}-{'' if last is None else last}" if first or last is not None else ""
+        async with transport.open(transport.nodes[0], await self._request(span), None) as response:
+            size, salt = _read_head(response.headers, first, last)
+            self._destination.announce(size, salt, size - first)
+            part.truncate(part.seek(first))
+            async for chunk in response.content.iter_any():
+                part.write(chunk)
+                if part.tell() > self._furthest:
+                    self._furthest, self._deadline = part.tell(), time.monotonic() + self._session.timeout
+                if self._progress:
+                    self._progress(part.tell(), size)
+
+    async def _request(self, span: str) -> Request:
+        source = self._source
+        target = target_of(f"/v1/files/{segment(source.asset)}", {"order": source.order, "grant": source.grant, "use": source.use})
+        headers = {"Range": span} if span else {}
+        if (source.order or source.grant) and (signer := await self._session.signer()):
+            now, nonce = from_now() + self._clock_offset_ms, secrets.token_hex(16)
+            text = f"GET\n{source.seller}\n{target}\n{span}\n{now}\n{nonce}"
+            signature = signer.sign(self._session.client.chain.message("download", text.encode())).hex()
+            key = signer.public_key.tagged.hex()
+            headers["Authorization"] = f"Sanquan-Download key={key}, ts={now}, nonce={nonce}, signature={signature}"
+        return Request(target, headers=headers)

@@ -1,0 +1,96 @@
+"""What the typed calls share: a client, the ledger's time and currencies, and reads that wait for a lagging node."""
+
+from __future__ import annotations
+
+import asyncio
+import re
+import time
+from collections.abc import AsyncGenerator, Awaitable, Callable
+from contextlib import aclosing
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, TypeVar
+from urllib.parse import quote
+
+from ..amounts import Currencies
+from ..codec import Json
+from ..errors import Refused, SanquanError, require
+from ..keys import Signer
+from ..transaction import Outcome
+
+if TYPE_CHECKING:
+    from ..async_client import AsyncClient
+
+T = TypeVar("T")
+
+
+def segment(text: str) -> str:
+    """An id inside a path, where it must not reach another route."""
+    require(text, "MISSING_FIELD", "the id is empty")
+    return quote(text, safe="")
+
+
+async def collect(items: AsyncGenerator[Json, None], read: Callable[[Json], Awaitable[T]], limit: int | None) -> list[T]:
+    found: list[T] = []
+    async with aclosing(items):
+        while (limit is None or len(found) < limit) and (item := await anext(items, None)) is not None:
+            found.append(await read(item))
+    return found
+
+
+@dataclass(frozen=True)
+class Session:
+    client: AsyncClient
+    currencies: Currencies
+    now_ms: Callable[[], Awaitable[int]]
+    signer: Callable[[], Awaitable[Signer | None]]
+    timeout: float
+
+    @property
+    def language(self) -> str:
+        return self.client.profile.language
+
+    @property
+    def organisation(self) -> str:
+        require(self.client.organisation, "NO_SIGNING_KEY", 'this client is anonymous; use Client(profile, "ORGANISATION")')
+        return self.client.organisation
+
+    async def refusal(self, outcome: Outcome) -> Refused:
+        return Refused(outcome, self.language, await self.currencies.places_in(outcome.results))
+
+    async def get_when(self, is_current: Callable[[Json], bool], path: str, /, **query: object) -> Json:
+        """Reads until the answer shows what we know to have happened."""
+        deadline, pause = time.monotonic() + self.timeout, 0.01
+        while not is_current(answer := await self.client.get(path, **query)):
+            require(time.monotonic() < deadline, "TIMEOUT", "the node lags behind the ledger; repeat the call")
+            await asyncio.sleep(pause)
+            pause = min(2 * pause, 1)
+        return answer
+
+    async def get_from(self, height: int | None, path: str, /, **query: object) -> Json:
+        """An answer that is no older than the block `height`."""
+        return await self.get_when(lambda answer: int(answer["stamp"]["height"]) >= (height or 0), path, **query)
+
+    async def record(self, key: str) -> Json | None:
+        try:
+            records = (await self.client.get("/v1/records", key=key))["records"]
+        except SanquanError as error:
+            if error.status != 404:
+                raise
+            return None
+        return next((entry["record"] for entry in records if entry["key"] == key), None)
+
+    async def referenced(self, kind: str, reference: str) -> str | None:
+        """The id of what this organisation made under a reference."""
+        record = await self.record(f"reference/{self.organisation}/{kind}/{reference}")
+        return record["subject"] if record else None
+
+    async def sector_code(self, text: str) -> str:
+        """Finds a sector by its code, its name, or the beginning of its name."""
+        if re.fullmatch(".[0-9]+", text):
+            return text
+        names = {entry["key"].partition("/")[2]: [name.lower() for name in entry["record"]["name"].values()]
+                 async for entry in self.client.items("/v1/records", key="sector/")}
+        found = ([code for code, known in names.items() if text.lower() in known]
+                 or [code for code, known in names.items() if any(name.startswith(text.lower()) for name in known)])
+        require(len(found) == 1, "BAD_REQUEST", f"{text!r} does not name one sector; see `sanquan record show sector/`")
+        return str(found[0])
