@@ -2,13 +2,20 @@
 import { toHex, utf8 } from "./bytes.js";
 import type { Chain } from "./crypto/digest.js";
 import { authorization, type Signer } from "./crypto/signer.js";
-import { check, SanquanError } from "./error.js";
+import { check } from "./error.js";
 import type { KeyRecord } from "./generated/decoded.js";
 import type { DryRun, LedgerEvent, Outcome, Prepared, Row, Status, Tables } from "./http/answers.js";
 import { follow } from "./http/events.js";
 import { type Call, type Fetch, Nodes, parseJson, type Query } from "./http/nodes.js";
 import { submit, type SubmitOptions } from "./http/submit.js";
 import { withUseReferences } from "./references.js";
+import { Assets } from "./trade/assets.js";
+import { Balances } from "./trade/balances.js";
+import { Cases } from "./trade/cases.js";
+import { Listings } from "./trade/listings.js";
+import { Orders } from "./trade/orders.js";
+import { Rights } from "./trade/rights.js";
+import { Session } from "./trade/session.js";
 import { type BuildOptions, type Operation, Transaction } from "./transaction.js";
 
 export interface ClientOptions {
@@ -64,12 +71,39 @@ export class Client {
     return this.nodes.current;
   }
 
+  /** What is for sale. */
+  get listings(): Listings {
+    return new Listings(new Session(this));
+  }
+
+  /** Each step of an order. */
+  get orders(): Orders {
+    return new Orders(new Session(this));
+  }
+
+  /** What stands between an asset and its first sale. */
+  get assets(): Assets {
+    return new Assets(new Session(this));
+  }
+
+  /** Grants and licences. */
+  get rights(): Rights {
+    return new Rights(new Session(this));
+  }
+
+  /** What waits for this office to decide. */
+  get cases(): Cases {
+    return new Cases(new Session(this));
+  }
+
+  /** What this organisation can spend. */
+  get balances(): Balances {
+    return new Balances(new Session(this));
+  }
+
   /** A client for the same nodes that acts for this organisation. */
-  as(organisation: string, ...signers: Signer[]): Client {
-    const client = new Client({ nodes: this.nodes.addresses, chain: this.chain, language: this.language });
-    client.nodes = this.nodes;
-    client.identity = { organisation, signers };
-    return client;
+  as(organisation: string, ...signers: Signer[]): this {
+    return Object.assign(Object.create(Object.getPrototypeOf(this)), this, { identity: { organisation, signers } });
   }
 
   /** Reads any path of docs/openapi.yaml. `Answer<PATH>` is its type. */
@@ -177,13 +211,7 @@ export class Client {
     const transaction = await this.build(operations, options);
     const outcome = await this.submit(await transaction.sign(...(this.identity?.signers ?? [])), options);
     if (outcome.accepted !== false) return outcome;
-    const results: { code: string; en?: string; zh?: string }[] = outcome.receipt?.results ?? [];
-    const refused = results.find(({ code }) => code !== "OK");
-    throw new SanquanError(
-      refused?.code ?? outcome.receipt?.code ?? "REFUSED_BY_LEDGER",
-      refused?.[this.language] ?? "the ledger refused the transaction",
-      { transactionId: outcome.id, outcome },
-    );
+    throw await new Session(this).refusal(outcome);
   }
 
   /** The voucher of a sealed transaction, for `verifyVoucher`. */

@@ -1,6 +1,7 @@
-// The one error of this package. Its codes are those of docs/CODES.md.
+// The errors of this package. Their codes are those of docs/CODES.md.
 import { CODES } from "./generated/tables.js";
 import type { Outcome, Problem } from "./http/answers.js";
+import type { Money } from "./trade/money.js";
 import type { Transaction } from "./transaction.js";
 
 export class SanquanError extends Error {
@@ -14,6 +15,12 @@ export class SanquanError extends Error {
   declare transaction?: Transaction;
   /** Holds the receipt, when a rule refused an operation. */
   declare outcome?: Outcome;
+  /** What that rule read, and what it would have accepted. Amounts in these texts are minor units. */
+  declare facts?: Record<string, string>;
+  declare wouldPass?: Record<string, string>;
+  /** The amounts among them. */
+  declare money?: Record<string, Money>;
+  declare wouldPassMoney?: Record<string, Money>;
 
   constructor(
     readonly code: string,
@@ -22,6 +29,19 @@ export class SanquanError extends Error {
   ) {
     super(message);
     Object.assign(this, details);
+  }
+}
+
+/** The seller's bytes have the fingerprint `received` instead of `expected`. They were not accepted, and are kept in `file`. */
+export class WrongContent extends SanquanError {
+  constructor(
+    readonly expected: string,
+    readonly received: string,
+    readonly file: string,
+    readonly order?: string,
+  ) {
+    const advice = order ? `; unless you call orders.complain("${order}") before the deadline, the seller is paid` : "";
+    super("WRONG_CONTENT", `the delivery in ${file} should have the fingerprint ${expected}, not ${received}${advice}`);
   }
 }
 

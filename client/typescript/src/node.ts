@@ -2,13 +2,19 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { parse } from "smol-toml";
-import { Client } from "./client.js";
+import type { Client } from "./client.js";
 import type { HashName } from "./crypto/digest.js";
 import { openKeyFile } from "./crypto/key_file.js";
 import { type Signer, walletKey } from "./crypto/signer.js";
 import { check, withCode } from "./error.js";
+import { NodeClient } from "./files/node_client.js";
 import { pinnedFetch } from "./http/pinned_fetch.js";
 
+export { fingerprint } from "./files/disk.js";
+export type { Fetched, FetchOptions } from "./files/fetching.js";
+export { NodeClient } from "./files/node_client.js";
+export type { BuyOptions, Purchase } from "./files/purchase.js";
+export type { SellOptions } from "./files/selling.js";
 export { pinnedFetch, type PinnedNode } from "./http/pinned_fetch.js";
 
 type Profile = {
@@ -58,7 +64,7 @@ async function keysInForce(client: Client, id: string, signers: Signer[]): Promi
 }
 
 /** A client for a profile's folder or file. Given an organisation's id or alias, it signs with that organisation's keys. */
-export async function openProfile(path: string, organisation?: string): Promise<Client> {
+export async function openProfile(path: string, organisation?: string): Promise<NodeClient> {
   const file = statSync(path, { throwIfNoEntry: false })?.isDirectory() ? join(path, "client.toml") : path;
   const beside = (name: string) => resolve(dirname(file), name);
   const unusable = `${file} is not a client profile; \`sanquan network create\` writes one`;
@@ -74,7 +80,8 @@ export async function openProfile(path: string, organisation?: string): Promise<
     ca: ca_file && loadText(beside(ca_file)),
   }));
   const chain = { id: profile.chain_id, hash: profile.hash ?? "sha256" };
-  const client = new Client({
+  const client = new NodeClient({
+    folder: resolve(dirname(file)),
     chain,
     language: profile.language,
     nodes: nodes.map(({ url }) => url),

@@ -2,6 +2,7 @@
 
 Method: we start a network and run the *.test.mjs files against it. With --long, we change every byte of its
 vouchers, add a network with SM3 and four validators, and put the cases of tests/vectors to the package.
+With --trade, we also sell and buy through a real `sanquan serve`, with killed buyers and wrong bytes.
 """
 
 import json
@@ -13,10 +14,11 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
-sys.path[:0] = [str(ROOT), str(ROOT / "tests/e2e")]
+sys.path[:0] = [str(ROOT), str(ROOT / "tests/e2e"), str(ROOT / "tests/clients")]
 
 from guarantees.play import Play  # noqa: E402
 from network import Network  # noqa: E402
+from practice import Practice, examples  # noqa: E402
 
 from tests.vectors import ecdsa_test, ed25519_test  # noqa: E402
 
@@ -48,6 +50,20 @@ class Package(unittest.TestCase):
     def test_network(self):
         run_on_network(1, "sha256")
 
+    def test_examples(self):
+        with Practice(BIN) as market:
+            folder = market.network.directory
+            (folder / "node_modules/@sanquan").mkdir(parents=True)
+            (folder / "node_modules/@sanquan/client").symlink_to(HERE.parent)
+            (folder / "readme.mjs").write_text(examples("client/typescript/README.md", "js"))
+            printed = subprocess.check_output(["node", "readme.mjs"], cwd=folder, text=True, timeout=120)
+            self.assertIn("Daily rainfall: CNY 500.00\nSETTLED rain-copy.csv X-LAKE-FERRY", printed)
+
+    @unittest.skipUnless("--trade" in sys.argv, "needs --trade")
+    def test_trade(self):
+        with Practice(BIN) as market:
+            run("trade", SANQUAN_PROFILE=str(market.network.root))
+
     @long_only
     def test_sm3_network(self):
         run_on_network(4, "sm3", SANQUAN_LONG="")
@@ -73,4 +89,4 @@ class Ecdsa(AskThePackage, ecdsa_test.Ecdsa):
 
 
 if __name__ == "__main__":
-    unittest.main(argv=[word for word in sys.argv if word != "--long"], warnings="ignore")
+    unittest.main(argv=[word for word in sys.argv if word not in ("--long", "--trade")], warnings="ignore")

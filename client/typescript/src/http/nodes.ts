@@ -13,6 +13,8 @@ export interface Call {
   body?: Uint8Array;
   /** Runs for each attempt, because a request's signature lasts only a minute. */
   headers?: (method: string, target: string) => Promise<Record<string, string>>;
+  /** Sees the headers of a successful answer, before its body. */
+  onHead?: (headers: Headers) => void | Promise<void>;
   /** How long the node may stay silent. */
   idleMs?: number;
   signal?: AbortSignal;
@@ -132,6 +134,7 @@ export class Nodes {
         this.fetcher(node + target, { method, headers, body, redirect: "error", signal: controller.signal }),
       );
       if (!response.ok) throw refusal(response.status, await collect(chunksOf(response, watch)));
+      await call.onHead?.(response.headers);
       yield* chunksOf(response, watch);
     } finally {
       call.signal?.removeEventListener("abort", abort);

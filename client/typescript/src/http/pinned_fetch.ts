@@ -57,7 +57,8 @@ export function pinnedFetch(nodes: PinnedNode[]): Fetch {
       const agent = agents.get(new URL(url).origin);
       check(agent, "WRONG_SERVER", `${url} is not on a pinned node`);
       const outgoing = request(url, { agent, method, headers: headers as Record<string, string> }, (incoming) => {
-        const response = attempt(() => new Response(toWebStream(incoming), { status: incoming.statusCode }));
+        const head = { status: incoming.statusCode, headers: incoming.headers as Record<string, string> };
+        const response = attempt(() => new Response(toWebStream(incoming), head));
         if (response) resolve(response);
         else reject(new SanquanError("BAD_ANSWER", `the server answered HTTP ${incoming.statusCode}`));
       });

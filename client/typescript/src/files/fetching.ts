@@ -1,0 +1,126 @@
+// Downloading again. /v1/access says who serves the file, and whether a use must be spent first.
+import { randomBytes } from "node:crypto";
+import { check } from "../error.js";
+import type { GrantRecord } from "../generated/decoded.js";
+import type { RecordUse } from "../generated/wire.js";
+import type { Query } from "../http/nodes.js";
+import type { Price } from "../trade/money.js";
+import { checkPrice, defaultReference } from "../trade/orders.js";
+import { hasCode, type Session } from "../trade/session.js";
+import type { Destination, DownloadOptions } from "./destination.js";
+import { Download, type Source } from "./service.js";
+
+export interface FetchOptions extends DownloadOptions {
+  /** The most that one use may cost. */
+  maxPrice?: Price;
+  purpose?: string;
+  /** Whose service has an open asset; its largest owner's by default. */
+  seller?: string;
+}
+
+export interface Fetched {
+  file: string;
+  asset: string;
+  /** The file's fingerprint. */
+  content: string;
+  /** The reference of the use that it cost, if any. */
+  use?: string;
+}
+
+type Access = {
+  code: string;
+  seller: string;
+  asset: string;
+  fingerprint: string;
+  order?: string;
+  grant?: string;
+  use?: string;
+};
+
+const LICENCES_TRIED_MAX = 32;
+const USE_NEEDED = "ACCESS_USE_NEEDED";
+
+export class Fetcher {
+  constructor(
+    private readonly session: Session,
+    private readonly destination: Destination,
+    private readonly options: FetchOptions,
+  ) {}
+
+  async fetch(what: string): Promise<Fetched> {
+    const { code, seller, asset, fingerprint, grant, use, ...access } = await this.find(what);
+    check(code === "OK" || code === USE_NEEDED, code, `${what} cannot be downloaded; listings.search finds a licence`);
+    const order = access.order && !grant ? await this.session.client.orders.get(access.order) : undefined;
+    // The seller may have recorded another fingerprint than the one that was ordered.
+    const content = order?.content ?? fingerprint;
+    const source = {
+      seller: this.options.seller ?? seller,
+      asset,
+      content,
+      order: order?.id,
+      grant: grant || undefined,
+      use,
+    };
+    if ((await this.destination.holds(content)) && order?.status !== "FUNDED") {
+      this.destination.note = {};
+    } else {
+      if (code === USE_NEEDED && grant) source.use = await this.spendUse(source, grant);
+      await new Download(this.session, source, this.destination).run();
+    }
+    return { file: this.destination.file, asset, content, use: source.use };
+  }
+
+  private async find(named: string): Promise<Access> {
+    const { client, organisation } = this.session;
+    const what = named.startsWith("L-")
+      ? ((await this.session.referenced("order", defaultReference(named))) ?? (await client.listings.get(named)).asset)
+      : named;
+    if (what.startsWith("O-")) return this.access({ order: what });
+    if (what.startsWith("G-")) return this.access({ grant: what });
+    // A way that spends no use comes first.
+    let best = await this.access({ asset: what });
+    if (best.code === "OK") return best;
+    for (const { id } of await client.rights.list(what, { holder: organisation, limit: LICENCES_TRIED_MAX })) {
+      const access = await this.access({ grant: id });
+      if (access.code === "OK") return access;
+      if (!best.grant || (access.code === USE_NEEDED && best.code !== USE_NEEDED)) best = access;
+    }
+    return best;
+  }
+
+  private async access(question: Query): Promise<Access> {
+    const access = await this.session.get<Access>("/v1/access", question);
+    const { grant, use } = this.destination.note;
+    if (access.code === "OK" || !use || grant !== access.grant) return { ...access, use: undefined };
+    return { ...(await this.session.get<Access>("/v1/access", { ...question, use })), use };
+  }
+
+  private async spendUse(source: Source, grant: string): Promise<string> {
+    const use = await this.makeUse(grant);
+    await checkPrice(this.session, await this.session.optionalMoney(use.paid), this.options.maxPrice);
+    await new Download(this.session, source, this.destination).probe();
+    // The reference reaches the disk first, so that a program that is killed here finds its use again.
+    const reference = source.use ?? `fetch-${randomBytes(12).toString("hex")}`;
+    await this.destination.saveNote({ grant, use: reference });
+    await this.session.client.send([{ record_use: { ...use, reference } }]).catch((error) => {
+      if (!hasCode(error, "REFERENCE_USED")) throw error;
+    });
+    return reference;
+  }
+
+  /** The price and the default purpose come from the licence and its order. */
+  private async makeUse(grant: string): Promise<RecordUse> {
+    const { order = "", constraints = [] } = (await this.session.record<GrantRecord>(`grant/${grant}`)) ?? {};
+    const price = constraints.find(({ left_operand }) => left_operand === "payAmount");
+    const purpose =
+      this.options.purpose ||
+      (order && (await this.session.client.orders.get(order)).purpose) ||
+      constraints.find(({ left_operand, operator }) => left_operand === "purpose" && operator === "eq")
+        ?.right_operand[0];
+    const paid = price && {
+      currency: price.unit,
+      amount: String(BigInt(price.right_operand[0]) + (price.operator === "gt" ? 1n : 0n)),
+    };
+    return { grant, action: "USE", count: "1", purpose, paid };
+  }
+}

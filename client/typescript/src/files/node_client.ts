@@ -1,0 +1,46 @@
+// The calls that need files and pinned TLS, and therefore Node.js.
+import { Client, type ClientOptions } from "../client.js";
+import type { Sale } from "../trade/assets.js";
+import { Session } from "../trade/session.js";
+import { type Id, idOf } from "../trade/values.js";
+import { Destination } from "./destination.js";
+import { type Fetched, Fetcher, type FetchOptions } from "./fetching.js";
+import { buy, type BuyOptions, type Purchase } from "./purchase.js";
+import { Seller, type SellOptions } from "./selling.js";
+
+export class NodeClient extends Client {
+  /** The profile's folder, where `sell` notes its files for `sanquan serve`. */
+  readonly folder?: string;
+
+  constructor(options: ClientOptions & { folder?: string }) {
+    super(options);
+    this.folder = options.folder;
+  }
+
+  /**
+   * Orders a licence, downloads the file, checks it, accepts, settles, and saves the voucher as TO.voucher.
+   * After any error or crash, repeat the call: it continues, and never pays twice. Wrong bytes throw `WrongContent`.
+   */
+  buy(listing: Id, options: BuyOptions): Promise<Purchase> {
+    return Destination.use(options, (destination) => buy(new Session(this), destination, listing, options));
+  }
+
+  /**
+   * Downloads and checks the file of an order, a grant, a listing that you bought, or an asset that is open or licensed to you.
+   * A counted or paid licence spends one use. Repeating an interrupted call spends none.
+   */
+  fetch(what: Id, options: FetchOptions): Promise<Fetched> {
+    return Destination.use(options, (destination) =>
+      new Fetcher(new Session(this), destination, options).fetch(idOf(what)),
+    );
+  }
+
+  /**
+   * Registers a file, notes it for `sanquan serve`, and signs every step to its listing that you may sign now.
+   * The answer's `next` says who must act. Repeat the call to continue.
+   */
+  async sell(file: string, options: SellOptions): Promise<Sale> {
+    const session = new Session(this);
+    return new Seller(session, options, await session.money(options.price)).sell(file, this.folder);
+  }
+}

@@ -1,0 +1,89 @@
+// A whole purchase. The order's status says what is left to do, so any program can continue where another one stopped.
+import { check, WrongContent } from "../error.js";
+import type { OrderRecord } from "../generated/decoded.js";
+import { type Trade, verifyTrade } from "../proof/trade.js";
+import { checkPrice, defaultReference, type Order, type OrderOptions } from "../trade/orders.js";
+import type { Session } from "../trade/session.js";
+import { type Id, segment } from "../trade/values.js";
+import type { Operation } from "../transaction.js";
+import type { Destination, DownloadOptions } from "./destination.js";
+import { replaceFile } from "./disk.js";
+import { Download } from "./service.js";
+
+export interface BuyOptions extends OrderOptions, DownloadOptions {
+  /** Stops before accepting, which would end your right to complain. */
+  inspect?: boolean;
+}
+
+export interface Purchase {
+  order: Order;
+  file: string;
+  /** The file's fingerprint. */
+  content: string;
+  /** The voucher's file, and what it proves. After `inspect`, there is none yet. */
+  voucher?: string;
+  trade?: Trade;
+}
+
+/** Pays only if the file can arrive. */
+async function place(session: Session, destination: Destination, listing: Id, options: OrderOptions): Promise<Order> {
+  if (!(await session.referenced("order", options.reference || defaultReference(listing)))) {
+    const offer = await session.client.listings.get(listing);
+    await checkPrice(session, offer.price, options.maxPrice);
+    check(offer.content, "ACCESS_NO_CONTENT", `the asset of ${offer.id} has no registered file; use orders.create`);
+    await destination.holds(offer.content);
+    await new Download(session, offer, destination).probe();
+  }
+  return session.client.orders.create(listing, options);
+}
+
+async function receive(session: Session, destination: Destination, placed: Order): Promise<Purchase> {
+  const { orders } = session.client;
+  const isLate = placed.status === "FUNDED" && Date.now() > placed.deliveryDeadline.getTime();
+  const { id, status, seller, asset, content, grant } = isLate
+    ? await orders.cancel(placed, { reason: "not delivered in time" })
+    : placed;
+  check(status !== "REFUNDED", "ORDER_REFUNDED", `order ${id} was refunded; pass a new \`reference\` to buy again`);
+  check(status !== "COMPLAINED", "ORDER_DISPUTED", `the complaint about order ${id} waits for its decision`);
+  check(content, "ACCESS_NO_CONTENT", `the asset of order ${id} has no registered file`);
+  // The seller records the delivery when we ask for the file.
+  if (!(await destination.holds(content)) || status === "FUNDED")
+    await new Download(session, { seller, asset, content, ...(grant ? { grant } : { order: id }) }, destination).run();
+  await session.getWhen<{ order: OrderRecord }>(
+    ({ order }) => order.status !== "FUNDED",
+    `/v1/market/orders/${segment(id)}`,
+  );
+  const order = await orders.get(id);
+  // A network that is not strict takes any fingerprint.
+  if (order.status === "DELIVERED" && order.delivered !== content)
+    throw new WrongContent(content, order.delivered ?? "", destination.file, id);
+  return { order, file: destination.file, content };
+}
+
+async function settle(session: Session, { order, content }: Purchase): Promise<Order> {
+  const { client } = session;
+  const operations: Operation[] = [{ settle_order: { order: order.id } }];
+  if (order.status === "DELIVERED") operations.unshift({ accept_delivery: { order: order.id, received: content } });
+  // An objection may delay the settlement, and the acceptance still stands.
+  const transaction = await client.build(operations, { mode: "INDEPENDENT" });
+  const outcome = await client.submit(await transaction.sign(...(client.identity?.signers ?? [])), { wait: "final" });
+  await session.getAfter(outcome, `/v1/market/orders/${segment(order.id)}`);
+  const settled = await client.orders.get(order);
+  // A refusal does not matter if somebody else settled first.
+  if (settled.status !== "SETTLED") throw await session.refusal(outcome);
+  return settled;
+}
+
+export async function buy(
+  session: Session,
+  destination: Destination,
+  listing: Id,
+  options: BuyOptions,
+): Promise<Purchase> {
+  const purchase = await receive(session, destination, await place(session, destination, listing, options));
+  if (options.inspect) return purchase;
+  const order = purchase.order.status === "SETTLED" ? purchase.order : await settle(session, purchase);
+  const [bytes, voucher] = [await session.client.orders.voucher(order), destination.beside("voucher")];
+  await replaceFile(voucher, bytes);
+  return { ...purchase, order, voucher, trade: verifyTrade(bytes, session.client.chain.id).trade };
+}

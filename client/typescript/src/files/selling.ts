@@ -1,0 +1,237 @@
+// Selling a file that one organisation owns alone. The node says which step is ready, and we write its operation ourselves.
+import { basename, extname } from "node:path";
+import { check, SanquanError } from "../error.js";
+import type { OrganisationRecord } from "../generated/decoded.js";
+import type { AccessLevel, CreateListing, Level, RegisterAsset, Stage, Text } from "../generated/wire.js";
+import type { Outcome } from "../http/answers.js";
+import { type RawSale, readSale, type Sale } from "../trade/assets.js";
+import type { Money, Price } from "../trade/money.js";
+import { OPERATING_ACTIONS } from "../trade/rights.js";
+import { hasCode, type Session, subjectOf } from "../trade/session.js";
+import { type Duration, durationMs, segment, sleep } from "../trade/values.js";
+import type { Operation } from "../transaction.js";
+import { fingerprint } from "./disk.js";
+import { ServedFiles } from "./served_files.js";
+
+/** For co-owners, operators, fees and personal data, use `sanquan sell`. */
+export interface SellOptions {
+  title: string;
+  /** A code or a name. */
+  sector: string;
+  price: Price;
+  /** Of each licence. */
+  term: Duration;
+  description?: string;
+  purposes?: string[];
+  /** Needed if the network has several. */
+  exchange?: string;
+  /** A government body must name it. */
+  source?: "ENTERPRISE_DATA" | "PUBLIC_DATA";
+  level?: Level;
+  /** Who may see the description; everybody by default. */
+  access?: AccessLevel;
+  /** The file's name by default. */
+  identifier?: string;
+  /** Lists the file anew after a refusal or a withdrawal. */
+  again?: boolean;
+  /** How long to wait for the offices. */
+  wait?: Duration;
+}
+
+const DAY_MS = 86_400_000;
+const OFFER_MS = 365 * DAY_MS;
+// A licence begins when its order is settled, and must end within the seller's grant.
+const SETTLING_MS = 60 * DAY_MS;
+const POLL_MS = 500;
+const SKIPPED: Record<string, Stage> = { aggregate: "AGGREGATED", process: "PROCESSED" };
+const OWN_STEPS = ["grant", "license", ...Object.keys(SKIPPED), "offer"];
+const MEDIA_TYPES: Record<string, string> = {
+  ".csv": "text/csv",
+  ".json": "application/json",
+  ".pdf": "application/pdf",
+  ".txt": "text/plain",
+  ".xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+  ".xml": "application/xml",
+  ".zip": "application/zip",
+};
+
+function textOf(text: string): Text {
+  return /\p{Script=Han}/u.test(text) ? { zh: text } : { en: text };
+}
+
+function hasEnded({ raw }: Sale): boolean {
+  return raw.asset.status === "ASSET_REFUSED" || raw.asset.status === "ASSET_CANCELLED";
+}
+
+export class Seller {
+  private last?: Outcome;
+  private readonly termMs: number;
+
+  constructor(
+    private readonly session: Session,
+    private readonly options: SellOptions,
+    private readonly price: Money,
+  ) {
+    this.termMs = durationMs(options.term);
+    check(price.minor > 0 && this.termMs > 0, "BAD_REQUEST", "the price and the term must be above zero");
+  }
+
+  async sell(file: string, profileFolder?: string): Promise<Sale> {
+    const { organisation } = this.session;
+    const waitMs = durationMs(this.options.wait ?? "0s");
+    const served = profileFolder ? new ServedFiles(profileFolder, organisation) : undefined;
+    let known = this.options.identifier ? undefined : await served?.find(file);
+    if (known && this.options.again && hasEnded(await this.load(known.asset))) known = undefined;
+    const content = await fingerprint(file, known?.salt);
+    const asset = known?.asset ?? (await this.register(await this.registration(file, content)));
+    let sale = await this.load(asset);
+    check(!hasEnded(sale), "SALE_ENDED", `${asset} was refused or cancelled; pass \`again\` to start anew`);
+    check(
+      sale.raw.asset.content === content,
+      "NOT_AS_REGISTERED",
+      `${file} differs from the registered asset ${asset}; pass a new \`identifier\` to sell it as another`,
+    );
+    check(
+      sale.raw.owners.join() === organisation,
+      "BAD_REQUEST",
+      `${asset} has other owners; continue with \`sanquan sell\``,
+    );
+    await served?.add(asset, file);
+    await this.checkListing(sale);
+    for (const deadline = Date.now() + waitMs; ; sale = await this.load(asset)) {
+      sale = await this.advance(sale);
+      if (sale.onSale || Date.now() >= deadline) return sale;
+      await sleep(POLL_MS);
+    }
+  }
+
+  private async registration(file: string, content: string): Promise<RegisterAsset> {
+    const { organisation } = this.session;
+    const { title, description, source, level = "GENERAL", access = "PUBLIC", identifier } = this.options;
+    const path = `/v1/organisations/${segment(organisation)}`;
+    const { name, kind, region } = (await this.session.get<{ organisation: OrganisationRecord }>(path)).organisation;
+    check(source || kind !== "GOVERNMENT_BODY", "BAD_REQUEST", "a government body must name the data's `source`");
+    return {
+      dataset: {
+        catalogue: organisation,
+        identifier: identifier ?? basename(file),
+        title: textOf(title),
+        access,
+        publisher: name?.en || name?.zh,
+        media_type: MEDIA_TYPES[extname(file).toLowerCase()] ?? "application/octet-stream",
+      },
+      details: description ? { description: textOf(description) } : undefined,
+      owners: [{ organisation, basis_points: 10_000 }],
+      responsible_officer: organisation,
+      sector: await this.session.sectorCode(this.options.sector),
+      source_class: source ?? "ENTERPRISE_DATA",
+      content,
+      region,
+      level,
+    };
+  }
+
+  /** A dry run finds an earlier registration without leaving a refusal on the ledger. */
+  private async register(register_asset: RegisterAsset): Promise<string> {
+    const { client } = this.session;
+    try {
+      const transaction = await client.build([{ register_asset }]);
+      const { accepted, receipt } = await client.dryRun(transaction);
+      if (!accepted) throw await this.session.refusal({ id: transaction.id, accepted, receipt } as Outcome);
+      this.last = await this.session.send({ register_asset });
+      return subjectOf(this.last);
+    } catch (error) {
+      if (hasCode(error, "DUPLICATE_DATASET") && error.facts?.asset) return error.facts.asset;
+      throw error;
+    }
+  }
+
+  private async load(asset: string): Promise<Sale> {
+    const raw = await this.session.getAfter<RawSale>(this.last, `/v1/assets/${segment(asset)}/steps`, {
+      seller: this.session.organisation,
+      price: `${this.price.minor}:${this.price.currency}`,
+      term_ms: this.termMs,
+      purpose: this.options.purposes?.join() || undefined,
+      exchange: this.options.exchange,
+    });
+    check(raw.code === asset, "BAD_ANSWER", "the node showed another asset");
+    return readSale(this.session, raw);
+  }
+
+  private async checkListing({ listing }: Sale): Promise<void> {
+    if (!listing) return;
+    const { price, termMs } = await this.session.client.listings.get(listing);
+    check(
+      String(price) === String(this.price) && termMs === this.termMs,
+      "NOT_AS_REGISTERED",
+      `listing ${listing} has another price or term; withdraw it, and pass \`again\``,
+    );
+  }
+
+  /** Signs each of our steps at most once, whatever the node says. */
+  private async advance(sale: Sale, unsigned = OWN_STEPS): Promise<Sale> {
+    const step = sale.steps.find(({ name, state }) => state === "ready" && unsigned.includes(name))?.name;
+    if (!step) {
+      const blocked = sale.steps.find(({ state }) => state === "blocked");
+      if (!blocked) return sale;
+      const message = `${blocked.sentence} See assets.steps("${sale.asset}").`;
+      throw new SanquanError(blocked.refusal ?? "REFUSED_BY_LEDGER", message);
+    }
+    this.last = await this.session.send(this.operation(step, sale.raw)).catch((error) => {
+      // Another program, or the transaction of a killed one, came first.
+      if (hasCode(error, "STAGE_ORDER", "REFERENCE_USED")) return error.outcome;
+      throw error;
+    });
+    const rest = unsigned.filter((name) => name !== step);
+    return this.advance(await this.load(sale.asset), rest);
+  }
+
+  private operation(step: string, way: RawSale): Operation {
+    const asset = way.code;
+    const reason = "The file is sold as it was registered.";
+    if (step in SKIPPED) return { declare_stage_not_needed: { asset, stage: SKIPPED[step], reason } };
+    if (step === "license") return { license_asset: { asset, grant: way.grant } };
+    const [now, latest] = [Number(way.stamp.time_ms), Number(way.grant_until_ms)];
+    if (step === "offer") {
+      const spare = Math.max(latest - now - this.termMs, 0);
+      const offerMs = Math.min(OFFER_MS, spare - Math.min(Math.floor(spare / 2), SETTLING_MS));
+      return { create_listing: this.offer(way, now + offerMs) };
+    }
+    // The ledger counts the longest term from the start, which is a little earlier than the node assumed.
+    const margin = Math.floor(Math.min(latest - now, DAY_MS) / 100);
+    return {
+      grant_right: {
+        asset,
+        holder: this.session.organisation,
+        right: "OPERATION_MANAGEMENT",
+        actions: OPERATING_ACTIONS,
+        valid_from_ms: String(now),
+        valid_until_ms: String(Math.min(latest - margin, now + OFFER_MS + this.termMs + SETTLING_MS)),
+      },
+    };
+  }
+
+  private offer({ code, grant, exchanges, last_listing: last }: RawSale, untilMs: number): CreateListing {
+    const { again, exchange, purposes } = this.options;
+    check(
+      again || (last?.status !== "DELISTED" && last?.status !== "LISTING_REVOKED"),
+      "SALE_ENDED",
+      `listing ${last?.id} was refused or withdrawn; pass \`again\` to list the file anew`,
+    );
+    check(exchange || exchanges.length === 1, "BAD_REQUEST", `pass one of these as \`exchange\`: ${exchanges}`);
+    return {
+      // The ledger takes a reference once, so two programs that saw the same last listing cannot both add one.
+      reference: `sell/${code}/${last?.id ?? ""}`,
+      asset: code,
+      grant,
+      mode: "TRADE_MODE",
+      price: this.price.toJSON(),
+      licence_term_ms: String(this.termMs),
+      valid_until_ms: String(untilMs),
+      actions: ["USE"],
+      purposes,
+      exchange: exchange ?? exchanges[0],
+      split: [{ part: "OWNER", organisation: this.session.organisation, basis_points: 10_000 }],
+    };
+  }
+}

@@ -1,0 +1,35 @@
+// The list that tells `sanquan serve` which local file is which asset (docs/DELIVERY.md).
+import { appendFile, mkdir } from "node:fs/promises";
+import { join, resolve } from "node:path";
+import { parse, stringify } from "smol-toml";
+import { check, withCode } from "../error.js";
+import { loadOptional, withFiles } from "./disk.js";
+
+type Entry = { asset: string; path?: string; salt?: string };
+
+export class ServedFiles {
+  private readonly folder: string;
+  private readonly list: string;
+
+  constructor(profileFolder: string, seller: string) {
+    check(/^[\w-]+$/.test(seller), "BAD_REQUEST", `"${seller}" is not an organisation's id`);
+    this.folder = join(profileFolder, "serve", seller);
+    this.list = join(this.folder, "files.toml");
+  }
+
+  /** The newest entry of a file. */
+  async find(file: string): Promise<Entry | undefined> {
+    const text = await loadOptional(this.list);
+    const { files = [] }: { files?: Entry[] } = withCode("BAD_PROFILE", `${this.list} is malformed`, () => parse(text));
+    return files.reverse().find(({ path }) => path && resolve(this.folder, path) === resolve(file));
+  }
+
+  /** Node.js cannot take the list's lock, so it appends in one write and never rewrites what others have added. */
+  add(asset: string, file: string): Promise<void> {
+    return withFiles(async () => {
+      if ((await this.find(file))?.asset === asset) return;
+      await mkdir(this.folder, { recursive: true, mode: 0o700 });
+      await appendFile(this.list, `\n${stringify({ files: [{ asset, path: resolve(file) }] })}\n`, { mode: 0o600 });
+    });
+  }
+}

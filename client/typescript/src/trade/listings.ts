@@ -1,0 +1,158 @@
+// `client.listings`: what is for sale.
+import { randomBytes } from "@noble/hashes/utils";
+import { toHex } from "../bytes.js";
+import type * as decoded from "../generated/decoded.js";
+import type { Action, Constraint, ListingChange, SplitPart } from "../generated/wire.js";
+import type { Outcome } from "../http/answers.js";
+import type { Money, Price } from "./money.js";
+import { firstUse, readAll, type Session, subjectOf } from "./session.js";
+import { type Duration, durationMs, endMs, type Id, idOf, rank, segment, sortedActions, timeOf } from "./values.js";
+
+type About = {
+  title?: decoded.Text;
+  description?: decoded.Text;
+  seller_name?: decoded.Text;
+  media_type?: string;
+  content?: string;
+};
+type RawListing = decoded.ListingRecord & {
+  terms: decoded.CreateListing;
+  effective_status?: string;
+  acceptance_ms_max?: string;
+  about?: About;
+};
+
+/** An offer of licences. */
+export interface Listing {
+  id: string;
+  title: string;
+  description: string;
+  asset: string;
+  seller: string;
+  sellerName: string;
+  /** It can be ordered while this is LISTED. */
+  status: string;
+  price?: Money;
+  termMs: number;
+  until: Date;
+  actions: Action[];
+  purposes: string[];
+  exclusive: boolean;
+  mediaType: string;
+  /** The file's fingerprint. */
+  content: string;
+  raw: RawListing;
+}
+
+/** A payee's part of each price. 10,000 basis points are the whole. */
+export type Share = { part: SplitPart; organisation: string; basisPoints: number };
+
+export interface ListingOptions {
+  grant: Id;
+  price: Price;
+  term: Duration;
+  exchange: string;
+  /** In any order. By default, you get the whole price as the owner. */
+  split?: Share[];
+  /** A year by default. */
+  until?: Date | Duration;
+  actions?: Action[];
+  purposes?: string[];
+  constraints?: Constraint[];
+  exclusive?: boolean;
+  /** A repeated one returns the first listing. */
+  reference?: string;
+}
+
+export class Listings {
+  constructor(private readonly session: Session) {}
+
+  /** The listings that can be ordered now and whose description has all the words. `sector` is a code or a name. */
+  async search(words = "", options: { sector?: string; limit?: number } = {}): Promise<Listing[]> {
+    const sector = options.sector && (await this.session.sectorCode(options.sector));
+    const query = { q: words || undefined, sector, open: true, details: true };
+    const found = await this.session.list<RawListing>("/v1/market/listings", "listings", query, options.limit);
+    return readAll(found, (raw) => this.read(raw));
+  }
+
+  /** One listing, whatever its status. */
+  get(listing: Id): Promise<Listing> {
+    return this.load(idOf(listing));
+  }
+
+  /** Offers licences under your operating right. The exchange must approve the listing; `sell` does all the steps before it. */
+  async create(asset: string, options: ListingOptions): Promise<Listing> {
+    const { split = [{ part: "OWNER", organisation: this.session.organisation, basisPoints: 10_000 }] } = options;
+    const create_listing = {
+      reference: options.reference ?? `listing-${toHex(randomBytes(12))}`,
+      asset,
+      grant: idOf(options.grant),
+      mode: "TRADE_MODE" as const,
+      price: (await this.session.money(options.price)).toJSON(),
+      exchange: options.exchange,
+      split: split
+        .map(({ part, organisation, basisPoints }) => ({ part, organisation, basis_points: basisPoints }))
+        .sort((a, b) => rank("SplitPart", a.part) - rank("SplitPart", b.part)),
+      actions: sortedActions(options.actions ?? ["USE"]),
+      constraints: options.constraints,
+      purposes: options.purposes,
+      exclusive: options.exclusive,
+      licence_term_ms: String(durationMs(options.term)),
+      valid_until_ms: endMs(options.until ?? "365d"),
+    };
+    try {
+      const outcome = await this.session.send({ create_listing });
+      return await this.load(subjectOf(outcome), outcome);
+    } catch (error) {
+      const first = await this.load(firstUse(error));
+      if (first.asset !== asset) throw error;
+      return first;
+    }
+  }
+
+  /** Takes no orders until you `resume`. */
+  pause(listing: Id): Promise<Listing> {
+    return this.change(idOf(listing), "PAUSE");
+  }
+
+  resume(listing: Id): Promise<Listing> {
+    return this.change(idOf(listing), "UNPAUSE");
+  }
+
+  /** Ends your listing for good. */
+  withdraw(listing: Id): Promise<Listing> {
+    return this.change(idOf(listing), "DELIST");
+  }
+
+  private async change(listing: string, change: ListingChange): Promise<Listing> {
+    return this.load(listing, await this.session.send({ change_listing: { listing, change } }));
+  }
+
+  private async load(id: string, after?: Outcome): Promise<Listing> {
+    const path = `/v1/market/listings/${segment(id)}`;
+    const { listing, about } = await this.session.getAfter<{ listing: RawListing; about?: About }>(after, path);
+    return this.read({ ...listing, about });
+  }
+
+  private async read(raw: RawListing): Promise<Listing> {
+    const { terms, about = {} } = raw;
+    return {
+      id: raw.id,
+      title: this.session.text(about.title),
+      description: this.session.text(about.description),
+      asset: terms.asset,
+      seller: raw.seller,
+      sellerName: this.session.text(about.seller_name),
+      status: raw.effective_status ?? raw.status,
+      price: await this.session.optionalMoney(terms.price),
+      termMs: Number(terms.licence_term_ms),
+      until: timeOf(terms.valid_until_ms),
+      actions: terms.actions,
+      purposes: terms.purposes,
+      exclusive: terms.exclusive,
+      mediaType: about.media_type ?? "",
+      content: about.content ?? "",
+      raw,
+    };
+  }
+}

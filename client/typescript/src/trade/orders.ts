@@ -1,0 +1,196 @@
+// `client.orders`: each step of an order. In Node.js, `client.buy` takes all of the buyer's steps in one call.
+import { utf8 } from "../bytes.js";
+import { hexDigest } from "../crypto/digest.js";
+import { check } from "../error.js";
+import type * as decoded from "../generated/decoded.js";
+import type { Outcome } from "../http/answers.js";
+import { verifyTrade } from "../proof/trade.js";
+import type { Operation } from "../transaction.js";
+import type { Listing } from "./listings.js";
+import { Money, type Price } from "./money.js";
+import { firstUse, readAll, type Session, subjectOf } from "./session.js";
+import { type Duration, durationMs, type Id, idOf, optionalTimeOf, segment, timeOf } from "./values.js";
+
+export type OrderStatus = Exclude<decoded.OrderStatus, "ORDER_STATUS_UNSPECIFIED">;
+type RawOrder = { order: decoded.OrderRecord; ordered_content?: string; complaint_deadline_ms?: string };
+
+/** A purchase of a licence. The price waits in escrow until the order is settled or refunded. */
+export interface Order {
+  id: string;
+  status: OrderStatus;
+  listing: string;
+  asset: string;
+  buyer: string;
+  seller: string;
+  price?: Money;
+  /** The licence, from the settlement on. */
+  grant?: string;
+  purpose: string;
+  placed: Date;
+  deliveryDeadline: Date;
+  acceptanceDeadline: Date;
+  complaintDeadline?: Date;
+  settled?: Date;
+  /** The fingerprint that was ordered. `orders.list` leaves it and `complaintDeadline` out. */
+  content?: string;
+  delivered?: string;
+  /** What each payee got, as far as you may see it. */
+  paid: Record<string, Money>;
+  raw: RawOrder;
+}
+
+export interface OrderOptions {
+  /** A repeated one returns the first order and pays nothing. The default is the same for each call on a listing. */
+  reference?: string;
+  /** Needed if the listing offers several. */
+  purpose?: string;
+  maxPrice?: Price;
+  /** An hour by default. */
+  deliverWithin?: Duration;
+}
+
+const ACCEPTANCE_MS = 7 * 86_400_000;
+
+/** The command line uses the same, so each finds the other's order. */
+export function defaultReference(listing: Id): string {
+  return `buy-${idOf(listing)}`;
+}
+
+export async function checkPrice(session: Session, price?: Money, maxPrice?: Price): Promise<void> {
+  const limit = await session.optionalMoney(maxPrice);
+  check(
+    !price || !limit || (price.currency === limit.currency && price.minor <= limit.minor),
+    "PRICE_ABOVE_LIMIT",
+    `the price is ${price}, and your limit is ${limit}`,
+  );
+}
+
+export function onlyPurpose(purposes: string[]): string {
+  check(purposes.length <= 1, "PURPOSE_NOT_OFFERED", `pass one of these as \`purpose\`: ${JSON.stringify(purposes)}`);
+  return purposes[0] ?? "";
+}
+
+export class Orders {
+  constructor(private readonly session: Session) {}
+
+  /** Orders a licence and moves its price into escrow. To buy a listing again, pass a new `reference`. */
+  async create(listing: Id, options: OrderOptions = {}): Promise<Order> {
+    const reference = options.reference || defaultReference(listing);
+    const order =
+      (await this.byReference(reference)) ??
+      (await this.place(await this.session.client.listings.get(listing), reference, options));
+    check(
+      order.listing === idOf(listing),
+      "REFERENCE_USED",
+      `"${reference}" belongs to order ${order.id} of another listing`,
+    );
+    return order;
+  }
+
+  /** An order that you are a party to, as it is now. */
+  get(order: Id): Promise<Order> {
+    return this.load(idOf(order));
+  }
+
+  /** The order that you placed under this reference, if any. */
+  async byReference(reference: string): Promise<Order | undefined> {
+    const id = await this.session.referenced("order", reference);
+    return id ? this.load(id) : undefined;
+  }
+
+  /** The orders that you may see, as buyer, seller, owner or office. */
+  async list({ limit, ...query }: { status?: OrderStatus; asset?: string; limit?: number } = {}): Promise<Order[]> {
+    const found = await this.session.list<decoded.OrderRecord>("/v1/market/orders", "orders", query, limit);
+    return readAll(found, (order) => this.read({ order }));
+  }
+
+  /** States the fingerprint of what you handed over. `sanquan serve` does this for the files that it serves. */
+  deliver(order: Id, { content }: { content: string }): Promise<Order> {
+    return this.step(order, { deliver: { order: idOf(order), delivered: content } });
+  }
+
+  /** Confirms the fingerprint of what you received. This ends your right to complain. */
+  accept(order: Id, { content }: { content: string }): Promise<Order> {
+    return this.step(order, { accept_delivery: { order: idOf(order), received: content } });
+  }
+
+  /** Disputes a delivery, so that the price stays in escrow. `evidence` is a fingerprint, by default that of the reason. */
+  complain(order: Id, { reason, evidence }: { reason: string; evidence?: string }): Promise<Order> {
+    return this.step(order, {
+      complain: { order: idOf(order), reason, evidence: evidence ?? hexDigest("sha256", utf8(reason)) },
+    });
+  }
+
+  /** Refunds an undelivered order. The seller may do so at any time, and the buyer after the delivery deadline. */
+  cancel(order: Id, { reason }: { reason?: string } = {}): Promise<Order> {
+    return this.step(order, { cancel_order: { order: idOf(order), reason } });
+  }
+
+  /** Pays the escrow out and gives the buyer its licence. */
+  settle(order: Id): Promise<Order> {
+    return this.step(order, { settle_order: { order: idOf(order) } });
+  }
+
+  /** The verified voucher of a settled order. Anybody can check it with `verifyTrade`. */
+  async voucher(order: Id): Promise<Uint8Array> {
+    const voucher = await this.session.file("/v1/proofs/trade", { id: idOf(order) });
+    const { trade } = verifyTrade(voucher, this.session.client.chain.id);
+    check(trade.id === idOf(order), "BAD_ANSWER", "the node proved something else");
+    return voucher;
+  }
+
+  private async place(listing: Listing, reference: string, options: OrderOptions): Promise<Order> {
+    await checkPrice(this.session, listing.price, options.maxPrice);
+    const deliverBy = Date.now() + durationMs(options.deliverWithin ?? "1h");
+    const acceptanceMs = Math.min(ACCEPTANCE_MS, Number(listing.raw.acceptance_ms_max) || ACCEPTANCE_MS);
+    const place_order = {
+      client_reference: reference,
+      listing: listing.id,
+      price: listing.price?.toJSON(),
+      purpose: options.purpose || onlyPurpose(listing.purposes),
+      delivery_deadline_ms: String(deliverBy),
+      acceptance_deadline_ms: String(deliverBy + acceptanceMs),
+    };
+    return this.load(await this.session.send({ place_order }).then(subjectOf, firstUse));
+  }
+
+  private async step(order: Id, operation: Operation): Promise<Order> {
+    return this.load(idOf(order), await this.session.send(operation));
+  }
+
+  private async load(id: string, after?: Outcome): Promise<Order> {
+    const raw = await this.session.getAfter<RawOrder>(after, `/v1/market/orders/${segment(id)}`);
+    check(raw.order.id === id, "BAD_ANSWER", "the node showed another order");
+    return this.read(raw);
+  }
+
+  private async read(raw: RawOrder): Promise<Order> {
+    const { order } = raw;
+    const price = await this.session.optionalMoney(order.price);
+    const paid: Record<string, Money> = {};
+    for (const { organisation, amount } of order.paid) {
+      const minor = (paid[organisation]?.minor ?? 0n) + BigInt(amount);
+      if (price) paid[organisation] = new Money(price.currency, minor, price.places);
+    }
+    return {
+      id: order.id,
+      status: order.status as OrderStatus,
+      listing: order.listing,
+      asset: order.asset,
+      buyer: order.buyer,
+      seller: order.seller,
+      price,
+      grant: order.usage_grant || undefined,
+      purpose: order.purpose,
+      placed: timeOf(order.placed_ms),
+      deliveryDeadline: timeOf(order.delivery_deadline_ms),
+      acceptanceDeadline: timeOf(order.acceptance_deadline_ms),
+      complaintDeadline: optionalTimeOf(raw.complaint_deadline_ms),
+      settled: optionalTimeOf(order.settled_ms),
+      content: raw.ordered_content || undefined,
+      delivered: order.delivered || undefined,
+      paid,
+      raw,
+    };
+  }
+}

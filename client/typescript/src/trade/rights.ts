@@ -1,0 +1,85 @@
+// `client.rights`: grants and licences.
+import { check } from "../error.js";
+import type { GrantRecord } from "../generated/decoded.js";
+import type { Action, Constraint, Right } from "../generated/wire.js";
+import type { Price } from "./money.js";
+import { type Session, subjectOf } from "./session.js";
+import { type Duration, endMs, type Id, idOf, sortedActions, timeOf } from "./values.js";
+
+type RawGrant = { id: string; grant: GrantRecord; state: string; effective_until_ms?: string };
+
+/** A right in an asset. */
+export interface Grant {
+  id: string;
+  asset: string;
+  grantor: string;
+  holder: string;
+  right: Right;
+  actions: Action[];
+  /** OK, or the code that says why it cannot be used now. */
+  state: string;
+  start: Date;
+  until: Date;
+  raw: RawGrant;
+}
+
+export interface GrantOptions {
+  holder: string;
+  right: "OPERATION_MANAGEMENT" | "USAGE";
+  until: Date | Duration;
+  /** Now by default. */
+  start?: Date;
+  /** In any order. By default an operator may do all that selling needs, and a user may USE. */
+  actions?: Action[];
+  constraints?: Constraint[];
+  exclusive?: boolean;
+  parent?: Id;
+  ownersBasisPoints?: number;
+  priceMin?: Price;
+}
+
+export const OPERATING_ACTIONS: Action[] = ["AGGREGATE", "PROCESS", "LIST", "PRICE", "SUBLICENSE"];
+
+function read(raw: RawGrant): Grant {
+  const { asset, grantor, holder, right, actions, valid_from_ms, valid_until_ms } = raw.grant;
+  const [start, until] = [timeOf(valid_from_ms), timeOf(raw.effective_until_ms ?? valid_until_ms)];
+  return { id: raw.id, asset, grantor, holder, right, actions, state: raw.state, start, until, raw };
+}
+
+export class Rights {
+  constructor(private readonly session: Session) {}
+
+  async grant(asset: string, options: GrantOptions): Promise<Grant> {
+    const { holder, right, constraints, exclusive } = options;
+    const now = Date.now();
+    const outcome = await this.session.send({
+      grant_right: {
+        asset,
+        holder,
+        right,
+        constraints,
+        exclusive,
+        actions: sortedActions(options.actions ?? (right === "USAGE" ? ["USE"] : OPERATING_ACTIONS)),
+        valid_from_ms: String(options.start?.getTime() ?? now),
+        valid_until_ms: endMs(options.until, now),
+        parent: options.parent && idOf(options.parent),
+        owners_basis_points: options.ownersBasisPoints,
+        price_min: (await this.session.optionalMoney(options.priceMin))?.toJSON(),
+      },
+    });
+    await this.session.getAfter(outcome, "/v1/rights", { asset, holder });
+    const grant = (await this.list(asset, { holder })).find(({ id }) => id === subjectOf(outcome));
+    check(grant, "BAD_ANSWER", `grant ${subjectOf(outcome)} was made, but the node does not list it`);
+    return grant;
+  }
+
+  /** Ends a grant that you made, or one in an asset that you own. */
+  async revoke(grant: Id, { reason }: { reason: string }): Promise<void> {
+    await this.session.send({ revoke_right: { grant: idOf(grant), reason } });
+  }
+
+  /** The grants in an asset that you may see, newest first. */
+  async list(asset: string, { holder, limit }: { holder?: string; limit?: number } = {}): Promise<Grant[]> {
+    return (await this.session.list<RawGrant>("/v1/rights", "grants", { asset, holder }, limit)).map(read);
+  }
+}
