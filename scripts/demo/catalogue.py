@@ -1,4 +1,4 @@
-"""Chapter 3: the market's catalogues become registered assets, and a second import sends only what has changed."""
+"""The market's catalogues become registered assets, and a second import sends only what has changed."""
 
 import json
 from collections.abc import Iterator

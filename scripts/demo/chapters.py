@@ -1,8 +1,7 @@
-"""The twelve chapters in order, with what a person reads of each; the figures are counted on the way."""
-
-import os
+"""The chapters in order, with what a person reads of each; the figures are counted on the way."""
 
 from . import amounts, cast, catalogue, crash, desk, governance, market_replay, money, policy, production, proofs, refusals, stages
+from .licences import Licences
 from .network import code_of, facts_of
 from .progress import Step, bold
 from .waiting import wait_for_block_time
@@ -13,11 +12,14 @@ VICTIM = "platform-company"
 class Stage:
     """Where the story plays: folders, the network, and what earlier chapters leave for later ones."""
 
-    def __init__(self, root, out, network, market, short):
+    def __init__(self, root, out, networks, market, short):
         self.root = root
         self.out = out
         self.market = market
-        self.network = network
+        self.networks = networks
+        self.network, self.production, self.load = networks
+        self.licences = Licences(self.network, out)
+        self.load_money = {}
         self.short = short
         self.story = stages.Story(market.plot)
         self.imported = {}
@@ -32,16 +34,15 @@ def play(stage, figures):
     """All chapters; fills `figures`."""
     for number, (title, chapter) in enumerate(CHAPTERS, 1):
         with Step(number, title) as step:
-            stage.network.report = step.doing
+            for network in stage.networks:
+                network.report = step.doing
             chapter(stage, step, figures)
 
 
 def start_network(stage, step, figures):
     network = stage.network
     step.doing("creating keys, genesis and configurations")
-    created = network.json("network", "create", "--validators", "4", "--kind", "demo", "--policy", "yunnan",
-                           "--strict", "--dir", network.directory, profile=False)
-    stage.genesis = figures["genesis_digest"] = created["chain_id"]
+    stage.genesis = figures["genesis_digest"] = network.create(4, "demo")
     network.raw("key", "wallet")
     step.doing("starting five nodes")
     network.start()
@@ -49,6 +50,18 @@ def start_network(stage, step, figures):
         step.note(f"{node['name']:<26} {node['role']:<10} {node['address']}  pid {node['pid']}")
     step.note(f"genesis digest {stage.genesis}")
     figures["build"] = ", ".join(network.builds())
+
+
+def sell(stage, step, figures):
+    stage.licences.sell(step, figures)
+
+
+def buy(stage, step, figures):
+    stage.licences.buy(step, figures)
+
+
+def freeze(stage, step, figures):
+    stage.licences.freeze(step, figures)
 
 
 def govern(stage, step, figures):
@@ -130,8 +143,9 @@ def five_stages(stage, step, figures):
     meet_requirements(stage, step, figures)
     negotiation = stages.list_and_negotiate(network, story)
     step.note(f"listed       {story.listing}; negotiated in six messages: {negotiation} 挂牌")
-    stages.trade(network, story, negotiation)
-    step.note(f"settled      {story.order}: the buyer accepts delivery, and the {amounts.shown('CNY', stages.NEGOTIATED)} "
+    stages.serve_product(network, story, stage.licences.folder)
+    stages.trade(network, story, negotiation, stage.licences.folder)
+    step.note(f"settled      {story.order}: the buyer downloads and accepts, and the {amounts.shown('CNY', stages.NEGOTIATED)} "
               "in escrow is paid out 清结算")
     for name, value in story.paid.items():
         if name.partition(" ")[0].isupper():  # a part of the split, such as "TAX X-DEMO-TAX"
@@ -184,8 +198,7 @@ def refuse(stage, step, figures):
 
 
 def production_chain(stage, step, figures):
-    binaries = os.path.dirname(stage.network.sanquan)
-    shown = production.play(binaries, os.path.join(stage.out, "production"), step.doing)
+    shown = production.play(stage.production)
     step.note("A second chain uses the `production` profile, where notice periods last working days instead of seconds.")
     show_refusals(step, shown)
     figures["production_refusals"] = len(shown)
@@ -220,7 +233,11 @@ def provenance(stage, step, figures):
 
 
 def kill(stage, step, figures):
-    network = stage.network
+    network = stage.load
+    step.doing("starting five more nodes")
+    network.create(4, "demo")
+    network.start()
+    step.note("This test and the next have a network of their own, so that they leave no trace in the market.")
     outcomes, before, back = crash.kill_in_mid_load(network, VICTIM, 300 if stage.short else 1500)
     step.note(f"The {VICTIM} node was killed after {before} of {len(outcomes)} transactions and was back after {back}.")
     nodes = crash.wait_until_equal(network)
@@ -236,7 +253,7 @@ def kill(stage, step, figures):
 def measure(stage, step, figures):
     transactions, batches, light = (1000, 20, 100) if stage.short else (4000, 60, 200)
     step.doing("measuring throughput and latency")
-    answer = stage.network.json(
+    answer = stage.load.json(
         "bench", "--transactions", str(transactions), "--batches", str(batches), "--assets", "3000",
         "--batch-connections", "12", "--light", str(light), "--light-rate", "50", timeout=600)
     for name, text in (("transactions_per_second", "sales per second, sent singly, under mandates"),
@@ -248,29 +265,32 @@ def measure(stage, step, figures):
         step.note(f"{figures[name]:>8}  {text}")
     if answer["transactions_failed"] != 0:
         raise AssertionError(f"{answer['transactions_failed']} benchmark transactions were not accepted: {answer}")
-    stage.network.tally.add(answer["trades_submitted"], answer["trades_settled"])
+    stage.load.tally.add(answer["trades_submitted"], answer["trades_settled"])
+    _, stage.load_money = money.account(stage.load)
+    desk.check_reports(stage.load, stage.load_money)
+    stage.load.stop()
 
 
 def count_money(stage, step, figures):
     network = stage.network
     nodes, counted = money.account(network)
-    figures.update(counted)
+    figures.update(money.together(counted, stage.load_money))
     figures["height"] = int(nodes[0]["height"])
     figures["state_roots_equal"] = len({node["state_root"] for node in nodes}) == 1
     figures["validators"] = sum(1 for node in nodes if node["role"] == "validator")
     figures["audit_nodes"] = sum(1 for node in nodes if node["role"] == "audit")
     step.note(f"All {len(nodes)} nodes agree on the state at height {figures['height']}.")
-    for currency, issued in figures["money_issued"].items():
-        step.note(f"The bank issued {amounts.shown(currency, issued)}; the {figures['money_holders']} organisations hold "
-                  f"{amounts.shown(currency, figures['money_accounted_for'][currency])}.")
-    step.note("The crash test uses JPY, and the speed test uses the test currency XTS.")
+    for where, count in (("In the market", counted), ("In the crash test and the speed test", stage.load_money)):
+        for currency, issued in count["money_issued"].items():
+            step.note(f"{where}, the bank issued {amounts.shown(currency, issued)}; the {count['money_holders']} organisations hold "
+                      f"{amounts.shown(currency, count['money_accounted_for'][currency])}.")
+    for name in ("submitted", "settled", "denied", "not_admitted"):
+        figures[f"trades_{name}"] = getattr(network.tally, name) + getattr(stage.load.tally, name)
     tally = network.tally
-    figures.update({"trades_submitted": tally.submitted, "trades_settled": tally.settled,
-                    "trades_denied": tally.denied, "trades_not_admitted": tally.not_admitted})
-    step.note(f"All trades, including the speed test: {tally.submitted} submitted, {tally.settled} settled, {tally.denied} refused, "
+    step.note(f"The market's trades: {tally.submitted} submitted, {tally.settled} settled, {tally.denied} refused, "
               f"{tally.not_admitted} not admitted")
     step.doing("reading the regulator's reports")
-    desk.check_reports(network, figures)
+    desk.check_reports(network, counted)
     step.note("The regulator's reports arrive at the same number of trades and the same balances.")
     stage.screens = desk.read_screens(network, figures)
 
@@ -280,13 +300,17 @@ def offline(stage, step, figures):
     step.doing("stopping the network")
     network.stop()
     step.note(f"The network is stopped ({len(network.leftovers())} nodes running). The verifier knows only the genesis digest.")
-    for line in proofs.verify_text(network, stage.files["voucher"], stage.genesis).splitlines():
-        step.note("  " + line)
-    step.note("  " + proofs.verify_text(network, stage.files["voucher"], stage.genesis, "zh").splitlines()[-1])
+    vouchers = [purchase["voucher"] for _, purchase in stage.licences.bought]
+    network.raw("verify", *vouchers, "--genesis-digest", stage.genesis, profile=False)
+    step.note(f"The vouchers of all {len(vouchers)} purchases verify. This is the first:")
+    stage.files["purchase"] = vouchers[0]
+    for language in ("en", "zh"):
+        for line in proofs.verify_text(network, stage.files["purchase"], stage.genesis, language).splitlines():
+            step.note("  " + line)
     figures["voucher_verified"] = all(proofs.verify(network, path, stage.genesis)[0] for path in stage.files.values())
     answers = proofs.changed_copies(network, stage.files["voucher"], stage.genesis, stage.out)
     (_, code, detail), *fields = answers
-    step.note(f"A copy with one changed byte is refused: {code}, {detail} 改动一字节即被拒绝")
+    step.note(f"A copy of the product's voucher with one changed byte is refused: {code}, {detail} 改动一字节即被拒绝")
     step.note(f"A forger changes each of the {len(fields)} fields in turn and repairs the checksum. 逐字段篡改")
     for what, code, detail in fields:
         if what.startswith("voucher field"):
@@ -304,10 +328,13 @@ def offline(stage, step, figures):
 
 CHAPTERS = (
     ("Four validators and an audit node 四个验证节点与一个审计节点", start_network),
+    ("Companies offer their files 出售数据", sell),
+    ("Members buy licences, and the files arrive 购买许可，取得数据", buy),
+    ("A freeze stops a running download 冻结即中止下载", freeze),
     ("Platform companies bid for franchises 治理与招标", govern),
     ("Catalogue entries become registered assets 目录导入", import_catalogues),
     ("Two datasets become a product in five stages 数据资产化的五个阶段", five_stages),
-    ("Assets change hands on the exchange 市场交易", replay),
+    ("Ownership changes hands, and the regulator watches 所有权转让与交易预警", replay),
     ("What the rules refuse, and why 违规操作及拒绝理由", refuse),
     ("A production chain enforces full notice periods 生产链：期限未到", production_chain),
     ("Where the data came from, and who could use it 溯源与历史权利查询", provenance),

@@ -1,4 +1,4 @@
-"""Chapter 9: kill -9 of one validator in mid-load, its return, and the proof that nothing acknowledged was lost."""
+"""A kill -9 of one validator in mid-load, its return, and the proof that nothing acknowledged was lost."""
 
 import os
 import signal
@@ -25,7 +25,7 @@ class Load:
 
     def send(self):
         transactions = [{"as": cast.BANK, "mode": "INDEPENDENT", "operations": [
-            {"issue_money": {"to": cast.OTHER_BUYER, "money": cast.money("JPY", 1), "reference": f"kill9-{number}"}}]}
+            {"issue_money": {"to": cast.EXCHANGE, "money": cast.money("JPY", 1), "reference": f"kill9-{number}"}}]}
             for number in range(self.count)]
         try:
             self.outcomes = self.network.submit_many(transactions, connections=32, what="sending", on_answer=self.note,

@@ -1,4 +1,4 @@
-"""The last screen: the market report, alerts and a statement, as the command line shows them to their readers."""
+"""The last screen: a search, the market report, alerts and a statement, as the command line shows them to their readers."""
 
 import contextlib
 import os
@@ -8,7 +8,7 @@ import subprocess
 import termios
 from typing import Any
 
-from . import cast
+from . import cast, datasets
 from .progress import TERMINAL
 
 Screen = tuple[str, str, str]  # title, command, output
@@ -31,22 +31,21 @@ def on_terminal(network: Any, command: str) -> str:
     return output.decode()
 
 
-def check_reports(network: Any, figures: dict[str, Any]) -> None:
+def check_reports(network: Any, money: dict[str, Any]) -> None:
     """The reports must agree with what the demo counted from receipts and balances."""
     def rows(name: str) -> list[dict[str, str]]:
         return list(network.json("report", name, "--as", cast.REGULATOR)["tables"][0]["rows"])
 
     trades = sum(int(row["trades"]) for row in rows("market-day"))
     held = {row["currency"]: row["held"] for row in rows("money")}
-    if (trades, held) != (figures["trades_settled"], figures["money_accounted_for"]):
+    if (trades, held) != (network.tally.settled, money["money_accounted_for"]):
         raise AssertionError(f"the reports count {trades} trades and balances of {held}, unlike the receipts")
 
 
 def read_screens(network: Any, figures: dict[str, Any]) -> list[Screen]:
-    """The screens end with the market chapter, which keeps the speed test out of them."""
-    until = f"--to {figures['alerts_height']}"
     counts = ", ".join(f"{count} {rule}" for rule, count in figures["alerts"].items())
     return [(title, command, on_terminal(network, command)) for title, command in (
-        ("The regulator's market report 市场日报", f"report market-day --as regulator {until} --top 2"),
-        (f"Alerts 交易预警: {counts}", f"report alerts --as regulator {until} --rule price-jump --limit 1"),
-        ("A buyer's statement 对账单", f"statement --as {cast.BUYER} {until}"))]
+        ("What is for sale 在售数据", "market search flower --limit 3"),
+        ("The regulator's market report 市场日报", "report market-day --as regulator --top 2"),
+        (f"Alerts 交易预警: {counts}", "report alerts --as regulator --rule price-jump --limit 1"),
+        ("A buyer's statement 对账单", f"statement --as {datasets.BUYERS[0].alias}"))]

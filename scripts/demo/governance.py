@@ -1,4 +1,4 @@
-"""Chapter 2: parties and roles, a pilot sector, tenders with sealed bids, their awards and the franchises that follow."""
+"""Parties and roles, a pilot sector, tenders with sealed bids, their awards and the franchises that follow."""
 
 import secrets
 

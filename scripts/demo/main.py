@@ -13,7 +13,7 @@ import subprocess
 import sys
 import time
 
-from . import chapters, console, progress, real_data, summary, yunnan
+from . import chapters, progress, real_data, services, stages, summary, yunnan
 from .network import CommandFailed, Network
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
@@ -31,7 +31,7 @@ def arguments():
     parser.add_argument("--out", default=os.path.join(ROOT, "build", "demo"),
                         help="folder for the network and the results (default: build/demo)")
     parser.add_argument("--data", type=pathlib.Path, help="folder with the real input (default: an invented market)")
-    for flag, about in (("fresh", "1: delete earlier runs first"), ("keep", "1: leave the network running"),
+    for flag, about in (("fresh", "1: delete earlier runs first"), ("keep", "1: leave the network and the sellers' services running"),
                         ("stop", "1: only stop a network that was left running"),
                         ("short", "1: smaller loads, see below")):
         parser.add_argument(f"--{flag}", type=int, choices=(0, 1), default=0, help=about)
@@ -56,7 +56,7 @@ def put_aside(network, out):
         previous = os.path.join(out, "previous")
         shutil.rmtree(previous, ignore_errors=True)
         os.makedirs(previous)
-        for name in ("network", "proofs", "summary.json"):
+        for name in ("network", "files", "proofs", "summary.json"):
             if os.path.exists(os.path.join(out, name)):
                 os.rename(os.path.join(out, name), os.path.join(previous, name))
         progress.SCREEN.print(f"The previous run's network is stopped; its files are in {shown(previous)}.")
@@ -93,8 +93,8 @@ def interrupted(number, _frame):
 
 
 def networks_of(binaries, out):
-    """The story's network, and the production chain that one of its chapters starts."""
-    return [Network(binaries, os.path.join(out, name)) for name in ("network", "production")]
+    """The market's network, a production chain, and the network of the crash test and the speed test."""
+    return [Network(binaries, os.path.join(out, name)) for name in ("network", "production", "load")]
 
 
 def clean_up(networks, told):
@@ -114,13 +114,13 @@ def told_of_interrupt(interrupt):
     return 128 + (interrupt.args[0] if interrupt.args else signal.SIGINT)
 
 
-def play(options, stage, networks):
+def play(options, stage):
     """Plays the story; answers (exit code, figures)."""
     started = time.monotonic()
     market = stage.market
     figures = {"market": market.kind}
     running = finished = False
-    network = networks[0]
+    network = stage.network
     try:
         summary.show_origin(market)
         chapters.play(stage, figures)
@@ -128,6 +128,8 @@ def play(options, stage, networks):
         summary.check(figures, market)
         if options.keep:
             network.start()
+            sellers = [seller.alias for seller in stage.licences.sellers]
+            services.serve(network.sanquan, network.directory, [*sellers, stages.PLATFORM_ALIAS])
             running = True
         finished = True
         return 0, figures
@@ -135,24 +137,25 @@ def play(options, stage, networks):
         return told_of_interrupt(interrupt), figures
     except FAILURES as problem:
         progress.SCREEN.print(f"\n{progress.paint('31', 'The demo stopped')}: {type(problem).__name__}: {problem}")
-        progress.SCREEN.print(f"The nodes' logs are in {shown(network.directory)}/nodes/*/node.log.")
+        progress.SCREEN.print(f"The nodes' logs are in {shown(stage.out)}/*/nodes/*/node.log.")
         return 1, figures
     finally:
         figures.setdefault("wall_seconds", round(time.monotonic() - started, 1))
         if not running:
-            clean_up(networks, told=not finished)
+            clean_up(stage.networks, told=not finished)
 
 
 def main():
     options = arguments()
     out = os.path.abspath(options.out)
     binaries = os.path.abspath(os.path.join(options.build, "bin"))
-    network, production = networks_of(binaries, out)
+    networks = networks_of(binaries, out)
+    network = networks[0]
     if options.stop:
-        running = len(network.leftovers()) + len(production.leftovers())
-        network.stop()
-        production.stop()
-        print(f"{running} nodes stopped." if running else "No demo nodes were running.")
+        nodes, others = sum(len(one.leftovers()) for one in networks), len(services.running(network.directory))
+        for one in networks:
+            one.stop()
+        print(f"{nodes} nodes and {others} services stopped." if nodes or others else "No demo nodes were running.")
         return 0
     try:
         market = real_data.read_market(options.data, secrets.token_bytes(32)) if options.data else yunnan.make_market()
@@ -167,16 +170,17 @@ def main():
     for number in ENDING:
         signal.signal(number, interrupted)
     try:
-        production.stop()  # of a run that was killed
+        for other in networks[1:]:
+            other.stop()  # of a run that was killed
         (forget if options.fresh else put_aside)(network, out)
     except KeyboardInterrupt as interrupt:
         return told_of_interrupt(interrupt)
-    stage = chapters.Stage(ROOT, out, network, market, bool(options.short))
-    code, figures = play(options, stage, (network, production))
+    stage = chapters.Stage(ROOT, out, networks, market, bool(options.short))
+    code, figures = play(options, stage)
     if code == 0:
         summary.write(os.path.join(out, "summary.json"), figures)
         summary.show(figures, stage, shown(out), shown(os.path.join(binaries, "sanquan")), bool(options.keep))
-        if options.keep and (address := console.start(network.sanquan, network.directory)):
+        if options.keep and (address := services.start_console(network.sanquan, network.directory)):
             progress.SCREEN.print(f"\nOpen the console 打开控制台: {address}")
     return code
 

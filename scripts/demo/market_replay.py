@@ -1,4 +1,4 @@
-"""Chapter 5: registers parties and assets, issues the money, sends the sales in order."""
+"""The sales of ownership: registers parties and assets, issues the money, and sends the sales in order."""
 
 from . import amounts, cast, replay, surveillance
 from .network import digest, facts_of, results_of

@@ -1,4 +1,4 @@
-"""Chapter 11: what the bank issued is what all organisations have together, at one height."""
+"""What the bank issued is what all organisations have together, at one height."""
 
 import time
 import urllib.parse
@@ -52,3 +52,13 @@ def account(network):
     return nodes, {"money_holders": len(balances),
                    "money_issued": {currency: issued.get(currency, "0") for currency in currencies},
                    "money_accounted_for": {currency: str(found.get(currency, 0)) for currency in currencies}}
+
+
+def together(first, second):
+    """The figures of `account` for two networks, added up."""
+    def added(name):
+        return {currency: str(int(first[name].get(currency, 0)) + int(second[name].get(currency, 0)))
+                for currency in sorted(first[name].keys() | second[name].keys())}
+
+    return {"money_holders": first["money_holders"] + second["money_holders"],
+            "money_issued": added("money_issued"), "money_accounted_for": added("money_accounted_for")}

@@ -7,13 +7,17 @@ import contextlib
 import hashlib
 import json
 import os
+import shutil
 import signal
 import subprocess
 import tempfile
 import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 
-from . import console
+from . import services
+
+COMMANDS_AT_ONCE = 4
 
 
 class CommandFailed(RuntimeError):
@@ -51,7 +55,7 @@ class Tally:
             self.settled += accepted and ("trade_ownership" in operation or "settle_order" in operation)
 
     def add(self, submitted, settled):
-        """Trades that `sanquan bench` sent and counted itself, in transactions that were all admitted."""
+        """Trades that `sanquan buy` or `sanquan bench` sent, in transactions that were all admitted."""
         self.submitted += submitted
         self.settled += settled
         self.denied += submitted - settled
@@ -101,18 +105,37 @@ class Network:
         done = self.raw(*arguments, "--json", check=check, timeout=timeout, profile=profile, text=text)
         return json.loads(done.stdout)
 
+    def for_each(self, what, items, command):
+        """Calls `command` for each item, a few at a time; answers the results in the items' order."""
+        answers = []
+        pool = ThreadPoolExecutor(COMMANDS_AT_ONCE)
+        try:
+            for answer in pool.map(command, items):
+                answers.append(answer)
+                self.report(f"{what}: {len(answers)} of {len(items)}")
+        finally:
+            pool.shutdown(cancel_futures=True)
+        return answers
+
     def end_children(self):
         for child in list(self.children):
             child.kill()
 
     # -- the processes of the network --------------------------------------------------------------------------------
 
+    def create(self, validators, kind):
+        """Replaces whatever the folder held by a strict network with the policy. Answers its genesis digest."""
+        self.stop()
+        shutil.rmtree(self.directory, ignore_errors=True)
+        return self.json("network", "create", "--validators", str(validators), "--kind", kind, "--policy", "yunnan",
+                         "--strict", "--dir", self.directory, profile=False)["chain_id"]
+
     def start(self, only=""):
         self.raw("network", "start", "--dir", self.directory, *(("--only", only) if only else ()), profile=False)
 
     def stop(self):
-        """Ends every node of this network, also one whose process id was not yet written down."""
-        console.stop(self.directory)
+        """Ends the services and every node of this network, also one whose process id was not yet written down."""
+        services.stop(self.directory)
         if os.path.exists(self.sanquan) and os.path.exists(os.path.join(self.directory, "client.toml")):
             self.raw("network", "stop", "--dir", self.directory, check=False, profile=False, own_group=True)
         for pid in self.leftovers():

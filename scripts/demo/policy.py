@@ -1,4 +1,4 @@
-"""The statements that the policy's requirements ask for in chapter 4, where public data is processed and sold."""
+"""The statements that the policy's requirements ask for when public data is processed and sold."""
 
 import secrets
 import time

@@ -1,9 +1,7 @@
-"""Chapter 7: the story's operations on a production chain, where periods are working days: refused for time."""
-
-import shutil
+"""The story's operations on a production chain, where periods are working days: refused for time."""
 
 from . import cast
-from .network import Network, code_of, digest, results_of
+from .network import code_of, digest, results_of
 from .waiting import wait_for_block_time
 
 EXPECTED = ("NOTICE_TOO_SHORT", "NOTICE_OPEN")
@@ -25,16 +23,11 @@ def asset():
         "region": "530000", "level": "GENERAL", "source_class": "PUBLIC_DATA", "content": digest("production content")}}
 
 
-def play(binaries, directory, report):
+def play(network):
     """A chain of one node with the production profile; answers (title, result) of what it refused, and stops it."""
-    network = Network(binaries, directory)
-    network.report = report
-    network.stop()
-    shutil.rmtree(directory, ignore_errors=True)
     try:
-        report("starting a one-node production chain")
-        network.raw("network", "create", "--validators", "1", "--kind", "production", "--policy", "yunnan",
-                    "--strict", "--dir", directory, profile=False)
+        network.report("starting a one-node production chain")
+        network.create(1, "production")
         network.start()
         tender = network.submit(cast.SECTOR_AUTHORITY, [tender_in_seconds(network.now_ms())])
         [code] = network.accept(cast.SECTOR_AUTHORITY, [asset()])

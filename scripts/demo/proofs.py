@@ -1,8 +1,9 @@
-"""Chapters 8 and 12: provenance, who could use an asset at a height, and vouchers that need no network."""
+"""Provenance, who could use an asset at a height, and vouchers that need no network."""
 
 import json
 import os
 import re
+import tempfile
 
 from . import amounts, cast, tamper
 
@@ -85,7 +86,8 @@ def who_could_use(prover, asset, height):
     the lists of owners and grants must be whole.
     """
     answer = prover.network.get(f"/v1/rights?asset={asset}&at={height}", cast.REGULATOR)
-    proven = {key: prover.held_at(key, height) for key in answer["proof_keys"]}
+    keys = list(dict.fromkeys(answer["proof_keys"]))
+    proven = dict(zip(keys, prover.network.for_each("verifying proofs", keys, lambda key: prover.held_at(key, height))))
 
     def check(what, told, shown):
         if told != shown:
@@ -134,14 +136,14 @@ def changed_copies(network, file, genesis, out):
     copies = [("one byte", tamper.one_byte(data))]
     copies += [(f"voucher field {path}", copy) for path, copy in tamper.record_variants(data, record)]
     copies += [(f"proof field {path}", copy) for path, copy in tamper.variants(data)]
-    copy_file = os.path.join(out, "changed-copy.sanquan")
-    answers = []
-    for what, copy in copies:
-        with open(copy_file, "wb") as target:
+
+    def check(changed):
+        what, copy = changed
+        with tempfile.NamedTemporaryFile(dir=out, suffix=".sanquan") as target:
             target.write(copy)
-        accepted, answer = verify(network, copy_file, genesis)
+            target.flush()
+            accepted, answer = verify(network, target.name, genesis)
         error = {"code": ACCEPTED, "detail": ""} if accepted else answer["error"]
-        answers.append((what, error["code"], re.sub("[0-9a-f]{32,}", "...", error["detail"])))
-        network.report(f"changing fields: {len(answers)} of {len(copies)} copies checked")
-    os.unlink(copy_file)
-    return answers
+        return what, error["code"], re.sub("[0-9a-f]{32,}", "...", error["detail"])
+
+    return network.for_each("checking changed copies", copies, check)

@@ -71,7 +71,7 @@ def read_market(directory: Path, salt: bytes) -> Market:
         raise ValueError(f"{directory} does not contain {', '.join(missing)}")
     return Market(
         kind="real",
-        label="Real catalogues and sales; the story around them is invented. 目录与成交记录为真实数据，其余情节为虚构。",
+        label="Real catalogues and sales of ownership; all else is invented. 目录与所有权成交记录为真实数据，其余均为虚构。",
         credits=[f"{name}: {credit}" for name, credit in CREDITS.items()],
         catalogues=[
             Catalogue(Path(name).name, (directory / name).read_bytes(), layout, mapping)
@@ -90,6 +90,7 @@ def read_market(directory: Path, salt: bytes) -> Market:
             "replay_settled": 2189,
             "replay_refused": 1064,
             "replay_value": "823815404262026330926",
+            "replay_signed_by_both": 400,
             "alerts_return": 2,
             "alerts_mutual": 15,
             "alerts_price_jump": 7,

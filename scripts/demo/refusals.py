@@ -1,4 +1,4 @@
-"""Chapter 6: what the rules do not allow, and how each refusal explains itself in English and 中文."""
+"""What the rules do not allow, and how each refusal explains itself in English and 中文."""
 
 from . import amounts, cast, stages
 from .network import code_of, digest, results_of

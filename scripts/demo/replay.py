@@ -7,7 +7,7 @@ submitted all the same, and the ledger's refusal is the answer.
 from . import cast
 
 BATCH = 100
-SIGNED_BY_BOTH = 400  # sales that carry both parties' own signatures
+SIGNED_BY_BOTH = 400  # sales that carry both parties' own signatures; half of them in a smaller market
 SIGNERS_MAX = 60      # of one transaction; a node takes at most 64 signatures
 MANDATE_ASSETS_MAX = 256
 
@@ -86,10 +86,10 @@ def transactions(sales, codes, currency, exchange):
     The first sales are signed by everybody whom they name, as many sales in a transaction as signatures fit into one;
     the rest go in batches that the exchange signs under the parties' mandates, and that big traders cosign.
     """
-    signed, number = 0, 0
-    while signed < SIGNED_BY_BOTH and number < len(sales):
+    signed, number, goal = 0, 0, min(SIGNED_BY_BOTH, len(sales) // 2)
+    while signed < goal and number < len(sales):
         signers, operations, both = {}, [], 0
-        while number < len(sales) and signed + both < SIGNED_BY_BOTH:
+        while number < len(sales) and signed + both < goal:
             sale = sales[number]
             wanted = signers | dict.fromkeys(sale.parties)
             if len(wanted) > SIGNERS_MAX:

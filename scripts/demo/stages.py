@@ -1,11 +1,17 @@
-"""Chapter 4: five stages of one pair of sources, from the licence to the voucher."""
+"""The five stages of one pair of sources, from the licence to the voucher."""
 
-from . import cast
+import hashlib
+import os
+from pathlib import Path
+
+from . import cast, datasets, services
 from .network import accepted_subjects, digest, facts_of, results_of
 from .waiting import wait_for_block_time
 
 OPERATE = ["AGGREGATE", "PROCESS", "LIST", "PRICE", "SUBLICENSE"]
-PRODUCT_CONTENT = digest("desensitised content")  # what processing yields is what is reviewed and delivered
+PRODUCT_FILE = datasets.product_file()  # what processing yields is what is reviewed and delivered
+PRODUCT_CONTENT = hashlib.sha256(PRODUCT_FILE).hexdigest()
+PLATFORM_ALIAS = "platform-company"
 NOTICE_MS = 2_000        # the notice period of a demo chain
 PRICE = 120_000_00       # CNY, in fen
 NEGOTIATED = 115_000_00
@@ -179,13 +185,26 @@ def order_operation(network, story, reference, price, negotiation=""):
         "acceptance_deadline_ms": str(now + 1_200_000), "purpose": story.plot.purpose}}
 
 
-def trade(network, story, negotiation):
-    """Order with escrow, delivery, acceptance, settlement by the fixed split."""
+def serve_product(network, story, folder):
+    """The platform notes its file in the list of served files, as `sanquan sell` would, and starts its service."""
+    file, served = Path(folder, PLATFORM_ALIAS, f"{story.plot.identifier}.csv"), Path(network.directory, "serve", cast.PLATFORM)
+    for directory in (file.parent, served):
+        directory.mkdir(mode=0o700, parents=True)
+    file.write_bytes(PRODUCT_FILE)
+    (served / "files.toml").touch(mode=0o600)
+    (served / "files.toml").write_text(f'[[files]]\nasset = "{story.product}"\npath = "{os.path.relpath(file, served)}"\n')
+    services.serve(network.sanquan, network.directory, [PLATFORM_ALIAS])
+
+
+def trade(network, story, negotiation, folder):
+    """Order with escrow at the negotiated price, download, acceptance, settlement by the fixed split."""
     network.accept(cast.BANK, [{"issue_money": {
         "to": cast.BUYER, "money": cast.money("CNY", 200_000_00), "reference": "bank-booking-1"}}])
     [story.order] = network.accept(cast.BUYER, [order_operation(network, story, "order-1", NEGOTIATED, negotiation)])
-    network.accept(cast.PLATFORM, [{"deliver": {"order": story.order, "delivered": PRODUCT_CONTENT}}])
-    network.accept(cast.BUYER, [{"accept_delivery": {"order": story.order, "received": PRODUCT_CONTENT}}])
+    copy = Path(folder, f"bought-{story.plot.identifier}.csv")
+    network.raw("fetch", story.order, "-o", str(copy), "--as", cast.BUYER)
+    received = hashlib.sha256(copy.read_bytes()).hexdigest()
+    network.accept(cast.BUYER, [{"accept_delivery": {"order": story.order, "received": received}}])
     outcome = network.submit(cast.EXCHANGE, [{"settle_order": {"order": story.order}}])
     accepted_subjects([outcome])
     story.paid = facts_of(results_of(outcome)[0])

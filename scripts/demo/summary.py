@@ -10,7 +10,7 @@ from .progress import SCREEN, bold, table
 EXACT = {
     "validators": 4, "audit_nodes": 1, "state_roots_equal": True,
     "voucher_verified": True, "tampered_voucher_refused": True, "kill9_lost_transactions": 0,
-    "replay_signed_by_both": 400, "trades_not_admitted": 0, "requirement_refused": "price-quality",
+    "licence_listings": 55, "licences_bought": 73, "trades_not_admitted": 0, "requirement_refused": "price-quality",
 }
 LEAST = {"denials_explained": 10, "denial_kinds": 10, "production_refusals": 2, "kill9_acknowledged": 300}
 
@@ -43,9 +43,12 @@ def rows(figures):
     return [
         ("network", "网络", f"{figures['validators']} validators, {figures['audit_nodes']} audit node, "
                             f"height {figures['height']}, all state roots equal"),
+        ("licences", "许可", f"{figures['licence_listings']} files on sale; {figures['licences_bought']} bought, downloaded and checked, "
+                            f"for {amounts.shown('CNY', figures['licence_value'])}"),
+        ("freeze", "冻结", f"stopped a download after {figures['frozen_download_bytes']:,} bytes; it resumed when lifted"),
         ("catalogue", "目录", f"{figures['datasets_imported']:,} {figures['market']} datasets registered, "
                              f"{figures['datasets_revised']} revised by a second import"),
-        ("market", "市场", f"{figures['replay_settled']:,} {figures['market']} sales settled for {value}; "
+        ("ownership", "所有权", f"{figures['replay_settled']:,} {figures['market']} sales settled for {value}; "
                            f"{figures['replay_refused']:,} refused"),
         ("all trades", "交易", f"{figures['trades_submitted']:,} submitted (including the speed test), "
                                f"{figures['trades_settled']:,} settled, {figures['trades_denied']:,} refused"),
@@ -86,16 +89,20 @@ def show(figures, stage, out, sanquan, running):
     SCREEN.print()
     SCREEN.print(bold("Where to look 查看"))
     table([(f"{out}/summary.json", "every figure above"),
+           (f"{out}/files/", "each seller's files, and each buyer's copies and vouchers"),
            (f"{out}/import-*.report.jsonl", "how each catalogue entry was imported"),
            (f"{out}/proofs/", "the voucher and the other proofs, for anyone to verify"),
            (f"{out}/network/nodes/*/node.log", "what each node did"),
+           (f"{out}/network/serve-*.log", "who downloaded what"),
            ("docs/guides/", "a working day of a member, a regulator and an owner")])
     SCREEN.print()
     SCREEN.print(bold("Try next 下一步"))
-    SCREEN.print(f"  {sanquan} verify {out}/proofs/voucher.sanquan --genesis-digest {figures['genesis_digest']}")
+    SCREEN.print(f"  {sanquan} verify {out}/{os.path.relpath(stage.files['purchase'], stage.out)} --genesis-digest {figures['genesis_digest']}")
     if running:
-        SCREEN.print(f"  {sanquan} --profile {out}/network asset provenance {figures['product']} --as regulator")
+        buyer, listing = stage.licences.next_purchase()
+        SCREEN.print(f"  {sanquan} --profile {out}/network market search solar")
+        SCREEN.print(f"  {sanquan} --profile {out}/network buy {listing} -o {out}/files/mine.csv --as {buyer}")
         SCREEN.print("  ./demo stop")
     else:
         SCREEN.print(f"  {sanquan} explain LEVEL_CORE --lang zh")
-        SCREEN.print(f"  ./demo --keep && {sanquan} --profile {out}/network asset list --sector S01 --all")
+        SCREEN.print(f"  ./demo --keep && {sanquan} --profile {out}/network market search solar")

@@ -1,4 +1,4 @@
-"""Reads the regulator's alerts after the sales of chapter 5, and checks them against a count of its own."""
+"""Reads the regulator's alerts after the sales of ownership, and checks them against a count of its own."""
 
 import time
 from collections import Counter

@@ -1,17 +1,17 @@
-"""Invents the Yunnan data market that `./demo` plays by default. The same seed gives the same market."""
+"""Invents the Yunnan catalogue, tenders and sales of ownership that `./demo` plays by default. The same seed gives the same market."""
 
 import json
-import re
 from itertools import product
 from random import Random
 
 from . import cast, yunnan_sales
 from .market import Asset, Catalogue, Market, Name, Plot, Tender
-from .yunnan_names import BRANDS, BUSINESSES, COMPANY_DATA, PLACES, PUBLIC_DATA, SUSPECTS, THEMES, invented
+from .yunnan_names import BRANDS, BUSINESSES, COMPANY_DATA, PLACES, PUBLIC_DATA, SUSPECTS, THEMES, invented, slug
 
 SEED = 530000
-YEARS = (2024, 2025)
-ERRORS = 18
+YEAR = 2025
+PRODUCING_PLACES = PLACES[:7]
+ERRORS = 3
 SECTORS = {"tourism": "S01", "transport": "S06", "forestry": "S02"}
 PLATFORMS = {"tourism": cast.PLATFORM, "transport": "X-TRANSPORT-PLATFORM", "forestry": "X-FORESTRY-PLATFORM"}
 
@@ -24,10 +24,6 @@ PLOT = Plot(
     purpose="visitor-forecasting",
     application=Name("节假日客流预测服务", "Holiday visitor forecasts"),
 )
-
-
-def slug(text: str) -> str:
-    return re.sub("[^a-z0-9]+", "-", text.lower().replace("'", ""))
 
 
 def company_id(name: str) -> str:
@@ -53,7 +49,7 @@ def make_catalogue(random: Random) -> Catalogue:
                     "accessLevel": "public",
                     "license": "https://creativecommons.org/licenses/by/4.0/",
                     "accrualPeriodicity": periodicity,
-                    "modified": f"{YEARS[-1]}-{random.randint(1, 12):02}-{random.randint(1, 28):02}",
+                    "modified": f"{YEAR}-{random.randint(1, 12):02}-{random.randint(1, 28):02}",
                     "distribution": [{"mediaType": "text/csv"}],
                 }
             )
@@ -62,15 +58,15 @@ def make_catalogue(random: Random) -> Catalogue:
 
 
 def make_producers() -> tuple[dict[str, Name], dict[Asset, str]]:
-    """One company for each place and sector, and the first owner of each dataset that is for sale."""
+    """One company for each producing place and sector, and the first owner of each dataset that is for sale."""
     companies = {}
     owners = {}
-    for place, (theme, sector) in product(PLACES, SECTORS.items()):
+    for place, (theme, sector) in product(PRODUCING_PLACES, SECTORS.items()):
         name = THEMES[theme]
         company = company_id(f"{place.en} {theme}")
         companies[company] = invented(f"{place.zh}{name.zh}信息服务有限公司", f"{place.en} {name.en} Information Ltd")
-        for topic, year in product(COMPANY_DATA[theme], YEARS):
-            title = Name(f"{year}年{place.zh}{topic.zh}", f"{place.en}: {topic.en}, {year}")
+        for topic in COMPANY_DATA[theme]:
+            title = Name(f"{YEAR}年{place.zh}{topic.zh}", f"{place.en}: {topic.en}, {YEAR}")
             owners[Asset(slug(title.en), title, sector, "invented-yunnan-market", "text/csv")] = company
     return companies, owners
 
@@ -111,5 +107,6 @@ def make_market(seed: int = SEED) -> Market:
             "replay_settled": len(valid),
             "replay_refused": ERRORS,
             "replay_value": str(sum(sale.price for sale in valid)),
+            "replay_signed_by_both": (len(valid) + ERRORS - yunnan_sales.BURST) // 2,
         },
     )

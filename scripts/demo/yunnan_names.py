@@ -1,5 +1,7 @@
 """The vocabulary of the invented market. Only the places are real."""
 
+import re
+
 from .market import Name
 
 PLACES = (
@@ -54,7 +56,7 @@ PUBLIC_DATA = {
     "energy": ((Name("水电与光伏发电量", "hydro and solar power output"), "R/P1D"),),
 }
 
-# What companies collect and sell.
+# What companies collect and sell outright.
 COMPANY_DATA = {
     "tourism": (
         Name("民宿预订趋势", "guesthouse booking trends"),
@@ -91,6 +93,10 @@ BUSINESSES = (
 
 # These companies appear only in the suspicious trades.
 SUSPECTS = tuple(Name(zh, en) for zh, en in zip("甲乙丙丁戊己庚辛壬癸", "ABCDEFGHIJ", strict=True))
+
+
+def slug(text: str) -> str:
+    return re.sub("[^a-z0-9]+", "-", text.lower().replace("'", ""))
 
 
 def invented(zh: str, en: str) -> Name:

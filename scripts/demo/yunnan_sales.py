@@ -1,4 +1,4 @@
-"""The sales of the invented market: ordinary trade, a few clerical errors, and planted suspicious patterns."""
+"""The invented sales of ownership: a few ordinary ones, some clerical errors, and just enough for each suspicious pattern."""
 
 from dataclasses import replace
 from itertools import pairwise
@@ -9,7 +9,8 @@ from .market import Asset, Sale
 FEN_PER_YUAN = 100
 USUAL_YUAN = {"S01": 18_000, "S06": 26_000, "S02": 12_000}
 CORNERED_SECTOR = "S02"
-BURST = 12
+BURST = 5
+OTHER_ASSETS = 2  # ordinary ones outside the cornered sector
 
 PATTERNS = {
     "return": "an asset returns to a former owner 资产回流",
@@ -51,16 +52,17 @@ def make_sales(random: Random, producers: dict[Asset, str], buyers: list[str], s
     usual, inflated = plant("price-jump", buyers[0], overpayer, sector="S06")
     histories = [
         plant("return", a, b, a),
-        plant("to-and-fro", c, d, c, d, c, d, c),
+        plant("to-and-fro", c, d, c, d),
         plant("circle", e, f, g, e, sector="S06"),
         [usual, replace(inflated, price=120 * usual.price)],
     ]
     cornered = sum(asset.sector == CORNERED_SECTOR for asset in unsold) * 7 // 8
     histories += [plant("concentration", hoarder, sector=CORNERED_SECTOR) for _ in range(cornered)]
     first, *burst = [sale for _ in range(1 + BURST) for sale in plant("dormant", sleeper)]
-    for asset in unsold:
+    others = [asset for asset in unsold if asset.sector != CORNERED_SECTOR][:OTHER_ASSETS]
+    for asset in [asset for asset in unsold if asset.sector == CORNERED_SECTOR] + others:
         # Ordinary assets move one way along the sorted buyers, so no return or circle arises by chance.
-        owners = sorted(random.sample(buyers, random.randint(2, 5)))
+        owners = sorted(random.sample(buyers, random.randint(1, 2)))
         histories.append(resales(random, asset, [producers[asset], *owners]))
     return [first, *interleave(random, histories), *burst]
 

@@ -2,7 +2,7 @@
 
 story      plays the short demo and checks summary.json on its own, without the demo's code; then tries what it names
            to try next on the network that it left running.
-interrupt  sends SIGINT while the network runs, and while it takes transactions in bulk, and again while it stops: no
+interrupt  sends SIGINT while the network runs, and while members buy, and again while it stops: no
            process may stay behind, also when whoever read the output is gone (`./demo | tee log`).
 """
 
@@ -23,13 +23,15 @@ POLL_SECONDS = 0.05
 
 EXACT = {
     "validators": 4, "audit_nodes": 1, "state_roots_equal": True, "datasets_imported": 256,
-    "market": "invented", "replay_currency": "CNY", "replay_settled": 767, "replay_refused": 18, "replay_value": "1943063000",
+    "market": "invented", "replay_currency": "CNY", "replay_settled": 47, "replay_refused": 3, "replay_value": "413746000",
+    "licence_listings": 55, "licences_bought": 73, "licence_value": "16010000",
     "voucher_verified": True, "tampered_voucher_refused": True, "kill9_lost_transactions": 0,
-    "kill9_acknowledged": 300, "replay_signed_by_both": 400, "trades_not_admitted": 0, "denials_explained": 15,
+    "kill9_acknowledged": 300, "replay_signed_by_both": 22, "trades_not_admitted": 0, "denials_explained": 15,
     "denial_kinds": 15, "production_refusals": 2, "requirement_refused": "price-quality", "datasets_revised": 3,
 }
 POSITIVE = ("height", "trades_submitted", "trades_settled", "trades_denied", "denials_explained",
-            "transactions_per_second", "operations_per_second", "finality_ms_p50", "finality_ms_p99", "wall_seconds")
+            "transactions_per_second", "operations_per_second", "finality_ms_p50", "finality_ms_p99", "wall_seconds",
+            "frozen_download_bytes")
 
 
 def command(build, out, *more):
@@ -45,7 +47,7 @@ def processes_under(out):
                 words = (entry / "cmdline").read_bytes().split(b"\0")
             except OSError:
                 continue
-            if any(word.startswith(os.fsencode(out) + b"/") for word in words):
+            if any(os.fsencode(out) + b"/" in word for word in words):
                 found.append(int(entry.name))
     return found
 
@@ -67,7 +69,8 @@ def story(build, out):
     assert done.returncode == 0, done.returncode
     try_next(text)
     assert console_answers(text) == pathlib.Path(build, "share/sanquan/console/index.html").exists()
-    assert five_nodes_run(out), processes_under(out)
+    assert five_nodes_run(out) and not processes_under(f"{out}/load"), processes_under(out)
+    market_is_clean(build, out)
     subprocess.run(command(build, out, "--stop", "1"), cwd=ROOT, check=True)
     assert not processes_under(out), processes_under(out)
     assert not console_answers(text)
@@ -85,12 +88,24 @@ def story(build, out):
     assert figures["build"], figures
     assert len(figures["planted_trades"]) == 6, figures
     last_screen = text.partition("What happened")[2]
-    assert "An invented Yunnan market" in last_screen and "settled for CNY 19,430,630.00" in last_screen, last_screen
-    for shown in ("CNY 19,545,630.00", "compared      CNY ", "CNY 85,000.00"):  # the market's value, an alert, a closing balance
+    assert "An invented Yunnan market" in last_screen and "settled for CNY 4,137,460.00" in last_screen, last_screen
+    for shown in ("cut flower prices", "compared      CNY ", "CNY 17,000.00"):  # a listing, an alert, a closing balance
         assert shown in last_screen, (shown, last_screen)
     assert "debit" in last_screen.partition("$ sanquan statement")[2].splitlines()[1], "the statement is not a table"
     assert "CNY 120,000.00" in text.partition("INSUFFICIENT_FUNDS")[2], "a refusal shows fen instead of yuan"
     assert "大理州景区实时客流" in text.partition("Provenance of the sold asset")[2], "the ledger holds no Chinese title"
+
+
+def market_is_clean(build, out):
+    """The network that is left holds neither the load tests' money nor their alerts, and every listing has a service."""
+    def get(path):
+        words = [f"{build}/bin/sanquan", "get", path, "--profile", f"{out}/network", "--as", "regulator"]
+        return json.loads(subprocess.run(words, cwd=ROOT, capture_output=True, check=True).stdout)
+
+    assert list(get("/v1/supply")["supply"]) == ["CNY"]
+    assert len(get("/v1/reports/alerts")["tables"][0]["rows"]) < 20
+    listings = get("/v1/market/listings?open=true&details=true&limit=100")["listings"]
+    assert len(listings) == 56 and all(listing["about"]["has_service"] for listing in listings), listings
 
 
 def try_next(told):
@@ -99,7 +114,7 @@ def try_next(told):
     All but the last one, `./demo stop`, which would end the network of a user who played the demo before.
     """
     commands = [line for line in told.partition("Try next")[2].splitlines()[1:] if line.startswith("  ")]
-    assert len(commands) == 3 and commands[-1] == "  ./demo stop", told
+    assert len(commands) == 4 and commands[-1] == "  ./demo stop", told
     for line in commands[:-1]:
         done = subprocess.run(line, shell=True, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
                               check=False)
@@ -125,20 +140,20 @@ def five_nodes_run(out):
     return len(processes_under(f"{out}/network/nodes")) >= 5
 
 
-def many_are_sent(out):
-    """Whether the demo sends transactions in bulk."""
+def many_are_bought(out):
+    """Whether several buyers download at once, from services that have left the demo's process group."""
+    buyers = 0
     for process in processes_under(out):
         try:
             words = (pathlib.Path("/proc") / str(process) / "cmdline").read_bytes().split(b"\0")
         except OSError:
             continue
-        if b"--jsonl" in words:
-            return True
-    return False
+        buyers += b"buy" in words
+    return buyers > 1
 
 
 def interrupt(build, out):
-    for moment in (five_nodes_run, many_are_sent):
+    for moment in (five_nodes_run, many_are_bought):
         interrupt_when(moment, build, out)
     interrupt_unread(build, out)
 

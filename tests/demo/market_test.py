@@ -1,6 +1,7 @@
 """Goal: the invented market is what it claims to be, and real input is read faithfully or refused clearly.
 Method: settle the sales of several seeds with a plain model of ownership; read small files written here."""
 
+import csv
 import subprocess
 import sys
 import tempfile
@@ -9,8 +10,9 @@ from collections import Counter, defaultdict
 from graphlib import TopologicalSorter
 from itertools import pairwise
 from pathlib import Path
+from random import Random
 
-from scripts.demo import amounts, real_data, replay, yunnan
+from scripts.demo import amounts, datasets, real_data, replay, yunnan
 
 ROOT = Path(__file__).resolve().parents[2]
 MARKETS = [yunnan.make_market(seed) for seed in (yunnan.SEED, *range(10))]
@@ -71,13 +73,29 @@ class InventedMarket(unittest.TestCase):
             spent = defaultdict(Counter)
             for sale in settle(market):
                 spent[sale.asset.sector][sale.buyer] += sale.price
-            self.assertEqual([sector for sector, by in spent.items() if 2 * max(by.values()) > by.total()], ["S02"])
+            self.assertGreater(2 * max(spent["S02"].values()), spent["S02"].total())
+            trades = Counter(sale.asset.sector for sale in settle(market))
+            self.assertEqual([sector for sector, count in trades.items() if count >= 20], ["S02"])  # the alert needs 20
 
     def test_the_first_buyer_is_dormant_until_the_end(self):
         for market in MARKETS:
             sales = settle(market)
             active = [at for at, sale in enumerate(sales) if sales[0].buyer in sale.parties]
-            self.assertEqual(active, [0, *range(len(sales) - 12, len(sales))])
+            self.assertEqual(active, [0, *range(len(sales) - 5, len(sales))])
+
+
+class Licences(unittest.TestCase):
+    FILES = datasets.make_datasets(Random(datasets.SEED))
+
+    def test_every_file_is_a_table_of_its_own_that_says_it_is_invented(self):
+        self.assertEqual(len({one.content for one in self.FILES}), len({one.file for one in self.FILES}))
+        for one in self.FILES:
+            self.assertEqual({row["source"] for row in csv.DictReader(one.content.decode().splitlines())}, {"invented"})
+            self.assertRegex(" ".join(one.description), "虚构.*Invented")
+
+    def test_licences_outnumber_the_sales_of_ownership(self):
+        purchases = datasets.choose_purchases(Random(datasets.SEED), self.FILES)
+        self.assertGreater(len(set(purchases)), len(MARKETS[0].sales))
 
 
 class RealInput(unittest.TestCase):
