@@ -11,6 +11,7 @@ import http.server
 import json
 import pathlib
 import shutil
+import ssl
 import subprocess
 import sys
 import threading
@@ -27,6 +28,7 @@ SKIPPED = 77
 
 
 def add_store(stall: Stall, url: str) -> pathlib.Path:
+    """Appends the table, and returns the file of its secret."""
     stall.append(f'[stores.lake]\nurl = "{url}"\ncredentials_file = "lake.secret"\n')
     secret = stall.folder / "lake.secret"
     secret.touch(mode=0o600)
@@ -39,8 +41,14 @@ class FaultyStore(http.server.ThreadingHTTPServer):
 
     data, fault = b"", ""
 
-    def __init__(self) -> None:
+    def __init__(self, stall: Stall) -> None:
         super().__init__(("127.0.0.1", 0), FaultyAnswers)
+        self.certificate, key = stall.network.directory / "store.crt", stall.network.directory / "store.key"
+        stall.keys.openssl("req", "-x509", "-newkey", "ed25519", "-nodes", "-keyout", key, "-out", self.certificate,
+                           "-subj", "/CN=store", "-addext", "subjectAltName=IP:127.0.0.1")
+        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        tls.load_cert_chain(self.certificate, key)
+        self.socket = tls.wrap_socket(self.socket, server_side=True)
         self.paths: set[str] = set()
 
 
@@ -76,16 +84,18 @@ class FaultyAnswers(http.server.BaseHTTPRequestHandler):
 
 def serve_faulty_store(bin_dir: str) -> None:
     """A store that redirects, ignores a condition or breaks off gets nothing wrong delivered, and is never named."""
-    with open_stall(bin_dir) as stall, FaultyStore() as store:
+    with open_stall(bin_dir) as stall, FaultyStore(stall) as store:
         threading.Thread(target=store.serve_forever, daemon=True).start()
         ware = stall.offer(1 << 20, listed=False)
         store.data = ware.data
-        add_store(stall, f"http://127.0.0.1:{store.server_port}/secret-bucket")
         stall.enlist(ware, store="lake", object=OBJECT)
+        add_store(stall, f"https://127.0.0.1:{store.server_port}/secret-bucket")
         order = stall.order(ware)
         with stall.service() as service:
+            told = [stall.refused(503, "STORE_UNAVAILABLE", stall.sign(ware, order=order))]
+            expect("a store with an unknown certificate is asked nothing", not store.paths)
+            stall.append(f'ca_file = "{store.certificate}"\n')
             expect("the object is hashed", stall.get(f"/readyz?asset={ware.asset}&content={ware.fingerprint}")[0] == 200)
-            told = []
             for store.fault, status, code in (("redirects", 503, "STORE_UNAVAILABLE"), ("ignores If-Match", 409, "FILE_CHANGED"),
                                               ("ignores the range", 503, "STORE_UNAVAILABLE")):
                 told.append(stall.refused(status, code, stall.sign(ware, order=order, span="bytes=5-")))

@@ -30,6 +30,17 @@ tl::unexpected<Error> store_refusal(long status) {
     }
 }
 
+void choose_authorities(CURL* easy, const std::filesystem::path& ca_file) {
+    const char* const none = nullptr;
+    if (!ca_file.empty()) {
+        curl_easy_setopt(easy, CURLOPT_CAINFO, ca_file.c_str());
+        curl_easy_setopt(easy, CURLOPT_CAPATH, none);
+    } else if (curl_version_info(CURLVERSION_NOW)->capath != nullptr) {
+        // Each connection would load the system's whole bundle. From its folder, it loads only the authority that it needs.
+        curl_easy_setopt(easy, CURLOPT_CAINFO, none);
+    }
+}
+
 // Requests for one object, one after the other, over one connection.
 class ObjectTransfer {
   public:
@@ -56,6 +67,7 @@ class ObjectTransfer {
         curl_easy_setopt(easy, CURLOPT_FOLLOWLOCATION, 0L);
         curl_easy_setopt(easy, CURLOPT_PROXY, "");
         curl_easy_setopt(easy, CURLOPT_PATH_AS_IS, 1L);
+        choose_authorities(easy, store.ca_file);
         // A paused HTTP/2 transfer buffers up to 32 MB.
         curl_easy_setopt(easy, CURLOPT_HTTP_VERSION, static_cast<long>(CURL_HTTP_VERSION_1_1));
         curl_easy_setopt(easy, CURLOPT_NOSIGNAL, 1L);

@@ -92,6 +92,11 @@ Result<LedgerLinkSettings> ledger_link_settings(Context& context, const std::str
                               std::chrono::milliseconds(genesis.message.heartbeat_ms())};
 }
 
+Result<std::size_t> count_served_files(const std::filesystem::path& folder) {
+    SANQUAN_TRY_ASSIGN(const auto list, load_served_files(folder));
+    return list.files.size();
+}
+
 void announce_service(const Context& context, const ServeFlags& flags,
                       const PublishedService& service, std::size_t files) {
     std::string text =
@@ -135,7 +140,7 @@ Status run_serve(Context& context, const ServeFlags& flags) {
     if (!lock) {
         return tl::unexpected(lock.error());
     }
-    SANQUAN_TRY_ASSIGN(const auto list, load_served_files(folder));
+    SANQUAN_TRY_ASSIGN(const std::size_t files, count_served_files(folder));
     SANQUAN_TRY_ASSIGN(const auto keys, open_service_keys(context, flags, folder, published));
     SANQUAN_TRY_ASSIGN(const auto place, listening_place(flags, published.address));
     SANQUAN_TRY_ASSIGN(const auto ledger, ledger_link_settings(context, published.seller));
@@ -152,7 +157,7 @@ Status run_serve(Context& context, const ServeFlags& flags) {
          [&service](const ServerRequest& request) { return service.value().answer(request); },
          [&] {
              const TimeMs start = client::now_ms();
-             announce_service(context, flags, published, list.files.size());
+             announce_service(context, flags, published, files);
              service.emplace(DeliverySettings{folder, ledger, flags.downloads_per_buyer, start},
                              keys.delivery, log);
          }});
@@ -200,7 +205,7 @@ void add_serve_command(Subcommand& app, Context& context) {
     serve->footer(
         example_footer(context,
                        "sanquan serve --as lake-weather\n"
-                       "sanquan serve --address data.example.org:8443 --as lake-weather"));
+                       "  sanquan serve --address data.example.org:8443 --as lake-weather"));
     const auto has_run = std::make_shared<bool>(false);
     add_service_key_commands(*serve, context, *has_run);
     // The parser calls this after a subcommand too.

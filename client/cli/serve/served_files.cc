@@ -45,8 +45,10 @@ Result<std::vector<std::string>> list_texts(const toml::node& node,
 }
 
 Result<ObjectStore> read_store(const toml::node& node, const fs::path& folder) {
-    SANQUAN_TRY_ASSIGN(const auto texts, list_texts(node, {"url", "region", "credentials_file"}));
-    ObjectStore store{texts[0], texts[1].empty() ? "us-east-1" : texts[1], folder / texts[2]};
+    SANQUAN_TRY_ASSIGN(const auto texts,
+                       list_texts(node, {"url", "region", "credentials_file", "ca_file"}));
+    ObjectStore store{texts[0], texts[1].empty() ? "us-east-1" : texts[1], folder / texts[2],
+                      texts[3].empty() ? fs::path() : folder / texts[3]};
     const bool is_web = store.url.starts_with("https://") || store.url.starts_with("http://");
     if (!is_web || store.url.find_first_of("?#@") != std::string::npos || texts[2].empty()) {
         return bad_list_line(node.source(),

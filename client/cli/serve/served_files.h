@@ -33,6 +33,7 @@ struct ObjectStore {
     std::string url;
     std::string region;
     std::filesystem::path credentials_file;
+    std::filesystem::path ca_file = {};  // empty: the system's authorities
 };
 
 struct ServedFiles {
