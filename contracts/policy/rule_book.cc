@@ -72,4 +72,17 @@ const RuleBook::Rows& RuleBook::at(const ReadView& view, Height height, std::str
     return rows;
 }
 
+RuleBook::Rows::value_type RuleBook::set_aside(std::string_view key) {
+    Rows::value_type dropped;
+    for (auto& [gate, rows] : gates_) {
+        const auto found =
+            std::ranges::find_if(rows, [&](const auto& one) { return one->row.key() == key; });
+        if (found != rows.end()) {
+            dropped = *found;
+            rows.erase(found);
+        }
+    }
+    return dropped;
+}
+
 }  // namespace sanquan::contracts

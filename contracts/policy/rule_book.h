@@ -28,6 +28,10 @@ class RuleBook {
     // Those in force for any sector, ascending by key. Every call must name the same height.
     const Rows& at(const ReadView& view, Height height, std::string_view gate);
 
+    // Drops a requirement from the gates read so far and returns it; null if they lack it.
+    // SECURITY: only for questions about what else would refuse an operation, never for a block.
+    Rows::value_type set_aside(std::string_view key);
+
     // What the doors would otherwise read for every operation (Passage::once_a_block).
     struct DoorSettings {
         std::optional<bool> counts_datasets;

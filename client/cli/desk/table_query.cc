@@ -7,10 +7,13 @@
 #include <iostream>
 #include <utility>
 
+#include "client/cli/queries/steps_text.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/patience.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
+#include "client/cli/shell/shell_word.h"
+#include "ledger/base/number.h"
 #include "ledger/codec/strict_json.h"
 
 namespace sanquan::cli {
@@ -110,8 +113,9 @@ std::size_t count_csv_lines(std::string_view csv) {
 // Only answers with a single table have more than one page.
 class PagePrinter {
   public:
-    PagePrinter(const Context& context, const TableQuery& query)
-        : context_(context), query_(query) {}
+    // `closing` follows the tables on the screen, and takes the place of the sentence for an empty answer.
+    PagePrinter(const Context& context, const TableQuery& query, std::string closing)
+        : context_(context), query_(query), closing_(std::move(closing)) {}
 
     [[nodiscard]] std::size_t rows() const { return rows_; }
 
@@ -132,7 +136,7 @@ class PagePrinter {
         const json::array& found = member_list(first_table(), "rows");
         if (!context_.json) {
             const bool is_empty = rows_ == 0 && found.empty() && page.next_cursor.empty();
-            std::cout << (is_empty ? query_.nothing : "")
+            std::cout << (is_empty && closing_.empty() ? query_.nothing : "")
                       << tables_screen(context_, last_, query_.layout);
         } else if (!is_first || !page.next_cursor.empty()) {
             stream_rows(found);
@@ -150,7 +154,7 @@ class PagePrinter {
             last_["currencies"] = std::move(currencies_);
             std::cout << "]," << json::serialize(last_).substr(1) << '\n';
         } else if (!query_.csv) {
-            show(context_, last_, period_line(context_, last_));
+            show(context_, last_, closing_ + period_line(context_, last_));
         }
     }
 
@@ -173,6 +177,7 @@ class PagePrinter {
 
     const Context& context_;
     const TableQuery& query_;
+    std::string closing_;
     json::object last_;
     json::object names_;
     json::object currencies_;
@@ -180,10 +185,27 @@ class PagePrinter {
     bool is_streaming_ = false;
 };
 
+// The rows of `waiting` are fixed for programs, so the screen adds the steps to a sale from their own route.
+std::string steps_beside(Context& context, client::LedgerClient& ledger, const TableQuery& query) {
+    const auto typed = [&](const char* name) { return query.typed.at(name); };
+    if (query.path != "/v1/waiting" || query.csv || context.json || query.layout.as.empty() ||
+        !(typed("at") + typed("to") + typed("day")).empty()) {
+        return {};
+    }
+    std::string text =
+        load_own_steps_text(context, ledger, parse_whole<std::uint16_t>(typed("top")).value_or(0));
+    if (has_office_cases(context, ledger)) {
+        text += context.say("To see and decide your cases: sanquan approve{0}\n",
+                            "查看并办理本方待审事项：sanquan approve{0}\n",
+                            visible(flag_with("as", query.layout.as)));
+    }
+    return text;
+}
+
 // Returns whether the limit left rows out.
-Result<bool> print_pages(const Context& context, client::LedgerClient& ledger,
-                         const TableQuery& query, const std::string& target) {
-    PagePrinter printer(context, query);
+Result<bool> print_pages(Context& context, client::LedgerClient& ledger, const TableQuery& query,
+                         const std::string& target) {
+    PagePrinter printer(context, query, steps_beside(context, ledger, query));
     Progress progress(context, context.say("rows written", "已输出行数"));
     std::string cursor;
     do {

@@ -16,7 +16,9 @@
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/queries/node_register.h"
+#include "client/cli/queries/steps_text.h"
 #include "client/cli/shell/command.h"
+#include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
 #include "ledger/codec/json_format.h"
@@ -82,6 +84,21 @@ Status fill_content(const Context& context, Typed& typed) {
     return {};
 }
 
+// Rules before version 3 accept a listing that nobody can order.
+void warn_if_unsellable(Context& context, const std::string& asset, const std::string& as) {
+    auto ledger = open_ledger(context, as);
+    if (!ledger || context.json) {
+        return;
+    }
+    const auto way = ledger->get("/v1/assets/" + client::percent_encode(asset) + "/steps");
+    const auto is_refused = [](const json::object& step) { return step.contains("refusal"); };
+    if (way && std::ranges::any_of(open_steps(*way), is_refused)) {
+        std::cerr << context.say("Warning: nobody can buy this listing as it is.\n",
+                                 "警告：该挂牌目前无法成交。\n")
+                  << steps_text(context, *way);
+    }
+}
+
 Status run_operation(Context& context, Typed typed) {
     SANQUAN_TRY(fill_content(context, typed));
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
@@ -104,7 +121,18 @@ Status run_operation(Context& context, Typed typed) {
     if (operation.has_report_readiness() && operation.report_readiness().state_root().empty()) {
         SANQUAN_TRY(observe_readiness(context, *operation.mutable_report_readiness()));
     }
-    return send_operation(context, std::move(operation), typed.sending);
+    if (operation.has_grant_right()) {
+        // The ledger takes one order only, which nobody should have to know.
+        auto& actions = *operation.mutable_grant_right()->mutable_actions();
+        std::sort(actions.begin(), actions.end());
+        actions.erase(std::unique(actions.begin(), actions.end()), actions.end());
+    }
+    SANQUAN_TRY(send_operation(context, operation, typed.sending));
+    if (operation.has_create_listing() && context.exit == ExitCode::kOk &&
+        typed.sending.out.empty()) {
+        warn_if_unsellable(context, operation.create_listing().asset(), typed.sending.as);
+    }
+    return {};
 }
 
 // What `sanquan node ready` asks the node itself when it is not given.

@@ -11,6 +11,7 @@
 #include "client/cli/queries/pages.h"
 #include "client/cli/queries/provenance_command.h"
 #include "client/cli/queries/sale_words.h"
+#include "client/cli/queries/steps_text.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/reader.h"
@@ -43,6 +44,17 @@ Status ask(Context& context, const std::string& as, const std::string& target) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, as));
     SANQUAN_TRY_ASSIGN(const auto answer, ledger.get(target));
     show(context, answer, context.json ? "" : answer_text(context, answer));
+    return {};
+}
+
+Status ask_asset(Context& context, const QueryFlags& flags) {
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const auto answer,
+                       ledger.get("/v1/assets/" + client::percent_encode(flags.first)));
+    show(context, answer,
+         context.json
+             ? ""
+             : answer_text(context, answer) + load_asset_steps_text(context, ledger, flags.first));
     return {};
 }
 
@@ -417,7 +429,7 @@ void add_query_commands(Subcommand& app, Context& context) {
     };
     add_query(app, context,
               {"asset", "show", context.say("Show an asset", "查看一个资产"), "asset",
-               "530000S0100000001S", asset_path("")});
+               "530000S0100000001S", nullptr, nullptr, &ask_asset});
     add_query(
         app, context,
         {"asset", "history", context.say("List every operation on an asset", "资产的全部操作记录"),

@@ -64,7 +64,8 @@ test('a file becomes a listing', async (context) => {
   await stage.shot(owner.page, 'register-listing');
   await owner.submit();
   await (await openDesk(stage, 'X-DATA-EXCHANGE')).act('Approve', {});
-  await owner.sees('Every step is done');
+  await owner.sees('The listing is open');
+  await owner.sees('sanquan serve');
 
   const [{ status, terms }] = (await stage.play('get', ['/v1/market/listings'])).listings;
   assert.deepEqual([status, terms.asset, terms.price.amount], ['LISTED', code, '125000']);

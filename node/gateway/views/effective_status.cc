@@ -14,13 +14,13 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/content_verdicts.h"
-#include "contracts/rights/grants.h"
 #include "contracts/rights/rights_query.h"
 #include "contracts/rights/sources.h"
 #include "contracts/rights/standing.h"
 #include "ledger/model/state_keys.h"
 #include "node/gateway/views/record_access.h"
 #include "node/gateway/views/stop_view.h"
+#include "node/reports/steps/orderable.h"
 
 namespace sanquan::node {
 namespace {
@@ -65,18 +65,6 @@ struct Standing {
     }
 };
 
-std::vector<contracts::TradeStop> statement_stops(const AskedState& state, const std::string& code,
-                                                  const std::string& seller) {
-    if (!contracts::has_order_requirements(state, state.context)) {
-        return {};
-    }
-    auto stops = contracts::own_trade_stops(state, state.context, code, seller);
-    const auto inherited = contracts::inherited_trade_stops(state, state.context, code,
-                                                            contracts::load_asset(state, code));
-    stops.insert(stops.end(), inherited.begin(), inherited.end());
-    return stops;
-}
-
 // What stops trade in a certified asset although its status says nothing of it.
 contracts::Verdict check_not_stopped(const AskedState& state, const std::string& code) {
     if (!state.shows_stops()) {
@@ -88,7 +76,7 @@ contracts::Verdict check_not_stopped(const AskedState& state, const std::string&
         return contracts::refuse(Code::kLevelCore);
     }
     SANQUAN_TRY_PASS(contracts::no_negative_review(code, asset));
-    return contracts::require_no_trade_stop(statement_stops(state, code, {}));
+    return contracts::require_no_trade_stop(steps::statement_stops(state, state.context, code, {}));
 }
 
 // Adds the stops that are in force on the asset, and on the listing and its seller if there is one.
@@ -109,7 +97,7 @@ void add_stops(const StateSnapshot& state, const AskedState& asked, const MaybeV
             stops.push_back(stop_json(state, asked.context, stop, *viewer));
         }
     }
-    for (const auto& one : statement_stops(asked, code, listing.seller())) {
+    for (const auto& one : steps::statement_stops(asked, asked.context, code, listing.seller())) {
         const std::string name = contracts::trade_stop_name(one);
         if (const auto stop = contracts::find_stop(asked, asked.context, name)) {
             stops.push_back(stop_json(state, asked.context, *stop, *viewer));
@@ -145,38 +133,15 @@ Standing standing_of(const AskedState& state, const std::string& code, wire::Ass
     return {reason == Code::kSubjectFrozen ? "ASSET_FROZEN" : "ASSET_BLOCKED", reason};
 }
 
-// The checks of PlaceOrder that no choice of the buyer can satisfy.
-contracts::Verdict check_orderable(const AskedState& state, const wire::ListingRecord& listing) {
-    const contracts::Context& context = state.context;
-    const wire::CreateListing& terms = listing.terms();
-    const std::string& seller = listing.seller();
-    SANQUAN_TRY_PASS(contracts::require_open(state, context, listing));
-    SANQUAN_TRY_PASS(
-        contracts::tradable(state, context, terms.asset(), contracts::purposes_of(terms, "")));
-    SANQUAN_TRY_PASS(contracts::require_impartial_exchange(state, terms, seller));
-    if (terms.split_size() != 0) {
-        SANQUAN_TRY_PASS(contracts::check_owners_paid(state, context, terms, seller));
-    }
-    SANQUAN_TRY_PASS(contracts::require_franchise(state, context, listing.sector(), seller));
-    SANQUAN_TRY_PASS(contracts::require_selling_right(state, context, terms, seller));
-    // The exchange stands in for the buyer, because it is registered and is never the seller.
-    const auto licence = contracts::usage_terms(listing, terms.exchange(), context.time);
-    SANQUAN_TRY_PASS(contracts::check_grant({licence, seller, 0, "any order"}, context, state));
-    if (!state.shows_stops()) {
-        return contracts::kPass;
-    }
-    SANQUAN_TRY_PASS(contracts::check_listing_requirements(state, context, listing.id()));
-    return contracts::require_no_trade_stop(statement_stops(state, terms.asset(), seller));
-}
-
 Standing standing_of(const AskedState& state, const wire::ListingRecord& listing) {
     const wire::ListingStatus status = listing.status();
     const bool is_closed = status == wire::DELISTED || status == wire::LISTING_REVOKED;
     if (!is_closed && state.context.time.value >= listing.terms().valid_until_ms()) {
         return {"LISTING_EXPIRED"};
     }
-    const contracts::Verdict verdict =
-        status == wire::LISTED ? check_orderable(state, listing) : contracts::kPass;
+    const contracts::Verdict verdict = status == wire::LISTED
+                                           ? steps::check_orderable(state, state.context, listing)
+                                           : contracts::kPass;
     if (verdict.passed()) {
         return {wire::ListingStatus_Name(status)};
     }

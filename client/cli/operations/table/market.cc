@@ -24,8 +24,9 @@ OperationEntry create_listing() {
         .fields = {
             kReference,
             kAsset,
-            {"grant", "grant", K::kText, kMust, "Grant with LIST and PRICE",
-             "含 LIST 与 PRICE 的授权编号"},
+            {"grant", "grant", K::kText, kMust,
+             "Grant with LIST, PRICE and SUBLICENSE that outlasts the licence",
+             "含 LIST、PRICE 与 SUBLICENSE 且期限长于许可的授权编号"},
             {"mode", "mode", K::kText, kMust,
              "Kind of agreement; EXCHANGE_MODE and COOPERATION_MODE are taken with `sanquan "
              "agreement`",

@@ -1,23 +1,21 @@
-<!-- How far one asset has come towards a listing, and whose turn it is. -->
+<!-- How far one asset has come towards a sale, and whose turn it is. -->
 <script setup lang="ts">
 import { computed } from 'vue';
-import { AssetName, explain, link, LoadState, NoticeBar, t, useLoad, word } from '../../frame';
+import { AssetName, dateTime, explain, link, LoadState, NoticeBar, t, text, useLoad } from '../../frame';
 import CopyNotice from '../asset/CopyNotice.vue';
 import OfficerNotice from '../asset/OfficerNotice.vue';
 import StopList from '../asset/StopList.vue';
 import ActionButtons from '../desk/forms/ActionButtons.vue';
-import { listActions, loadProgress, stepsOf } from './steps';
+import { isMyTurn, listActions, loadProgress, stepActions } from './steps';
 
 const { code } = defineProps<{ code: string }>();
 const progress = useLoad(() => loadProgress(code), { live: true });
-const steps = computed(() => (progress.data ? stepsOf(progress.data) : []));
-const next = computed(() => steps.value.find((step) => !step.isDone));
-const obstacle = computed(() => {
-  const entry = progress.data?.entry;
-  if (entry?.asset.level === 'CORE') return explain('LEVEL_CORE');
-  if (!entry || /^ASSET_(PUBLIC_NOTICE|CERTIFIED|CHANGED|TRANSFERRED)$/.test(entry.effective_status)) return '';
-  return entry.blocked_by ? explain(entry.blocked_by) : word(entry.effective_status);
+const steps = computed(() => {
+  const { data } = progress;
+  return data?.way.steps.map((step) => ({ ...step, actions: stepActions(data, step) })) ?? [];
 });
+const next = computed(() => steps.value.find((step) => step.state !== 'done'));
+const obstacle = computed(() => steps.value.find((step) => step.state === 'blocked')?.refusal?.code);
 </script>
 
 <template>
@@ -26,10 +24,10 @@ const obstacle = computed(() => {
       <h2><AssetName :code="code" /></h2>
       <p class="mono muted">{{ code }}</p>
       <NoticeBar v-if="obstacle" kind="bad" :title="t('该资产目前不能挂牌', 'This asset cannot be listed now')">
-        {{ obstacle }}
+        {{ explain(obstacle) }}
         <StopList :stops="progress.data.entry.stops" />
       </NoticeBar>
-      <NoticeBar v-else-if="!next" kind="good" :title="t('全部步骤已完成', 'Every step is done')">
+      <NoticeBar v-else-if="progress.data.way.on_sale" kind="good" :title="t('挂牌已生效', 'The listing is open')">
         <ActionButtons :actions="listActions(progress.data)">
           <a :href="link('desk', 'buy', { asset: code })">{{ t('查看挂牌', 'See the listing') }}</a>
         </ActionButtons>
@@ -40,21 +38,24 @@ const obstacle = computed(() => {
         <li
           v-for="(step, index) in steps"
           :key="index"
-          :class="{ done: step.isDone }"
+          :class="{ done: step.state === 'done' }"
           :aria-current="step === next ? 'step' : undefined"
         >
-          <span v-if="step.isDone" class="mark" role="img" :aria-label="t('已完成', 'Done')">✓</span>
+          <span v-if="step.state === 'done'" class="mark" role="img" :aria-label="t('已完成', 'Done')">✓</span>
           <span v-else class="mark" aria-hidden="true">{{ index + 1 }}</span>
           <div class="row">
-            <strong>{{ step.title }}</strong>
-            <span class="muted">{{ step.actor }}</span>
-            <span v-if="step === next" class="badge warn">{{
-              step.actions.length ? t('请贵方办理', 'Your turn') : t('等待办理', 'Waiting')
+            <strong>{{ text(step.title) }}</strong>
+            <span class="muted">{{ text(step.who) }}</span>
+            <span v-if="isMyTurn(step)" class="badge warn">{{ t('请贵方办理', 'Your turn') }}</span>
+            <span v-else-if="step.state === 'ready'" class="badge">{{ t('等待办理', 'Waiting') }}</span>
+            <span v-else-if="step.state === 'waiting'" class="badge">{{
+              t(`自 ${dateTime(step.not_before_ms)} 起`, `From ${dateTime(step.not_before_ms)}`)
             }}</span>
           </div>
-          <template v-if="step === next">
-            <p>{{ step.advice }}</p>
-            <ActionButtons :actions="step.actions" />
+          <template v-if="step.state !== 'done' && step.state !== 'later'">
+            <p>{{ text(step.sentence) }}</p>
+            <ActionButtons v-if="step.actions.length" :actions="step.actions" />
+            <code v-else-if="isMyTurn(step) || step.step === 'statement'">{{ step.command }}</code>
           </template>
         </li>
       </ol>

@@ -1,0 +1,30 @@
+// What the party can sign now for one sale.
+//
+// SECURITY: the node only names the steps. Every operation is built here, from the user's own choices.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "client/cli/sell/sale.h"
+
+namespace sanquan::cli {
+
+// They take effect together.
+struct SaleMoves {
+    std::vector<std::string> steps;
+    std::vector<wire::Operation> operations;
+    std::set<std::string> co_owners;  // they must sign too
+};
+
+// Whether the ledger would refuse one of its steps even after the earlier ones.
+bool is_blocked(const Sale& sale);
+
+// Empty while others must act. kSaleEnded, and kBadRequest for a choice that is still missing.
+Result<SaleMoves> next_moves(const Context& context, const SellingParty& party, const Sale& sale);
+
+// The listing as far as it is known yet: the present one with this run's changes, or a new one.
+Result<wire::CreateListing> planned_listing(const Context& context, const Sale& sale);
+
+}  // namespace sanquan::cli

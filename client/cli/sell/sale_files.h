@@ -1,0 +1,21 @@
+// Which files `sanquan sell` was given: files, folders, S3 objects, or the rows of a table.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "client/cli/sell/sale.h"
+
+namespace sanquan::cli {
+
+// A folder stands for its visible files, without those of its subfolders.
+Result<std::vector<Sale>> sales_of_files(const Context& context,
+                                         const std::vector<std::string>& names,
+                                         const SaleChoices& choices);
+
+// A cell overrides `choices`, and paths count from the table's folder. Any faulty row fails the whole table.
+Result<std::vector<Sale>> sales_of_table(Context& context, const std::filesystem::path& file,
+                                         const std::string& encoding, const std::string& sheet,
+                                         const SaleChoices& choices);
+
+}  // namespace sanquan::cli

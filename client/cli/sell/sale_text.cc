@@ -1,0 +1,302 @@
+#include "client/cli/sell/sale_text.h"
+
+#include <algorithm>
+#include <boost/json/array.hpp>
+
+#include "client/cli/queries/steps_text.h"
+#include "client/cli/sell/moves.h"
+#include "client/cli/shell/directory.h"
+#include "client/cli/shell/money_text.h"
+#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/record_text.h"
+#include "client/cli/shell/shell_word.h"
+#include "ledger/codec/json_format.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace json = boost::json;
+
+using PreviewLines = std::vector<std::pair<std::string, std::string>>;
+
+constexpr std::size_t kPreviewLabelWidth = 14;
+
+std::string percent_text(std::uint32_t basis_points) {
+    return decimal_text(std::to_string(basis_points), 2) + '%';
+}
+
+std::string price_text(const Context& context, const wire::Money& price) {
+    return context.directory().money(member_text(to_json(price), "amount"), price.currency());
+}
+
+std::string both_languages(const wire::Text& text) {
+    return visible(text.en() + (text.en().empty() || text.zh().empty() ? "" : " / ") + text.zh());
+}
+
+void add_declarations(const Context& context, const Sale& sale, PreviewLines& lines) {
+    const wire::RegisterAsset& asset = sale.registration;
+    Directory& directory = context.directory();
+    const auto unless_chosen = [&](const char* option, const char* others) {
+        return sale.choices.contains(option)
+                   ? std::string()
+                   : paint(context, 'y',
+                           context.say("  (assumed; otherwise --{0} {1})",
+                                       "  （默认值；否则请加 --{0} {1}）", option, others));
+    };
+    const char* source = context.say("the company's own data, without personal information",
+                                     "企业数据，不含个人信息");
+    if (asset.source_class() == wire::PUBLIC_DATA) {
+        source = context.say(
+            "public data; `sanquan serve` never delivers it unprocessed, unless it is open",
+            "公共数据；未经处理加工且未开放的，`sanquan serve` 不予交付");
+    } else if (asset.source_class() == wire::PERSONAL_DATA) {
+        source = context.say("personal data; its fingerprint is salted", "个人数据；指纹已加盐");
+    }
+    lines.emplace_back(context.say("title", "名称"), both_languages(asset.dataset().title()));
+    lines.emplace_back(context.say("description", "描述"),
+                       both_languages(asset.details().description()));
+    lines.emplace_back(context.say("sector", "行业"),
+                       directory.sector(asset.sector()) + ", " + directory.region(asset.region()));
+    lines.emplace_back(context.say("kind of data", "数据类别"),
+                       source + unless_chosen("source", "personal|public"));
+    lines.emplace_back(
+        context.say("level", "级别"),
+        word_text(context, wire::Level_Name(asset.level())) + unless_chosen("level", "important"));
+    lines.emplace_back(context.say("visible to", "公开范围"),
+                       (asset.dataset().access() == wire::PUBLIC
+                            ? context.say("anybody sees the description, never the file",
+                                          "任何人可见描述，不含文件")
+                            : context.say("members see the description", "成员机构可见描述")) +
+                           unless_chosen("access", "members"));
+    std::string owners;
+    for (const wire::OwnershipShare& owner : asset.owners()) {
+        owners += (owners.empty() ? "" : ", ") + directory.organisation(owner.organisation()) +
+                  ' ' + percent_text(owner.basis_points());
+    }
+    lines.emplace_back(context.say("owners", "所有权人"), owners);
+    lines.emplace_back(context.say("security by", "安全责任单位"),
+                       directory.organisation(asset.responsible_officer()));
+    if (!sale.same_content_as.empty()) {
+        lines.emplace_back(context.say("same data as", "内容相同的资产"),
+                           paint(context, 'y', directory.asset(sale.same_content_as)));
+    }
+}
+
+std::string licence_text(const Context& context, const Sale& sale,
+                         const wire::CreateListing& listing) {
+    std::string text =
+        context.say("{0} for {1}", "{0}，期限 {1}", price_text(context, listing.price()),
+                    duration_text(listing.licence_term_ms(), context.chinese));
+    if (sale.terms.uses > 0) {
+        text += context.say(", at most {0} uses", "，至多使用 {0} 次", sale.terms.uses);
+    }
+    for (int place = 0; place < listing.purposes_size(); ++place) {
+        text += (place == 0 ? context.say(", only for ", "，用途限于 ") : ", ") +
+                visible(listing.purposes(place));
+    }
+    return text;
+}
+
+void add_offer_lines(const Context& context, const SellingParty& party, const Sale& sale,
+                     PreviewLines& lines) {
+    Directory& directory = context.directory();
+    const auto listing = planned_listing(context, sale).value_or(wire::CreateListing());
+    if (sale.terms.seller != party.id) {
+        lines.emplace_back(
+            context.say("operator", "经营方"),
+            context.say("{0} sells it for at least {1}; the owners get {2} (--owners-share)",
+                        "由 {0} 以不低于 {1} 的价格出售；所有权人分得 {2}（--owners-share）",
+                        directory.organisation(sale.terms.seller),
+                        price_text(context, sale.terms.price),
+                        percent_text(sale.terms.owners_share)));
+        return;
+    }
+    if (sale.listed) {
+        lines.emplace_back(context.say("listed now", "现有挂牌"),
+                           context.say("{0} at {1}; other terms need a new approval",
+                                       "{0}，价格 {1}；变更条件须重新审核",
+                                       visible(member_text(sale.way, "listing")),
+                                       price_text(context, sale.listed->price())));
+    }
+    lines.emplace_back(context.say("licence", "许可"), licence_text(context, sale, listing));
+    std::string split;
+    for (const wire::SplitShare& share : listing.split()) {
+        split += (split.empty() ? "" : ", ") +
+                 (share.organisation().empty() ? context.say("the exchange", "交易中心")
+                                               : directory.organisation(share.organisation())) +
+                 ' ' + percent_text(share.basis_points());
+    }
+    if (sale.registration.owners_size() > 1) {
+        split += context.say(", divided among the owners", "，由所有权人按份额分配");
+    }
+    lines.emplace_back(context.say("paid to", "收益分配"), split);
+    const std::string stage = member_text(member_object(sale.way, "asset"), "stage");
+    if (stage != "PROCESSED" && stage != "TRADED" && stage != "APPLIED" &&
+        sale.choice("source") != "PERSONAL_DATA") {
+        lines.emplace_back(context.say("processing", "处理加工"),
+                           context.say("none: the file is sold as it is", "无：文件按原样出售"));
+    }
+}
+
+std::string lines_text(const PreviewLines& lines) {
+    std::string text;
+    for (const auto& [label, value] : lines) {
+        if (!value.empty()) {
+            const std::size_t used = std::min(display_width(label), kPreviewLabelWidth);
+            text.append("  ").append(label).append(kPreviewLabelWidth + 1 - used, ' ');
+            text.append(value) += '\n';
+        }
+    }
+    return text;
+}
+
+// The node's commands for the seller know neither the file nor the terms.
+json::object with_own_commands(const SellingParty& party, const Sale& sale) {
+    json::object way = sale.way;
+    json::array steps;
+    for (json::object step : open_steps(way)) {
+        if (member_text(step, "command").starts_with("sanquan sell ")) {
+            const bool is_own =
+                sale.terms.seller == party.id || member_text(step, "role") == "owner";
+            std::string command = "sanquan sell " + shell_word(sale.name);
+            for (const std::string option :
+                 {"price", "term", "purpose", "uses", "fee", "tax", "exchange", "until", "salt"}) {
+                command += is_own ? "" : flag_with(option, sale.choice(option));
+            }
+            step["command"] = command + (is_own ? "" : flag_with("asset", sale.file.asset));
+        }
+        steps.push_back(std::move(step));
+    }
+    way["steps"] = std::move(steps);
+    return way;
+}
+
+std::string failure_text(const Context& context, const Sale& sale, const Error& failure) {
+    if (!sale.refusal.empty()) {
+        return step_refusal_text(context, sale.refusal);
+    }
+    const CodeInfo& code = info(failure.code);
+    std::string detail = failure.context;
+    std::ranges::replace(detail, '\n', ' ');
+    return "    " + paint(context, 'r', std::string(code.text)) + ": " +
+           std::string(context.chinese ? code.chinese : code.english) + "\n    " + visible(detail) +
+           '\n';
+}
+
+std::string sale_heading(const Context& context, const Sale& sale) {
+    std::string text = paint(context, 'b', visible(sale.name));
+    if (!sale.file.asset.empty()) {
+        text += context.say(": asset {0}", "：资产 {0}", visible(sale.file.asset));
+    }
+    if (const std::string listing = visible(member_text(sale.way, "listing")); !listing.empty()) {
+        text += context.say(", listing {0}", "，挂牌 {0}", listing);
+    }
+    if (!sale.failure && is_on_sale(sale)) {
+        text += paint(context, 'g', context.say(", on sale", "，在售"));
+    }
+    return text + '\n';
+}
+
+std::string what_follows(Context& context, const SellingParty& party, const Sale& sale,
+                         bool is_one_of_many) {
+    if (sale.failure) {
+        return failure_text(context, sale, *sale.failure);
+    }
+    if (!sale.draft.empty()) {
+        return context.say(
+            "  Next, the other owners sign draft {0}, which `sanquan waiting` shows them.\n",
+            "  下一步由其他所有权人签署待签文件 {0}，对方可用 `sanquan waiting` 查看。\n",
+            visible(sale.draft));
+    }
+    Sale shown = sale;
+    if (is_one_of_many) {
+        shown.name = "FILE";
+    }
+    return steps_text(context, with_own_commands(party, shown));
+}
+
+}  // namespace
+
+bool is_on_sale(const Sale& sale) {
+    const json::value* on_sale = sale.way.if_contains("on_sale");
+    return on_sale != nullptr && *on_sale == true;
+}
+
+bool is_stuck(const Sale& sale) { return sale.failure || is_blocked(sale); }
+
+std::string sales_preview(Context& context, const SellingParty& party,
+                          const std::vector<Sale>& sales) {
+    std::string text;
+    PreviewLines above;
+    for (const Sale& sale : sales) {
+        if (sale.failure) {
+            continue;
+        }
+        PreviewLines lines;
+        if (sale.file.asset.empty()) {
+            add_declarations(context, sale, lines);
+        } else {
+            lines.emplace_back(context.say("asset", "资产"), visible(sale.file.asset));
+        }
+        add_offer_lines(context, party, sale, lines);
+        PreviewLines news = lines;
+        std::erase_if(news, [&](const auto& line) { return std::ranges::count(above, line) > 0; });
+        text += paint(context, 'b', visible(sale.name)) +
+                (above.empty() ? "" : context.say("  (otherwise as above)", "  （其余同上）")) +
+                '\n' + lines_text(news);
+        above = std::move(lines);
+    }
+    return text;
+}
+
+std::string sales_report(Context& context, const SellingParty& party,
+                         const std::vector<Sale>& sales) {
+    std::vector<std::pair<std::string, std::string>> groups;  // what follows, and for which files
+    for (const Sale& sale : sales) {
+        const std::string next = what_follows(context, party, sale, sales.size() > 1);
+        auto group =
+            std::ranges::find_if(groups, [&](const auto& one) { return one.first == next; });
+        if (group == groups.end()) {
+            group = groups.insert(group, {next, {}});
+        }
+        group->second += sale_heading(context, sale);
+    }
+    std::string text;
+    for (const auto& [next, headings] : groups) {
+        text.append(text.empty() ? "" : "\n").append(headings).append(next);
+    }
+    return text;
+}
+
+json::object sales_json(const std::vector<Sale>& sales) {
+    json::array all;
+    for (const Sale& sale : sales) {
+        const auto steps = open_steps(sale.way);
+        json::object shown{
+            {"file", sale.name},
+            {"on_sale", !sale.failure && is_on_sale(sale)},
+            {"signed", json::array(sale.signed_steps.begin(), sale.signed_steps.end())},
+            {"steps", json::array(steps.begin(), steps.end())}};
+        for (const auto& [name, id] :
+             {std::pair{"asset", sale.file.asset}, std::pair{"draft", sale.draft},
+              std::pair{"listing", member_text(sale.way, "listing")}}) {
+            if (!id.empty()) {
+                shown[name] = id;
+            }
+        }
+        if (sale.registration.has_dataset()) {
+            shown["registration"] = to_json(sale.registration);
+        }
+        if (sale.failure) {
+            shown["error"] = {{"code", info(sale.failure->code).text},
+                              {"detail", sale.failure->context},
+                              {"result", sale.refusal}};
+        }
+        all.push_back(std::move(shown));
+    }
+    json::object answer = all.size() == 1 ? all.front().as_object() : json::object();
+    answer["sales"] = std::move(all);
+    return answer;
+}
+
+}  // namespace sanquan::cli

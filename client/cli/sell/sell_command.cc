@@ -1,0 +1,326 @@
+#include "client/cli/sell/sell_command.h"
+
+#include <algorithm>
+#include <array>
+#include <iostream>
+#include <memory>
+#include <thread>
+
+#include "client/cli/sell/sale_files.h"
+#include "client/cli/sell/sale_text.h"
+#include "client/cli/sell/selling.h"
+#include "client/cli/shell/confirm.h"
+#include "client/cli/shell/reader.h"
+#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/signing_keys.h"
+
+namespace sanquan::cli {
+namespace {
+
+using namespace std::chrono_literals;
+
+// A public notice may last weeks, so the questions get rarer.
+constexpr auto kSellPauseMin = 200ms;
+constexpr auto kSellPauseMax = 10'000ms;
+constexpr int kWaitedPerPause = 20;
+
+struct SellFlags {
+    std::vector<std::string> files;
+    std::string table;
+    std::string encoding;
+    std::string sheet;
+    std::string as;
+    std::vector<std::string> also;
+    std::map<std::string, std::vector<std::string>> choices;
+    bool wait = false;
+    bool yes = false;
+    bool dry_run = false;
+    bool again = false;
+};
+
+struct SellOption {
+    const char* name;
+    const char* english;
+    const char* chinese;
+    bool is_list = false;
+};
+
+constexpr auto kSellOptions = std::to_array<SellOption>({
+    {"title", "Title (default: the file's name)", "名称（默认为文件名）"},
+    {"title-zh", "Chinese title, beside an English one", "中文名称（--title 为英文时）"},
+    {"description", "What buyers read about the data", "供买方阅读的数据描述"},
+    {"description-zh", "Chinese description, beside an English one",
+     "中文描述（--description 为英文时）"},
+    {"sector", "Sector, by name or code", "行业（名称或代码）"},
+    {"price", "Price of one licence, such as 500.00:CNY", "每份许可的价格，如 500.00:CNY"},
+    {"term", "How long a licence runs, such as 90d", "许可期限，如 90d"},
+    {"purpose", "Sell only for this purpose; may be repeated", "仅限该用途，可多次指定", true},
+    {"uses", "Uses that a licence allows (default: any number)", "许可的使用次数（默认不限）"},
+    {"until", "End of the offer (default: in a year)", "挂牌截止时间（默认一年后）"},
+    {"source", "enterprise (default), personal or public data",
+     "数据类别：enterprise 企业（默认）、personal 个人、public 公共"},
+    {"level", "general (default) or important", "级别：general 一般（默认）、important 重要"},
+    {"access", "Who sees the description: public (default) or members",
+     "描述的公开范围：public 任何人（默认）、members 成员机构"},
+    {"owner", "ORG:BASIS_POINTS of each owner (default: you alone)",
+     "各所有权人，写作 机构:万分比（默认仅本方）", true},
+    {"operator", "The platform company that sells it for you", "代为经营的平台公司"},
+    {"owners-share", "Basis points that the operator leaves to the owners (default: 6000)",
+     "经营方须分给所有权人的万分比（默认 6000）"},
+    {"exchange", "Where to list, if there are several", "挂牌的交易中心（有多家时）"},
+    {"fee", "The exchange's fee in basis points (default: 0)", "交易中心服务费，万分比（默认 0）"},
+    {"tax", "ORG:BASIS_POINTS to withhold as tax", "代扣税款，写作 机构:万分比"},
+    {"identifier", "Its name in your catalogue (default: the file's name)",
+     "在本方目录中的标识（默认为文件名）"},
+    {"asset", "Continue with this registered asset, as its operator does",
+     "继续办理该已登记的资产（如经营方接手时）"},
+    {"salt", "Salt of the fingerprint, hexadecimal; personal data gets a random one",
+     "指纹的盐值，十六进制；个人数据自动生成"},
+});
+
+Result<SellingParty> load_party(Context& context, const SellFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SellingParty party;
+    party.as = flags.as;
+    party.id = profile->organisation_id(flags.as);
+    party.again = flags.again;
+    for (const std::string& owner : flags.also) {
+        party.also.insert(profile->organisation_id(owner));
+    }
+    const auto entry = register_entry_of(context, party.id);
+    if (!entry && entry.error().code == Code::kNotFound) {
+        return fail(Code::kPartyUnknown,
+                    context.say("{0} is not registered yet; see `sanquan join --help`",
+                                "{0} 尚未登记；见 `sanquan join --help`", party.id));
+    }
+    SANQUAN_TRY_ASSIGN(const auto found, entry);
+    party.record = member_object(found, "organisation");
+    SANQUAN_TRY_ASSIGN(party.folder, service_folder(context, party.id));
+    return party;
+}
+
+// A mistyped name would otherwise show only after the registration.
+Status check_named_parties(Context& context, const SaleChoices& choices) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    for (const char* option : {"operator", "exchange", "tax"}) {
+        if (const auto named = choices.find(option); named != choices.end()) {
+            const std::string name = named->second.substr(0, named->second.find(':'));
+            SANQUAN_TRY(register_entry_of(context, profile->organisation_id(name)));
+        }
+    }
+    return {};
+}
+
+Result<std::vector<Sale>> load_sales(Context& context, const SellingParty& party,
+                                     const SellFlags& flags) {
+    if (flags.files.empty() == flags.table.empty()) {
+        return fail(Code::kBadRequest,
+                    context.say("give files, a folder or --table; see `sanquan sell --help`",
+                                "请指定文件、目录或 --table；见 `sanquan sell --help`"));
+    }
+    SaleChoices choices;
+    for (const auto& [option, values] : flags.choices) {
+        for (const std::string& value : values) {
+            choices[option] += (choices[option].empty() ? "" : ",") + value;
+        }
+    }
+    SANQUAN_TRY(check_named_parties(context, choices));
+    SANQUAN_TRY_ASSIGN(auto sales, flags.table.empty()
+                                       ? sales_of_files(context, flags.files, choices)
+                                       : sales_of_table(context, flags.table, flags.encoding,
+                                                        flags.sheet, choices));
+    for (Sale& sale : sales) {
+        if (const Status prepared = prepare_sale(context, party, sale); !prepared) {
+            return fail(prepared.error().code, sale.name + ": " + prepared.error().context);
+        }
+    }
+    return sales;
+}
+
+class SellRun {
+  public:
+    SellRun(Context& context, const SellFlags& flags, SellingParty party, std::vector<Sale> sales,
+            client::LedgerClient& ledger)
+        : context_(context),
+          flags_(flags),
+          party_(std::move(party)),
+          sales_(std::move(sales)),
+          selling_(context, party_, ledger) {}
+
+    Status run() {
+        SANQUAN_TRY(selling_.look(sales_));
+        if (!is_agreed()) {
+            show(context_, sales_json(sales_),
+                 failures() + context_.say("Nothing was signed.", "未签署任何内容。"));
+            set_exit();
+            return {};
+        }
+        SANQUAN_TRY(sign());
+        SANQUAN_TRY(flags_.wait ? wait() : Status());
+        const Sale& first = sales_.front();
+        if (sales_.size() == 1 && first.failure && first.refusal.empty()) {
+            return fail(first.failure->code, first.name + ": " + first.failure->context);
+        }
+        show(context_, sales_json(sales_), sales_report(context_, party_, sales_));
+        set_exit();
+        return {};
+    }
+
+  private:
+    void set_exit() {
+        if (std::ranges::any_of(sales_, is_stuck)) {
+            context_.exit = ExitCode::kRefused;
+        }
+    }
+
+    [[nodiscard]] std::string failures() const {
+        std::vector<Sale> failed;
+        std::ranges::copy_if(sales_, std::back_inserter(failed), is_stuck);
+        return sales_report(context_, party_, failed);
+    }
+
+    bool is_agreed() {
+        const bool will_sign = std::ranges::any_of(sales_, [&](const Sale& sale) {
+            const auto moves =
+                sale.failure ? Result<SaleMoves>() : next_moves(context_, party_, sale);
+            return moves && !sale.failure &&
+                   (!moves->operations.empty() || (flags_.wait && !sale.listed));
+        });
+        if ((will_sign || flags_.dry_run) && !context_.json) {
+            std::cerr << sales_preview(context_, party_, sales_) << '\n';
+        }
+        return !flags_.dry_run && (!will_sign || flags_.yes || !can_ask(context_) ||
+                                   ask_yes(context_.say("Is this true, and do you sign it?",
+                                                        "以上内容是否属实并签署？")));
+    }
+
+    Status save() {
+        for (const Sale& sale : sales_) {
+            if (!sale.failure && saved_.emplace(&sale, sale.file.asset).second) {
+                SANQUAN_TRY(save_sale(party_, sale));
+            }
+        }
+        return {};
+    }
+
+    Status sign() {
+        // ORDER: the note comes first, because a fingerprint whose salt was lost could never be delivered.
+        SANQUAN_TRY(save());
+        const Status advanced = selling_.advance(sales_);
+        SANQUAN_TRY(save());
+        return advanced;
+    }
+
+    Status wait() {
+        // From here on, what others decide or change stands.
+        party_.again = false;
+        for (Sale& sale : sales_) {
+            sale.stated.clear();
+        }
+        const auto is_over = [](const Sale& sale) { return is_stuck(sale) || is_on_sale(sale); };
+        const auto start = std::chrono::steady_clock::now();
+        std::string told;
+        Status status;
+        while (!std::ranges::all_of(sales_, is_over)) {
+            const std::string news =
+                status ? sales_report(context_, party_, sales_) : visible(status.error().context);
+            if (std::exchange(told, news) != news && !context_.json) {
+                std::cerr << news
+                          << context_.say(
+                                 "\nWaiting. Ctrl-C stops, and the same command continues.\n\n",
+                                 "\n等待中。按 Ctrl-C 可中止，再次执行同一命令即可继续。\n\n");
+            }
+            std::this_thread::sleep_for(std::clamp<std::chrono::steady_clock::duration>(
+                (std::chrono::steady_clock::now() - start) / kWaitedPerPause, kSellPauseMin,
+                kSellPauseMax));
+            status = selling_.look(sales_);
+            status = status ? sign() : status;
+            if (!status && status.error().code != Code::kUnreachable &&
+                status.error().code != Code::kTimeout) {
+                return status;
+            }
+        }
+        return {};
+    }
+
+    Context& context_;
+    const SellFlags& flags_;
+    SellingParty party_;
+    std::vector<Sale> sales_;
+    Selling selling_;
+    std::set<std::pair<const Sale*, std::string>> saved_;  // with the asset that the note names
+};
+
+Status sell_files(Context& context, const SellFlags& flags) {
+    SANQUAN_TRY_ASSIGN(auto party, load_party(context, flags));
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
+    SANQUAN_TRY_ASSIGN(auto sales, load_sales(context, party, flags));
+    return SellRun(context, flags, std::move(party), std::move(sales), ledger).run();
+}
+
+void add_sell_switches(Subcommand& command, const Context& context, SellFlags& flags) {
+    auto* from_table = command.add_option("--table", flags.table,
+                                          context.say("CSV or .xlsx file with a row for each file",
+                                                      "CSV 或 .xlsx 表格，每行一个文件"));
+    command.add_option("--sheet", flags.sheet, context.say("Its worksheet", "表格的工作表名称"))
+        ->needs(from_table);
+    command
+        .add_option("--encoding", flags.encoding,
+                    context.say("Its encoding, if not UTF-8, UTF-16 or GB18030",
+                                "表格的编码（UTF-8、UTF-16、GB18030 可自动识别）"))
+        ->needs(from_table);
+    command
+        .add_option("--also", flags.also,
+                    context.say("A co-owner whose key is here; the others get a draft to sign",
+                                "密钥在本机的共有人；其他共有人将收到待签文件"))
+        ->allow_extra_args(false);
+    command.add_flag("--wait", flags.wait,
+                     context.say("Go on until the listing is open", "持续办理，直至挂牌生效"));
+    command.add_flag(
+        "--again", flags.again,
+        context.say("Start anew after a refusal or a withdrawal", "被拒绝或撤回后重新申请"));
+    command.add_flag("--dry-run", flags.dry_run,
+                     context.say("Show the terms and sign nothing", "只显示条件，不签署"));
+    command.add_flag("--yes", flags.yes,
+                     context.say("Do not ask before signing", "签署前不再确认"));
+}
+
+}  // namespace
+
+void add_sell_command(Subcommand& app, Context& context) {
+    const auto flags = std::make_shared<SellFlags>();
+    auto* command = app.add_subcommand(
+        "sell", context.say("Offer licences for a file; run it again to continue",
+                            "出售文件的使用许可；再次执行即可继续办理"));
+    command->add_option(
+        "files", flags->files,
+        context.say("Files, a folder, or s3://STORE/OBJECT", "文件、目录或 s3://存储名/对象名"));
+    command
+        ->add_option("--as", flags->as, context.say("Seller (alias or id)", "卖方（别名或编号）"))
+        ->required();
+    for (const SellOption& option : kSellOptions) {
+        command
+            ->add_option(std::string("--") + option.name, flags->choices[option.name],
+                         context.say(option.english, option.chinese))
+            ->expected(1, option.is_list ? 64 : 1)
+            ->allow_extra_args(false);
+    }
+    add_sell_switches(*command, context, *flags);
+    command->footer(
+        context.say(
+            "A new file needs --sector, --price and --term. Later runs remember them, and new "
+            "terms "
+            "replace the listing.\nA table has the column file, and may have title, title_zh, "
+            "description, description_zh, sector, price,\ncurrency, term, purpose, uses, source, "
+            "level, access, identifier and asset. Its prices are in whole units.\n",
+            "首次出售须指定 --sector、--price 与 --term，此后无须重复；给出新条件即重新挂牌。\n"
+            "表格须有“文件”列，可有名称、描述、行业、价格、币种、期限、用途、次数、数据类别、级别、"
+            "标识、资产编码等列；价格以元为单位。\n") +
+        example_footer(context,
+                       "sanquan sell rain.csv --title 'Daily rainfall' --sector Tourism --price "
+                       "500.00:CNY --term 90d --as platform-company\n"
+                       "  sanquan sell rain.csv --as platform-company"));
+    on_call(command, context, [&context, flags] { return sell_files(context, *flags); });
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,313 @@
+#include "node/gateway/routes/step_routes.h"
+
+#include <algorithm>
+#include <boost/json/object.hpp>
+#include <memory>
+#include <set>
+#include <sstream>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/records.h"
+#include "contracts/rights/as_seen.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
+#include "contracts/rights/rights_query.h"
+#include "ledger/base/number.h"
+#include "ledger/codec/genesis.pb.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/model/asset_code.h"
+#include "ledger/model/state_keys.h"
+#include "ledger/state/read_cache.h"
+#include "node/gateway/views/asset_access.h"
+#include "node/gateway/views/asset_listings.h"
+#include "node/gateway/views/listing.h"
+#include "node/gateway/views/steps_view.h"
+#include "node/reports/steps/seller_choice.h"
+
+namespace sanquan::node {
+namespace {
+
+namespace json = boost::json;
+
+using OfficeIds = std::set<std::string>;
+
+// BOUND: for one page of /v1/steps.
+constexpr std::size_t kStepRecordsMax = 2'000;
+constexpr std::size_t kWaysMax = 100;
+constexpr std::size_t kStepRowsMax = 20'000;
+constexpr std::size_t kIntendedPurposesMax = 32;
+constexpr double kStepRecordsPerToken = 100;
+constexpr double kWaysPerToken = 5;
+
+// The state has no list of a role's holders, so answers name those of the genesis that still hold theirs.
+OfficeIds founding_offices(const LedgerService& ledger) {
+    OfficeIds offices;
+    wire::Genesis genesis;
+    if (genesis.ParseFromString(ledger.genesis())) {
+        for (const wire::GenesisRole& role : genesis.roles()) {
+            if (role.role() != wire::EXCHANGE_MEMBER && role.role() != wire::DATA_USER) {
+                offices.insert(role.organisation());
+            }
+        }
+    }
+    return offices;
+}
+
+Result<steps::Intent> read_intent(const Call& call, const ReadView& state) {
+    steps::Intent intent{.seller = call.parameter("seller").value_or(""),
+                         .exchange = call.parameter("exchange").value_or("")};
+    for (const std::string& party : {intent.seller, intent.exchange}) {
+        if (!party.empty() && !contracts::exists(state, keys::organisation(party))) {
+            return fail(Code::kNotFound, "organisation " + party);
+        }
+    }
+    if (const auto price = call.parameter("price")) {
+        const auto colon = price->find(':');
+        const auto amount = Amount::parse(price->substr(0, colon));
+        if (colon == std::string::npos || !amount) {
+            return fail(Code::kBadRequest, "price: write minor units and currency, as 50000:CNY");
+        }
+        intent.price = contracts::make_money(price->substr(colon + 1), *amount);
+    }
+    const auto term_ms = parse_whole<std::uint64_t>(call.parameter("term_ms").value_or("0"));
+    if (!term_ms) {
+        return fail(Code::kBadRequest, "term_ms must be a number of milliseconds");
+    }
+    intent.term_ms = *term_ms;
+    std::istringstream purposes(call.parameter("purpose").value_or(""));
+    for (std::string purpose; std::getline(purposes, purpose, ',');) {
+        intent.purposes.push_back(purpose);
+    }
+    if (intent.purposes.size() > kIntendedPurposesMax) {
+        return fail(Code::kBadRequest, "purpose: name at most 32");
+    }
+    return intent;
+}
+
+// Answers the questions of one request from one state.
+class StepReader {
+  public:
+    StepReader(const RouteContext& context, const Call& call, const StateSnapshot& state,
+               const MaybeViewer& viewer)
+        : state_(state),
+          view_(*state.view),
+          viewer_(viewer),
+          reader_(viewer ? viewer->organisation : ""),
+          // An idle ledger makes few blocks, so the next one will carry the time of the clock.
+          block_(contracts::block_on(view_, context.ledger.chain(), state.height.next(),
+                                     TimeMs{std::max(state.time.value + 1, call.received.value)})),
+          listings_(context.ledger, context.indexes->history()) {}
+
+    Result<json::object> way(const std::string& code, OfficeIds offices,
+                             const steps::Intent& intent) {
+        ++ways_;
+        if (const auto sector =
+                contracts::peek<wire::SectorRecord>(view_, keys::sector(sector_of(code)))) {
+            offices.insert(sector->lead());
+        }
+        offices.insert(reader_);
+        offices.erase("");
+        steps::Question asked = question(code, offices);
+        asked.intent = intent;
+        SANQUAN_TRY_ASSIGN(asked.listings, listings_.of(state_, code));
+        return way_json(asked, steps::find_way(asked));
+    }
+
+    // Empty unless the reader owns or operates the asset, and steps are left.
+    Result<json::object> sellers_case(const std::string& code, const OfficeIds& offices) {
+        const wire::AssetRecord asset = contracts::load_asset(view_, code);
+        const auto channel = contracts::peek<wire::ChannelRecord>(view_, keys::channel(code));
+        if (contracts::has_ended(asset.status()) ||
+            (channel && channel->channel() != wire::CHANNEL_TRADE) ||
+            (contracts::share_of(asset, reader_) == 0 && !operates(code))) {
+            return json::object();
+        }
+        SANQUAN_TRY_ASSIGN(json::object shown, way(code, offices, {}));
+        json::array left;
+        for (json::value& step : shown["steps"].as_array()) {
+            if (step.at("state") != "done") {
+                left.push_back(std::move(step));
+            }
+        }
+        shown["steps"] = left;
+        return left.empty() ? json::object() : shown;
+    }
+
+    json::object assets_case(const std::string& code) {
+        const OfficeIds only_reader{reader_};
+        const steps::Question asked = question(code, only_reader);
+        return office_case(asked, steps::office_steps(asked));
+    }
+
+    json::object listings_case(const std::string& id) {
+        const auto listing = contracts::load<wire::ListingRecord>(view_, keys::listing(id));
+        if (!listing || listing->status() != wire::COMPLIANCE_CHECK) {
+            return {};
+        }
+        const OfficeIds only_reader{reader_};
+        const steps::Question asked = question(listing->terms().asset(), only_reader);
+        json::object shown = office_case(asked, steps::approval_steps(asked, *listing));
+        if (!shown.empty()) {
+            shown["seller"] = listing->seller();
+            shown["listing"] = id;
+            shown["listing_record"] = to_json(*listing);
+            shown["steps"].at(0).as_object()["listing_record"] = to_json(*listing);
+        }
+        return shown;
+    }
+
+    [[nodiscard]] bool is_spent() const {
+        return ways_ >= kWaysMax || listings_.rows_read() >= kStepRowsMax;
+    }
+    [[nodiscard]] double work() const { return static_cast<double>(ways_) / kWaysPerToken; }
+
+  private:
+    [[nodiscard]] bool operates(const std::string& code) const {
+        return viewer_ &&
+               steps::operates(view_, contracts::question_context(block_), code, reader_);
+    }
+
+    [[nodiscard]] steps::Question question(const std::string& code,
+                                           const OfficeIds& offices) const {
+        auto insight = operates(code) ? steps::Insight::kOwnGrant : steps::Insight::kPublic;
+        if (sees_asset(state_, code, contracts::load_asset(view_, code), viewer_)) {
+            insight = steps::Insight::kWhole;
+        }
+        return {view_, block_, code, offices, reader_, insight};
+    }
+
+    json::object office_case(const steps::Question& asked, const std::vector<steps::Step>& own) {
+        if (own.empty()) {
+            return {};
+        }
+        ++ways_;
+        json::object shown = steps_subject_json(asked);
+        shown["steps"] = steps_json(asked, own);
+        shown["seen"] = contracts::present_as_seen(view_, asked.asset).hex();
+        shown["dataset"] =
+            to_json(contracts::load<wire::DatasetRecord>(view_, keys::dataset(asked.asset))
+                        .value_or(wire::DatasetRecord())
+                        .dataset());
+        if (const auto more = contracts::peek<wire::DatasetDetailsRecord>(
+                view_, keys::dataset_details(asked.asset))) {
+            shown["description"] = to_json(more->details().description());
+        }
+        return shown;
+    }
+
+    const StateSnapshot& state_;
+    ReadCache view_;
+    MaybeViewer viewer_;
+    std::string reader_;
+    contracts::BlockContext block_;
+    AssetListings listings_;
+    std::size_t ways_ = 0;
+};
+
+Result<Answer> show_steps(const RouteContext& context, const OfficeIds& offices, const Call& call,
+                          const MaybeViewer& viewer) {
+    const std::string& code = call.value("code");
+    const StateSnapshot state = context.ledger.state();
+    SANQUAN_TRY_ASSIGN(const auto asset, load_asset(state, code));
+    if (!may_list(asset, viewer)) {
+        return fail(Code::kAuthenticationRequired, "this asset is not open");
+    }
+    SANQUAN_TRY_ASSIGN(const auto intent, read_intent(call, *state.view));
+    StepReader reader(context, call, state, viewer);
+    SANQUAN_TRY_ASSIGN(json::object body, reader.way(code, offices, intent));
+    Answer answer = json_answer(stamp_of(state), std::move(body));
+    answer.work = reader.work();
+    return answer;
+}
+
+Result<Answer> show_named_case(const RouteContext& context, const Call& call,
+                               const Viewer& viewer) {
+    const StateSnapshot state = context.ledger.state();
+    StepReader reader(context, call, state, viewer);
+    json::object found;
+    if (const auto code = call.parameter("asset")) {
+        SANQUAN_TRY(load_asset(state, *code));
+        found = reader.assets_case(*code);
+    } else {
+        found = reader.listings_case(call.parameter("listing").value_or(""));
+    }
+    Page page{stamp_of(state), {}, {}};
+    if (!found.empty()) {
+        page.items.push_back(std::move(found));
+    }
+    return page_answer("cases", std::move(page));
+}
+
+// An office's queue begins with the listings, whose cursors are listing ids, and goes on with the assets.
+constexpr std::string_view kFirstAssetCursor = "0";
+
+Result<Answer> list_cases(const RouteContext& context, const OfficeIds& offices, const Call& call,
+                          const Viewer& viewer) {
+    const std::string part = call.parameter("part").value_or("office");
+    if (part != "office" && part != "seller") {
+        return fail(Code::kBadRequest, "part: write office or seller");
+    }
+    if (call.parameter("asset") || call.parameter("listing")) {
+        return part == "office" ? show_named_case(context, call, viewer)
+                                : fail(Code::kBadRequest, "asset and listing need part=office");
+    }
+    SANQUAN_TRY_ASSIGN(const std::size_t limit, read_limit(call));
+    const auto cursor = call.parameter("cursor");
+    const bool is_listing_cursor = cursor && given_id('L')(*cursor);
+    if (cursor && !is_listing_cursor && *cursor != kFirstAssetCursor &&
+        !parse_asset_code(*cursor)) {
+        return tl::unexpected(bad_cursor());
+    }
+    const bool reads_listings =
+        part == "office" &&
+        (cursor ? is_listing_cursor
+                : viewer.sees_everything ||
+                      has_role(context.ledger.state(), viewer.organisation, wire::EXCHANGE));
+    ReadableRecords records(context.ledger, call, reads_listings ? "listing/" : "asset/",
+                            is_public_record);
+    StepReader reader(context, call, records.state(), viewer);
+    Page page{stamp_of(records.state()), {}, {}};
+    while (page.items.size() < limit && page.scanned < kStepRecordsMax && !reader.is_spent()) {
+        SANQUAN_TRY_ASSIGN(const auto record, records.next());
+        if (!record) {
+            page.next_cursor = reads_listings ? kFirstAssetCursor : "";
+            break;
+        }
+        json::object found;
+        if (part == "seller") {
+            SANQUAN_TRY_ASSIGN(found, reader.sellers_case(record->rest, offices));
+        } else {
+            found = reads_listings ? reader.listings_case(record->rest)
+                                   : reader.assets_case(record->rest);
+        }
+        if (!found.empty()) {
+            page.items.push_back(std::move(found));
+        }
+        page.next_cursor = record->rest;
+        ++page.scanned;
+    }
+    const double scanning = static_cast<double>(page.scanned) / kStepRecordsPerToken;
+    Answer answer = page_answer("cases", std::move(page));
+    answer.work = scanning + reader.work();
+    return answer;
+}
+
+}  // namespace
+
+void add_step_routes(Router& router, const RouteContextPtr& context) {
+    const auto offices = std::make_shared<const OfficeIds>(founding_offices(context->ledger));
+    router.add(
+        "GET", "/v1/assets/{code}/steps", {"seller", "price", "term_ms", "purpose", "exchange"},
+        public_read(context, [context, offices](const Call& call, const MaybeViewer& viewer) {
+            return show_steps(*context, *offices, call, viewer);
+        }));
+    router.add(
+        {"GET",
+         "/v1/steps",
+         {"part", "asset", "listing", "cursor", "limit"},
+         member_list(router, context, [context, offices](const Call& call, const Viewer& viewer) {
+             return list_cases(*context, *offices, call, viewer);
+         })});
+}
+
+}  // namespace sanquan::node

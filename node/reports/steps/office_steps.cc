@@ -1,0 +1,235 @@
+#include "node/reports/steps/office_steps.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "contracts/assets/office_limits.h"
+#include "contracts/core/checks.h"
+#include "contracts/core/records.h"
+#include "contracts/core/rules.h"
+#include "contracts/policy/stand_ins.h"
+#include "contracts/rights/asset_life_cycle.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
+#include "ledger/model/asset_code.h"
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::steps {
+namespace {
+
+// A rehearsed review must outlast the rehearsal, and stay within the shortest term that a network can set.
+constexpr std::uint64_t kRehearsedReviewMs = 1'000;
+
+// The responsible offices come first, and then those that may stand in for them.
+template <typename IsResponsible, typename StandsIn>
+std::vector<std::string> deciders(const Rehearsal& rehearsal, const IsResponsible& is_responsible,
+                                  const StandsIn& stands_in) {
+    auto offices = rehearsal.offices(is_responsible);
+    const auto others = rehearsal.offices([&](const contracts::Context& office) {
+        return !is_responsible(office) && stands_in(office);
+    });
+    offices.insert(offices.end(), others.begin(), others.end());
+    return offices;
+}
+
+std::vector<std::string> assessors(const Rehearsal& rehearsal, const wire::AssetRecord& asset,
+                                   std::uint64_t due_ms) {
+    const Question& question = rehearsal.question;
+    return deciders(
+        rehearsal,
+        [&](const contracts::Context& office) {
+            return assessor(question.state, office, question.asset, asset).passed();
+        },
+        [&](const contracts::Context& office) {
+            return replaces_silent_office(question.state, office, asset, TimeMs{due_ms});
+        });
+}
+
+// Whatever no further step of an office or the seller can mend.
+contracts::Verdict check_unhindered(const ReadView& state, const contracts::Context& context,
+                                    const std::string& code, const wire::AssetRecord& asset) {
+    contracts::Verdict verdict = certified(state, context, code);
+    if (verdict.refused() && verdict.refusal().code != Code::kAssetNotCertified &&
+        verdict.refusal().code != Code::kAssetCertificateExpired) {
+        return verdict;
+    }
+    if (asset.level() >= wire::CORE) {
+        return contracts::refuse(Code::kLevelCore);
+    }
+    verdict = contracts::no_negative_review(code, asset);
+    return verdict.refused() ? verdict : require_not_frozen(state, context, keys::asset(code));
+}
+
+void take_obstacles(Rehearsal& rehearsal, const wire::AssetRecord& asset) {
+    const std::string& code = rehearsal.question.asset;
+    if (asset.status() == wire::ASSET_OBJECTED && asset.open_objections() > 0) {
+        const auto may_decide = [&](const contracts::Context& office) {
+            return impartial_authority(rehearsal.question.state, office, code, asset).passed();
+        };
+        rehearsal.halt({Kind::kObjection, State::kReady, rehearsal.offices(may_decide)});
+    }
+    rehearsal.require([&](const ReadView& state, const contracts::Context& context) {
+        return check_unhindered(state, context, code, asset);
+    });
+}
+
+void take_grading(Rehearsal& rehearsal, const wire::AssetRecord& asset) {
+    if (asset.level_reviewed()) {
+        rehearsal.done(Kind::kGrade);
+        return;
+    }
+    Step step{.kind = Kind::kGrade,
+              .by = assessors(rehearsal, asset, asset.notice_ends_ms()),
+              .needs = {"evidence"}};
+    step.operation.mutable_review_grading()->set_asset(rehearsal.question.asset);
+    step.operation.mutable_review_grading()->set_level(asset.level());
+    wire::Operation move = step.operation;
+    move.mutable_review_grading()->set_evidence(Bytes(kDigestBytes, 'x'));
+    rehearsal.play(std::move(step), move);
+}
+
+void take_certificate(Rehearsal& rehearsal, const wire::AssetRecord& asset) {
+    if (rehearsal.time_ms() < asset.certificate_until_ms()) {
+        rehearsal.done(Kind::kCertify);
+        return;
+    }
+    const std::uint64_t due_ms =
+        asset.certificate().empty() ? asset.notice_ends_ms() : asset.certificate_until_ms();
+    wire::Operation move;
+    move.mutable_certify_asset()->set_asset(rehearsal.question.asset);
+    rehearsal.play({.kind = Kind::kCertify,
+                    .by = assessors(rehearsal, asset, due_ms),
+                    .not_before_ms = due_ms,
+                    .operation = move},
+                   move);
+}
+
+struct Review {
+    Kind step;
+    wire::ReviewKind kind;
+    wire::Role role;
+    std::string sector = {};  // of the role
+};
+
+void take_review(Rehearsal& rehearsal, const wire::AssetRecord& asset, const Review& review) {
+    const Question& question = rehearsal.question;
+    const std::string of_source = review.kind == wire::SECTOR_REVIEW ? review.sector : "";
+    const wire::ReviewMark* mark = contracts::find_review(asset, review.kind, of_source);
+    if (mark != nullptr && mark->passed() && rehearsal.time_ms() < mark->valid_until_ms()) {
+        rehearsal.done(review.step);
+        return;
+    }
+    Step step{.kind = review.step, .state = State::kReady, .needs = {"evidence", "valid_until_ms"}};
+    const wire::AssetRecord present = contracts::load_asset(question.state, question.asset);
+    step.by = deciders(
+        rehearsal,
+        [&](const contracts::Context& office) {
+            return holds_role(question.state, office, office.sender, review.role, review.sector);
+        },
+        [&](const contracts::Context& office) {
+            return replaces_silent_reviewer(question.state, office, question.asset, present,
+                                            review.kind);
+        });
+    std::erase_if(step.by,
+                  [&](const auto& office) { return contracts::share_of(asset, office) > 0; });
+    wire::RecordReview& verdict = *step.operation.mutable_record_review();
+    verdict.set_asset(question.asset);
+    verdict.set_kind(review.kind);
+    verdict.set_passed(true);
+    verdict.set_sector(of_source);
+    wire::Operation move = step.operation;
+    move.mutable_record_review()->set_evidence(Bytes(kDigestBytes, 'x'));
+    move.mutable_record_review()->set_valid_until_ms(rehearsal.time_ms() + kRehearsedReviewMs);
+    // The ledger would take a new verdict after a negative one, but no office owes it.
+    const bool is_pointless = asset.level() >= wire::CORE || contracts::has_ended(asset.status()) ||
+                              contracts::no_negative_review(question.asset, asset).refused();
+    rehearsal.play(std::move(step), move);
+    if (State& state = rehearsal.steps.back().state;
+        state == State::kReady && (rehearsal.awaits_content() || is_pointless)) {
+        state = State::kLater;
+    }
+}
+
+std::vector<Step> readers_own(Rehearsal& rehearsal) {
+    std::erase_if(rehearsal.steps, [&](const Step& step) {
+        return (step.state != State::kReady && step.state != State::kWaiting) ||
+               step.kind == Kind::kObjection ||
+               std::ranges::count(step.by, rehearsal.question.reader) == 0;
+    });
+    return std::move(rehearsal.steps);
+}
+
+}  // namespace
+
+void take_certification(Rehearsal& rehearsal) {
+    const wire::AssetRecord asset = rehearsal.asset();
+    take_obstacles(rehearsal, asset);
+    take_grading(rehearsal, asset);
+    take_certificate(rehearsal, asset);
+}
+
+void take_reviews(Rehearsal& rehearsal, const std::vector<std::string>& purposes) {
+    const Question& question = rehearsal.question;
+    const wire::AssetRecord asset = rehearsal.asset();
+    take_review(rehearsal, asset, {Kind::kSecrecyReview, wire::SECRECY, wire::SECRECY_AUTHORITY});
+    if (static_cast<std::uint64_t>(asset.level()) >=
+        parameter(question.state, rehearsal.now(), contracts::Parameter::kSecurityReviewLevel)) {
+        take_review(rehearsal, asset,
+                    {Kind::kSecurityReview, wire::SECURITY_REVIEW, wire::CYBER_SECURITY_AUTHORITY});
+    }
+    if (asset.derived()) {
+        const auto made = contracts::load_existing<wire::DerivationRecord>(
+            question.state, keys::derivation(question.asset));
+        for (const std::string& sector : made.foreign_sectors()) {
+            take_review(rehearsal, asset,
+                        {Kind::kSectorReview, wire::SECTOR_REVIEW, wire::SECTOR_AUTHORITY, sector});
+        }
+    }
+    const auto lacks_ethics = [&](const std::string& purpose) {
+        return ethics_reviewed(rehearsal.scratch(), rehearsal.now(), question.asset, purpose)
+            .refused();
+    };
+    if (std::ranges::any_of(purposes, lacks_ethics)) {
+        take_review(rehearsal, asset,
+                    {Kind::kEthicsReview, wire::ETHICS, wire::SECTOR_AUTHORITY,
+                     std::string(sector_of(question.asset))});
+    }
+}
+
+void take_approval(Rehearsal& rehearsal, const wire::ListingRecord& listing) {
+    Step step{Kind::kApprove};
+    const std::string& exchange = listing.terms().exchange();
+    step.by = rehearsal.offices([&](const contracts::Context& office) {
+        return office.sender != exchange && !listing.id().empty() &&
+               replaces_silent_exchange(rehearsal.question.state, office, listing);
+    });
+    if (!exchange.empty()) {
+        step.by.insert(step.by.begin(), exchange);
+    }
+    wire::Operation move;
+    move.mutable_change_listing()->set_listing(listing.id());
+    move.mutable_change_listing()->set_change(wire::APPROVE);
+    if (contracts::exists(rehearsal.question.state, keys::listing(listing.id()))) {
+        step.operation = move;
+    }
+    rehearsal.play(std::move(step), move);
+}
+
+std::vector<Step> office_steps(const Question& question) {
+    Rehearsal rehearsal(question);
+    take_certification(rehearsal);
+    take_reviews(rehearsal, {});
+    return readers_own(rehearsal);
+}
+
+std::vector<Step> approval_steps(const Question& question, const wire::ListingRecord& listing) {
+    if (listing.status() != wire::COMPLIANCE_CHECK ||
+        question.block.time.value >= listing.terms().valid_until_ms()) {
+        return {};
+    }
+    Rehearsal rehearsal(question);
+    take_approval(rehearsal, listing);
+    return readers_own(rehearsal);
+}
+
+}  // namespace sanquan::steps

@@ -1,0 +1,47 @@
+#include "node/reports/steps/orderable.h"
+
+#include "contracts/core/explain.h"
+#include "contracts/market/market_rules.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
+#include "contracts/rights/grants.h"
+
+namespace sanquan::steps {
+
+std::vector<contracts::TradeStop> statement_stops(const ReadView& state,
+                                                  const contracts::Context& context,
+                                                  const std::string& code,
+                                                  const std::string& seller) {
+    if (!has_order_requirements(state, context)) {
+        return {};
+    }
+    auto stops = own_trade_stops(state, context, code, seller);
+    const auto inherited =
+        inherited_trade_stops(state, context, code, contracts::load_asset(state, code));
+    stops.insert(stops.end(), inherited.begin(), inherited.end());
+    return stops;
+}
+
+contracts::Verdict check_orderable(const ReadView& state, const contracts::Context& context,
+                                   const wire::ListingRecord& listing) {
+    const wire::CreateListing& terms = listing.terms();
+    const std::string& seller = listing.seller();
+    SANQUAN_TRY_PASS(require_open(state, context, listing));
+    SANQUAN_TRY_PASS(tradable(state, context, terms.asset(), contracts::purposes_of(terms, "")));
+    SANQUAN_TRY_PASS(contracts::require_impartial_exchange(state, terms, seller));
+    if (terms.split_size() != 0) {
+        SANQUAN_TRY_PASS(check_owners_paid(state, context, terms, seller));
+    }
+    SANQUAN_TRY_PASS(require_franchise(state, context, listing.sector(), seller));
+    SANQUAN_TRY_PASS(require_selling_right(state, context, terms, seller));
+    // The exchange stands in for the buyer, because it is registered and is never the seller.
+    const auto licence = contracts::usage_terms(listing, terms.exchange(), context.time);
+    SANQUAN_TRY_PASS(contracts::check_grant({licence, seller, 0, "any order"}, context, state));
+    if (!context.has(contracts::Change::kStopsEnd)) {
+        return contracts::kPass;
+    }
+    SANQUAN_TRY_PASS(check_listing_requirements(state, context, listing.id()));
+    return require_no_trade_stop(statement_stops(state, context, terms.asset(), seller));
+}
+
+}  // namespace sanquan::steps

@@ -1,0 +1,222 @@
+#include "node/reports/steps/rehearsal.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "contracts/core/records.h"
+#include "contracts/core/rows.h"
+#include "contracts/policy/requirement_syntax.h"
+#include "contracts/registry.h"
+#include "contracts/rights/content_verdicts.h"
+#include "contracts/rights/standing.h"
+#include "ledger/model/form_words.h"
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::steps {
+namespace {
+
+using contracts::Context;
+using contracts::Verdict;
+
+// BOUND: each unmet requirement costs one more run of the operation.
+constexpr int kUnmetRequirementsMax = 16;
+
+std::string fact_value(const std::vector<contracts::Fact>& facts, std::string_view name) {
+    const auto found = std::ranges::find(facts, name, &contracts::Fact::name);
+    return found == facts.end() ? std::string() : found->value;
+}
+
+std::set<std::string> signers_of(const Step& step) {
+    const bool is_of_owners =
+        step.kind == Kind::kGrant || step.kind == Kind::kContent || step.kind == Kind::kOfficer;
+    return is_of_owners ? std::set(step.by.begin(), step.by.end()) : std::set{step.by.front()};
+}
+
+// Keeps the writes of an accepted move, and puts what it created into `subject`.
+Verdict run_move(const Step& step, const wire::Operation& move, const Context& base,
+                 Overlay& overlay, std::string& subject) {
+    const std::set<std::string> signers = signers_of(step);
+    Context context{base.chain,           base.height,     base.time, base.transaction,
+                    base.operation_index, step.by.front(), signers,   base.rules};
+    context.rule_book = base.rule_book;
+    overlay.begin();
+    contracts::Execution execution = contracts::execute(move, context, overlay);
+    if (auto* refusal = std::get_if<contracts::Refusal>(&execution.result)) {
+        overlay.rollback();
+        return std::move(*refusal);
+    }
+    overlay.commit();
+    subject = std::get_if<contracts::Outcome>(&execution.result)->subject;
+    return contracts::kPass;
+}
+
+}  // namespace
+
+wire::AssetRecord Rehearsal::asset() const {
+    return with_all_verdicts(scratch_, now(), question.asset,
+                             load_asset_now(scratch_, now(), question.asset));
+}
+
+Context Rehearsal::as(const std::string& party) const {
+    const contracts::BlockContext& block = question.block;
+    return {block.chain, block.height, block.time, {}, 0, party, no_signers_, block.rules};
+}
+
+std::uint64_t Rehearsal::time_ms() const {
+    return std::max(question.block.time.value, waited_until_ms_);
+}
+
+std::vector<std::string> Rehearsal::offices(
+    const std::function<bool(const Context&)>& admits) const {
+    std::vector<std::string> found;
+    for (const std::string& office : question.offices) {
+        if (admits(as(office))) {
+            found.push_back(office);
+        }
+    }
+    return found;
+}
+
+bool Rehearsal::awaits_content() const {
+    const wire::AssetRecord present = load_asset_now(question.state, now(), question.asset);
+    return present.content().empty() ||
+           (present.source_class() == wire::PERSONAL_DATA && !present.desensitised());
+}
+
+State Rehearsal::state_by_order() const {
+    return std::ranges::all_of(steps, [](const Step& step) { return step.state == State::kDone; })
+               ? State::kReady
+               : State::kLater;
+}
+
+Verdict Rehearsal::try_now(const Step& step, const wire::Operation& move) const {
+    Overlay present(question.state);
+    std::string subject;
+    contracts::RuleBook book;
+    Context context = now();
+    context.rule_book = &book;
+    while (true) {
+        Verdict verdict = run_move(step, move, context, present, subject);
+        const auto unmet = verdict.refused()
+                               ? book.set_aside(fact_value(verdict.refusal().facts, "requirement"))
+                               : nullptr;
+        if (!unmet || !hides(unmet->row)) {
+            return verdict;
+        }
+    }
+}
+
+bool Rehearsal::hides(const wire::RuleRow& row) const {
+    const std::string text = row.requirement().when() + ' ' + row.requirement().needs();
+    const auto is_named = [&](const char* word) { return text.find(word) != std::string::npos; };
+    return hides_sellers_affairs && (is_named("seller") || is_named("sender") || is_named("buyer"));
+}
+
+void Rehearsal::note_requirement(const wire::RuleRow& row, const contracts::Refusal& refusal) {
+    Step step{Kind::kObstacle, State::kBlocked};
+    step.refusal = refusal;
+    step.sentence = row.title();
+    step.detail = fact_value(refusal.would_pass, "command");
+    const auto form = contracts::find_row(scratch_, question.block.height, contracts::kFormTable,
+                                          fact_value(refusal.would_pass, "form"));
+    if (refusal.code == Code::kStatementMissing && form) {
+        step.kind = Kind::kStatement;
+        step.state =
+            form->form().ends_on_change() && awaits_content() ? State::kLater : State::kReady;
+        step.roles.assign(form->form().signers().begin(), form->form().signers().end());
+        if (form->form().review() == wire::REVIEW_KIND_UNSPECIFIED) {
+            step.detail = attest_command(*form, fact_value(refusal.would_pass, "subject"), "");
+        }
+    }
+    steps.push_back(std::move(step));
+}
+
+// The rules name one unmet requirement at a time. Setting each aside in turn finds them all.
+Verdict Rehearsal::without_requirements(const Check& attempt) {
+    Context context = now();
+    context.time = TimeMs{time_ms()};
+    context.operation_index = static_cast<std::uint32_t>(steps.size());
+    context.rule_book = &book_;
+    Verdict verdict = attempt(scratch_, context);
+    for (int round = 0; round < kUnmetRequirementsMax && verdict.refused(); ++round) {
+        const auto unmet = book_.set_aside(fact_value(verdict.refusal().facts, "requirement"));
+        if (!unmet) {
+            break;
+        }
+        if (!hides(unmet->row)) {
+            note_requirement(unmet->row, verdict.refusal());
+        }
+        verdict = attempt(scratch_, context);
+    }
+    return verdict;
+}
+
+std::string Rehearsal::play(Step step, const wire::Operation& move) {
+    if (const auto own = std::ranges::find(step.by, question.reader); own != step.by.end()) {
+        std::rotate(step.by.begin(), own, own + 1);
+    }
+    // SECURITY: a refusal may rest on secret grants and statements, so outsiders try only their own steps.
+    if (step.by.empty() ||
+        (question.insight == Insight::kPublic && step.by.front() != question.reader)) {
+        halt(std::move(step));
+        return {};
+    }
+    const Verdict present = try_now(step, move);
+    const bool is_early = present.refused() && present.refusal().code == Code::kNoticeOpen;
+    step.state = is_early ? State::kWaiting : State::kLater;
+    waited_until_ms_ = std::max(waited_until_ms_, step.not_before_ms);
+    std::string subject;
+    if (!is_halted_) {
+        const std::size_t earlier = steps.size();
+        const Verdict verdict =
+            without_requirements([&](const ReadView& /*state*/, const Context& context) {
+                return run_move(step, move, context, scratch_, subject);
+            });
+        if (verdict.refused()) {
+            step.state = State::kBlocked;
+            step.refusal = verdict.refusal();
+            is_halted_ = true;
+        } else if (steps.size() > earlier) {
+            step.state = State::kLater;
+        }
+    }
+    if (present.passed()) {
+        step.state = State::kReady;
+        step.refusal.reset();
+    }
+    steps.push_back(std::move(step));
+    return subject;
+}
+
+void Rehearsal::assume(Step step, const std::function<void(wire::AssetRecord&)>& effect) {
+    if (step.state == State::kDone) {
+        step.state = state_by_order();
+    }
+    steps.push_back(std::move(step));
+    wire::AssetRecord record = load_asset_now(scratch_, now(), question.asset);
+    effect(record);
+    contracts::store(scratch_, keys::asset(question.asset), record);
+}
+
+void Rehearsal::halt(Step step) {
+    if (step.state == State::kDone) {
+        const bool is_early = step.not_before_ms > question.block.time.value;
+        step.state = is_early ? State::kWaiting : state_by_order();
+    }
+    steps.push_back(std::move(step));
+    is_halted_ = true;
+}
+
+bool Rehearsal::require(const Check& check) {
+    if (is_halted_) {
+        return false;
+    }
+    const Verdict verdict =
+        question.insight == Insight::kPublic ? check(scratch_, now()) : without_requirements(check);
+    if (verdict.refused()) {
+        halt({.state = State::kBlocked, .refusal = verdict.refusal()});
+    }
+    return verdict.passed();
+}
+
+}  // namespace sanquan::steps

@@ -1,0 +1,364 @@
+// The whole way to a sale, with the steps of the owners and the seller.
+#include <algorithm>
+#include <utility>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
+#include "contracts/core/rules.h"
+#include "contracts/market/market_rules.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
+#include "contracts/rights/grant_chain.h"
+#include "contracts/rights/named_officer.h"
+#include "contracts/rights/pledges.h"
+#include "contracts/tenders/franchises.h"
+#include "ledger/codec/delivery.pb.h"
+#include "ledger/model/asset_code.h"
+#include "ledger/model/delivery_keys.h"
+#include "node/reports/steps/office_steps.h"
+#include "node/reports/steps/orderable.h"
+#include "node/reports/steps/seller_choice.h"
+
+namespace sanquan::steps {
+namespace {
+
+constexpr std::uint64_t kUsualTermMs = 86'400'000;
+constexpr std::uint64_t kUsualPrice = 10'000;  // fen
+constexpr std::uint64_t kRehearsedOfferMs = 1'000;
+constexpr RulesVersion kFirstServiceRules = 3;
+
+class SellerSteps {
+  public:
+    explicit SellerSteps(const Question& question)
+        : question_(question),
+          code_(question.asset),
+          rehearsal_(question),
+          asset_(rehearsal_.asset()) {
+        for (const wire::OwnershipShare& owner : asset_.owners()) {
+            owners_.push_back(owner.organisation());
+        }
+    }
+
+    Way walk() && {
+        choose_seller(rehearsal_, way_);
+        rehearsal_.hides_sellers_affairs = way_.seller != question_.reader && !way_.listing;
+        take_certification(rehearsal_);
+        if (!contracts::has_ended(asset_.status())) {
+            take_amendments();
+            take_withdrawal();
+            take_grant();
+            take_stages();
+            take_reviews(rehearsal_, way_.listing ? contracts::purposes_of(way_.listing->terms())
+                                                  : question_.intent.purposes);
+            take_market();
+            take_service();
+        }
+        way_.steps = std::move(rehearsal_.steps);
+        return std::move(way_);
+    }
+
+  private:
+    [[nodiscard]] bool is_outsider() const { return question_.insight == Insight::kPublic; }
+
+    [[nodiscard]] std::uint64_t term_ms() const {
+        return question_.intent.term_ms == 0 ? kUsualTermMs : question_.intent.term_ms;
+    }
+
+    void take_amendments() {
+        wire::Operation amendment;
+        amendment.mutable_amend_asset()->set_asset(code_);
+        if (asset_.content().empty()) {
+            wire::Operation move = amendment;
+            move.mutable_amend_asset()->set_content(Bytes(kDigestBytes, 'x'));
+            rehearsal_.play({.kind = Kind::kContent,
+                             .by = owners_,
+                             .operation = amendment,
+                             .needs = {"content"}},
+                            move);
+        }
+        const std::string named = contracts::waiting_officer(question_.state, code_, asset_);
+        if (!named.empty() && !question_.reader.empty()) {
+            rehearsal_.assume(
+                {Kind::kAcceptOffice, State::kReady, {named}},
+                [&](wire::AssetRecord& asset) { asset.set_responsible_officer(named); });
+        } else if (asset_.responsible_officer().empty()) {
+            amendment.mutable_amend_asset()->set_responsible_officer(owners_.front());
+            rehearsal_.play({.kind = Kind::kOfficer, .by = owners_, .operation = amendment},
+                            amendment);
+        }
+    }
+
+    // A listing cannot be amended, so one whose grant or split no longer serves must make way.
+    void take_withdrawal() {
+        if (!way_.listing || way_.on_sale || is_outsider()) {
+            return;
+        }
+        const wire::CreateListing& terms = way_.listing->terms();
+        contracts::Verdict verdict =
+            check_selling_grant(rehearsal_, terms.grant(), terms.licence_term_ms());
+        if (verdict.passed() && terms.split_size() != 0) {
+            verdict = check_owners_paid(question_.state, rehearsal_.now(), terms, way_.seller);
+        }
+        if (verdict.passed()) {
+            return;
+        }
+        change_listing(Kind::kWithdraw, wire::DELIST, way_.listing->id());
+        rehearsal_.steps.back().refusal = verdict.refusal();
+        way_.listing.reset();
+        rehearsal_.hides_sellers_affairs = way_.seller != question_.reader;
+    }
+
+    void change_listing(Kind kind, wire::ListingChange change, const std::string& listing) {
+        wire::Operation move;
+        move.mutable_change_listing()->set_listing(listing);
+        move.mutable_change_listing()->set_change(change);
+        rehearsal_.play({.kind = kind, .by = {way_.seller}, .detail = listing, .operation = move},
+                        move);
+    }
+
+    [[nodiscard]] std::uint64_t latest_grant_end() const {
+        const contracts::Context now = rehearsal_.now();
+        std::uint64_t end_ms =
+            now.time.value + parameter(question_.state, now, contracts::Parameter::kGrantTermMsMax);
+        if (const auto franchise = exclusive_franchise(question_.state, now, sector_of(code_))) {
+            end_ms = std::min(end_ms, franchise->record.valid_until_ms());
+        }
+        for (const auto& stake : contracts::stakes_in(question_.state, code_, {})) {
+            if (stake.is_source) {
+                end_ms = std::min(end_ms, contracts::chain_end_ms(contracts::source_chain(
+                                              question_.state, stake.grant)));
+            }
+        }
+        return end_ms;
+    }
+
+    void take_grant() {
+        if (is_outsider()) {
+            // Outsiders cannot read the grants, but the stage tells them that there was one.
+            if (asset_.stage() > wire::REGISTERED) {
+                rehearsal_.done(Kind::kGrant);
+            } else {
+                rehearsal_.halt({.kind = Kind::kGrant, .by = owners_});
+            }
+            return;
+        }
+        way_.grant = way_.listing && question_.intent.term_ms == 0
+                         ? way_.listing->terms().grant()
+                         : find_selling_grant(rehearsal_, way_.seller, term_ms());
+        grant_ = way_.grant;
+        if (!grant_.empty()) {
+            way_.grant_until_ms = contracts::load_term(question_.state, grant_).valid_until_ms();
+            rehearsal_.done(Kind::kGrant);
+            return;
+        }
+        // SECURITY: an operator may not learn the terms of the grants on the asset's sources.
+        if (question_.insight != Insight::kWhole) {
+            rehearsal_.halt({.kind = Kind::kGrant, .by = owners_});
+            return;
+        }
+        way_.grant_until_ms = latest_grant_end();
+        Step step{.kind = Kind::kGrant, .by = owners_};
+        step.detail =
+            contracts::share_of(asset_, way_.seller) > 0 ? "" : " --operator " + way_.seller;
+        step.operation = new_grant();
+        const wire::Operation move = step.operation;
+        grant_ = rehearsal_.play(std::move(step), move);
+    }
+
+    [[nodiscard]] wire::Operation new_grant() const {
+        wire::Operation operation;
+        wire::GrantRight& grant = *operation.mutable_grant_right();
+        grant.set_asset(code_);
+        grant.set_holder(way_.seller);
+        grant.set_right(wire::OPERATION_MANAGEMENT);
+        for (const auto action :
+             {wire::AGGREGATE, wire::PROCESS, wire::LIST, wire::PRICE, wire::SUBLICENSE}) {
+            grant.add_actions(action);
+        }
+        grant.set_valid_from_ms(question_.block.time.value);
+        grant.set_valid_until_ms(way_.grant_until_ms);
+        *grant.mutable_constraints() = inherited_constraints();
+        return operation;
+    }
+
+    [[nodiscard]] google::protobuf::RepeatedPtrField<wire::Constraint> inherited_constraints()
+        const {
+        return contracts::load<wire::DerivationRecord>(question_.state, keys::derivation(code_))
+            .value_or(wire::DerivationRecord())
+            .constraints();
+    }
+
+    void skip_stage(Kind kind, wire::Stage stage) {
+        if (asset_.stage() >= stage) {
+            rehearsal_.done(kind);
+            return;
+        }
+        Step step{.kind = kind, .by = {way_.seller}, .needs = {"reason"}};
+        step.operation.mutable_declare_stage_not_needed()->set_asset(code_);
+        step.operation.mutable_declare_stage_not_needed()->set_stage(stage);
+        wire::Operation move = step.operation;
+        move.mutable_declare_stage_not_needed()->set_reason("not needed");
+        rehearsal_.play(std::move(step), move);
+    }
+
+    void take_stages() {
+        if (asset_.stage() >= wire::LICENSED) {
+            rehearsal_.done(Kind::kLicense);
+        } else {
+            Step step{.kind = Kind::kLicense, .by = {way_.seller}};
+            step.operation.mutable_license_asset()->set_asset(code_);
+            wire::Operation move = step.operation;
+            step.operation.mutable_license_asset()->set_grant(way_.grant);
+            move.mutable_license_asset()->set_grant(grant_);
+            rehearsal_.play(std::move(step), move);
+        }
+        skip_stage(Kind::kAggregate, wire::AGGREGATED);
+        if (asset_.source_class() != wire::PERSONAL_DATA) {
+            skip_stage(Kind::kProcess, wire::PROCESSED);
+        } else if (asset_.desensitised()) {
+            rehearsal_.done(Kind::kDesensitise);
+        } else {
+            rehearsal_.assume({.kind = Kind::kDesensitise, .by = {way_.seller}},
+                              [&](wire::AssetRecord& asset) {
+                                  asset.set_stage(std::max(asset.stage(), wire::PROCESSED));
+                                  asset.set_desensitised(true);
+                                  contracts::reopen_reviews(asset, question_.block.time);
+                              });
+        }
+    }
+
+    // Returns the least price that the owners have set.
+    wire::Money find_dues() {
+        wire::Money least;
+        if (grant_.empty()) {
+            return least;
+        }
+        const ReadView& state = rehearsal_.scratch();
+        const auto stakes = contracts::stakes_in(state, code_, grant_);
+        const auto dues = dues_of(state, rehearsal_.now(), asset_, stakes, way_.seller);
+        if (const auto payable = contracts::require_payable(dues); payable.refused()) {
+            rehearsal_.halt({.state = State::kBlocked, .refusal = payable.refusal()});
+        } else if (!dues.empty()) {
+            for (const auto& portion : portions_of(state, rehearsal_.now(), dues, way_.seller)) {
+                way_.dues[portion.payee] = portion.basis_points;
+            }
+            way_.dues.erase(way_.seller);
+        }
+        for (const auto& stake : stakes) {
+            if (stake.terms &&
+                contracts::amount_of(stake.terms->price_min()) > contracts::amount_of(least)) {
+                least = stake.terms->price_min();
+            }
+        }
+        return least;
+    }
+
+    [[nodiscard]] wire::CreateListing planned_listing(const wire::Money& least_price) const {
+        const Intent& intent = question_.intent;
+        wire::CreateListing terms;
+        terms.set_asset(code_);
+        terms.set_grant(grant_);
+        terms.set_reference("rehearsal/" + std::to_string(question_.block.time.value));
+        terms.set_mode(wire::TRADE_MODE);
+        *terms.mutable_price() = intent.price.currency().empty() ? least_price : intent.price;
+        if (terms.price().currency().empty()) {
+            *terms.mutable_price() = contracts::make_money("CNY", Amount(kUsualPrice));
+        }
+        const auto pay = [&](wire::SplitPart part, const std::string& payee, std::uint64_t points) {
+            if (points > 0) {
+                wire::SplitShare& share = *terms.add_split();
+                share.set_part(part);
+                share.set_organisation(payee);
+                share.set_basis_points(static_cast<std::uint32_t>(points));
+            }
+        };
+        std::uint64_t rest = kBasisPointsWhole;
+        for (const auto& [owner, due] : way_.dues) {
+            rest -= due;
+        }
+        pay(wire::OPERATOR, way_.seller, rest);
+        for (const auto& [owner, due] : way_.dues) {
+            pay(wire::OWNER, owner, due);
+        }
+        terms.add_actions(wire::USE);
+        if (!grant_.empty()) {
+            *terms.mutable_constraints() = contracts::load_existing<wire::GrantRecord>(
+                                               rehearsal_.scratch(), keys::grant(grant_))
+                                               .constraints();
+        }
+        terms.set_licence_term_ms(term_ms());
+        terms.set_valid_until_ms(rehearsal_.time_ms() + kRehearsedOfferMs);
+        terms.mutable_purposes()->Add(intent.purposes.begin(), intent.purposes.end());
+        const bool is_chosen = !intent.exchange.empty() || way_.exchanges.empty();
+        terms.set_exchange(is_chosen ? intent.exchange : way_.exchanges.front());
+        return terms;
+    }
+
+    wire::ListingRecord take_offer(const wire::Money& least_price) {
+        wire::Operation move;
+        *move.mutable_create_listing() = planned_listing(least_price);
+        Step step{.kind = Kind::kOffer, .by = {way_.seller}};
+        wire::ListingRecord listing;
+        *listing.mutable_terms() = move.create_listing();
+        if (is_outsider() || listing.terms().exchange().empty()) {
+            rehearsal_.halt(std::move(step));
+            return listing;
+        }
+        step.operation = move;
+        wire::CreateListing& shown = *step.operation.mutable_create_listing();
+        shown.set_grant(way_.grant);
+        shown.clear_reference();
+        shown.clear_valid_until_ms();
+        step.needs = {"reference", "price", "licence_term_ms", "valid_until_ms"};
+        listing.set_id(rehearsal_.play(std::move(step), move));
+        return listing;
+    }
+
+    void take_market() {
+        const wire::Money least_price = find_dues();
+        if (way_.listing) {
+            rehearsal_.done(Kind::kOffer);
+        }
+        const wire::ListingRecord listing = way_.listing ? *way_.listing : take_offer(least_price);
+        if (listing.status() == wire::LISTED || listing.status() == wire::PAUSED) {
+            rehearsal_.done(Kind::kApprove);
+        } else {
+            take_approval(rehearsal_, listing);
+        }
+        if (listing.status() == wire::PAUSED) {
+            change_listing(Kind::kUnpause, wire::UNPAUSE, listing.id());
+        }
+        rehearsal_.require([&](const ReadView& state, const contracts::Context& context) {
+            return check_orderable(state, context,
+                                   contracts::find_listing(state, listing.id()).record);
+        });
+    }
+
+    void take_service() {
+        if (question_.block.rules < kFirstServiceRules) {
+            return;
+        }
+        const auto service =
+            contracts::load<wire::ServiceRecord>(question_.state, keys::service(way_.seller));
+        if (service && !service->address().empty()) {
+            rehearsal_.done(Kind::kServe);
+        } else {
+            rehearsal_.steps.push_back({Kind::kServe, State::kReady, {way_.seller}});
+        }
+    }
+
+    const Question& question_;
+    const std::string& code_;
+    Rehearsal rehearsal_;
+    wire::AssetRecord asset_;  // before any step
+    std::vector<std::string> owners_;
+    std::string grant_;  // the real one, or the one that the rehearsal made
+    Way way_;
+};
+
+}  // namespace
+
+Way find_way(const Question& question) { return SellerSteps(question).walk(); }
+
+}  // namespace sanquan::steps

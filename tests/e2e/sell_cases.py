@@ -1,0 +1,287 @@
+"""`sanquan sell`, and the node's steps from a registration to a sale."""
+
+import json
+import subprocess
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Any
+
+from network import Network, expect, wait_for
+
+Json = dict[str, Any]
+OWNER, PARTNER = "X-WEATHER", "X-PARTNER"
+TERMS = ("--sector", "Tourism", "--price", "500.00:CNY", "--term", "90d")
+EVIDENCE = "ab" * 32
+OFFICE_STEPS = {"sector-authority": ("grade", "certify"), "secrecy-authority": ("secrecy-review",),
+                "data-exchange": ("approve",)}
+
+
+def states(way: Json) -> dict[str, str]:
+    return {step["step"]: step["state"] for step in way["steps"] if step["state"] != "done"}
+
+
+class Market:
+    """A network of one validator with two companies."""
+
+    def __init__(self, network: Network) -> None:
+        self.network = network
+        for company in (OWNER, PARTNER):
+            self.run("key", "new", company)
+            self.run("org", "register", "--id", company, "--name-en", company.title(), "--kind", "ENTERPRISE",
+                     "--region", "530000", "--keys-of", company, "--threshold", "1", "--as", "informatisation-authority")
+
+    def run(self, *arguments: str, code: int = 0, stdin: str = "") -> str:
+        done = self.network.cli(*arguments, check=False, stdin=stdin)
+        expect(f"{arguments}: exit {done.returncode}, not {code}\n{done.stdout}{done.stderr}", done.returncode == code)
+        return str(done.stdout + done.stderr)
+
+    def answer(self, *arguments: str, code: int = 0) -> Json:
+        found: Json = json.loads(self.run("--json", *arguments, code=code).splitlines()[0])
+        return found
+
+    def file(self, name: str, content: str = "") -> str:
+        path = self.network.directory / name
+        path.parent.mkdir(exist_ok=True)
+        path.write_text(content or f"Monday,{name}\n", encoding="utf-8")
+        return str(path)
+
+    def sell(self, *arguments: str, who: str = OWNER, code: int = 0) -> Json:
+        return self.answer("sell", *arguments, "--as", who, code=code)
+
+    def start_selling(self, *arguments: str) -> "subprocess.Popen[str]":
+        program = [str(self.network.bin_dir / "sanquan"), "--profile", str(self.network.root), "--json"]
+        return subprocess.Popen([*program, "sell", *arguments, "--as", OWNER], text=True, stdout=subprocess.PIPE)
+
+    def get(self, target: str, who: str = OWNER) -> Json:
+        return self.answer("get", target, *(("--as", who) if who else ()))
+
+    def way(self, asset: str, who: str = OWNER) -> Json:
+        return self.get(f"/v1/assets/{asset}/steps", who)
+
+    def queue(self, office: str) -> list[Json]:
+        steps: list[Json] = []
+        page = self.get("/v1/steps?limit=5", office)
+        while True:
+            steps += [step for case in page["cases"] for step in case["steps"]]
+            if "next_cursor" not in page:
+                return steps
+            page = self.get(f"/v1/steps?limit=5&cursor={page['next_cursor']}", office)
+
+    def decide(self, *offices: str) -> None:
+        """Signs the very operations that the queue names."""
+        for office in offices:
+            wait_for(f"the cases of {office} are ripe",
+                     lambda office=office: {step["state"] for step in self.queue(office)} == {"ready"})
+            steps = self.queue(office)
+            expect(f"{office} gets only its own steps: {steps}", {step["step"] for step in steps} <= set(OFFICE_STEPS[office]))
+            filled = {"evidence": EVIDENCE, "valid_until_ms": str(int(time.time() + 300 * 86_400) * 1000)}
+            operations = [{kind: {**fields, **{name: filled[name] for name in step["needs"]}}}
+                          for step in steps for kind, fields in step["operation"].items()]
+            self.run("submit", "--file", "-", stdin=json.dumps({"as": office, "operations": operations}))
+
+    def listings(self) -> list[Json]:
+        return list(self.get("/v1/market/listings", "regulator")["listings"])
+
+    def split(self, listing: str) -> list[tuple[str, str, int]]:
+        terms = self.get(f"/v1/market/listings/{listing}", "regulator")["listing"]["terms"]
+        return [(share["part"], share["organisation"], share["basis_points"]) for share in terms["split"]]
+
+
+@contextmanager
+def open_market(bin_dir: str, *flags: str) -> Iterator[Market]:
+    with Network(bin_dir, validators=1, kind="demo", flags=flags or ("--strict", "--policy", "yunnan")) as network:
+        network.start()
+        yield Market(network)
+
+
+def sell(bin_dir: str) -> None:
+    """Two runs of `sell` and one round of each office open a listing, and every screen names the steps that are left."""
+    with open_market(bin_dir) as market:
+        rain = market.file("rain.csv")
+        shown = market.run("sell", rain, "--title", "Rain\u4e2d", *TERMS, "--dry-run", "--as", OWNER)
+        expect(f"the assumptions are shown: {shown}", "without personal information" in shown and "CNY 500.00" in shown)
+        expect("a dry run registers nothing", not market.get("/v1/assets")["assets"])
+        first = market.sell(rain, "--title", "Daily rainfall", *TERMS)
+        asset = first["asset"]
+        expect(f"two offices can act at once: {first}", first["signed"] == ["register"]
+               and states(first)["grade"] == states(first)["secrecy-review"] == "ready" and states(first)["offer"] == "later")
+        for screen in (market.run("waiting", "--as", OWNER), market.run("asset", "show", asset)):
+            expect(f"the next step is named: {screen}", "sanquan approve" in screen and "Nothing is waiting" not in screen)
+        expect("a repeat signs nothing", market.sell(rain)["signed"] == [])
+        market.decide("secrecy-authority", "sector-authority")
+        second = market.sell(rain)
+        expect(f"the seller signs all that is left: {second}",
+               second["signed"] == ["grant", "license", "aggregate", "process", "offer"])
+        market.decide("data-exchange")
+        last = market.sell(rain, *TERMS)
+        expect(f"only the service is missing: {last}", last["on_sale"] and states(last) == {"serve": "ready"})
+        expect("it is listed once", [one["effective_status"] for one in market.listings()] == ["LISTED"])
+        served = (market.network.root / "serve" / OWNER / "files.toml").read_text(encoding="utf-8")
+        expect(f"`serve` knows the file: {served}", served.count(asset) == 1 and rain in served)
+        for stranger in (PARTNER, ""):
+            expect("a stranger learns no grant", "G-" not in json.dumps(market.way(asset, stranger)))
+
+
+def listed(market: Market, name: str, *terms: str) -> tuple[str, Json]:
+    path = market.file(name)
+    market.sell(path, *TERMS, *terms)
+    market.decide("secrecy-authority", "sector-authority")
+    market.sell(path)
+    market.decide("data-exchange")
+    return path, market.sell(path)
+
+
+def second_thoughts(market: Market) -> None:
+    path, sale = listed(market, "rain.csv", "--fee", "300", "--tax", "regulator:600", "--uses", "5", "--purpose", "research")
+    expect("the split is in order", market.split(sale["listing"]) == [
+        ("TAX", "X-REGULATOR", 600), ("EXCHANGE_FEE", "X-DATA-EXCHANGE", 300), ("OWNER", OWNER, 9100)])
+    dearer = market.sell(path, "--price", "600.00:CNY")
+    expect(f"a new price replaces the listing: {dearer}", dearer["signed"] == ["withdraw", "offer"])
+    terms = market.get(f"/v1/market/listings/{dearer['listing']}")["listing"]["terms"]
+    expect(f"the other terms stay: {terms}", terms["purposes"] == ["research"] and len(terms["constraints"]) == 1)
+    refused = market.sell(path, "--price", "200,000.00:CNY", code=3)
+    expect(f"a refused price leaves the listing: {refused}",
+           refused["error"]["code"] == "STATEMENT_MISSING" and refused["listing"] == dearer["listing"])
+    market.run("market", "change", "--listing", dearer["listing"], "--change", "DELIST", "--reason", "too dear", "--as", "data-exchange")
+    expect("a refusal stands", market.sell(path, "--price", "550.00:CNY", code=3)["error"]["code"] == "SALE_ENDED")
+    expect("until the seller insists", market.sell(path, "--price", "550.00:CNY", "--again")["signed"] == ["offer"])
+    market.decide("data-exchange")
+    grant = market.way(sale["asset"])["grant"]
+    market.run("right", "revoke", "--grant", grant, "--reason", "a mistake", "--as", OWNER)
+    mended = market.sell(path)
+    expect(f"a listing that nobody can buy is replaced: {mended}", mended["signed"] == ["grant", "withdraw", "offer"])
+    market.decide("data-exchange")
+    expect("another declaration is refused", market.sell(path, "--source", "personal", code=3)["error"]["code"] == "NOT_AS_REGISTERED")
+    market.file("rain.csv", "changed")
+    expect("a changed file is refused", market.sell(path, code=3)["error"]["code"] == "NOT_AS_REGISTERED")
+    expect("unless it is a new dataset", market.sell(path, "--identifier", "rain-2")["asset"] != sale["asset"])
+
+
+def other_parties(market: Market) -> None:
+    path = market.file("wind.csv")
+    asset = market.sell(path, *TERMS, "--operator", "platform-company")["asset"]
+    shared = market.file("snow.csv")
+    draft = market.sell(shared, *TERMS, "--owner", f"{OWNER}:7000", "--owner", f"{PARTNER}:3000")["draft"]
+    expect("a repeat makes no second draft", market.sell(shared)["draft"] == draft)
+    market.run("draft", "sign", "--draft", draft, "--content", market.get(f"/v1/drafts/{draft}")["draft"]["content"], "--as", PARTNER)
+    market.decide("secrecy-authority", "sector-authority")
+    told = market.run("sell", path, "--as", OWNER)
+    expect(f"the owner learns the operator's command: {told}", f"--asset {asset} --as platform-company" in told)
+    operated = market.sell(path, "--asset", asset, "--price", "500.00:CNY", "--term", "90d", who="platform-company")
+    expect("the owner gets its share", market.split(operated["listing"]) == [
+        ("OPERATOR", "X-PLATFORM-COMPANY", 4000), ("OWNER", OWNER, 6000)])
+    together = market.sell(shared, "--also", PARTNER)
+    expect("co-owners share alike", market.split(together["listing"]) == [("OWNER", PARTNER, 3000), ("OWNER", OWNER, 7000)])
+    market.decide("data-exchange")
+
+
+def requirements(market: Market) -> None:
+    def needed(name: str, *choices: str) -> tuple[Json, set[str]]:
+        sale = market.sell(market.file(name), *TERMS, *choices)
+        return sale, {step["command"].split()[2] for step in sale["steps"] if step["step"] == "statement"}
+
+    sale, forms = needed("people.csv", "--source", "personal")
+    expect(f"personal data needs consent and desensitising: {sale}",
+           forms == {"consent"} and states(sale)["desensitise"] == states(sale)["secrecy-review"] == "later")
+    expect("its salt is kept", market.sell(market.file("people.csv"))["asset"] == sale["asset"])
+    sale, forms = needed("roads.csv", "--source", "public")
+    expect(f"all that public data needs is named at once: {forms}", forms == {"fee-ceiling", "public-disclosure"})
+    sale, forms = needed("dams.csv", "--level", "important")
+    expect(f"so is all for important data: {sale}", forms == {"risk-assessment", "security-test"} and "security-review" in states(sale))
+    market.run("asset", "object", "--asset", sale["asset"], "--reason", "ours", "--evidence", EVIDENCE, "--as", PARTNER)
+    expect("an objection comes first", next(iter(states(market.way(sale["asset"])))) == "objection")
+    market.run("asset", "review", "--asset", (sale := needed("maps.csv")[0])["asset"], "--kind", "SECRECY", "--reason", "secret", "--until", "+1d",
+               "--evidence", EVIDENCE, "--as", "secrecy-authority")
+    blocked = market.sell(market.file("maps.csv"), "--wait", code=3)
+    expect(f"waiting ends at a negative review: {blocked}", blocked["steps"][0]["refusal"]["code"] == "REVIEW_NEGATIVE")
+
+
+def unpayable_product(market: Market) -> None:
+    source = market.file("source.csv")
+    code = market.sell(source, *TERMS, "--operator", "platform-company")["asset"]
+    market.decide("secrecy-authority", "sector-authority")
+    market.sell(source)
+    grant = market.way(code)["grant"]
+    market.run("asset", "license", "--asset", code, "--grant", grant, "--as", "platform-company")
+    output = market.sell(market.file("product.csv"), *TERMS, "--dry-run")["registration"]
+    aggregation = {"aggregate_assets": {"inputs": [{"asset": code, "grant": grant}], "output": output}}
+    sent = market.run("--json", "submit", "--file", "-",
+                      stdin=json.dumps({"as": "platform-company", "also": [OWNER], "operations": [aggregation]}))
+    product = json.loads(sent)["receipt"]["results"][0]["subject"]
+    market.decide("secrecy-authority", "sector-authority")
+    market.run("right", "grant", "--asset", product, "--holder", "platform-company", "--right", "OPERATION_MANAGEMENT", "--action",
+               "PROCESS", "LIST", "PRICE", "SUBLICENSE", "--owners-share", "6000", "--until", "+300d", "--as", OWNER)
+    way = market.way(product, "platform-company")
+    expect(f"shares beyond the price are named as such: {way}",
+           [step["refusal"]["code"] for step in way["steps"] if "refusal" in step] == ["SHARES_EXCEED_PRICE"])
+
+
+def private_affairs(market: Market) -> None:
+    path = market.file("tides.csv")
+    sale = market.sell(path, "--sector", "Tourism", "--price", "5.00:CNY", "--term", "9000d", code=3)
+    expect(f"a term that can never be granted is named at once: {sale}", states(sale)["offer"] == "blocked")
+    target = f"/v1/assets/{sale['asset']}/steps?price=200000000:CNY&seller="
+    expect("a seller learns that it needs insurance", "liability-cover" in json.dumps(market.get(target + OWNER)))
+    expect("but cannot probe another's", "liability-cover" not in json.dumps(market.get(target + PARTNER)))
+
+
+def unsellable_listing(market: Market) -> None:
+    asset = market.sell(market.file("rain.csv"), *TERMS)["asset"]
+    market.decide("secrecy-authority", "sector-authority")
+    early = market.run("asset", "skip-stage", "--asset", asset, "--stage", "PROCESSED", "--reason", "raw", "--as", OWNER, code=3)
+    expect(f"STAGE_ORDER names its remedy: {early}", "sanquan asset skip-stage" in early)
+    grant = market.answer("right", "grant", "--asset", asset, "--holder", OWNER, "--right", "OPERATION_MANAGEMENT",
+                          "--action", "PRICE", "LIST", "--until", "+365d", "--as", OWNER)["receipt"]["results"][0]["subject"]
+    market.run("asset", "license", "--asset", asset, "--grant", grant, "--as", OWNER)
+    for stage in ("AGGREGATED", "PROCESSED"):
+        market.run("asset", "skip-stage", "--asset", asset, "--stage", stage, "--reason", "raw", "--as", OWNER)
+    offered = market.run("market", "offer", "--reference", "1", "--asset", asset, "--grant", grant, "--mode", "TRADE_MODE",
+                         "--price", "5.00:CNY", "--split", f"OWNER:{OWNER}:10000", "--action", "USE", "--licence-ms", "30d",
+                         "--until", "+30d", "--exchange", "data-exchange", "--as", OWNER)
+    expect(f"the seller is warned: {offered}", "nobody can buy" in offered and "SUBLICENSE" in offered)
+    expect("and `sell` mends it", market.sell(market.file("rain.csv"))["signed"] == ["grant", "withdraw", "offer"])
+
+
+def sell_variations(bin_dir: str) -> None:
+    """Changed terms and files, operators, co-owners, and what the policy asks of special data."""
+    with open_market(bin_dir) as market:
+        second_thoughts(market)
+        other_parties(market)
+        unpayable_product(market)
+        requirements(market)
+        private_affairs(market)
+    with open_market(bin_dir, "--rules", "2") as market:
+        unsellable_listing(market)
+
+
+def sell_many(bin_dir: str) -> None:
+    """Runs that are killed or race each other register and list every file of a table once."""
+    with open_market(bin_dir) as market:
+        names = [f"day-{number}.csv" for number in range(20)]
+        for name in names:
+            market.file(f"data/{name}")
+        table = market.file("offers.csv", "文件;名称;价格（元）\n" + "".join(f"data/{name};雨量 {name};12,50\n" for name in names))
+        arguments = ("--table", table, "--sector", "Tourism", "--term", "30d")
+
+        def kill_and_race() -> None:
+            for pause in (0.02, 0.05, 0.1, 0.15, 0.2):
+                with market.start_selling(*arguments) as run:
+                    time.sleep(pause)
+                    run.kill()
+            for run in [market.start_selling(*arguments) for _ in range(2)]:
+                output = run.communicate(timeout=120)[0]
+                expect(f"a racing run succeeds: {output}", run.returncode == 0)
+
+        kill_and_race()
+        expect("each is registered once", len(market.get("/v1/assets")["assets"]) == len(names))
+        market.decide("secrecy-authority", "sector-authority")
+        kill_and_race()
+        with market.start_selling(str(market.network.directory / "data"), "--wait") as waiting:
+            market.decide("data-exchange")
+            sales = json.loads(waiting.communicate(timeout=120)[0])["sales"]
+        expect(f"--wait ends when all are open: {sales}", all(sale["on_sale"] for sale in sales))
+        expect("each is listed once", [one["terms"]["price"]["amount"] for one in market.listings()] == ["1250"] * len(names))
+
+
+CASES = [sell, sell_variations, sell_many]
