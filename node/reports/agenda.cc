@@ -94,7 +94,8 @@ void Agenda::add(Duty duty, const std::string& party, const Item& item) {
         currency,
         currency.empty() ? Cell() : Cell(contracts::amount_of(item.price)),
         Cell(fill_in(wording.english, item), fill_in(wording.chinese, item, true)),
-        fill_in(wording.command, item)};
+        fill_in(wording.command, item),
+        item.about};
     if (pile.earliest.size() > rows_max_) {
         pile.earliest.erase(std::prev(pile.earliest.end()));
     }
@@ -126,7 +127,8 @@ Tables Agenda::tables(std::string name, std::string zh) const {
                  {"currency", "币种"},
                  {"amount", "金额", kMoney},
                  {"sentence", "事项"},
-                 {"command", "命令"}}};
+                 {"command", "命令"},
+                 {"about", "内容", kText, /*is_field_only=*/true}}};
     for (auto& row : rows) {
         items.rows.push_back(std::move(row.second));
     }

@@ -28,6 +28,7 @@ struct Item {
     std::string detail = {};
     wire::Money price = {};
     Cell title = {};
+    Cell about = {};  // the subject in words, where its id tells people nothing
 };
 
 class Agenda {

@@ -9,6 +9,7 @@
 #include "ledger/crypto/digest.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/agenda.h"
+#include "node/reports/proposal_words.h"
 
 namespace sanquan::reports {
 namespace {
@@ -62,10 +63,12 @@ void add_proposal(Agenda& agenda, const std::string& id, const wire::ProposalRec
         any_has_new_keys(agenda.state, proposal.rejections(), proposal.submitted_ms())) {
         return;
     }
+    Item item{keys::proposal(id), id, {}, ends_ms};
+    item.about = proposal_words(agenda.state, agenda.source.context, proposal);
     for (const std::string& member : agenda.governance.members()) {
         if (!is_among(proposal.approvals(), member) && !is_among(proposal.rejections(), member) &&
             !contracts::has_new_keys(agenda.state, member, proposal.submitted_ms())) {
-            agenda.add(Duty::kVote, member, {keys::proposal(id), id, {}, ends_ms});
+            agenda.add(Duty::kVote, member, item);
         }
     }
 }

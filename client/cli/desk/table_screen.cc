@@ -222,6 +222,9 @@ class TableScreen {
         const bool is_late = member_text(row, "late") == "yes";
         std::string all = is_late ? paint(context_, 'r', context_.say("LATE: ", "已逾期：")) : "";
         all += paint(context_, 'b', words(row, "sentence")) + '\n';
+        if (row.contains("about")) {
+            all.append("  ").append(words(row, "about")) += '\n';
+        }
         const std::string separator = '\n' + std::string(2 + kLabelWidth, ' ');
         for (const ScreenColumn& column :
              chosen({"rule", "time", "asset", "sector", name_ == "waiting" ? "" : "party",

@@ -8,6 +8,7 @@
 
 #include "client/cli/operations/mandate_prompt.h"
 #include "client/cli/operations/transaction_file.h"
+#include "client/cli/queries/proposal_text.h"
 #include "client/cli/queries/sale_words.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/money_text.h"
@@ -240,6 +241,22 @@ std::string SigningTerms::text_of(const wire::SignAgreement& signature) {
     return text;
 }
 
+std::string SigningTerms::text_of(const wire::CastVote& vote) {
+    const auto* page = look_up(proposal_target(vote.proposal()));
+    if (page == nullptr || vote.proposal().empty()) {
+        return term_line(context_.say("proposal not checked; run sanquan govern show {0}",
+                                      "未核对提案；请执行 sanquan govern show {0}",
+                                      visible(vote.proposal())));
+    }
+    std::string text =
+        term_line(vote.approve() ? context_.say("a vote FOR this proposal:", "赞成以下提案：")
+                                 : context_.say("a vote AGAINST this proposal:", "反对以下提案："));
+    for (const boost::json::object& entry : member_objects(*page, "records")) {
+        text += proposal_text(context_, entry, 6);
+    }
+    return text;
+}
+
 std::string SigningTerms::text_of(const wire::SignDraft& signature) {
     const auto* answer = look_up("/v1/drafts/" + client::percent_encode(signature.draft()));
     const auto* record = answer == nullptr ? nullptr : answer->if_contains("draft");
@@ -293,6 +310,9 @@ std::string SigningTerms::text_of(const wire::LiftFreeze& lifting) {
 std::string SigningTerms::text_of(const wire::Operation& operation) {
     if (operation.has_sign_agreement()) {
         return text_of(operation.sign_agreement());
+    }
+    if (operation.has_cast_vote()) {
+        return text_of(operation.cast_vote());
     }
     if (operation.has_sign_draft()) {
         return text_of(operation.sign_draft());

@@ -22,7 +22,7 @@ class SigningTerms {
     // The transaction, with today's content and grants filled into the sales that need them.
     Result<client::UnsignedTransaction> name_sales();
 
-    // The terms in words; empty if no operation binds money or ownership.
+    // The terms in words; empty if no operation binds money or ownership, or casts a vote.
     std::string text();
     // Prints the operations and their terms to standard error, because standard output may carry signed bytes. Silent with --json.
     void print();
@@ -38,6 +38,7 @@ class SigningTerms {
     std::string text_of(const wire::TransferShares& transfer);
     std::string text_of(const wire::PlaceOrder& order);
     std::string text_of(const wire::LiftFreeze& lifting);
+    std::string text_of(const wire::CastVote& vote);
     std::string text_of(const wire::SignDraft& signature);
     std::string text_of(const wire::SignAgreement& signature);
 

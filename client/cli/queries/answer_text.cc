@@ -5,6 +5,7 @@
 #include <boost/json/array.hpp>
 #include <utility>
 
+#include "client/cli/queries/proposal_text.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
 
@@ -176,7 +177,9 @@ std::string list_text(const Context& context, std::string_view name,
     }
     std::string text;
     for (const json::object& item : items) {
-        text.append(record_text(context, item, 0)).append("\n");
+        const bool is_proposal = member_text(item, "key").starts_with("proposal/");
+        text.append(is_proposal ? proposal_text(context, item, 0) : record_text(context, item, 0))
+            .append("\n");
     }
     return text;
 }

@@ -2,6 +2,7 @@
 #include <boost/json/object.hpp>
 
 #include "contracts/agreements/agreement_rules.h"
+#include "contracts/rights/rights_query.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/state_record.h"
@@ -9,14 +10,15 @@
 #include "node/gateway/views/grant_terms.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/record_access.h"
+#include "node/reports/proposal_words.h"
 
 namespace sanquan::node {
 namespace {
 
 namespace json = boost::json;
 
-Result<json::value> record_json(const StateSnapshot& state, const Bytes& key, const Bytes& value,
-                                const MaybeViewer& viewer) {
+Result<json::value> record_json(const Chain& chain, const StateSnapshot& state, const Bytes& key,
+                                const Bytes& value, const MaybeViewer& viewer) {
     const auto record = decode_record(key, value);
     if (record == nullptr) {
         return fail(Code::kCorrupt, "record " + key);
@@ -28,6 +30,12 @@ Result<json::value> record_json(const StateSnapshot& state, const Bytes& key, co
     if (const auto* agreement = dynamic_cast<const wire::AgreementRecord*>(record.get())) {
         shown["effective_status"] =
             wire::AgreementStatus_Name(contracts::agreement_status(*agreement, state.time));
+    }
+    if (const auto* proposal = dynamic_cast<const wire::ProposalRecord*>(record.get())) {
+        const auto block = contracts::block_on(*state.view, chain, state.height, state.time);
+        const journal::Cell words =
+            reports::proposal_words(*state.view, contracts::question_context(block), *proposal);
+        shown["words"] = json::object{{"zh", words.zh}, {"en", words.text}};
     }
     return json::value(std::move(shown));
 }
@@ -42,7 +50,7 @@ Result<Answer> show_record(const RouteContext& context, const Bytes& key,
     }
     Page page;
     page.stamp = stamp_of(state);
-    SANQUAN_TRY_ASSIGN(auto shown, record_json(state, key, *value, viewer));
+    SANQUAN_TRY_ASSIGN(auto shown, record_json(context.ledger.chain(), state, key, *value, viewer));
     page.items.push_back(std::move(shown));
     return page_answer("records", std::move(page));
 }
@@ -65,7 +73,8 @@ Result<Answer> list_records(const RouteContext& context, const Call& call, const
                            [&](const StateSnapshot& state, const std::string& rest,
                                const Bytes& value) -> Result<std::optional<json::value>> {
                                SANQUAN_TRY_ASSIGN(auto shown,
-                                                  record_json(state, prefix + rest, value, viewer));
+                                                  record_json(context.ledger.chain(), state,
+                                                              prefix + rest, value, viewer));
                                return std::optional(std::move(shown));
                            }));
     return page_answer("records", std::move(page));

@@ -49,7 +49,7 @@ class CsvSheet {
                                        ? legend_.exponents.find(row[currency].text)
                                        : legend_.exponents.end();
                 for (std::size_t i = 0; i < row.size(); ++i) {
-                    put(row[i], table.columns[i].type,
+                    put(row[i], table.columns[i],
                         known == legend_.exponents.end() ? 0 : known->second);
                 }
                 end_line();
@@ -101,6 +101,9 @@ class CsvSheet {
             end_line();
         }
         for (const journal::Column& column : table.columns) {
+            if (column.is_field_only) {
+                continue;
+            }
             if (column.type == journal::Type::kTime) {
                 put_text(either(column.name + "_utc", column.zh + "（UTC）"));
                 put_text(either(column.name + "_local", column.zh + "（本地）"));
@@ -125,8 +128,12 @@ class CsvSheet {
         put_plain(cell.is_hidden ? text.append(" ").append(hidden_mark()) : text);
     }
 
-    void put(const journal::Cell& cell, journal::Type type, std::uint32_t exponent) {
+    void put(const journal::Cell& cell, const journal::Column& column, std::uint32_t exponent) {
         using journal::Type;
+        const Type type = column.type;
+        if (column.is_field_only) {
+            return;
+        }
         if (cell.text.empty()) {
             for (int i = type == Type::kTime || type == Type::kParty ? 2 : 1; i > 0; --i) {
                 put_plain(cell.is_hidden ? hidden_mark() : "");

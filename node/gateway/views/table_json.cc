@@ -38,6 +38,9 @@ void put_table(json::object& shown, const journal::Table& table, Language langua
     shown["zh"] = table.zh;
     json::array& columns = shown["columns"].emplace_array();
     for (const journal::Column& column : table.columns) {
+        if (column.is_field_only) {
+            continue;
+        }
         columns.push_back(
             json::object{{"name", column.name},
                          {"zh", column.zh},

@@ -26,6 +26,8 @@ struct Column {
     std::string name;  // the key in JSON and the English heading
     std::string zh;
     Type type = Type::kText;
+    // A released table keeps its columns, so a later one appears only as a field of the JSON rows.
+    bool is_field_only = false;
 };
 
 // JSON leaves out an empty cell.

@@ -1,6 +1,7 @@
 <!-- What waits for the signed-in organisation, with its deadline and the buttons that deal with it. -->
 <script setup lang="ts">
-import { AssetName, count, dateTime, get, language, LoadState, money, relative, t, useLoad } from '../../frame';
+import { AssetName, count, dateTime, get, language, link, LoadState, money, relative, t, useLoad } from '../../frame';
+import { loadUnfinished } from '../register/steps';
 import ActionButtons from './forms/ActionButtons.vue';
 import ItemList from './ItemList.vue';
 import { taskActions, taskLink, taskSentence, type Task } from './tasks';
@@ -11,19 +12,22 @@ const waiting = useLoad(async () => {
     top: '200',
   });
   const [{ rows: tasks }, { rows: kinds }] = tables;
-  return { tasks, more: kinds.reduce((sum, kind) => sum + Number(kind.items), 0) - tasks.length };
+  const unfinished = await loadUnfinished();
+  return { tasks, unfinished, more: kinds.reduce((sum, kind) => sum + Number(kind.items), 0) - tasks.length };
 });
 </script>
 
 <template>
   <LoadState :of="waiting">
     <ItemList
+      v-if="waiting.data?.tasks.length || !waiting.data?.unfinished.length"
       v-slot="{ item: task }"
       :items="waiting.data?.tasks ?? []"
       :empty="t('暂无待办事项。', 'Nothing is waiting for you.')"
     >
       <div>
         <h2 v-if="task.asset"><AssetName :code="task.asset" /></h2>
+        <p v-if="task.about"><strong>{{ task.about_zh ?? task.about }}</strong></p>
         <p>{{ taskSentence(task) }}</p>
         <p v-if="task.deadline" class="desk-facts">
           <span v-if="Number(task.deadline) < Date.now()" class="badge bad">{{ t('已逾期', 'Overdue') }}</span>
@@ -46,6 +50,10 @@ const waiting = useLoad(async () => {
           `Another ${count(waiting.data.more)} appear as you finish these.`,
         )
       }}
+    </p>
+    <p v-for="code in waiting.data?.unfinished" :key="code">
+      <AssetName :code="code" /> ·
+      <a :href="link('register', code)">{{ t('出售前尚有步骤待办理', 'Steps are left before it can be sold') }}</a>
     </p>
   </LoadState>
 </template>

@@ -19,6 +19,8 @@ export interface Task {
   sentence: string;
   sentence_zh?: string;
   command: string;
+  about?: string;
+  about_zh?: string;
 }
 
 export function taskActions({ kind, subject, command }: Task): Action[] {

@@ -107,10 +107,14 @@ export const answerDraft = (draft: string) => [
 
 export function vote(proposal: string) {
   const cast = (label: string, approve: boolean) =>
-    action(label, async () => ({
-      record: await loadRecord<object>(`proposal/${proposal}`),
-      ...just({ cast_vote: { proposal, approve } }),
-    }));
+    action(label, async () => {
+      const { records } = await get<{ records: [{ record: object; words?: { zh: string; en: string } }] }>(
+        '/v1/records',
+        { key: `proposal/${proposal}` },
+      );
+      const [{ record, words }] = records;
+      return { note: words && t(words.zh, words.en), record, ...just({ cast_vote: { proposal, approve } }) };
+    });
   return [cast(t('赞成', 'Vote for'), true), cast(t('反对', 'Vote against'), false)];
 }
 
