@@ -1,0 +1,44 @@
+// The file with which an organisation applies to join: plain JSON, signed by the applicant's key, without a secret.
+//
+//   {"format": "sanquan-application/1", "chain_id": HEX, "alias": TEXT, "organisation": RegisterOrganisation, "signature": HEX}
+//
+// The signature covers domain_message("application", chain, alias || 0x00 || the encoded RegisterOrganisation).
+#pragma once
+
+#include <filesystem>
+#include <string>
+
+#include "client/cli/shell/command.h"
+#include "ledger/codec/operations_party.pb.h"
+#include "ledger/crypto/signing_key.h"
+#include "ledger/model/chain.h"
+
+namespace sanquan::cli {
+
+struct Application {
+    std::string alias;  // what the applicant calls itself after --as
+    wire::RegisterOrganisation organisation;
+};
+
+// A name as one word for a command line: "Lake Weather" is "lake-weather". Empty if the word could be taken for an id.
+std::string alias_for_name(const std::string& name);
+
+// The file's text. `key` becomes the organisation's only key.
+std::string signed_application(const Chain& chain, Application application, const SigningKey& key);
+
+// Reads the text also after a mail program has quoted, wrapped or re-encoded it. The signature shows that nothing was
+// misread. kBadApplication.
+Result<Application> parse_application(const Context& context, const Chain& chain,
+                                      const Bytes& text);
+
+// As above; also kIo and kTooLong. Errors name the file.
+Result<Application> load_application(const Context& context, const Chain& chain,
+                                     const std::filesystem::path& file);
+
+// Of an application that was parsed.
+std::string applicant_key_id(const Application& application);
+
+// Name, id, kind, region and key, one to a line.
+std::string application_lines(const Context& context, const Application& application);
+
+}  // namespace sanquan::cli

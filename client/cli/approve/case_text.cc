@@ -1,0 +1,200 @@
+#include "client/cli/approve/case_text.h"
+
+#include <algorithm>
+#include <cctype>
+#include <sstream>
+#include <string_view>
+
+#include "client/cli/policy/form_text.h"
+#include "client/cli/shell/directory.h"
+#include "client/cli/shell/money_text.h"
+#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/record_text.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/model/asset_code.h"
+
+namespace sanquan::cli {
+namespace {
+
+constexpr unsigned kPerCentDecimals = 2;
+
+// IMPORTANT is "important" or 重要数据.
+std::string plain_word(const Context& context, const std::string& word) {
+    std::string text = word_text(context, word);
+    std::ranges::transform(text, text.begin(), [](unsigned char letter) {
+        return letter == '_' ? ' ' : static_cast<char>(std::tolower(letter));
+    });
+    return text;
+}
+
+std::string per_cent(std::uint32_t basis_points) {
+    std::string text = decimal_text(std::to_string(basis_points), kPerCentDecimals);
+    return (text.ends_with(".00") ? text.substr(0, text.size() - 3) : text) + '%';
+}
+
+template <typename Items, typename Words>
+std::string listed(const Items& items, const Words& words) {
+    std::string text;
+    for (const auto& item : items) {
+        text.append(text.empty() ? "" : ", ").append(words(item));
+    }
+    return text;
+}
+
+// Both languages are shown, because buyers read either one and the office answers for both.
+void add_both_texts(LabelledLines& lines, const char* english, const char* chinese,
+                    const wire::Text& text) {
+    std::istringstream all(text.en() + '\n' + (text.zh() == text.en() ? "" : text.zh()));
+    for (std::string line; std::getline(all, line);) {
+        if (line.ends_with('\r')) {
+            line.pop_back();
+        }
+        lines.add(english, chinese, line);
+        if (!line.empty()) {
+            english = chinese = "";
+        }
+    }
+}
+
+void add_asset_lines(const Context& context, const OfficeCase& one, LabelledLines& lines) {
+    Directory& directory = context.directory();
+    const wire::AssetRecord& asset = one.asset;
+    const wire::Dataset& dataset = one.dataset;
+    const auto same = [](const std::string& text) { return text; };
+    if (!dataset.title().en().empty() && !dataset.title().zh().empty()) {
+        add_both_texts(lines, "title", "名称", dataset.title());
+    }
+    lines.add("asset", "资产编码", one.is_listing() ? one.code : "");
+    lines.add("owner", "所有权人", listed(asset.owners(), [&](const wire::OwnershipShare& share) {
+                  return directory.organisation(share.organisation()) +
+                         (asset.owners_size() == 1 ? "" : ' ' + per_cent(share.basis_points()));
+              }));
+    const std::string& officer = asset.responsible_officer();
+    if (!officer.empty() &&
+        (asset.owners_size() != 1 || asset.owners(0).organisation() != officer)) {
+        lines.add("officer", "安全责任方", directory.organisation(officer));
+    }
+    add_both_texts(lines, "description", "说明", one.description);
+    lines.add("keywords", "关键词", listed(dataset.keywords(), same));
+    lines.add("sector", "行业", directory.sector(std::string(sector_of(one.code))));
+    lines.add("level", "级别",
+              plain_word(context, wire::Level_Name(asset.level())) +
+                  (asset.level_reviewed() ? "" : context.say(", as the owner says", "（自评）")));
+    lines.add("source", "数据来源",
+              plain_word(context, wire::SourceClass_Name(asset.source_class())) +
+                  (asset.desensitised() ? context.say(", desensitised", "，已脱敏") : "") +
+                  (asset.derived() ? context.say(", made from other assets", "，由其他资产汇集而成")
+                                   : ""));
+    lines.add("access", "开放程度", plain_word(context, wire::AccessLevel_Name(asset.access())));
+    lines.add("dataset", "数据集", dataset.identifier() + ", " + dataset.media_type());
+    lines.add(
+        "fingerprint", "内容指纹",
+        asset.content().empty() ? context.say("none yet", "尚未登记") : to_hex(asset.content()));
+}
+
+void add_split_lines(const Context& context, const wire::CreateListing& terms,
+                     LabelledLines& lines) {
+    std::vector<std::uint32_t> shares;
+    for (const wire::SplitShare& share : terms.split()) {
+        shares.push_back(share.basis_points());
+    }
+    const auto parts =
+        split_by_basis_points(Amount::decode(terms.price().amount()).value_or(Amount()), shares);
+    std::size_t i = 0;
+    for (const wire::SplitShare& share : terms.split()) {
+        std::string part = per_cent(share.basis_points());
+        if (parts && terms.has_price()) {
+            part = fmt::format(
+                "{0} ({1})",
+                context.directory().money(parts->at(i).to_string(), terms.price().currency()),
+                part);
+        }
+        lines.add(i == 0 ? "split" : "", i == 0 ? "分成" : "",
+                  context.say("{0} to {1}, {2}", "{0} 付给{1}，{2}", part,
+                              context.directory().organisation(share.organisation()),
+                              plain_word(context, wire::SplitPart_Name(share.part()))));
+        ++i;
+    }
+}
+
+void add_listing_lines(const Context& context, const wire::ListingRecord& listing,
+                       LabelledLines& lines) {
+    const wire::CreateListing& terms = listing.terms();
+    const auto shown = to_json(terms);
+    const std::string actions = listed(terms.actions(), [&](int action) {
+        return plain_word(context, wire::Action_Name(action));
+    });
+    lines.add("seller", "卖方", context.directory().organisation(listing.seller()));
+    lines.add("mode", "方式",
+              terms.mode() == wire::TRADE_MODE
+                  ? ""
+                  : plain_word(context, wire::AgreementMode_Name(terms.mode())));
+    lines.add("licence", "许可",
+              context.say("{0} for {1}, {2}", "{0}，期限 {1}，{2}", actions,
+                          duration_text(terms.licence_term_ms(), context.chinese),
+                          terms.exclusive() ? context.say("EXCLUSIVE", "独占")
+                                            : context.say("not exclusive", "非独占")));
+    lines.add("purposes", "用途", value_text(context, "purposes", shown.at("purposes")));
+    lines.add("limits", "限制条件", value_text(context, "constraints", shown.at("constraints")));
+    lines.add("price", "价格",
+              terms.has_price() ? value_text(context, "price", shown.at("price"))
+                                : context.say("none", "无"));
+    add_split_lines(context, terms, lines);
+    if (terms.acceptance_ms_max() != 0) {
+        lines.add("accept within", "最长验收时间",
+                  duration_text(terms.acceptance_ms_max(), context.chinese));
+    }
+    lines.add("offered until", "挂牌截止", time_text({terms.valid_until_ms()}, context.zone));
+}
+
+std::string review_text(const Context& context, const wire::RecordReview& review, TimeMs until) {
+    const std::string kind = plain_word(context, wire::ReviewKind_Name(review.kind()));
+    return context.say(
+        "pass the {0}{1}{2}, valid until {3}", "通过{0}{2}，有效期至 {3}{1}", kind,
+        context.chinese || kind.ends_with("review") ? "" : " review",
+        review.sector().empty() ? "" : " [" + context.directory().sector(review.sector()) + ']',
+        date_text(until, context.zone));
+}
+
+std::string approval_text(const Context& context, const OfficeCase& one, TimeMs until) {
+    std::vector<std::string> acts;
+    if (one.needs_grading) {
+        acts.emplace_back(context.say("confirm the level", "确认级别"));
+    }
+    if (one.needs_certificate) {
+        acts.emplace_back(one.asset.certificate().empty()
+                              ? context.say("issue the certificate", "颁发证书")
+                              : context.say("renew the certificate", "续发证书"));
+    }
+    for (const wire::RecordReview& review : one.reviews) {
+        acts.push_back(review_text(context, review, until));
+    }
+    if (one.is_listing()) {
+        acts.emplace_back(context.say("open the listing for orders", "准予挂牌，买方即可下单"));
+    }
+    return listed(acts, [](const std::string& act) { return act; });
+}
+
+}  // namespace
+
+std::string case_heading(const Context& context, const OfficeCase& one) {
+    return context.say("{0} ({1})", "{0}（{1}）",
+                       value_text(context, "title", to_json(one.dataset.title())), one.subject);
+}
+
+std::string case_lines(const Context& context, const OfficeCase& one, TimeMs until) {
+    LabelledLines lines(context);
+    add_asset_lines(context, one, lines);
+    if (one.is_listing()) {
+        add_listing_lines(context, one.listing, lines);
+    }
+    if (one.asset.open_objections() > 0) {
+        lines.add("objections", "异议",
+                  context.say("{0} open; see sanquan waiting", "{0} 项未处理；见 sanquan waiting",
+                              one.asset.open_objections()));
+    }
+    lines.add("if you approve", "批准即表示", approval_text(context, one, until));
+    return lines.text();
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,195 @@
+#include "client/cli/approve/office_case.h"
+
+#include <algorithm>
+#include <boost/json/array.hpp>
+#include <functional>
+#include <utility>
+
+#include "client/cli/queries/pages.h"
+#include "client/cli/shell/record_json.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/model/asset_as_seen.h"
+#include "ledger/model/asset_code.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace json = boost::json;
+
+constexpr std::size_t kMarkDigits = 24;
+constexpr std::size_t kListingIdLength = 26;
+// Up to so many named cases, asking for each is cheaper than reading the queue.
+constexpr std::size_t kSingleLookUpsMax = 100;
+constexpr const char* kQueueTarget = "/v1/steps?part=office&";
+
+bool is_listing_id(const std::string& text) {
+    return text.size() == kListingIdLength && text.starts_with("L-") && from_hex(text.substr(2));
+}
+
+json::array step_names(const OfficeCase& one) {
+    json::array names;
+    if (one.needs_grading) {
+        names.emplace_back("grade");
+    }
+    if (one.needs_certificate) {
+        names.emplace_back("certify");
+    }
+    for (const wire::RecordReview& review : one.reviews) {
+        names.emplace_back(wire::ReviewKind_Name(review.kind()) +
+                           (review.sector().empty() ? "" : "/" + review.sector()));
+    }
+    if (one.is_listing()) {
+        names.emplace_back("approve");
+    }
+    return names;
+}
+
+// Only the kind of a step is taken from the node. The operations are built here, from what is shown.
+void add_owed_step(OfficeCase& one, const json::object& step) {
+    const json::object& operation = member_object(step, "operation");
+    const json::object& asked = member_object(operation, "record_review");
+    wire::ReviewKind kind = wire::REVIEW_KIND_UNSPECIFIED;
+    if (operation.contains("review_grading")) {
+        one.needs_grading = true;
+    } else if (operation.contains("certify_asset")) {
+        one.needs_certificate = true;
+    } else if (wire::ReviewKind_Parse(member_text(asked, "kind"), &kind)) {
+        one.reviews.emplace_back().set_kind(kind);
+        one.reviews.back().set_sector(member_text(asked, "sector"));
+    } else {
+        return;
+    }
+    one.ripe.value = std::max(one.ripe.value, member_number(step, "not_before_ms"));
+}
+
+// One entry of the queue is an asset. Each of its waiting listings is a case of its own.
+Result<std::vector<OfficeCase>> cases_of_entry(const json::object& entry) {
+    OfficeCase about;
+    about.code = about.subject = member_text(entry, "code");
+    SANQUAN_TRY(parse_asset_code(about.code));
+    SANQUAN_TRY(from_json(member_object(entry, "asset"), about.asset));
+    SANQUAN_TRY(from_json(member_object(entry, "dataset"), about.dataset));
+    SANQUAN_TRY(from_json(member_object(entry, "description"), about.description));
+    std::vector<OfficeCase> cases{about};
+    for (const json::object& step : member_objects(entry, "steps")) {
+        if (member_text(step, "step") != "approve") {
+            add_owed_step(cases.front(), step);
+            continue;
+        }
+        OfficeCase& offer = cases.emplace_back(about);
+        SANQUAN_TRY(from_json(member_object(step, "listing_record"), offer.listing));
+        offer.subject = offer.listing.id();
+        if (!is_listing_id(offer.subject) || offer.listing.terms().asset() != about.code) {
+            return fail(Code::kBadAnswer, "a step of " + about.code + " lacks its listing");
+        }
+    }
+    std::erase_if(cases, [](const OfficeCase& one) { return step_names(one).empty(); });
+    return cases;
+}
+
+// Hands over cases until `take` answers false, or the list ends.
+Status walk_cases(const Context& context, client::LedgerClient& ledger, const std::string& target,
+                  const std::function<bool(OfficeCase)>& take) {
+    Progress progress(context, context.say("reading the cases", "正在读取待办事项"));
+    std::size_t count = 0;
+    std::string page = target + "limit=500";
+    while (true) {
+        SANQUAN_TRY_ASSIGN(const auto answer, get_page(ledger, page));
+        for (const json::object& entry : member_objects(answer, "cases")) {
+            SANQUAN_TRY_ASSIGN(auto cases, cases_of_entry(entry));
+            count += cases.size();
+            if (!std::ranges::all_of(cases, take)) {
+                return {};
+            }
+        }
+        const std::string cursor = member_text(answer, "next_cursor");
+        if (cursor.empty()) {
+            return {};
+        }
+        page = target + "limit=500&cursor=" + client::percent_encode(cursor);
+        progress.update(std::to_string(count));
+    }
+}
+
+}  // namespace
+
+std::string OfficeCase::name() const {
+    Bytes owed;
+    for (const json::value& step : step_names(*this)) {
+        owed.append(step.get_string().c_str()).push_back('\0');
+    }
+    const Digest terms = hash(HashAlgorithm::kSha256, {encode(listing)});
+    const Digest seen = asset_as_seen(asset, dataset, description);
+    const Digest mark = hash(HashAlgorithm::kSha256, {seen.view(), terms.view(), owed});
+    return subject + '@' + mark.hex().substr(0, kMarkDigits);
+}
+
+bool OfficeCase::has_name(const std::string& typed) const {
+    return typed == subject || typed == name();
+}
+
+std::string subject_of_name(const std::string& typed) {
+    std::string subject = typed.substr(0, typed.find('@'));
+    return is_listing_id(subject) || parse_asset_code(subject) ? subject : std::string();
+}
+
+Result<OfficeQueue> load_office_queue(const Context& context, client::LedgerClient& ledger,
+                                      TimeMs now, std::size_t limit) {
+    OfficeQueue queue;
+    std::size_t ripe = 0;
+    SANQUAN_TRY(walk_cases(context, ledger, kQueueTarget, [&](OfficeCase one) {
+        const bool is_ripe = one.ripe <= now;
+        if ((is_ripe ? ripe : queue.cases.size() - ripe) == limit) {
+            queue.has_more = true;
+            return !is_ripe;
+        }
+        ripe += is_ripe ? 1U : 0U;
+        queue.cases.push_back(std::move(one));
+        return true;
+    }));
+    return queue;
+}
+
+Result<OfficeQueue> load_named_cases(const Context& context, client::LedgerClient& ledger,
+                                     const std::set<std::string>& subjects) {
+    OfficeQueue queue;
+    std::set<std::string> missing = subjects;
+    const auto take = [&](OfficeCase one) {
+        if (missing.erase(one.subject) == 1) {
+            queue.cases.push_back(std::move(one));
+        }
+        return !missing.empty();
+    };
+    if (subjects.size() > kSingleLookUpsMax) {
+        SANQUAN_TRY(walk_cases(context, ledger, kQueueTarget, take));
+        return queue;
+    }
+    for (const std::string& subject : subjects) {
+        const std::string filter = (is_listing_id(subject) ? "listing=" : "asset=") + subject;
+        const Status found = missing.contains(subject)
+                                 ? walk_cases(context, ledger, kQueueTarget + filter + '&', take)
+                                 : Status();
+        if (!found && found.error().code != Code::kNotFound) {
+            return tl::unexpected(found.error());
+        }
+    }
+    return queue;
+}
+
+json::object office_case_json(const OfficeCase& one, TimeMs now) {
+    json::object shown{{"case", one.name()},
+                       {"subject", one.subject},
+                       {"code", one.code},
+                       {"steps", step_names(one)},
+                       {"ripe", one.ripe <= now},
+                       {"not_before_ms", std::to_string(one.ripe.value)},
+                       {"asset", to_json(one.asset)},
+                       {"dataset", to_json(one.dataset)},
+                       {"description", to_json(one.description)}};
+    if (one.is_listing()) {
+        shown["listing"] = to_json(one.listing);
+    }
+    return shown;
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,55 @@
+// An office's queue, read from /v1/steps. A case is one asset or one listing, with all that the office owes it.
+#pragma once
+
+#include <boost/json/object.hpp>
+#include <cstddef>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "client/cli/shell/command.h"
+#include "client/lib/ledger_client.h"
+#include "ledger/codec/state_asset.pb.h"
+#include "ledger/codec/state_market.pb.h"
+
+namespace sanquan::cli {
+
+// SECURITY: what is shown and what is signed both come from these fields, so a node cannot make them differ.
+struct OfficeCase {
+    std::string subject;  // the asset's code, or the listing's id
+    std::string code;
+    wire::AssetRecord asset;
+    wire::Dataset dataset;
+    wire::Text description;
+    bool needs_grading = false;
+    bool needs_certificate = false;
+    std::vector<wire::RecordReview> reviews;  // kind and sector
+    wire::ListingRecord listing;              // empty unless the subject is a listing
+    TimeMs ripe;  // the end of the public notice, if the case waits for it
+
+    [[nodiscard]] bool is_listing() const { return subject != code; }
+    // "SUBJECT@MARK". The mark changes with the case, so that a script can name a case as it was listed.
+    [[nodiscard]] std::string name() const;
+    // Whether `typed` is that name, or the bare subject.
+    [[nodiscard]] bool has_name(const std::string& typed) const;
+};
+
+// The subject of a typed name; empty if the text cannot name a case.
+std::string subject_of_name(const std::string& typed);
+
+struct OfficeQueue {
+    std::vector<OfficeCase> cases;
+    bool has_more = false;
+};
+
+// The first `limit` cases that are ripe at `now`, and at most as many that are not.
+Result<OfficeQueue> load_office_queue(const Context& context, client::LedgerClient& ledger,
+                                      TimeMs now, std::size_t limit);
+
+// The cases with these subjects, as far as they wait for the reader.
+Result<OfficeQueue> load_named_cases(const Context& context, client::LedgerClient& ledger,
+                                     const std::set<std::string>& subjects);
+
+boost::json::object office_case_json(const OfficeCase& one, TimeMs now);
+
+}  // namespace sanquan::cli

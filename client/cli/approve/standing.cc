@@ -1,0 +1,74 @@
+#include "client/cli/approve/standing.h"
+
+#include <algorithm>
+
+#include "client/cli/queries/pages.h"
+#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/shell_word.h"
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::cli {
+namespace {
+
+// An empty object when there is no such record.
+Result<boost::json::object> get_if_present(client::LedgerClient& ledger,
+                                           const std::string& target) {
+    auto answer = get_page(ledger, target);
+    return answer || answer.error().code != Code::kNotFound ? answer : boost::json::object();
+}
+
+}  // namespace
+
+bool ApplicantStanding::holds(wire::Role role, TimeMs now) const {
+    return std::ranges::any_of(member_objects(entry, "roles"), [&](const auto& held) {
+        const std::uint64_t until_ms = member_number(held, "valid_until_ms");
+        return member_text(held, "role") == keys::word(role) &&
+               (until_ms == 0 || now.value < until_ms);
+    });
+}
+
+Result<ApplicantStanding> load_standing(client::LedgerClient& ledger, const std::string& id,
+                                        TimeMs now) {
+    ApplicantStanding standing;
+    SANQUAN_TRY_ASSIGN(standing.entry,
+                       get_if_present(ledger, "/v1/organisations/" + client::percent_encode(id)));
+    if (standing.is_registered()) {
+        SANQUAN_TRY_ASSIGN(const auto unconfirmed,
+                           get_if_present(ledger, "/v1/records?key=" + client::percent_encode(
+                                                                           keys::unconfirmed(id))));
+        standing.is_unconfirmed = !unconfirmed.empty();
+        standing.is_member = standing.holds(wire::EXCHANGE_MEMBER, now);
+    }
+    return standing;
+}
+
+std::string joining_steps_text(const Context& context, const ApplicantStanding& standing,
+                               const std::string& id, const std::string& file) {
+    const std::string typed = visible(shell_word(file));
+    std::string text;
+    if (!standing.is_registered() || standing.is_unconfirmed) {
+        text += context.say(
+            "Send the file to the informatisation authority, which registers the applicant:\n"
+            "  sanquan approve {0} --as informatisation-authority\n",
+            "将申请文件交给信息化主管部门登记：\n"
+            "  sanquan approve {0} --as informatisation-authority\n",
+            typed);
+    }
+    if (!standing.is_member) {
+        text += context.say(
+            "Send the file to the exchange, which admits the applicant as a member:\n"
+            "  sanquan approve {0} --as data-exchange\n",
+            "将申请文件交给交易中心，由其吸收为会员：\n  sanquan approve {0} --as data-exchange\n",
+            typed);
+    }
+    return text + context.say(
+                      "A buyer then pays a deposit to the settlement bank, which credits it:\n"
+                      "  sanquan org issue-money --to {0} --money AMOUNT:CNY --reference "
+                      "PAYMENT --as settlement-bank\n",
+                      "买方还须向结算银行存入资金，由其记入账本：\n"
+                      "  sanquan org issue-money --to {0} --money 金额:CNY --reference "
+                      "流水号 --as settlement-bank\n",
+                      id);
+}
+
+}  // namespace sanquan::cli
