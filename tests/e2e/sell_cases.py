@@ -191,21 +191,21 @@ def requirements(market: Market) -> None:
     expect(f"so is all for important data: {sale}", forms == {"risk-assessment", "security-test"} and "security-review" in states(sale))
     market.run("asset", "object", "--asset", sale["asset"], "--reason", "ours", "--evidence", EVIDENCE, "--as", PARTNER)
     expect("an objection comes first", next(iter(states(market.way(sale["asset"])))) == "objection")
-    market.run("asset", "review", "--asset", (sale := needed("maps.csv")[0])["asset"], "--kind", "SECRECY", "--reason", "secret", "--until", "+1d",
-               "--evidence", EVIDENCE, "--as", "secrecy-authority")
+    market.run("asset", "review", "--asset", (sale := needed("maps.csv")[0])["asset"], "--kind", "SECRECY", "--reason", "secret",
+               "--until", "+1d", "--evidence", EVIDENCE, "--as", "secrecy-authority")
     blocked = market.sell(market.file("maps.csv"), "--wait", code=3)
     expect(f"waiting ends at a negative review: {blocked}", blocked["steps"][0]["refusal"]["code"] == "REVIEW_NEGATIVE")
 
 
 def unpayable_product(market: Market) -> None:
-    source = market.file("source.csv")
-    code = market.sell(source, *TERMS, "--operator", "platform-company")["asset"]
+    sources = [market.file(name) for name in ("north.csv", "south.csv")]
+    market.sell(*sources, *TERMS, "--operator", "platform-company")
     market.decide("secrecy-authority", "sector-authority")
-    market.sell(source)
-    grant = market.way(code)["grant"]
-    market.run("asset", "license", "--asset", code, "--grant", grant, "--as", "platform-company")
+    inputs = [{"asset": sale["asset"], "grant": market.way(sale["asset"])["grant"]} for sale in market.sell(*sources)["sales"]]
+    for one in inputs:
+        market.run("asset", "license", "--asset", one["asset"], "--grant", one["grant"], "--as", "platform-company")
     output = market.sell(market.file("product.csv"), *TERMS, "--dry-run")["registration"]
-    aggregation = {"aggregate_assets": {"inputs": [{"asset": code, "grant": grant}], "output": output}}
+    aggregation = {"aggregate_assets": {"inputs": inputs, "output": output}}
     sent = market.run("--json", "submit", "--file", "-",
                       stdin=json.dumps({"as": "platform-company", "also": [OWNER], "operations": [aggregation]}))
     product = json.loads(sent)["receipt"]["results"][0]["subject"]
