@@ -224,7 +224,8 @@ def other_answers(offices: Offices) -> None:
     shows(offices.run("approve", "--as", "sector-authority", answers="l important\ns\nn a copy\n"), f"sanquan approve {codes[3]}@")
     states = [(asset["status"], asset["level"]) for asset in map(offices.asset, codes)]
     expect(f"each answer met its case: {states}", states == [
-        ("ASSET_CERTIFIED", "IMPORTANT"), ("ASSET_PUBLIC_NOTICE", "GENERAL"), ("ASSET_REFUSED", "GENERAL"), ("ASSET_PUBLIC_NOTICE", "GENERAL")])
+        ("ASSET_CERTIFIED", "IMPORTANT"), ("ASSET_PUBLIC_NOTICE", "GENERAL"),
+        ("ASSET_REFUSED", "GENERAL"), ("ASSET_PUBLIC_NOTICE", "GENERAL")])
     shows(offices.run("approve", "--as", "cyber-security-authority", "--lang", "zh"), "重要数据", "安全审查")
     offices.run("approve", codes[0], "--refuse", "--reason", "state secrets", "--as", "secrecy-authority")
     expect("the review is negative", not offices.asset(codes[0])["reviews"][0]["passed"])

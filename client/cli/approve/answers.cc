@@ -10,6 +10,7 @@
 #include <string_view>
 #include <utility>
 
+#include "client/cli/shell/confirm.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
 
@@ -105,8 +106,8 @@ Result<OfficerAnswer> parse_officer_answer(const Context& context, const std::st
 }
 
 bool has_officer_terminal(const Context& context) {
-    return !context.json && ::tcgetpgrp(STDIN_FILENO) == ::getpgrp() &&
-           ::isatty(STDOUT_FILENO) == 1 && ::isatty(STDERR_FILENO) == 1;
+    return can_ask(context) && ::tcgetpgrp(STDIN_FILENO) == ::getpgrp() &&
+           ::isatty(STDOUT_FILENO) == 1;
 }
 
 std::optional<std::string> ask_officer(const Context& context, const std::string& question) {

@@ -27,7 +27,9 @@ const waiting = useLoad(async () => {
     >
       <div>
         <h2 v-if="task.asset"><AssetName :code="task.asset" /></h2>
-        <p v-if="task.about"><strong>{{ task.about_zh ?? task.about }}</strong></p>
+        <p v-if="task.about">
+          <strong>{{ task.about_zh ?? task.about }}</strong>
+        </p>
         <p>{{ taskSentence(task) }}</p>
         <p v-if="task.deadline" class="desk-facts">
           <span v-if="Number(task.deadline) < Date.now()" class="badge bad">{{ t('已逾期', 'Overdue') }}</span>
