@@ -6,7 +6,6 @@ import os
 import pathlib
 import pty
 import subprocess
-import time
 from collections.abc import Iterator
 
 from network import expect, wait_for
@@ -250,9 +249,12 @@ def licence_kinds(bin_dir: str) -> None:
 
         short = trade.offer(sale, term="1s")
         trade.run(BUYER, "buy", short, "-o", "short.csv")
-        time.sleep(1)
-        trade.run("secrecy-authority", "govern", "freeze", "--subject", f"listing/{short}", "--reason", "a new block",
-                  "--evidence", EVIDENCE, "--until", "+30m")
+
+        def has_ended() -> bool:
+            trade.network.submit(1)  # block time moves only with a block
+            return trade.run(BUYER, "fetch", short, "-o", "short.csv", code=None).returncode != 0
+
+        wait_for("the licence ends", has_ended)
         trade.refused("GRANT_EXPIRED", BUYER, "fetch", short, "-o", "ended.csv")
         trade.run("secrecy-authority", "govern", "freeze", "--subject", f"asset/{sale['asset']}", "--reason", "a leak",
                   "--evidence", EVIDENCE, "--until", "+30m")
