@@ -268,6 +268,7 @@ def measure(stage, step, figures):
     stage.load.tally.add(answer["trades_submitted"], answer["trades_settled"])
     _, stage.load_money = money.account(stage.load)
     desk.check_reports(stage.load, stage.load_money)
+    step.doing("stopping these nodes")
     stage.load.stop()
 
 
@@ -304,9 +305,9 @@ def offline(stage, step, figures):
     network.raw("verify", *vouchers, "--genesis-digest", stage.genesis, profile=False)
     step.note(f"The vouchers of all {len(vouchers)} purchases verify. This is the first:")
     stage.files["purchase"] = vouchers[0]
-    for language in ("en", "zh"):
-        for line in proofs.verify_text(network, stage.files["purchase"], stage.genesis, language).splitlines():
-            step.note("  " + line)
+    step.note("  " + proofs.verify_text(network, vouchers[0], stage.genesis, "zh").splitlines()[0])
+    for line in proofs.verify_text(network, vouchers[0], stage.genesis).splitlines():
+        step.note("  " + line)
     figures["voucher_verified"] = all(proofs.verify(network, path, stage.genesis)[0] for path in stage.files.values())
     answers = proofs.changed_copies(network, stage.files["voucher"], stage.genesis, stage.out)
     (_, code, detail), *fields = answers

@@ -45,7 +45,7 @@ def check_reports(network: Any, money: dict[str, Any]) -> None:
 def read_screens(network: Any, figures: dict[str, Any]) -> list[Screen]:
     counts = ", ".join(f"{count} {rule}" for rule, count in figures["alerts"].items())
     return [(title, command, on_terminal(network, command)) for title, command in (
-        ("What is for sale 在售数据", "market search flower --limit 3"),
+        ("What is for sale 在售数据", "market search flower --limit 2"),
         ("The regulator's market report 市场日报", "report market-day --as regulator --top 2"),
         (f"Alerts 交易预警: {counts}", "report alerts --as regulator --rule price-jump --limit 1"),
         ("A buyer's statement 对账单", f"statement --as {datasets.BUYERS[0].alias}"))]

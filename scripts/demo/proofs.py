@@ -144,6 +144,7 @@ def changed_copies(network, file, genesis, out):
             target.flush()
             accepted, answer = verify(network, target.name, genesis)
         error = {"code": ACCEPTED, "detail": ""} if accepted else answer["error"]
-        return what, error["code"], re.sub("[0-9a-f]{32,}", "...", error["detail"])
+        detail = error["detail"].rpartition(".sanquan: ")[2]  # without the temporary file's name
+        return what, error["code"], re.sub("[0-9a-f]{32,}", "...", detail)
 
     return network.for_each("checking changed copies", copies, check)

@@ -89,7 +89,7 @@ def story(build, out):
     assert len(figures["planted_trades"]) == 6, figures
     last_screen = text.partition("What happened")[2]
     assert "An invented Yunnan market" in last_screen and "settled for CNY 4,137,460.00" in last_screen, last_screen
-    for shown in ("cut flower prices", "compared      CNY ", "CNY 17,000.00"):  # a listing, an alert, a closing balance
+    for shown in ("cut flower", "compared      CNY ", "CNY 17,000.00"):  # a listing, an alert, a closing balance
         assert shown in last_screen, (shown, last_screen)
     assert "debit" in last_screen.partition("$ sanquan statement")[2].splitlines()[1], "the statement is not a table"
     assert "CNY 120,000.00" in text.partition("INSUFFICIENT_FUNDS")[2], "a refusal shows fen instead of yuan"

@@ -1,4 +1,4 @@
-"""The guides run as they are written, and the table commands lose no row between pages."""
+"""The README and the guides run as they are written, and the table commands lose no row between pages."""
 
 import csv
 import io
@@ -10,11 +10,26 @@ import shlex
 import subprocess
 import tempfile
 
-from manual import blocks
+from manual import as_reader, blocks
 from network import Network, expect
 
 SHOWS = "# shows: "
 MARK = "--- next command ---"
+
+
+def run_commands(bin_dir, name, script):
+    """Runs a script in one shell and an empty folder, and returns what it printed."""
+    environment = {**os.environ, "PATH": f"{pathlib.Path(bin_dir).resolve()}:{os.environ['PATH']}", "LC_ALL": "C.UTF-8"}
+    with tempfile.TemporaryDirectory(prefix="sanquan-e2e-") as folder:
+        def bash(text):
+            return subprocess.run(["bash", "-euxo", "pipefail", "-c", text], cwd=folder, env=environment, text=True,
+                                  stdin=subprocess.DEVNULL, capture_output=True, timeout=150, check=False)
+        try:
+            done = bash(as_reader(script))
+        finally:
+            bash("sanquan network stop --dir net")
+    expect(f"{name}: exit {done.returncode}\n{done.stdout[-2000:]}\n{done.stderr[-2000:]}", done.returncode == 0)
+    return done.stdout
 
 
 def follow_guide(bin_dir, name):
@@ -26,19 +41,25 @@ def follow_guide(bin_dir, name):
             promised.append(line.removeprefix(SHOWS))
         else:
             script.append(line)
-    environment = {**os.environ, "PATH": f"{pathlib.Path(bin_dir).resolve()}:{os.environ['PATH']}", "LC_ALL": "C.UTF-8"}
-    with tempfile.TemporaryDirectory(prefix="sanquan-e2e-") as folder:
-        def bash(text):
-            return subprocess.run(["bash", "-euxo", "pipefail", "-c", text], cwd=folder, env=environment, text=True,
-                                  stdin=subprocess.DEVNULL, capture_output=True, timeout=150, check=False)
-        try:
-            done = bash("\n".join(script))
-        finally:
-            bash("sanquan network stop --dir net")
-    expect(f"{name}: exit {done.returncode}\n{done.stdout[-2000:]}\n{done.stderr[-2000:]}", done.returncode == 0)
+    printed = run_commands(bin_dir, name, "\n".join(script))
     expect(f"{name} promises some output", promised)
-    for text, output in zip(promised, done.stdout.split(MARK)[1::2], strict=True):
+    for text, output in zip(promised, printed.split(MARK)[1::2], strict=True):
         expect(f"{name} promises {text!r}:\n{output}", text in output)
+
+
+def quick_start(bin_dir):
+    """The READMEs' example prints what they show, also when the seller and the buyer each hold only their own key."""
+    def example(page, heading):
+        return ["".join(blocks(f"../{page}", heading, language)) for language in ("sh", "text")]
+
+    commands, output = example("README.md", "Sell a file, and buy it")
+    expect("the Chinese README shows the same", example("README.zh.md", "出售和购买一份数据") == [commands, output])
+    apart = re.sub(r"join (lake-\w+)", r"\g<0> --network net/client.toml --profile \1", commands)
+    apart = "mkdir lake-weather lake-ferry\n" + re.sub(r"--as (lake-\w+)", r"\g<0> --profile \1", apart)
+    for script in (commands, apart + 'test -z "$(find net -iname "*lake*.pem")"\n'):
+        printed = run_commands(bin_dir, "README.md", script + "cmp rain.csv bought.csv")
+        missing = [line for line in output.splitlines() if any(piece.strip() not in printed for piece in line.split("…"))]
+        expect(f"the README shows {missing}, but the commands print\n{printed}", not missing)
 
 
 def guides(bin_dir):
@@ -81,4 +102,4 @@ def desk(bin_dir):
             expect(f"{flags} is refused: {done.stdout}", done.returncode != 0 and done.stderr and not done.stdout)
 
 
-CASES = [guides, desk]
+CASES = [quick_start, guides, desk]

@@ -37,3 +37,8 @@ def block(page, heading, language="sh"):
     found = blocks(page, heading, language)
     assert len(found) == 1, f"{page} has {len(found)} {language} blocks under {heading!r}"
     return found[0]
+
+
+def as_reader(script):
+    """A bash script for a reader who answers every question with yes, and whose background jobs end with the shell."""
+    return f"exec < <(yes 2> /dev/null)\ntrap 'kill $(jobs -p) 2> /dev/null || true' EXIT\n{script}"

@@ -12,7 +12,7 @@ from pathlib import Path
 from links import broken_links, local_links
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "e2e"))
-from manual import block, blocks
+from manual import as_reader, block, blocks
 
 HERE = Path(__file__).resolve().parent
 SOURCE = HERE.parents[1]
@@ -56,7 +56,7 @@ def unpacked(build, work):
             assert (usr / "share/doc/sanquan" / page.decode()).exists(), f"{name} points to {page}, which is not installed"
     check_manual(usr / "share/doc/sanquan")
     assert rb"\-\-validators" in gzip.decompress((usr / "share/man/man1/sanquan-network.1.gz").read_bytes())
-    assert (usr / "lib/systemd/system/sanquan-node@.service").exists()
+    assert all((usr / f"lib/systemd/system/sanquan-{unit}@.service").exists() for unit in ("node", "serve"))
     assert (usr / "share/sanquan/console").exists() == (build / "share/sanquan/console").exists()
     run("bash", "-exc", f"""PATH=$PWD/usr/bin:/usr/bin
         . usr/share/bash-completion/completions/sanquan; complete -p sanquan
@@ -76,7 +76,7 @@ def administer(root):
         apt-get update; apt-get install -y jq
         cd /first; {install} {list_libraries}
         mkdir /practice; cd /practice
-        ({"".join(blocks("guides/owner.md"))})
+        ({as_reader("".join(blocks("guides/owner.md")))})
         cd /root
         sanquan network create --validators 1 --kind demo --dir mine
         sanquan network start --dir mine
