@@ -33,6 +33,7 @@ info:
       Everything else needs a TLS client certificate whose key the ledger has registered, or a signed challenge
       (security scheme `challenge`). When the certificate expires, the connection ends: any path then answers 401
       (CLIENT_CERTIFICATE_EXPIRED), and event streams are closed.
+    * A delivery key reads /v1/access and the orders that its organisation sells. On every other path it is anonymous.
     * Prices and parties of trades are shown to those whom the record names, to the asset's owners and sector authority, to
       the informatisation authority and to auditors. A batch is shown operation by operation: who signed it sees all of it,
       everybody else what is theirs.
@@ -441,6 +442,60 @@ paths:
         "401": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
+  /v1/assets/{code}/steps:
+    get:
+      operationId: getSteps
+      tags: [assets]
+      summary: What stands between an asset and its first sale, and who must act
+      description: |
+        The node rehearses the missing operations on a copy of the state. The parameters describe the listing that the seller
+        has in mind, because a price or a purpose may add steps. Outsiders learn only what the asset and its listings show.
+      parameters:
+        - {$ref: "#/components/parameters/AssetCode"}
+        - {name: seller, in: query, description: "default: who lists or operates it, or else an owner", schema: {type: string}}
+        - {name: price, in: query, description: "minor units and currency, such as 50000:CNY", schema: {type: string}}
+        - {name: term_ms, in: query, description: "of a licence", schema: {type: integer, format: int64, minimum: 0}}
+        - {name: purpose, in: query, description: "separated by commas", schema: {type: string}}
+        - {name: exchange, in: query, schema: {type: string}}
+      responses:
+        "200":
+          description: Every step in order, including those that are done
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/AssetSteps"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/steps:
+    get:
+      operationId: listCases
+      tags: [assets]
+      summary: The cases that an office can decide, or the steps that a seller has left
+      description: A page may be short or empty although more follow.
+      parameters:
+        - {name: part, in: query, schema: {type: string, enum: [office, seller], default: office}}
+        - {name: asset, in: query, description: "only the office's case of this asset", schema: {type: string}}
+        - {name: listing, in: query, description: "only the office's case of this listing", schema: {type: string}}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: A page of cases, each with the office's own steps or with all that are left
+          content:
+            application/json:
+              schema:
+                title: CasePage
+                type: object
+                required: [cases, stamp]
+                properties:
+                  cases: {type: array, items: {$ref: "#/components/schemas/AssetSteps"}}
+                  next_cursor: {type: string}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
   /v1/assets/{code}/sale:
     get:
       operationId: getSaleTerms
@@ -590,7 +645,7 @@ paths:
         - {name: sector, in: query, description: "A sector code", schema: {type: string}}
         - {name: kind, in: query, description: "Kinds of rows, separated by commas; `trade` stands for sale, settlement and paid-use", schema: {type: string}}
         - {name: code, in: query, description: "OK, or the name of a refusal", schema: {type: string}}
-        - {name: reference, in: query, description: "The sender's own reference", schema: {type: string}}
+        - {name: reference, in: query, description: "The sender's own reference. If `kind` includes settlements, an order's reference finds its settlement too", schema: {type: string}}
         - {name: order, in: query, description: "`desc` puts the newest row first", schema: {type: string, enum: [asc, desc]}}
       responses:
         "200": {$ref: "#/components/responses/Tables"}
@@ -1030,9 +1085,13 @@ paths:
         - {$ref: "#/components/parameters/Zone"}
         - {name: sector, in: query, schema: {type: string}}
         - {name: status, in: query, schema: {type: string, examples: [LISTED]}}
+        - {name: q, in: query, description: "Words that must all occur in the asset's entry, as in /v1/assets. Implies `details`; not with `at`", schema: {type: string}}
+        - {name: open, in: query, description: "Only listings that can be ordered now; not with `at`", schema: {type: boolean}}
+        - {name: details, in: query, description: "Adds `about` to each listing; not with `at`", schema: {type: boolean}}
         - {$ref: "#/components/parameters/Cursor"}
         - {$ref: "#/components/parameters/Limit"}
       responses:
+        "503": {$ref: "#/components/responses/Problem"}
         "200":
           description: Listings; revenue splits only for those whom they name, the asset's owners and authority, and auditors
           content:
@@ -1066,6 +1125,7 @@ paths:
                 required: [listing, stamp]
                 properties:
                   listing: {$ref: "#/components/schemas/Listing"}
+                  about: {$ref: "#/components/schemas/ListingAbout"}
                   acceptance_ms_min: {type: string, description: "The buyer's least time to complain after a paid delivery; from rules version 3"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1148,6 +1208,7 @@ paths:
                 required: [order, stamp]
                 properties:
                   order: {$ref: "#/components/schemas/OrderRecord"}
+                  ordered_content: {$ref: "#/components/schemas/Hex", description: "The asset's fingerprint when the order was placed"}
                   dispute: {$ref: "#/components/schemas/DisputeRecord"}
                   dispute_status: {type: string, enum: [OPENED, PANEL, DECIDED, APPEALED, FINAL, CLOSED]}
                   ruling:
@@ -1171,6 +1232,94 @@ paths:
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
         "403": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/access:
+    get:
+      operationId: getAccess
+      tags: [market]
+      summary: Whether a seller's server may send an asset's file now
+      description: |
+        For the seller, also by its delivery key, and for the holder. It tries the delivery and a use out under the ledger's
+        rules. A refusal is an answer too, with `allowed` false. The terms are absent with ACCESS_UNKNOWN and ACCESS_NOT_OPEN.
+      parameters:
+        - {name: asset, in: query, description: "Alone, it asks about the open channel", schema: {type: string}}
+        - {name: order, in: query, schema: {type: string}}
+        - {name: grant, in: query, schema: {type: string}}
+        - {name: use, in: query, description: "The reference of the record_use that pays for this download", schema: {type: string}}
+        - {name: key, in: query, description: "The id of the key that signed the download request", schema: {type: string}}
+      responses:
+        "200":
+          description: The decision
+          content:
+            application/json:
+              schema:
+                title: AccessAnswer
+                type: object
+                required: [allowed, code, number, stamp]
+                properties:
+                  allowed: {type: boolean}
+                  code: {type: string, description: "OK, or why not"}
+                  number: {type: integer}
+                  signer:
+                    title: AccessSigner
+                    description: Present if `key` is a live ordinary key
+                    type: object
+                    required: [organisation, key]
+                    properties:
+                      organisation: {type: string}
+                      key: {$ref: "#/components/schemas/PublicKey"}
+                  basis: {type: string, enum: [ORDER, GRANT, OPEN], description: "A settled order answers GRANT"}
+                  asset: {type: string}
+                  seller: {type: string}
+                  holder: {type: string}
+                  order: {type: string}
+                  grant: {type: string}
+                  fingerprint: {$ref: "#/components/schemas/Hex"}
+                  deliver: {type: boolean, description: "The delivery must be recorded before the first byte"}
+                  metered: {type: boolean, description: "Each download spends a use"}
+                  paid_by_use: {type: boolean}
+                  uses_left: {$ref: "#/components/schemas/Number64"}
+                  until_ms: {type: string, description: "The end of the licence; 0 in the open channel"}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/services/{organisation}:
+    get:
+      operationId: getService
+      tags: [market]
+      summary: Where an organisation serves its files, and its delivery keys
+      security: [{}, {challenge: []}, {certificate: []}]
+      parameters: [{name: organisation, in: path, required: true, schema: {type: string}}]
+      responses:
+        "200":
+          description: The published service, or null
+          content:
+            application/json:
+              schema:
+                title: ServiceAnswer
+                type: object
+                required: [organisation, service, delivery_keys, stamp]
+                properties:
+                  organisation: {type: string}
+                  service: {oneOf: [{$ref: "#/components/schemas/ServiceRecord"}, {type: "null"}]}
+                  delivery_keys:
+                    type: array
+                    description: Those that are not revoked
+                    items:
+                      title: DeliveryKey
+                      type: object
+                      required: [key_id, key, live, valid_from_ms, valid_until_ms]
+                      properties:
+                        key_id: {$ref: "#/components/schemas/Hex"}
+                        key: {$ref: "#/components/schemas/PublicKey"}
+                        live: {type: boolean}
+                        valid_from_ms: {$ref: "#/components/schemas/Number64"}
+                        valid_until_ms: {$ref: "#/components/schemas/Number64"}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
   /v1/organisations:
@@ -1624,9 +1773,8 @@ paths:
       tags: [proofs]
       summary: The voucher of a transaction's receipt, for those who may see all of its operations
       description: |
-        A receipt is proven whole, so that the voucher of a batch shows every operation in it. Who is party to some of them alone
-        proves what became of its own records: /v1/proofs/state?key=asset/CODE&at=HEIGHT shows who owned the asset after the
-        block.
+        A receipt is proven whole, so that the voucher of a batch shows every operation in it. A party to one of its trades uses
+        /v1/proofs/trade instead.
       parameters: [{name: id, in: path, required: true, schema: {$ref: "#/components/schemas/Hex32"}}]
       responses:
         "200": {$ref: "#/components/responses/Voucher"}
@@ -1636,6 +1784,31 @@ paths:
         "404": {$ref: "#/components/responses/Problem"}
         "409": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
+  /v1/proofs/trade:
+    get:
+      operationId: proveTrade
+      tags: [proofs]
+      summary: The voucher of one licence, sale or paid use, with names, title and price
+      description: |
+        Give `id` or `reference`. The voucher shows what the caller may see of this trade, and nothing of the other trades in its
+        batch. A mere payee of a sale or use is shown only its own payment. NOT_SEALED passes with the next block, so ask again.
+        A sale or use from before rules version 3, and a share of revenue, get UNSUPPORTED.
+      parameters:
+        - {name: id, in: query, description: "An order, a row of the journal, or a transaction with one trade that the caller sees", schema: {type: string, examples: ["812.0.17.0"]}}
+        - {name: reference, in: query, description: "The reference of the order, sale or use", schema: {type: string}}
+      responses:
+        "200":
+          description: A self-contained file that `sanquan verify` checks offline
+          content: {application/vnd.sanquan.trade-voucher: {schema: {type: string, format: binary}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "413": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
   /v1/proofs/state:
     get:
       operationId: proveState
@@ -2068,6 +2241,62 @@ components:
         name: {type: string}
         value: {type: string}
         zh: {type: string, description: "The name in Chinese, in a refusal"}
+        money: {$ref: "#/components/schemas/Money", description: "The value once more, if it is an amount in a known currency"}
+    SaleStep:
+      type: object
+      required: [step, state, title, sentence, role, who, by]
+      properties:
+        step: {type: string, description: "such as grade, certify, secrecy-review, grant, offer, approve, statement, serve or obstacle"}
+        state:
+          type: string
+          enum: [done, ready, waiting, later, blocked]
+          description: "ready: accepted now; waiting: for not_before_ms; later: after an earlier step; blocked: see refusal"
+        title: {$ref: "#/components/schemas/Text"}
+        sentence: {$ref: "#/components/schemas/Text"}
+        role: {type: string}
+        who: {$ref: "#/components/schemas/Text"}
+        by: {type: array, items: {type: string}, description: "those known to be able to sign: founding offices, parties and the caller"}
+        not_before_ms: {$ref: "#/components/schemas/Number64"}
+        command: {type: string}
+        operation: {$ref: "#/components/schemas/Operation"}
+        needs: {type: array, items: {type: string}, description: "fields of the operation that its signer fills in"}
+        listing_record: {$ref: "#/components/schemas/ListingRecord"}
+        refusal:
+          type: object
+          required: [code]
+          properties:
+            code: {type: string}
+            en: {type: string}
+            zh: {type: string}
+            facts: {type: array, items: {$ref: "#/components/schemas/Fact"}}
+            would_pass: {type: array, items: {$ref: "#/components/schemas/Fact"}}
+    AssetSteps:
+      type: object
+      required: [code, title, owners, asset, steps]
+      properties:
+        code: {type: string}
+        title: {$ref: "#/components/schemas/Text"}
+        owners: {type: array, items: {type: string}}
+        asset: {$ref: "#/components/schemas/AssetRecord"}
+        steps: {type: array, items: {$ref: "#/components/schemas/SaleStep"}}
+        seller: {type: string}
+        on_sale: {type: boolean, description: "a listing can be ordered now"}
+        grant: {type: string, description: "under which the seller can list"}
+        grant_until_ms: {$ref: "#/components/schemas/Number64", description: "the end of that grant, or the latest end of a new one"}
+        dues: {type: object, additionalProperties: {type: integer}, description: "least basis points of the other owners"}
+        exchanges: {type: array, items: {type: string}}
+        listing: {type: string, description: "open, or waiting for approval"}
+        last_listing:
+          type: object
+          description: the seller's newest, in any state
+          properties:
+            id: {type: string}
+            status: {type: string}
+        dataset: {$ref: "#/components/schemas/Dataset"}
+        description: {$ref: "#/components/schemas/Text"}
+        listing_record: {$ref: "#/components/schemas/ListingRecord"}
+        seen: {$ref: "#/components/schemas/Hex32", description: "for the field seen of an office's decision"}
+        stamp: {$ref: "#/components/schemas/Stamp"}
     ReceiptSummary:
       type: object
       description: What an event shows of a receipt
@@ -2311,6 +2540,11 @@ components:
       properties:
         key: {type: string}
         record: {type: object, additionalProperties: true, description: "The key decides the schema: OrderRecord for order/ID, and so on"}
+        words:
+          type: object
+          description: Of a proposal, who proposes what, and why
+          required: [zh, en]
+          properties: {zh: {type: string}, en: {type: string}}
     RecordChange:
       type: object
       required: [key]
@@ -2349,6 +2583,18 @@ components:
             stops: {type: array, items: {$ref: "#/components/schemas/Stop"}, description: "For members, from rules version 3: the stops in force"}
             acceptance_ms_max: {$ref: "#/components/schemas/Number64"}
             split_hidden: {type: boolean, description: "The caller may not see the split"}
+            about: {$ref: "#/components/schemas/ListingAbout", description: "In a list with `q` or `details`"}
+    ListingAbout:
+      description: What a buyer reads beside the terms
+      type: object
+      required: [title, description, seller_name, media_type, content, has_service]
+      properties:
+        title: {$ref: "#/components/schemas/Text"}
+        description: {$ref: "#/components/schemas/Text"}
+        seller_name: {$ref: "#/components/schemas/Text"}
+        media_type: {type: string}
+        content: {$ref: "#/components/schemas/Hex", description: "The registered fingerprint; empty if there is none"}
+        has_service: {type: boolean, description: "The seller has published a service to download from"}
     AssetEntry:
       type: object
       required: [code, asset]
@@ -2505,6 +2751,11 @@ components:
       type: string
       description: "SUBLICENSE: grant usage rights under an operation-management right, or onward under a usage right · ERASE_HISTORY: nobody may"
       enum: [ACTION_UNSPECIFIED, AUTHORISE, SET_CONDITIONS, TRANSFER_OWNERSHIP, VETO, RECEIVE_REVENUE, AGGREGATE, PROCESS, LIST, PRICE, SUBLICENSE, USE, ERASE_HISTORY]
+    AddDeliveryKey:
+      type: object
+      description: "A key that signs deliveries and nothing else. It counts toward no threshold, and RevokeKey ends it."
+      properties:
+        key: {$ref: "#/components/schemas/KeyRegistration"}
     AddKey:
       type: object
       properties:
@@ -2782,6 +3033,7 @@ components:
       type: object
       properties:
         asset: {type: string}
+        seen: {$ref: "#/components/schemas/Hex", description: "optional: `seen` of /v1/steps; the operation is refused if the asset has changed since"}
     ChangeAgreement:
       type: object
       properties:
@@ -2802,7 +3054,8 @@ components:
       properties:
         listing: {type: string}
         change: {$ref: "#/components/schemas/ListingChange"}
-        reason: {type: string}
+        reason: {type: string, description: "mandatory when an authority revokes the listing, or its exchange refuses it with DELIST"}
+        seen: {$ref: "#/components/schemas/Hex", description: "as in CertifyAsset, of the listed asset"}
     ChangeNodeAddress:
       type: object
       description: "Where the others find one's own node from now on."
@@ -3055,6 +3308,12 @@ components:
       properties:
         order: {type: string}
         delivered: {$ref: "#/components/schemas/Hex", description: "SHA-256 of what was handed over"}
+    DeliveryKeysRecord:
+      type: object
+      description: "\"delivery-keys/<organisation>\": absent when there are none. Each has a KeyRecord at \"delivery-key/<hex of key id>\"."
+      required: [keys]
+      properties:
+        keys: {type: array, items: {$ref: "#/components/schemas/Hex"}, description: "ids of the keys that are not revoked, in order of registration"}
     DerivationRecord:
       type: object
       description: "derivation/<code>, written once, but for grants of the inputs that others follow on"
@@ -3789,6 +4048,8 @@ components:
         decide_stop: {$ref: "#/components/schemas/DecideStop"}
         revise_dataset: {$ref: "#/components/schemas/ReviseDataset"}
         separate_asset: {$ref: "#/components/schemas/SeparateAsset"}
+        add_delivery_key: {$ref: "#/components/schemas/AddDeliveryKey"}
+        publish_service: {$ref: "#/components/schemas/PublishService"}
     OrderRecord:
       type: object
       required: [id, listing, asset, buyer, seller, exchange, status, purpose, delivery_deadline_ms, acceptance_deadline_ms, delivered, complaint, usage_grant, placed_ms, settled_ms, paid, voucher, applications]
@@ -3982,6 +4243,12 @@ components:
       properties:
         algorithm: {$ref: "#/components/schemas/KeyAlgorithm"}
         key: {$ref: "#/components/schemas/Hex"}
+    PublishService:
+      type: object
+      description: "Where buyers download the sender's files from now on. Without both fields, it withdraws the service."
+      properties:
+        address: {type: string, description: "host:port, reached by https"}
+        tls_key: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the server's SubjectPublicKeyInfo"}
     QuotaRecord:
       type: object
       description: "quota/<organisation>: the records that its transactions added on the last day on which they added any."
@@ -4019,6 +4286,7 @@ components:
         valid_until_ms: {$ref: "#/components/schemas/Number64"}
         reason: {type: string}
         sector: {type: string, description: "SECTOR_REVIEW: whose authority speaks"}
+        seen: {$ref: "#/components/schemas/Hex", description: "as in CertifyAsset"}
     RecordUse:
       type: object
       properties:
@@ -4155,6 +4423,7 @@ components:
         level: {$ref: "#/components/schemas/Level"}
         evidence: {$ref: "#/components/schemas/Hex"}
         reason: {type: string, description: "mandatory when the level falls"}
+        seen: {$ref: "#/components/schemas/Hex", description: "as in CertifyAsset"}
     ReviewKind:
       type: string
       description: "SECRECY: 保密审查 · SECURITY_REVIEW: 安全审查 · ETHICS: 伦理审查 · SECTOR_REVIEW: 行业审查: of an asset derived from another sector's data, by that sector's authority"
@@ -4308,6 +4577,14 @@ components:
       required: [former_owners]
       properties:
         former_owners: {type: array, items: {type: string}, description: "oldest first"}
+    ServiceRecord:
+      type: object
+      description: "\"service/<organisation>\""
+      required: [address, tls_key, published_ms]
+      properties:
+        address: {type: string}
+        tls_key: {$ref: "#/components/schemas/Hex"}
+        published_ms: {$ref: "#/components/schemas/Number64"}
     SetChannel:
       type: object
       description: "The owners and the sector's authority decide how an asset may circulate."
@@ -4570,6 +4847,13 @@ components:
         client_reference: {type: string, description: "unique per sender"}
         content: {$ref: "#/components/schemas/Hex", description: "What the buyer saw, from GET /v1/assets/{code}/sale. Without `grants`, the sale is refused if the asset changed after the buyer could have signed."}
         grants: {$ref: "#/components/schemas/Hex", description: "digest of what rests on that content"}
+    TradesRecord:
+      type: object
+      description: "trades/<height>: exists for a block with sales or paid uses, so that each can be proven without the rest of its batch."
+      required: [root, time_ms]
+      properties:
+        root: {$ref: "#/components/schemas/Hex", description: "RFC 6962 over the block's TradeLeaf bytes (proof.proto)"}
+        time_ms: {$ref: "#/components/schemas/Number64"}
     TransferShares:
       type: object
       description: "A part of an asset or of a company passes from seller to buyer, together with what the buyer gives for it."
@@ -4720,6 +5004,8 @@ components:
         decide_stop: {oneOf: [{$ref: "#/components/schemas/DecideStop"}, {type: "null"}]}
         revise_dataset: {oneOf: [{$ref: "#/components/schemas/ReviseDataset"}, {type: "null"}]}
         separate_asset: {oneOf: [{$ref: "#/components/schemas/SeparateAsset"}, {type: "null"}]}
+        add_delivery_key: {oneOf: [{$ref: "#/components/schemas/AddDeliveryKey"}, {type: "null"}]}
+        publish_service: {oneOf: [{$ref: "#/components/schemas/PublishService"}, {type: "null"}]}
     VoucherRecord:
       type: object
       required: [number, order, asset, buyer, seller, delivered, settled_ms, issued_ms, profile]

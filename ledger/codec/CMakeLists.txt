@@ -6,6 +6,7 @@ sanquan_protobuf(
   operations_asset.proto
   operations_market.proto
   agreement.proto
+  delivery.proto
   operations_policy.proto
   state_policy.proto
   state_asset.proto

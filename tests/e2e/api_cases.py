@@ -196,7 +196,8 @@ def read_everything(api, market):
             "/v1/assets", f"/v1/assets?sector={cast.SECTOR}&region=530000&owner={SELLER}&status=ASSET_CERTIFIED&limit=1",
             f"/v1/assets/{asset}", f"/v1/assets/{asset}/history", f"/v1/assets/{asset}/history?limit=1",
             f"/v1/assets/{asset}/revisions",
-            f"/v1/assets/{asset}/sale",
+            f"/v1/assets/{asset}/sale", f"/v1/assets/{asset}/steps", f"/v1/assets/{asset}/steps?seller={SELLER}&price=100:CNY",
+            "/v1/steps", "/v1/steps?part=seller",
             "/v1/assets?q=&facets=true", "/v1/catalogue", "/v1/catalogue?format=dcat-us", "/v1/catalogue/entries",
             f"/v1/catalogue/datasets/{asset}",
             "/v1/waiting", "/v1/market/complaints", f"/v1/stops?subject=asset/{asset}",
@@ -211,6 +212,7 @@ def read_everything(api, market):
             "/v1/organisations?limit=2", f"/v1/organisations/{cast.BANK}",
             f"/v1/balances/{cast.BUYER}", "/v1/supply", f"/v1/blocks/{height}", f"/v1/headers/{height}",
             f"/v1/proofs/receipt/{market.transaction}", "/v1/proofs/state?key=network",
+            f"/v1/proofs/trade?id={market.order}", "/v1/proofs/trade?reference=order-1",
             f"/v1/proofs/state?key=right/{asset}/X-STRANGER&at={height - 1}", "/v1/proofs/checkpoint",
             f"/v1/proofs/checkpoint?at={height - 1}", "/v1/proofs/trust", f"/v1/proofs/consistency?from=1&to={height}",
             "/v1/journal", "/v1/journal?format=csv", f"/v1/statement?party={cast.BUYER}", "/v1/time/2026-01-01",
@@ -219,6 +221,8 @@ def read_everything(api, market):
             "/v1/status", "/v1/checkpoints", "/v1/genesis", "/v1/genesis?format=binary", "/healthz", "/metrics",
             "/readyz", "/v1/evidence"):
         api.good("GET", target, **auditor)
+    api.good("GET", f"/v1/access?order={market.order}&asset={asset}", who=cast.PLATFORM)
+    api.good("GET", f"/v1/services/{cast.PLATFORM}")
     # What strangers may read has the same shape.
     for target in (f"/v1/transactions/{market.transaction}", "/v1/assets", f"/v1/assets/{asset}",
                    f"/v1/assets/{asset}/history", f"/v1/assets/{asset}/provenance", "/v1/market/listings",
@@ -375,6 +379,8 @@ def bad_requests(api, market):
             (400, "BAD_ORGANISATION_ID", "/v1/organisations/nobody", ""),
             (404, "NOT_FOUND", "/v1/organisations/X-NOBODY", ""),
             (403, "FORBIDDEN", f"/v1/balances/{cast.BUYER}", cast.PLATFORM),
+            (400, "BAD_REQUEST", "/v1/access", cast.PLATFORM),
+            (404, "NOT_FOUND", "/v1/services/X-NOBODY", cast.PLATFORM),
             (401, "AUTHENTICATION_REQUIRED", "/v1/blocks/1", ""), (400, "BAD_REQUEST", "/v1/headers/one", ""),
             (404, "NOT_FOUND", "/v1/headers/0", ""), (404, "NOT_FOUND", "/v1/headers/99999999", ""),
             (404, "NOT_FOUND", f"/v1/proofs/receipt/{NOBODY}", cast.REGULATOR),

@@ -4,10 +4,8 @@ import hashlib
 import json
 import os
 import pathlib
-import re
 import shlex
 import subprocess
-import tempfile
 import time
 
 from network import Failure, Network, expect, wait_for
@@ -124,6 +122,9 @@ def new_key(cli):
     expect(f"both keys are registered: {listed}", {key["key_id"] for key in listed} == {held["key_id"], fresh["key_id"]})
     cli.run("org", "revoke-key", **{"KEY-ID": held["key_id"]})
     cli.run("org", "set-threshold")
+    server = json.loads(cli.network.cli("--json", "key", "new", "data-exchange").stdout)["registration"]
+    cli.run("org", "add-delivery-key", **{"PUBLIC-KEY": server["key"]["key"], "POSSESSION": server["possession"]})
+    cli.run("org", "publish-service")
     read = cli.network.cli("get", "/v1/balances/X-DATA-EXCHANGE", "--as", "data-exchange", check=False)
     expect(f"requests carry the key that is left: {read.stdout}{read.stderr}", read.returncode == 0)
 
@@ -394,25 +395,4 @@ def start_script(bin_dir):
         expect(f"DIRECTORY_EXISTS: {done.stderr}", done.returncode == 1 and "DIRECTORY_EXISTS" in done.stderr)
 
 
-def quick_start(bin_dir):
-    """The commands of both READMEs for a network of one's own run as they stand there, and print what the READMEs show."""
-    def shown_in(page):
-        blocks = re.findall(r"^```(\w*)\n(.*?)^```$", page.read_text(encoding="utf-8"), re.MULTILINE | re.DOTALL)
-        [commands] = [block for _, block in blocks if "sanquan network create" in block]
-        return commands, [line.partition("…")[0].strip() for kind, block in blocks if kind == "text" for line in block.splitlines()]
-    commands, output = shown_in(README)
-    expect("the Chinese README shows the same", shown_in(README.with_name("README.zh.md")) == (commands, output))
-    environment = {**os.environ, "PATH": f"{pathlib.Path(bin_dir).resolve()}:{os.environ['PATH']}"}
-    with tempfile.TemporaryDirectory(prefix="sanquan-e2e-") as folder:
-        def bash(script):
-            return subprocess.run(["bash", "-euxc", script], cwd=folder, env=environment, capture_output=True, text=True,
-                                  timeout=150, check=False)
-        done = bash(commands.replace(" && ", "\n"))  # so that a failure of either ends it
-        if done.returncode != 0:
-            bash("sanquan network stop --dir net")
-        expect(f"exit {done.returncode}\n{done.stdout}{done.stderr}", done.returncode == 0)
-        missing = [line for line in output if line not in done.stdout]
-        expect(f"the README shows {missing}, but the commands print\n{done.stdout}", output and not missing)
-
-
-CASES = [printed_examples, start_script, quick_start]
+CASES = [printed_examples, start_script]

@@ -14,8 +14,12 @@ import time
 
 import alert_cases
 import api_cases
+import approve_cases
 import backup_cases
 import bench_cases
+import books_cases
+import buy_cases
+import buy_fault_cases
 import catalogue_import_cases
 import cli_cases
 import clock_cases
@@ -41,18 +45,21 @@ import process_cases
 import query_cases
 import refusal_cases
 import report_cases
+import s3_cases
 import search_cases
+import sell_cases
+import serve_cases
 import service_cases
 import statement_cases
 import upgrade_cases
 from network import Failure
 
 CASES = [*process_cases.CASES, *refusal_cases.CASES, *fault_cases.CASES, *hostile_cases.CASES, *api_cases.CASES, *mirror_cases.CASES,
-         *notation_cases.CASES, *journal_cases.CASES, *alert_cases.CASES, *report_cases.CASES, *desk_cases.CASES,
+         *notation_cases.CASES, *journal_cases.CASES, *books_cases.CASES, *alert_cases.CASES, *approve_cases.CASES, *report_cases.CASES, *desk_cases.CASES,
          *import_cases.CASES, *catalogue_import_cases.CASES, *search_cases.CASES, *statement_cases.CASES, *console_cases.CASES, *health_cases.CASES,
-         *plan_cases.CASES, *key_cases.CASES, *service_cases.CASES,
+         *plan_cases.CASES, *key_cases.CASES, *service_cases.CASES, *sell_cases.CASES, *serve_cases.CASES, *s3_cases.CASES,
          *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES, *query_cases.CASES, guarantee.guarantees,
-         *backup_cases.CASES, *bench_cases.CASES,
+         *backup_cases.CASES, *buy_cases.CASES, *buy_fault_cases.CASES, *bench_cases.CASES,
          *disk_cases.CASES, *clock_cases.CASES, *crash_cases.CASES, *http_cases.CASES, policy_walk.policy]
 MOUNTING = (*fault_cases.MOUNTING, *http_cases.MOUNTING)
 

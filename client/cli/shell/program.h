@@ -17,6 +17,9 @@ class Subcommand;
 std::string_view version();
 std::string_view build_id();
 
+// Adds the commands of every folder (client/cli/all_commands.cc).
+void add_all_commands(Subcommand& app, Context& context);
+
 // Adds the global flags and every command. `context` and the result must live while the parser runs.
 std::unique_ptr<Subcommand> add_commands(CLI::App& parser, Context& context);
 

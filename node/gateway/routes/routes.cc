@@ -1,5 +1,7 @@
 #include "node/gateway/routes/routes.h"
 
+#include "node/gateway/routes/step_routes.h"
+
 #include <algorithm>
 
 #include "ledger/base/number.h"
@@ -28,7 +30,7 @@ Result<MaybeViewer> admit_reader(const RouteContext& context, const Call& call) 
     }
     // What an answer costs is known when it is made; it is charged then, and the next one waits for it.
     if (viewer &&
-        !context.gate.member_can_spend(viewer->organisation, AdmissionGate::Clock::now())) {
+        !context.gate.member_can_spend(viewer->account(), AdmissionGate::Clock::now())) {
         return fail(Code::kRateLimited, "too many reads by " + viewer->organisation);
     }
     return viewer;
@@ -57,7 +59,7 @@ Answer answer_and_charge(const RouteContext& context, const Call& call, const Ma
                         static_cast<double>(allowance.steps()) / kStepsPerToken;
     if (work > 0) {
         const auto now = AdmissionGate::Clock::now();
-        viewer ? context.gate.charge_member(viewer->organisation, work, now)
+        viewer ? context.gate.charge_member(viewer->account(), work, now)
                : context.gate.charge(call.remote, work, now);
     }
     return answer ? std::move(*answer) : problem(answer.error(), call.language);
@@ -99,7 +101,7 @@ Handler public_list(Router& router, const RouteContextPtr& context, PublicHandle
             reply(problem(viewer.error(), language));
             return;
         }
-        ListThreads::Caller caller{*viewer ? (*viewer)->organisation : call.remote,
+        ListThreads::Caller caller{*viewer ? (*viewer)->account() : call.remote,
                                    viewer->has_value()};
         auto work = [context, handler, reply, reader = *viewer,
                      call = std::move(call)](const std::stop_token& stop) mutable {
@@ -148,9 +150,11 @@ Result<std::unique_ptr<Router>> make_router(LedgerService& ledger, AdmissionGate
     add_block_routes(*router, context);
     add_proof_routes(*router, context);
     add_asset_routes(*router, context);
+    add_step_routes(*router, context);
     add_catalogue_routes(*router, context);
     add_party_routes(*router, context);
     add_market_routes(*router, context);
+    add_access_routes(*router, context);
     add_membership_routes(*router, context);
     add_journal_routes(*router, context);
     add_record_routes(*router, context);

@@ -106,6 +106,7 @@ void fill(FakeLedger& ledger, const std::string& auditor, const SigningKey& key)
     entries[keys::organisation(auditor)] = encode(organisation);
     wire::AssetRecord asset;
     asset.set_access(wire::PUBLIC);
+    asset.add_owners()->set_organisation("X-OWNER");
     entries[keys::asset(kAsset)] = encode(asset);
     entries[keys::dataset(kAsset)] = encode(wire::DatasetRecord());
     wire::OrderRecord order;
@@ -139,6 +140,7 @@ Asked target_of(const std::string& path, const std::string& id) {
          {"/v1/assets/" + asset + "/history?limit=7", "/v1/assets/x/history"}},
         {"/v1/assets/{code}/revisions",
          {"/v1/assets/" + asset + "/revisions", "/v1/assets/x/revisions"}},
+        {"/v1/assets/{code}/steps", {"/v1/assets/" + asset + "/steps", "/v1/assets//steps"}},
         {"/v1/assets/{code}/sale", {"/v1/assets/" + asset + "/sale", "/v1/assets//sale"}},
         {"/v1/assets/{code}/provenance",
          {"/v1/assets/" + asset + "/provenance", "/v1/assets//provenance"}},
@@ -151,6 +153,8 @@ Asked target_of(const std::string& path, const std::string& id) {
         {"/v1/rules/{table}", {"/v1/rules/form", "/v1/rules/none"}},
         {"/v1/statements/{id}",
          {std::string("/v1/statements/") + kStatement, "/v1/statements/ST-1"}},
+        {"/v1/access", {"/v1/access?asset=" + asset, "/v1/access"}},
+        {"/v1/services/{organisation}", {"/v1/services/X-AUDITOR", "/v1/services/X-NOBODY"}},
         {"/v1/records", {"/v1/records?key=network", "/v1/records"}},
         {"/v1/stops", {"/v1/stops?subject=asset/" + asset, "/v1/stops"}},
         {"/v1/market/orders/{id}", {"/v1/market/orders/order-1", "/v1/market/orders/order-2"}},
@@ -162,6 +166,7 @@ Asked target_of(const std::string& path, const std::string& id) {
         {"/v1/blocks/{height}", {"/v1/blocks/1", "/v1/blocks/0"}},
         {"/v1/headers/{height}", {"/v1/headers/1", "/v1/headers/2"}},
         {"/v1/proofs/receipt/{id}", {"/v1/proofs/receipt/" + id, "/v1/proofs/receipt/12"}},
+        {"/v1/proofs/trade", {"/v1/proofs/trade?id=1.0.0.0", "/v1/proofs/trade"}},
         {"/v1/proofs/state", {"/v1/proofs/state?key=network", "/v1/proofs/state"}},
         {"/v1/proofs/consistency",
          {"/v1/proofs/consistency?from=0&to=1", "/v1/proofs/consistency?from=1"}},
@@ -222,7 +227,8 @@ TEST_CASE("every documented GET answers with the members that the document requi
           "[gateway][openapi]") {
     Documented server;
     for (const auto& [key, operation] : read_document()) {
-        if (!key.starts_with("GET ") || key == "GET /v1/events") {
+        // A trade's voucher needs real certificates, so tests/e2e/api_cases.py asks for it.
+        if (!key.starts_with("GET ") || key == "GET /v1/events" || key == "GET /v1/proofs/trade") {
             continue;
         }
         INFO(key);

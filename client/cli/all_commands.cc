@@ -1,0 +1,41 @@
+// The list of commands. It stands above the folders, because it is the only file that knows them all.
+#include "client/cli/approve/commands.h"
+#include "client/cli/buy/commands.h"
+#include "client/cli/queries/proposal_text.h"
+#include "client/cli/sell/sell_command.h"
+#include "client/cli/serve/serve_command.h"
+#include "client/cli/shell/command.h"
+#include "client/cli/shell/program.h"
+
+namespace sanquan::cli {
+
+void add_all_commands(Subcommand& app, Context& context) {
+    add_network_commands(app, context);
+    add_key_commands(app, context);
+    add_submit_commands(app, context);
+    add_sign_commands(app, context);
+    add_status_commands(app, context);
+    add_desk_commands(app, context);
+    add_sell_command(app, context);
+    add_watch_command(app, context);
+    add_doctor_command(app, context);
+    add_explain_command(app, context);
+    add_operation_commands(app, context);
+    add_query_commands(app, context);
+    add_node_commands(app, context);
+    add_upgrade_command(app, context);
+    add_policy_commands(app, context);
+    add_proposal_query(app, context);
+    add_join_command(app, context);
+    add_approve_command(app, context);
+    buy::add_commands(app, context);
+    add_prove_command(app, context);
+    add_verify_command(app, context);
+    add_import_commands(app, context);
+    add_mirror_command(app, context);
+    add_serve_command(app, context);
+    add_bench_command(app, context);
+    add_raw_commands(app, context);
+}
+
+}  // namespace sanquan::cli
