@@ -243,10 +243,24 @@ def unsellable_listing(market: Market) -> None:
     expect("and `sell` mends it", market.sell(market.file("rain.csv"))["signed"] == ["grant", "withdraw", "offer"])
 
 
+def waiting_and_freeze(market: Market) -> None:
+    path = market.file("fog.csv")
+    with market.start_selling(path, *TERMS, "--wait") as waiting:
+        market.decide("secrecy-authority", "sector-authority", "data-exchange")
+        sale = json.loads(waiting.communicate(timeout=120)[0])
+    expect(f"one run with --wait signs everything: {sale}", sale["on_sale"] and sale["signed"][0] == "register")
+    market.run("govern", "freeze", "--subject", f"asset/{sale['asset']}", "--reason", "a leak", "--evidence", EVIDENCE,
+               "--until", "+30m", "--as", "cyber-security-authority")
+    frozen = market.sell(path, code=3)
+    expect(f"a freeze blocks the sale: {frozen}", not frozen["on_sale"] and frozen["steps"][0]["refusal"]["code"] == "SUBJECT_FROZEN")
+    expect("an anonymous reader learns no cause", "FROZEN" not in json.dumps(market.way(sale["asset"], "")))
+
+
 def sell_variations(bin_dir: str) -> None:
     """Changed terms and files, operators, co-owners, and what the policy asks of special data."""
     with open_market(bin_dir) as market:
         second_thoughts(market)
+        waiting_and_freeze(market)
         other_parties(market)
         unpayable_product(market)
         requirements(market)

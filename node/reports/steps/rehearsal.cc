@@ -121,11 +121,13 @@ void Rehearsal::note_requirement(const wire::RuleRow& row, const contracts::Refu
                                           fact_value(refusal.would_pass, "form"));
     if (refusal.code == Code::kStatementMissing && form) {
         step.kind = Kind::kStatement;
-        step.state =
-            form->form().ends_on_change() && awaits_content() ? State::kLater : State::kReady;
+        const std::string subject = fact_value(refusal.would_pass, "subject");
+        const bool would_end =
+            form->form().ends_on_change() && subject == keys::asset(question.asset);
+        step.state = would_end && awaits_content() ? State::kLater : State::kReady;
         step.roles.assign(form->form().signers().begin(), form->form().signers().end());
         if (form->form().review() == wire::REVIEW_KIND_UNSPECIFIED) {
-            step.detail = attest_command(*form, fact_value(refusal.would_pass, "subject"), "");
+            step.detail = attest_command(*form, subject, "");
         }
     }
     steps.push_back(std::move(step));
