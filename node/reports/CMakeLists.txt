@@ -1,1 +1,1 @@
-sanquan_library(reports FOLDERS journal alerts . DEPENDS sanquan_contracts PURE HEADERS pure)
+sanquan_library(reports FOLDERS journal alerts steps . DEPENDS sanquan_contracts PURE HEADERS pure)

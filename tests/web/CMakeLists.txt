@@ -7,6 +7,7 @@ function(sanquan_web_test name package)
 endfunction()
 
 sanquan_web_test(client typescript npm test)
+sanquan_web_test(client_trade typescript npm test -- --trade -k test_trade)
 sanquan_web_test(client_long typescript npm test -- --long)
 set_tests_properties(web_client_long PROPERTIES LABELS "e2e;web;long" TIMEOUT 1800)
 
