@@ -84,6 +84,8 @@ def check_access(read, maker, supplier):
            "1001" not in paid.values() and paid["movements"] == [{"party": supplier, "amount": "101"}])
     for guess in ("reference=%3DSECRET", f"kind=sale&party={maker}&to={paid['height']}"):
         expect(f"{guess} confirms nothing", read.rows(f"/v1/journal?{guess}") and not read.rows(f"/v1/journal?{guess}", supplier))
+    proofs = [read.ask(f"/v1/proofs/trade?id={row['id']}", maker) for row in trades[:2]]
+    expect("old rules prove a licence alone, but no sale", proofs[0].status == 200 and proofs[1].json()["code"] == "UNSUPPORTED")
     undone = read.rows("/v1/journal?reference=twice")
     expect(f"what was rolled back moved nothing: {undone}",
            [(row["kind"], row.get("movements")) for row in undone] == [("refusal", None)] * 2)

@@ -271,9 +271,10 @@ void add_trade_proof(Subcommand& prover, Context& context) {
                    context.say("Prove one licence, sale or paid use, with names, title and price",
                                "证明一笔许可、所有权转让或付费使用，附交易双方名称、标题和价格"),
                    trade);
-    command->add_option("id", trade->first,
-                        context.say("An order, a transaction, or the id from `sanquan trades`",
-                                    "订单编号、提交编号，或 `sanquan trades` 显示的流水号"));
+    command->add_option(
+        "id", trade->first,
+        context.say("An order, a transaction, or the id from `sanquan trades --wide`",
+                    "订单编号、提交编号，或 `sanquan trades --wide` 显示的流水号"));
     command->add_option("--reference", trade->reference,
                         context.say("Find the trade by its reference instead", "改用业务编号查找"));
     add_html_flag(*command, context, *trade);

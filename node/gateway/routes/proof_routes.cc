@@ -88,9 +88,10 @@ Result<Bytes> trade_voucher(TradeProver& prover, const Call& call) {
     if (const auto transaction = parse_transaction_id(id)) {
         return prover.prove_transaction(*transaction);
     }
-    return fail(Code::kBadRequest,
-                "id must be an order, a transaction, or a row that `sanquan trades` shows, such as "
-                "812.0.17.0");
+    return fail(
+        Code::kBadRequest,
+        "id must be an order, a transaction, or a row that `sanquan trades --wide` shows, such as "
+        "812.0.17.0");
 }
 
 Answer prove_trade(const RouteContext& context, const Call& call, const Viewer& viewer) {

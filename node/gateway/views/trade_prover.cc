@@ -75,19 +75,23 @@ Result<Bytes> TradeProver::prove_match(journal::Filter filter,
     }
     const journal::Row& row = found[0];
     if (found.size() > 1) {
-        return fail(Code::kBadRequest, "several trades match, such as " + id_of(row.place) +
-                                           " and " + id_of(found[1].place) +
-                                           "; name one by the id that `sanquan trades` shows");
+        return fail(Code::kBadRequest,
+                    "several trades match, such as " + id_of(row.place) + " and " +
+                        id_of(found[1].place) +
+                        "; name one by the id that `sanquan trades --wide` shows");
     }
     if (row.kind == Kind::kSettlement) {
         return prove_order(row.subject);
     }
     const Bytes key = keys::trades(row.place.height);
     if (!has_leaves(row) || !contracts::exists(*now_.view, key)) {
-        return fail(Code::kUnsupported,
-                    "a share of revenue, or a sale or use from before rules version 3, has no "
-                    "voucher of its own; its sender can run: sanquan prove receipt " +
-                        row.transaction.hex());
+        return fail(
+            Code::kUnsupported,
+            "a share of revenue, or a sale or use from before rules version 3, has no "
+            "voucher of its own; its sender can run: sanquan prove receipt " +
+                row.transaction.hex() +
+                ", and any member can prove who owned the asset: sanquan prove state asset/" +
+                row.asset + " --at " + std::to_string(row.place.height.value));
     }
     SANQUAN_TRY_ASSIGN(auto voucher, claim_leaves(row));
     return complete(key, std::move(voucher));
