@@ -183,7 +183,7 @@ TEST_CASE("no route tells one party of a batch of the others", "[gateway]") {
     const auto refused = client.get_file("/v1/proofs/receipt/" + id);
     REQUIRE_FALSE(refused);
     CHECK(refused.error().code == Code::kForbidden);
-    CHECK(refused.error().context.find("/v1/proofs/state?key=asset/") != std::string::npos);
+    CHECK(refused.error().context.find("sanquan prove trade ") != std::string::npos);
     CHECK(client.get(transaction + "?proof=1").error().code == Code::kForbidden);
     CHECK(client.get_file("/v1/proofs/state?key=asset/" + sales()[0].asset).value() ==
           kBlankVoucher);
