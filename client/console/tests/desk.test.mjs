@@ -46,8 +46,8 @@ test('a trade goes from the order to the voucher and the statement', async (cont
 
   await buyer.desk('订单');
   const verified = await stage.play('cli', ['--json', 'verify', await stage.save(buyer.page, '下载凭证')]);
-  const { value: order } = JSON.parse(verified.stdout).fact;
-  assert.deepEqual([order.status, order.buyer], ['SETTLED', buyerId]);
+  const { trade } = JSON.parse(verified.stdout);
+  assert.deepEqual([trade.kind, trade.buyer.id], ['licence', buyerId]);
   await stage.shot(buyer.page, 'desk-orders');
   await buyer.desk('授权');
   await buyer.main.getByRole('region', { name: '我持有的' }).getByText('有效', { exact: true }).waitFor();
