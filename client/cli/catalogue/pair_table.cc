@@ -2,6 +2,7 @@
 
 #include "client/cli/catalogue/normalise.h"
 #include "client/cli/shell/reader.h"
+#include "client/formats/sheets/cell_faults.h"
 #include "client/formats/sheets/cell_values.h"
 
 namespace sanquan::cli {
@@ -17,6 +18,11 @@ Result<std::vector<PairRow>> load_pair_table(const std::filesystem::path& file,
     std::vector<PairRow> pairs;
     for (const Sheet& sheet : *sheets) {
         for (const SheetRow& row : sheet.rows) {
+            for (const std::size_t column : {0U, 1U}) {
+                if (const Status usable = check_cell(row, column, say); !usable) {
+                    return fail(usable.error().code, file.string() + ": " + usable.error().context);
+                }
+            }
             const std::string& key = row.cells.front().text;
             if (&row != &sheet.rows.front() || !headings.contains(fold_name(key))) {
                 pairs.push_back({file.string() + ":" + std::to_string(row.number), key,

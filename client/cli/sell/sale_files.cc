@@ -1,10 +1,13 @@
 #include "client/cli/sell/sale_files.h"
 
 #include <algorithm>
+#include <iostream>
 
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/reader.h"
+#include "client/cli/shell/record_json.h"
 #include "client/cli/trades/price_column.h"
+#include "client/formats/sheets/cell_faults.h"
 #include "client/formats/sheets/cell_values.h"
 #include "client/formats/sheets/columns.h"
 
@@ -40,15 +43,21 @@ Result<Sale> sale_of(const Context& context, const std::string& name, const Sale
     return sale;
 }
 
-Result<std::vector<std::string>> files_in(const fs::path& folder) {
+Result<std::vector<std::string>> files_in(const Context& context, const fs::path& folder) {
     std::vector<std::string> names;
     std::error_code failed;
     for (fs::directory_iterator entry(folder, failed); !failed && entry != fs::directory_iterator();
          entry.increment(failed)) {
         std::error_code broken_link;
-        if (entry->is_regular_file(broken_link) &&
-            !entry->path().filename().string().starts_with('.')) {
+        if (entry->path().filename().string().starts_with('.')) {
+            continue;
+        }
+        if (entry->is_regular_file(broken_link)) {
             names.push_back(entry->path().string());
+        } else {
+            std::cerr << context.say("{0} is left out; to sell a subfolder, name it too\n",
+                                     "未包含 {0}；如需出售子目录中的文件，请一并指定该目录\n",
+                                     visible(entry->path().string()));
         }
     }
     if (failed) {
@@ -143,6 +152,7 @@ Result<Sale> sale_of_row(const Context& context, const fs::path& folder, const S
                                 "该行的单元格多于表头；含逗号的值须加引号"));
     }
     for (const auto& [field, column] : sheet.columns) {
+        SANQUAN_TRY(check_cell(row, column, {context.chinese}));
         const std::string& cell = sheet.cell(row, field).text;
         const bool is_prose = field.starts_with("title") || field.starts_with("description");
         if (!plain_cell(cell).empty() && field != "file" && field != "currency") {
@@ -152,8 +162,14 @@ Result<Sale> sale_of_row(const Context& context, const fs::path& folder, const S
     }
     const std::string price = plain_cell(sheet.cell(row, "price").text);
     if (!price.empty() && price.find(':') == std::string::npos) {
-        SANQUAN_TRY_ASSIGN(const RowPrice read, prices.read(row));
-        choices["price"] = read.amount.to_string() + ':' + read.currency;
+        const auto read = prices.read(row);
+        if (!read && read.error().context.find("--decimal") != std::string::npos) {
+            return fail(read.error().code,
+                        context.say("the price '{0}' is ambiguous; write it like 1200.00:CNY",
+                                    "价格“{0}”有歧义；请写作 1200.00:CNY 的形式", price));
+        }
+        SANQUAN_TRY(read);
+        choices["price"] = read->amount.to_string() + ':' + read->currency;
     }
     const std::string name = trimmed_cell(sheet.cell(row, "file").text);
     return sale_of(context, name.starts_with(kS3Scheme) ? name : (folder / name).string(), choices);
@@ -168,7 +184,7 @@ Result<std::vector<Sale>> sales_of_files(const Context& context,
     for (const std::string& name : names) {
         std::vector<std::string> files{name};
         if (std::error_code absent; fs::is_directory(name, absent)) {
-            SANQUAN_TRY_ASSIGN(files, files_in(name));
+            SANQUAN_TRY_ASSIGN(files, files_in(context, name));
         }
         for (const std::string& file : files) {
             SANQUAN_TRY_ASSIGN(sales.emplace_back(), sale_of(context, file, choices));
@@ -184,8 +200,16 @@ Result<std::vector<Sale>> sales_of_table(Context& context, const fs::path& file,
     const SheetLanguage say{context.chinese};
     SANQUAN_TRY_ASSIGN(const auto bytes, read_whole_file(file, kSheetFileBytesMax));
     SANQUAN_TRY_ASSIGN(auto sheets, read_sheets(bytes, encoding, say));
-    SANQUAN_TRY_ASSIGN(const auto found, find_table(std::move(sheets), sheet, sale_fields(), say));
+    SANQUAN_TRY_ASSIGN(auto found, find_table(std::move(sheets), sheet, sale_fields(), say,
+                                              {.has_columns_option = false}));
     SANQUAN_TRY(require_known_columns(context, found));
+    for (const std::string& field : found.guessed) {
+        std::cerr << context.say("The column '{0}' is read as {1}.\n", "已将“{0}”列视为 {1}。\n",
+                                 visible(plain_cell(found.cell(found.header, field).text)), field);
+    }
+    if (const auto price = found.columns.find("price"); price != found.columns.end()) {
+        mark_doubtful_amounts(found.rows, price->second);
+    }
     PriceRules rules;
     rules.exponent_of = [&](const std::string& code) { return context.directory().exponent(code); };
     const PriceColumn prices(found, rules, say);

@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "client/formats/catalogues/text.h"
-#include "client/formats/sheets/sheet.h"
+#include "client/formats/sheets/encoding.h"
 #include "ledger/base/text.h"
 #include "ledger/display/csv_writer.h"
 
@@ -46,16 +46,6 @@ std::optional<std::string> convert(std::string bytes, const std::string& encodin
     return text;
 }
 
-std::string marked_encoding(std::string_view bytes) {
-    if (bytes.starts_with("\xFF\xFE") || bytes.starts_with("\xFE\xFF")) {
-        return "UTF-16";
-    }
-    if (bytes.size() >= 4 && (bytes[0] == 0) != (bytes[1] == 0)) {
-        return bytes[0] == 0 ? "UTF-16BE" : "UTF-16LE";
-    }
-    return bytes.starts_with(kCsvByteOrderMark) ? "UTF-8" : "";
-}
-
 std::string declared_encoding(std::string_view bytes) {
     const std::string_view head = bytes.substr(0, bytes.starts_with("<?xml") ? bytes.find('>') : 0);
     const std::size_t open = head.find_first_of("\"'", head.find("encoding"));
@@ -76,27 +66,6 @@ bool is_mostly_utf8(std::string_view bytes) {
         }
     }
     return whole >= stray;
-}
-
-// Each Chinese encoding keeps its everyday characters in one block, while Western accents stand among ASCII letters.
-std::string guess_encoding(std::string_view bytes) {
-    std::size_t pairs = 0;
-    std::size_t high = 0;
-    std::size_t simplified = 0;
-    std::size_t traditional = 0;
-    for (std::size_t at = 0; at < bytes.size(); ++at) {
-        if (const unsigned lead = byte_at(bytes, at); lead >= 0x80) {
-            const unsigned trail = byte_at(bytes, ++at);
-            ++pairs;
-            high += trail >= 0x80 ? 1 : 0;
-            simplified += lead >= 0xB0 && lead <= 0xD7 && trail >= 0xA1 ? 1 : 0;
-            traditional += lead >= 0xA4 && lead <= 0xC6 && trail >= 0x40 ? 1 : 0;
-        }
-    }
-    if (4 * high < pairs || 4 * std::max(simplified, traditional) < pairs) {
-        return "Windows-1252";
-    }
-    return traditional > simplified ? "Big5" : "GB18030";
 }
 
 // A lone byte between ASCII characters was pasted from Windows-1252. Other strays are the remains of a character.

@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "client/formats/sheets/cell_values.h"
 #include "client/formats/sheets/sheet.h"
 
 namespace sanquan::cli {
@@ -86,7 +87,27 @@ char separator_of(std::string_view text) {
 
 }  // namespace
 
+bool is_markup_table(std::string_view text) {
+    if (const std::string first = upper_cell(text.substr(0, 256));
+        !first.starts_with('<') && !first.starts_with("MIME-VERSION:")) {
+        return false;
+    }
+    const std::string start = upper_cell(text.substr(0, kSeparatorSampleBytes));
+    const bool is_page = start.starts_with("<TABLE") || start.find("<HTML") != std::string::npos ||
+                         start.find("<META") != std::string::npos ||
+                         start.find("<STYLE") != std::string::npos;
+    return (is_page && start.find("<TABLE") != std::string::npos) ||
+           start.find("SCHEMAS-MICROSOFT-COM:OFFICE:") != std::string::npos;
+}
+
 Result<Sheet> read_csv(std::string_view text, SheetLanguage say) {
+    if (is_markup_table(text)) {
+        return fail(
+            Code::kBadEncoding,
+            say("this is a table in HTML or XML, whatever the file's name; open it in Excel "
+                "or WPS, and save it as .xlsx",
+                "该文件实为 HTML 或 XML 表格；请用 Excel 或 WPS 打开，另存为 .xlsx"));
+    }
     Sheet sheet;
     const bool is_declared = text.starts_with("sep=") && text.size() > 4;
     SANQUAN_TRY(split_rows(text, is_declared ? text[4] : separator_of(text), sheet, say));

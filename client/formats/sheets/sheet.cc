@@ -2,23 +2,24 @@
 
 #include <iconv.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstdint>
 #include <utility>
 
 #include "client/formats/sheets/cell_values.h"
+#include "client/formats/sheets/encoding.h"
 #include "ledger/base/text.h"
 #include "ledger/display/csv_writer.h"
 
 namespace sanquan::cli {
 namespace {
 
-std::string encoding_of(std::string_view bytes) {
-    if (bytes.starts_with("\xFF\xFE") || bytes.starts_with("\xFE\xFF")) {
-        return "UTF-16";
+void drop_blank_end(SheetRow& row) {
+    while (!row.cells.empty() && plain_cell(row.cells.back().text).empty()) {
+        row.cells.pop_back();
     }
-    return bytes.starts_with(kCsvByteOrderMark) || check_utf8(bytes) ? "UTF-8" : "GB18030";
 }
 
 Result<std::string> to_utf8(std::string bytes, const std::string& encoding, SheetLanguage say) {
@@ -48,12 +49,68 @@ Result<std::string> to_utf8(std::string bytes, const std::string& encoding, Shee
     return text.erase(0, text.starts_with(kCsvByteOrderMark) ? kCsvByteOrderMark.size() : 0);
 }
 
+Result<Sheet> read_text(std::string_view bytes, const std::string& encoding, SheetLanguage say) {
+    SANQUAN_TRY_ASSIGN(const auto text, to_utf8(std::string(bytes), encoding, say));
+    return read_csv(text, say);
+}
+
+// Windows-1252 fits any bytes, but its accents and signs seldom stand in pairs.
+bool is_western(std::string_view bytes) {
+    std::size_t alone = 0;
+    std::size_t paired = 0;
+    std::size_t run = 0;
+    for (const char c : std::string(bytes) + ' ') {
+        if (static_cast<unsigned char>(c) >= 0x80) {
+            ++run;
+        } else {
+            (run == 1 ? alone : paired) += run;
+            run = 0;
+        }
+    }
+    return alone > paired;
+}
+
+// Earlier releases read every such file as GB18030, and may have booked its garbled references.
+Result<Sheet> read_legacy_text(std::string_view bytes, SheetLanguage say) {
+    auto earlier = read_text(bytes, "GB18030", say);
+    const std::string guess = guess_encoding(bytes);
+    if (guess == "GB18030" || (guess != "Big5" && !is_western(bytes))) {
+        return earlier;
+    }
+    auto sheet = read_text(bytes, guess, say);
+    if (!sheet || !earlier) {
+        return sheet ? sheet : earlier;
+    }
+    for (std::size_t i = 0; i < std::min(sheet->rows.size(), earlier->rows.size()); ++i) {
+        std::vector<SheetCell>& cells = sheet->rows[i].cells;
+        const std::vector<SheetCell>& garbled = earlier->rows[i].cells;
+        for (std::size_t j = 0; j < std::min(cells.size(), garbled.size()); ++j) {
+            cells[j].show(std::exchange(cells[j].text, garbled[j].text));
+        }
+    }
+    return sheet;
+}
+
 }  // namespace
 
-void Sheet::add(SheetRow row) {
-    while (!row.cells.empty() && plain_cell(row.cells.back().text).empty()) {
-        row.cells.pop_back();
+void SheetCell::show(std::string shown) {
+    if (shown != text && !earlier) {
+        earlier = std::make_shared<const std::string>(text);
     }
+    text = std::move(shown);
+}
+
+SheetRow earlier_row(const SheetRow& row) {
+    SheetRow earlier{row.number, {}, row.separators, row.is_hidden};
+    for (const SheetCell& cell : row.cells) {
+        earlier.cells.push_back({cell.earlier_text(), cell.is_number && !cell.is_copy});
+    }
+    drop_blank_end(earlier);
+    return earlier;
+}
+
+void Sheet::add(SheetRow row) {
+    drop_blank_end(row);
     if (!row.cells.empty()) {
         rows.push_back(std::move(row));
     }
@@ -70,11 +127,13 @@ Result<std::vector<Sheet>> read_sheets(std::string_view bytes, const std::string
             say("this is an .xls, .et or encrypted workbook; save it as .xlsx without a password",
                 "这是 .xls、.et 或加密的工作簿；请另存为不带密码的 .xlsx"));
     }
-    SANQUAN_TRY_ASSIGN(
-        const auto text,
-        to_utf8(std::string(bytes), encoding.empty() ? encoding_of(bytes) : encoding, say));
+    std::string known = encoding.empty() ? marked_encoding(bytes) : encoding;
+    if (known.empty() && check_utf8(bytes)) {
+        known = "UTF-8";
+    }
     std::vector<Sheet> sheets(1);
-    SANQUAN_TRY_ASSIGN(sheets.front(), read_csv(text, say));
+    SANQUAN_TRY_ASSIGN(sheets.front(),
+                       known.empty() ? read_legacy_text(bytes, say) : read_text(bytes, known, say));
     return sheets;
 }
 

@@ -1,24 +1,24 @@
-// Reads the .xlsx of sheet.h. pugixml expands no entities and follows no links, and nothing is unpacked to disk.
-#include <zip.h>
-
-#include <algorithm>
-#include <cstdint>
+// Reads the .xlsx of sheet.h.
 #include <map>
-#include <memory>
 #include <pugixml.hpp>
 #include <utility>
 
+#include "client/formats/sheets/cell_faults.h"
+#include "client/formats/sheets/cell_ranges.h"
 #include "client/formats/sheets/number_format.h"
 #include "client/formats/sheets/sheet.h"
+#include "client/formats/sheets/workbook_package.h"
 #include "ledger/base/text.h"
 
 namespace sanquan::cli {
 namespace {
 
-// BOUND: Excel's own limits, and the tags and attributes of one part, each of which costs memory.
+// BOUND: Excel's own limits.
 constexpr std::size_t kWorkbookColumnsMax = 16'384;
 constexpr std::size_t kFormatCodeBytesMax = 1'024;
-constexpr std::ptrdiff_t kMarkupMax = 16'000'000;
+// BOUND: what a parsed format costs in memory, for each byte of its code and besides.
+constexpr std::size_t kFormatCostPerByte = 32;
+constexpr std::size_t kFormatCost = 1'024;
 
 // Programs choose their own namespace prefixes.
 std::string_view local_name(std::string_view name) { return name.substr(name.find(':') + 1); }
@@ -39,49 +39,38 @@ std::string rich_text(pugi::xml_node item) {
     return text;
 }
 
-// 28 for "AB7"; 0 without letters.
-std::size_t column_number(std::string_view address) {
-    std::size_t number = 0;
-    for (const char c : address.substr(0, 4)) {
-        if (c >= 'A' && c <= 'Z') {
-            number = number * 26 + static_cast<std::size_t>(c - 'A' + 1);
-        }
-    }
-    return number;
+// Libraries that cannot calculate store 0 as each result, and ask the next program to recalculate.
+bool awaits_calculation(pugi::xml_node settings) {
+    return settings.attribute("fullCalcOnLoad").as_bool() ||
+           !settings.attribute("calcCompleted").as_bool(true);
 }
 
 class Workbook {
   public:
-    Workbook(std::string_view bytes, SheetLanguage say) : say_(say) {
-        zip_source_t* source = zip_source_buffer_create(bytes.data(), bytes.size(), 0, nullptr);
-        archive_.reset(zip_open_from_source(source, ZIP_RDONLY, nullptr));
-        if (!archive_) {
-            zip_source_free(source);
-        }
-    }
+    Workbook(std::string_view bytes, SheetLanguage say) : package_(bytes, say), budget_(say) {}
 
     Result<std::vector<Sheet>> read() {
-        SANQUAN_TRY_ASSIGN(const auto book, load_part("workbook.xml"));
-        SANQUAN_TRY_ASSIGN(const auto links, load_part("_rels/workbook.xml.rels"));
-        counts_from_1904_ =
-            element(book.document_element(), "workbookPr").attribute("date1904").as_bool();
-        std::map<std::string, std::string> targets;
-        for (const pugi::xml_node link : links.document_element()) {
-            const std::string_view type = link.attribute("Type").value();
-            const std::string target = link.attribute("Target").value();
-            targets[link.attribute("Id").value()] = target;
-            if (type.ends_with("/sharedStrings")) {
-                SANQUAN_TRY(load_strings(target));
-            } else if (type.ends_with("/styles")) {
-                SANQUAN_TRY(load_formats(target));
+        SANQUAN_TRY_ASSIGN(const std::string path, main_part());
+        SANQUAN_TRY_ASSIGN(const auto part, package_.load(path, budget_));
+        SANQUAN_TRY_ASSIGN(const auto links, package_.load_links(path, budget_));
+        const pugi::xml_node book = part.document_element();
+        counts_from_1904_ = element(book, "workbookPr").attribute("date1904").as_bool();
+        awaits_calculation_ = awaits_calculation(element(book, "calcPr"));
+        std::map<std::string, std::string> paths;
+        for (const PartLink& link : links) {
+            paths[link.id] = link.path;
+            if (link.type.ends_with("/sharedStrings")) {
+                SANQUAN_TRY(load_strings(link.path));
+            } else if (link.type.ends_with("/styles")) {
+                SANQUAN_TRY(load_formats(link.path));
             }
         }
         std::vector<Sheet> sheets;
-        for (const pugi::xml_node entry : element(book.document_element(), "sheets")) {
+        for (const pugi::xml_node entry : element(book, "sheets")) {
             if (std::string_view(entry.attribute("state").as_string("visible")) == "visible") {
                 const auto id = entry.find_attribute(
                     [](pugi::xml_attribute one) { return local_name(one.name()) == "id"; });
-                SANQUAN_TRY_ASSIGN(sheets.emplace_back(), load_sheet(targets[id.value()]));
+                SANQUAN_TRY_ASSIGN(sheets.emplace_back(), load_sheet(paths[id.value()]));
                 sheets.back().name = entry.attribute("name").value();
             }
         }
@@ -89,143 +78,149 @@ class Workbook {
     }
 
   private:
-    [[nodiscard]] auto damaged(const std::string& place) const {
-        return fail(Code::kBadEncoding,
-                    place + say_(": the workbook is damaged or is not an .xlsx file; save it again "
-                                 "as .xlsx or CSV",
-                                 "：工作簿已损坏或不是 .xlsx 格式；请重新另存为 .xlsx 或 CSV"));
+    Result<std::string> main_part() {
+        if (package_.has("_rels/.rels")) {
+            SANQUAN_TRY_ASSIGN(const auto links, package_.load_links("", budget_));
+            for (const PartLink& link : links) {
+                if (link.type.ends_with("/officeDocument")) {
+                    return link.path;
+                }
+            }
+        }
+        return "xl/workbook.xml";
     }
 
-    [[nodiscard]] auto too_large() const {
-        return fail(Code::kTooLong,
-                    say_("the workbook is too large; split it", "工作簿过大，请拆分"));
-    }
-
-    Status spend(std::size_t& budget, std::size_t cost) const {
-        if (cost > budget) {
-            return too_large();
-        }
-        budget -= cost;
-        return {};
-    }
-
-    Result<pugi::xml_document> load_part(const std::string& target) {
-        const std::string path = target.starts_with('/') ? target.substr(1) : "xl/" + target;
-        zip_stat_t entry{};
-        if (!archive_ || zip_stat(archive_.get(), path.c_str(), 0, &entry) != 0) {
-            return damaged(path);
-        }
-        SANQUAN_TRY(spend(unpacked_left_, entry.size));
-        const std::unique_ptr<zip_file_t, decltype(&zip_fclose)> file(
-            zip_fopen_index(archive_.get(), entry.index, 0), zip_fclose);
-        std::string xml(entry.size, '\0');
-        char beyond = 0;  // libzip compares the checksum only when a read meets the end
-        if (!file ||
-            std::cmp_not_equal(zip_fread(file.get(), xml.data(), xml.size()), xml.size()) ||
-            zip_fread(file.get(), &beyond, 1) != 0) {
-            return damaged(path);
-        }
-        if (std::count_if(xml.begin(), xml.end(), [](char c) { return c == '<' || c == '='; }) >
-            kMarkupMax) {
-            return too_large();
-        }
-        pugi::xml_document document;
-        if (!document.load_buffer(
-                xml.data(), xml.size(),
-                pugi::parse_default | pugi::parse_ws_pcdata_single | pugi::parse_embed_pcdata)) {
-            return damaged(path);
-        }
-        return document;
-    }
-
-    Status load_strings(const std::string& target) {
-        SANQUAN_TRY_ASSIGN(const auto part, load_part(target));
+    Status load_strings(const std::string& path) {
+        SANQUAN_TRY_ASSIGN(const auto part, package_.load(path, budget_));
         for (const pugi::xml_node item : part.document_element()) {
-            SANQUAN_TRY(spend(cells_left_, 1));
+            SANQUAN_TRY(budget_.spend_cells(1));
             strings_.push_back(rich_text(item));
         }
         return {};
     }
 
-    Status load_formats(const std::string& target) {
-        SANQUAN_TRY_ASSIGN(const auto part, load_part(target));
+    Status add_format(unsigned id, std::string_view code) {
+        SANQUAN_TRY(budget_.spend_text(kFormatCost + kFormatCostPerByte * code.size()));
+        formats_.insert_or_assign(id, make_number_format(id, code));
+        return {};
+    }
+
+    Status load_formats(const std::string& path) {
+        SANQUAN_TRY_ASSIGN(const auto part, package_.load(path, budget_));
         for (const pugi::xml_node format : element(part.document_element(), "numFmts")) {
-            const unsigned id = format.attribute("numFmtId").as_uint();
             const std::string_view code = format.attribute("formatCode").value();
-            formats_[id] = make_number_format(id, code.substr(0, kFormatCodeBytesMax));
+            SANQUAN_TRY(add_format(format.attribute("numFmtId").as_uint(),
+                                   code.substr(0, kFormatCodeBytesMax)));
         }
         for (const pugi::xml_node style : element(part.document_element(), "cellXfs")) {
             const unsigned id = style.attribute("numFmtId").as_uint();
-            formats_.try_emplace(id, make_number_format(id, ""));
+            if (!formats_.contains(id)) {
+                SANQUAN_TRY(add_format(id, ""));
+            }
             format_of_style_.push_back(id);
         }
         return {};
     }
 
-    Result<SheetCell> read_cell(pugi::xml_node cell) {
+    Result<SheetCell> read_value(pugi::xml_node cell) {
         const std::string_view type = cell.attribute("t").as_string("n");
         const pugi::xml_text value = element(cell, "v").text();
+        const unsigned style = cell.attribute("s").as_uint();
+        const NumberFormat& format =
+            formats_.at(style < format_of_style_.size() ? format_of_style_[style] : 0);
         if (type == "inlineStr") {
-            return SheetCell{rich_text(element(cell, "is")), false};
+            return make_text_cell(rich_text(element(cell, "is")), format);
         }
-        if (*value.get() == '\0') {  // a formula without a stored result must not pass for a blank
-            return SheetCell{type == "n" && !element(cell, "f").empty() ? "#N/A" : "", false};
+        if (*value.get() == '\0') {
+            return SheetCell{type == "n" && !element(cell, "f").empty() ? "#N/A" : ""};
         }
         if (type == "s") {
             if (value.as_ullong() >= strings_.size()) {
-                return damaged(cell.attribute("r").value());
+                return package_.damaged(cell.attribute("r").value());
             }
-            return SheetCell{strings_[value.as_ullong()], false};
+            return make_text_cell(strings_[value.as_ullong()], format);
         }
         if (type == "b") {
-            return SheetCell{value.as_bool() ? "TRUE" : "FALSE", false};
+            return SheetCell{value.as_bool() ? "TRUE" : "FALSE"};
         }
-        if (type != "n") {
-            return SheetCell{value.get(), false};
+        if (type == "n") {
+            return make_number_cell(value.get(), format, counts_from_1904_);
         }
-        const unsigned style = cell.attribute("s").as_uint();
-        return make_number_cell(
-            value.get(), formats_[style < format_of_style_.size() ? format_of_style_[style] : 0],
-            counts_from_1904_);
+        return type == "str" ? make_text_cell(value.get(), format) : SheetCell{value.get()};
     }
 
-    Result<Sheet> load_sheet(const std::string& target) {
-        SANQUAN_TRY_ASSIGN(const auto part, load_part(target));
+    // Only a formula that yields text can have an empty result.
+    Result<SheetCell> read_cell(pugi::xml_node node, bool is_stale) {
+        SANQUAN_TRY_ASSIGN(SheetCell cell, read_value(node));
+        const pugi::xml_node formula = element(node, "f");
+        if (formula.empty()) {
+            return cell;
+        }
+        const std::string_view type = node.attribute("t").value();
+        const pugi::xml_node value = element(node, type == "inlineStr" ? "is" : "v");
+        const bool is_text = type == "str" || type == "inlineStr";
+        if (is_stale || value.empty() || (!is_text && *value.text().get() == '\0')) {
+            cell.show(std::string(kNotCalculatedMark));
+            if (std::string_view(formula.attribute("t").value()) == "array") {
+                stale_arrays_.push_back(parse_cell_range(formula.attribute("ref").value()));
+            }
+        }
+        return cell;
+    }
+
+    Status read_row(pugi::xml_node stored, bool is_stale, SheetRow& row) {
+        row.is_hidden = stored.attribute("hidden").as_bool();
+        std::size_t column = 0;
+        for (const pugi::xml_node node : stored) {
+            const std::size_t named = column_in_address(node.attribute("r").value());
+            column = named == 0 ? column + 1 : named;
+            SANQUAN_TRY_ASSIGN(auto cell, read_cell(node, is_stale));
+            if (column > kWorkbookColumnsMax || column <= row.cells.size() ||
+                !check_utf8(cell.text)) {
+                return package_.damaged(cell_address(column - 1, row.number));
+            }
+            if (!cell.text.empty()) {
+                SANQUAN_TRY(budget_.spend_cells(column - row.cells.size()));
+                SANQUAN_TRY(budget_.spend_text(cell.text.size() + cell.earlier_text().size()));
+                row.cells.resize(column);
+                row.cells.back() = std::move(cell);
+            }
+        }
+        return {};
+    }
+
+    Result<Sheet> load_sheet(const std::string& path) {
+        SANQUAN_TRY_ASSIGN(const auto part, package_.load(path, budget_));
+        const pugi::xml_node root = part.document_element();
+        const bool is_stale =
+            awaits_calculation_ || awaits_calculation(element(root, "sheetCalcPr"));
         Sheet sheet;
         std::size_t number = 0;
-        for (const pugi::xml_node stored : element(part.document_element(), "sheetData")) {
+        for (const pugi::xml_node stored : element(root, "sheetData")) {
             number = stored.attribute("r").as_ullong(number + 1);
             SheetRow row{number, {}};
-            std::size_t column = 0;
-            for (const pugi::xml_node node : stored) {
-                const std::size_t named = column_number(node.attribute("r").value());
-                column = named == 0 ? column + 1 : named;
-                SANQUAN_TRY_ASSIGN(auto cell, read_cell(node));
-                if (column > kWorkbookColumnsMax || column <= row.cells.size() ||
-                    !check_utf8(cell.text)) {
-                    return damaged(target);
-                }
-                if (!cell.text.empty()) {
-                    SANQUAN_TRY(spend(cells_left_, column - row.cells.size()));
-                    SANQUAN_TRY(spend(text_left_, cell.text.size()));
-                    row.cells.resize(column);
-                    row.cells.back() = std::move(cell);
-                }
-            }
+            SANQUAN_TRY(read_row(stored, is_stale, row));
             sheet.add(std::move(row));
         }
+        SANQUAN_TRY(
+            cover_ranges(sheet, std::exchange(stale_arrays_, {}), kNotCalculatedMark, budget_));
+        std::vector<CellRange> merges;
+        for (const pugi::xml_node merge : element(root, "mergeCells")) {
+            SANQUAN_TRY(budget_.spend_text(sizeof(CellRange)));
+            merges.push_back(parse_cell_range(merge.attribute("ref").value()));
+        }
+        SANQUAN_TRY(fill_merged_cells(sheet, merges, budget_));
         return sheet;
     }
 
-    SheetLanguage say_;
-    std::unique_ptr<zip_t, decltype(&zip_discard)> archive_{nullptr, zip_discard};
+    WorkbookPackage package_;
+    WorkbookBudget budget_;
     std::vector<std::string> strings_;
-    std::map<unsigned, NumberFormat> formats_;
+    std::map<unsigned, NumberFormat> formats_{{0, make_number_format(0, "")}};
     std::vector<unsigned> format_of_style_;
+    std::vector<CellRange> stale_arrays_;  // only the first cell of an array formula holds it
     bool counts_from_1904_ = false;
-    std::size_t unpacked_left_ = kSheetUnpackedBytesMax;
-    std::size_t text_left_ = kSheetUnpackedBytesMax;  // many cells can repeat one long string
-    std::size_t cells_left_ = kSheetCellsMax;
+    bool awaits_calculation_ = false;
 };
 
 }  // namespace
