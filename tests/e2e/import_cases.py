@@ -89,7 +89,7 @@ def office_file(network, asset):
 合计;;;12,525.99
 """, encoding="gb18030")
     columns = ("--columns", "asset=标的,price=成交价")
-    imported(network, file, "", code=2)
+    imported(network, file, "", "--columns", "asset=编码", code=2)
     imported(network, file, "", *columns, "--out", str(file), code=2)
     imported(network, file, "", *columns, "--out", str(file / "nowhere.csv"), code=1)
     imported(network, file, "refused ready ready invalid skipped", *columns, "--dry-run", code=3)

@@ -1,18 +1,28 @@
-// Compares rows whose reference is already used with the sales in the journal.
+// Recognises the rows that an earlier run booked, under their own reference or another.
 #pragma once
 
-#include <string>
 #include <vector>
 
 #include "client/cli/shell/command.h"
-#include "client/cli/trades/trade_rows.h"
-#include "client/lib/ledger_client.h"
+#include "client/cli/trades/booked_sales.h"
 
 namespace sanquan::cli {
 
+// Marks a row kAlreadyDone if its reference sold its asset, with or without the escape _x000D_.
+void recognise_booked(const BookedSales& booked, const SheetTable& table,
+                      std::vector<TradeRow>& trades);
+
+// `earlier` holds the same rows as an earlier release read them. Where those are kAlreadyDone, their references count.
+void adopt_earlier_references(const Context& context, const std::vector<TradeRow>& earlier,
+                              std::vector<TradeRow>& trades);
+
+// Holds each row that equals a booked sale in all but a reference that was damaged, or made from other columns.
+void hold_repeats(const Context& context, const BookedSales& booked, const SheetTable& table,
+                  std::vector<TradeRow>& trades);
+
 // Gives each kAlreadyDone row the id of its sale, or refuses it if that sale had other terms.
-// When the node has no journal for that time, the row's reason says that its terms were not compared.
-void match_earlier_sales(Context& context, client::LedgerClient& ledger, const std::string& sender,
+// When the journal lacks the sale, the row's reason says that its terms were not compared.
+void compare_with_booked(const Context& context, const BookedSales& booked,
                          std::vector<TradeRow>& trades);
 
 }  // namespace sanquan::cli

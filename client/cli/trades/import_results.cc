@@ -3,13 +3,14 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <array>
 #include <boost/json/array.hpp>
 #include <map>
 #include <utility>
 
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/record_json.h"
+#include "client/cli/trades/earlier_results.h"
+#include "client/formats/sheets/column_report.h"
 #include "ledger/display/csv_writer.h"
 
 namespace sanquan::cli {
@@ -17,26 +18,7 @@ namespace {
 
 constexpr std::size_t kPreviewRows = 5;
 constexpr std::size_t kRejectedRowsShown = 20;
-
-using ResultWord = std::pair<const char*, const char*>;
-
-// In the order of TradeStatus.
-constexpr std::array<ResultWord, 10> kTradeStatusWords = {{{"done", "已入账"},
-                                                           {"already_done", "此前已入账"},
-                                                           {"ready", "检查通过"},
-                                                           {"depends", "待发送时判定"},
-                                                           {"skipped", "已跳过"},
-                                                           {"invalid", "填写有误"},
-                                                           {"refused", "被拒绝"},
-                                                           {"held", "暂缓发送"},
-                                                           {"not_sent", "未发送"},
-                                                           {"unknown", "结果未知"}}};
-constexpr std::array<ResultWord, 6> kResultHeadings = {{{"status", "状态"},
-                                                        {"reason", "原因"},
-                                                        {"code", "结果代码"},
-                                                        {"id", "入账编号"},
-                                                        {"transaction", "提交编号"},
-                                                        {"ledger_reference", "账本业务编号"}}};
+constexpr std::size_t kWarnedRowsShown = 10;
 
 const char* status_word(TradeStatus status, bool chinese) {
     const ResultWord& word = kTradeStatusWords.at(static_cast<std::size_t>(status));
@@ -55,26 +37,48 @@ struct StatusTotal {
             }
         }
     }
+
+    [[nodiscard]] std::string text(const Context& context) const {
+        std::string sums;
+        for (const auto& [currency, sum] : value) {
+            sums.append(sums.empty() ? "" : " + ")
+                .append(sum ? context.directory().money(sum->to_string(), currency)
+                            : currency + " ?");
+        }
+        return sums;
+    }
 };
 
-// The number of columns before the results of an earlier run, if there are any.
-std::size_t own_columns(const SheetRow& header) {
-    const auto is_heading = [](const ResultWord& word, const SheetCell& cell) {
-        return cell.text == word.first || cell.text == word.second;
-    };
-    const bool has_results = header.cells.size() > kResultHeadings.size() &&
-                             std::equal(kResultHeadings.rbegin(), kResultHeadings.rend(),
-                                        header.cells.rbegin(), is_heading);
-    return header.cells.size() - (has_results ? kResultHeadings.size() : 0);
+StatusTotal total_to_send(const std::vector<TradeRow>& trades) {
+    StatusTotal total;
+    for (const TradeRow& trade : trades) {
+        if (trade.is_to_send()) {
+            total.add(trade);
+        }
+    }
+    return total;
+}
+
+std::string warned_rows(const Context& context, const std::vector<std::size_t>& rows) {
+    std::string numbers;
+    for (std::size_t i = 0; i < std::min(rows.size(), kWarnedRowsShown); ++i) {
+        numbers.append(i == 0 ? "" : context.say(", ", "、")).append(std::to_string(rows[i]));
+    }
+    if (rows.size() > kWarnedRowsShown) {
+        return context.say(" ({1} rows: {0}, …)", "（第 {0} 等 {1} 行）", numbers, rows.size());
+    }
+    return rows.empty()
+               ? ""
+               : context.say(" (row{1} {0})", "（第 {0} 行）", numbers, rows.size() > 1 ? "s" : "");
 }
 
 }  // namespace
 
 std::string trades_preview(const Context& context, const SheetTable& sheet,
                            const std::vector<TradeRow>& trades) {
-    std::string shown = context.say("Columns:", "列的对应关系：");
-    for (const auto& [field, column] : sheet.columns) {
-        shown += fmt::format(" {}={}", field, visible(plain_cell(sheet.header.cells[column].text)));
+    std::string shown;
+    for (const std::string& line : column_lines(report_columns(sheet), {context.chinese})) {
+        shown.append(visible(line)).append("\n");
     }
     Directory& names = context.directory();
     std::vector<std::vector<std::string>> rows = {
@@ -82,7 +86,7 @@ std::string trades_preview(const Context& context, const SheetTable& sheet,
          context.say("buyer", "买方"), context.say("price", "成交价"),
          context.say("date", "日期")}};
     for (const TradeRow& trade : trades) {
-        if (!trade.reference.empty() && rows.size() <= kPreviewRows) {
+        if (trade.is_sale() && rows.size() <= kPreviewRows) {
             rows.push_back({std::to_string(trade.number), names.asset(trade.asset),
                             names.organisation(trade.seller), names.organisation(trade.buyer),
                             names.money(trade.price.amount.to_string(), trade.price.currency),
@@ -92,43 +96,77 @@ std::string trades_preview(const Context& context, const SheetTable& sheet,
     if (!sheet.columns.contains("date")) {
         std::for_each(rows.begin(), rows.end(), [](auto& row) { row.pop_back(); });
     }
-    return shown + context.say("\nThe first rows, as understood:\n", "\n前几行的识别结果：\n") +
+    return shown + context.say("The first rows, as understood:\n", "前几行的识别结果：\n") +
            table(context, rows) + '\n';
+}
+
+std::string trades_review(const Context& context, const std::vector<TradeWarning>& warnings,
+                          const std::vector<TradeRow>& trades) {
+    std::string shown;
+    for (const TradeWarning& warning : warnings) {
+        shown += context.say("{0}{1}: {2}\n", "{0}{1}：{2}\n",
+                             paint(context, 'y', context.say("Warning", "注意")),
+                             warned_rows(context, warning.rows), visible(warning.message));
+    }
+    if (const StatusTotal total = total_to_send(trades); total.rows > 0) {
+        shown += context.say("Total of the rows that passed ({0}): {1}\n",
+                             "通过检查的 {0} 行合计：{1}\n", total.rows, total.text(context));
+    }
+    return shown + (shown.empty() ? "" : "\n");
+}
+
+boost::json::object review_json(const std::vector<TradeWarning>& warnings,
+                                const std::vector<TradeRow>& trades) {
+    boost::json::array list;
+    for (const auto& [kind, message, rows] : warnings) {
+        list.push_back(boost::json::object{{"kind", kind},
+                                           {"message", message},
+                                           {"rows", boost::json::array(rows.begin(), rows.end())}});
+    }
+    boost::json::object totals;
+    for (const auto& [currency, sum] : total_to_send(trades).value) {
+        totals[currency] = sum ? boost::json::value(sum->to_string()) : boost::json::value();
+    }
+    return {{"warnings", std::move(list)}, {"totals", std::move(totals)}};
+}
+
+std::string rejected_rows(const Context& context, const std::vector<TradeRow>& trades,
+                          const std::function<bool(const TradeRow&)>& is_chosen) {
+    std::string shown;
+    std::size_t count = 0;
+    for (const TradeRow& trade : trades) {
+        if (is_chosen(trade) && ++count <= kRejectedRowsShown) {
+            shown += context.say("row {0} {1}: {2}\n", "第 {0} 行{1}：{2}\n", trade.number,
+                                 paint(context, 'r', status_word(trade.status, context.chinese)),
+                                 visible(trade.reason));
+        }
+    }
+    if (count > kRejectedRowsShown) {
+        shown += context.say("… and {0} more; the result file lists all\n",
+                             "……另有 {0} 行，详见结果文件\n", count - kRejectedRowsShown);
+    }
+    return shown;
 }
 
 std::string trades_summary(const Context& context, const std::vector<TradeRow>& trades) {
     if (trades.empty()) {
         return context.say("The file has no rows below its header.\n", "表头之下没有数据行。\n");
     }
-    std::string shown;
-    std::size_t rejected = 0;
     std::map<TradeStatus, StatusTotal> totals;
     for (const TradeRow& trade : trades) {
         totals[trade.status].add(trade);
-        if (trade.is_rejected() && ++rejected <= kRejectedRowsShown) {
-            shown += context.say("row {0} {1}: {2}\n", "第 {0} 行{1}：{2}\n", trade.number,
-                                 paint(context, 'r', status_word(trade.status, context.chinese)),
-                                 visible(trade.reason));
-        }
-    }
-    if (rejected > kRejectedRowsShown) {
-        shown += context.say("… the result file lists the others\n", "……其余各行见结果文件\n");
     }
     std::vector<std::vector<std::string>> rows = {
         {context.say("status", "状态"), context.say("rows", "行数"), context.say("value", "金额")}};
     for (const auto& [status, total] : totals) {
-        std::string value;
-        for (const auto& [currency, sum] : total.value) {
-            value.append(value.empty() ? "" : " + ")
-                .append(sum ? context.directory().money(sum->to_string(), currency)
-                            : currency + " ?");
-        }
-        rows.push_back({status_word(status, context.chinese), std::to_string(total.rows), value});
+        rows.push_back({status_word(status, context.chinese), std::to_string(total.rows),
+                        total.text(context)});
     }
-    return shown + (rejected > 0 ? "\n" : "") + table(context, rows);
+    const std::string rejected = rejected_rows(context, trades, &TradeRow::is_rejected);
+    return rejected + (rejected.empty() ? "" : "\n") + table(context, rows);
 }
 
-boost::json::object trades_json(const std::vector<TradeRow>& trades) {
+void add_trades_json(boost::json::object& answer, const std::vector<TradeRow>& trades) {
     boost::json::object counts;
     for (const ResultWord& word : kTradeStatusWords) {
         counts[word.first] = 0;
@@ -153,25 +191,27 @@ boost::json::object trades_json(const std::vector<TradeRow>& trades) {
             add("reference", trade.reference);
         }
         add("code", trade.code);
+        add("allow", doubt_word(trade.doubt));
         add("reason", trade.reason);
         add("id", trade.id);
         add("transaction", trade.transaction);
         rows.push_back(std::move(row));
     }
-    return {{"counts", std::move(counts)}, {"rows", std::move(rows)}};
+    answer["counts"] = std::move(counts);
+    answer["rows"] = std::move(rows);
 }
 
 std::string trades_result_csv(const Context& context, const SheetTable& sheet,
                               const std::vector<TradeRow>& trades) {
     std::string csv(kCsvByteOrderMark);
-    const std::size_t width = own_columns(sheet.header);
+    const std::size_t width = sheet.header.cells.size();
     const auto add = [&](const SheetRow& row, const std::vector<std::string>& results) {
         std::vector<std::string> cells(width);
         cells.insert(cells.end(), results.begin(), results.end());
         for (std::size_t i = 0; i < row.cells.size(); ++i) {
             if (i < width) {
                 cells[i] = row.cells[i].text;
-            } else if (i >= sheet.header.cells.size()) {
+            } else {
                 cells.push_back(row.cells[i].text);
             }
         }

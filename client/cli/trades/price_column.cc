@@ -1,6 +1,8 @@
 #include "client/cli/trades/price_column.h"
 
 #include <algorithm>
+#include <charconv>
+#include <cmath>
 #include <optional>
 #include <set>
 #include <string_view>
@@ -162,6 +164,15 @@ PriceUnit price_unit_of(const std::string& words) {
     return unit;
 }
 
+// Any other English word, such as "about", would pass for a currency.
+bool are_unit_words(const std::string& words) {
+    constexpr std::size_t kCurrencyLetters = 3;
+    PriceUnit unit;
+    return unit.add(words) && std::ranges::all_of(unit.currencies, [](const std::string& names) {
+               return names.substr(0, names.find(' ')).size() == kCurrencyLetters;
+           });
+}
+
 // The heading's scale overrides that of the titles, which may still name the currency.
 std::string column_unit(const SheetTable& table, const PriceRules& rules) {
     std::string heading = upper_cell(table.cell(table.header, "price").text);
@@ -238,6 +249,30 @@ bool is_unit_row(const SheetTable& table, const SheetRow& row) {
            split_price(table.cell(row, "price")).first.empty();
 }
 
+std::vector<std::size_t> unit_columns_in_use(const SheetTable& table, const PriceRules& rules) {
+    std::vector<std::size_t> columns = unit_columns_of(table.header);
+    std::erase_if(columns, [&](std::size_t column) {
+        return std::ranges::all_of(table.rows, [&](const SheetRow& row) {
+            return column >= row.cells.size() || stated_units(row.cells[column], rules).empty();
+        });
+    });
+    return columns;
+}
+
+std::string currency_named(const std::string& cell, const PriceRules& rules) {
+    PriceUnit unit;
+    if (!unit.add(upper_cell(cell)) || unit.currencies.empty()) {
+        return {};
+    }
+    std::string currency = unit.currency("CNY");
+    currency = currency.empty() ? unit.currency("USD") : currency;
+    return rules.exponent_of(currency) ? currency : "";
+}
+
+bool is_same_figure(double one, double other) {
+    return std::abs(one - other) <= 0.0051 + std::abs(one) * 1e-13;
+}
+
 PriceColumn::PriceColumn(const SheetTable& table, PriceRules rules, SheetLanguage say)
     : table_(table),
       rules_(std::move(rules)),
@@ -278,6 +313,12 @@ Result<RowPrice> PriceColumn::read(const SheetRow& row) const {
         return fail(Code::kBadAmount,
                     say_("a price cannot be negative or in brackets", "价格不能为负数或带括号"));
     }
+    if (!are_unit_words(words)) {
+        return fail(Code::kBadAmount,
+                    say_("only units and currencies may stand beside the number; write the exact "
+                         "price, like 1,250.50",
+                         "数字前后只能写单位或币种；请填写确切的价格，如 1,250.50"));
+    }
     const std::string named = upper_cell(table_.cell(row, "currency").text);
     std::string beside;  // a column 单位 may also hold a company or a measure, which state no unit
     for (const std::size_t column : unit_columns_) {
@@ -308,6 +349,38 @@ Result<RowPrice> PriceColumn::read(const SheetRow& row) const {
         const Amount amount,
         minor_units_of(number, static_cast<int>(exponent) + unit.power.value_or(0), say_));
     return RowPrice{amount, currency};
+}
+
+double PriceColumn::scale_of(std::size_t column) const {
+    const auto own_power = [&](std::size_t of) {
+        std::string heading = upper_cell(table_.header.cells[of].text);
+        heading = heading.substr(0, heading.find('/', heading.find('(')));  // 单价(元/万条)
+        return price_unit_of(heading_unit(heading, rules_)).power;
+    };
+    const std::size_t price = table_.columns.at("price");
+    const int shared =
+        column == price || !own_power(price) ? price_unit_of(unit_).power.value_or(0) : 0;
+    return std::pow(10.0, own_power(column).value_or(shared));
+}
+
+std::optional<double> PriceColumn::figure(const SheetRow& row, std::size_t column) const {
+    if (column >= row.cells.size()) {
+        return std::nullopt;
+    }
+    const SheetCell& cell = row.cells[column];
+    const auto [digits, words] = split_price(cell);
+    const char sign = cell.is_number || rules_.decimal_sign == 0 ? '.' : rules_.decimal_sign;
+    const auto number = read_cell_number(digits, sign, say_);
+    if (!number) {
+        return std::nullopt;
+    }
+    const std::string decimal = "0" + number->whole + "." + number->fraction;
+    const std::string_view view = decimal;
+    double value = 0;
+    std::from_chars(view.begin(), view.end(), value);
+    const auto power = price_unit_of(words.substr(0, words.find('/'))).power;
+    return (words.starts_with('-') ? -value : value) *
+           (power ? std::pow(10.0, *power) / scale_of(column) : 1);
 }
 
 }  // namespace sanquan::cli

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -24,12 +25,26 @@ struct PriceRules {
 // Whether the row is a second line of the header, which may hold the unit.
 bool is_unit_row(const SheetTable& table, const SheetRow& row);
 
+// The columns such as 单位 in which some row states the unit of its price.
+std::vector<std::size_t> unit_columns_in_use(const SheetTable& table, const PriceRules& rules);
+
+// The currency that a cell names, as "USD" or 美元 do; empty if it names none.
+std::string currency_named(const std::string& cell, const PriceRules& rules);
+
+// Whether two figures differ by no more than rounding to two decimals explains.
+bool is_same_figure(double one, double other);
+
 class PriceColumn {
   public:
     PriceColumn(const SheetTable& table, PriceRules rules, SheetLanguage say);
 
     // Never rounds. kBadAmount.
     [[nodiscard]] Result<RowPrice> read(const SheetRow& row) const;
+
+    // The number in any column, in that column's unit. It is inexact, so it serves only warnings.
+    [[nodiscard]] std::optional<double> figure(const SheetRow& row, std::size_t column) const;
+    // The column's unit: 10,000 for 万元.
+    [[nodiscard]] double scale_of(std::size_t column) const;
 
   private:
     const SheetTable& table_;

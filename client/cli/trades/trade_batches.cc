@@ -1,5 +1,6 @@
 #include "client/cli/trades/trade_batches.h"
 
+#include <functional>
 #include <map>
 #include <set>
 
@@ -144,32 +145,44 @@ Status TradeBatches::check(std::vector<TradeRow>& trades) {
     Progress progress(context_, context_.say("Checking rows", "逐行检查"));
     // A dry run sees the rows of its own batch, but not these sales of earlier ones.
     std::set<std::string> unseen;
-    const auto is_unchecked = [](const TradeRow& trade) {
-        return trade.status == TradeStatus::kNotSent;
-    };
-    return deliver_rows(trades, progress, is_unchecked, [&](const Batch& batch) -> Status {
-        SANQUAN_TRY(dry_run(batch));
-        for (TradeRow* trade : batch.items) {
-            const bool is_settled = trade->status == TradeStatus::kAlreadyDone ||
-                                    trade->code == text(Code::kReferenceUsed);
-            const bool may_be_paid =
-                !unseen.empty() && trade->code == text(Code::kInsufficientFunds);
-            if (!is_settled && (may_be_paid || unseen.contains(trade->asset))) {
-                trade->mark(
-                    TradeStatus::kDepends,
-                    context_.say(
-                        "it depends on an earlier batch, so the ledger decides when it is sent",
-                        "取决于之前批次的结果，发送时由账本判定"));
-                unseen.insert(trade->asset);
+    return deliver_rows(
+        trades, progress, std::mem_fn(&TradeRow::is_unchecked), [&](const Batch& batch) -> Status {
+            SANQUAN_TRY(dry_run(batch));
+            for (TradeRow* trade : batch.items) {
+                const bool is_settled = trade->status == TradeStatus::kAlreadyDone ||
+                                        trade->code == text(Code::kReferenceUsed);
+                const bool may_be_paid =
+                    !unseen.empty() && trade->code == text(Code::kInsufficientFunds);
+                if (!is_settled && (may_be_paid || unseen.contains(trade->asset))) {
+                    trade->mark(
+                        TradeStatus::kDepends,
+                        context_.say(
+                            "it depends on an earlier batch, so the ledger decides when it is sent",
+                            "取决于之前批次的结果，发送时由账本判定"));
+                    unseen.insert(trade->asset);
+                }
             }
-        }
-        for (const TradeRow* trade : batch.items) {
-            if (trade->is_to_send()) {
-                unseen.insert(trade->asset);
+            for (const TradeRow* trade : batch.items) {
+                if (trade->is_to_send()) {
+                    unseen.insert(trade->asset);
+                }
             }
-        }
-        return {};
-    });
+            return {};
+        });
+}
+
+Status TradeBatches::find_booked(std::vector<TradeRow>& trades) {
+    Progress progress(context_, context_.say("Finding earlier sales", "查找已入账的交易"));
+    return deliver_rows(trades, progress, std::mem_fn(&TradeRow::is_unchecked),
+                        [&](const Batch& batch) -> Status {
+                            SANQUAN_TRY(dry_run(batch));
+                            for (TradeRow* trade : batch.items) {
+                                if (trade->status != TradeStatus::kAlreadyDone) {
+                                    trade->mark(TradeStatus::kNotSent);
+                                }
+                            }
+                            return {};
+                        });
 }
 
 Status TradeBatches::hold_overtaken(std::vector<TradeRow>& trades) {

@@ -3,11 +3,15 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <array>
 #include <map>
-#include <set>
+#include <optional>
 
-#include "ledger/base/limits.h"
-#include "ledger/crypto/digest.h"
+#include "client/cli/trades/cell_words.h"
+#include "client/cli/trades/damaged_references.h"
+#include "client/formats/sheets/cell_faults.h"
+#include "client/formats/sheets/date_column.h"
+#include "client/formats/sheets/heading_parts.h"
 #include "ledger/model/asset_code.h"
 
 namespace sanquan::cli {
@@ -15,43 +19,61 @@ namespace {
 
 constexpr std::size_t kQuotedCellBytesMax = 120;
 
-// References are on the ledger for good. If their derivation changed, old files would be booked again.
-std::string reference_digest(const std::string& content) {
-    return hash(HashAlgorithm::kSha256, {content}).hex().substr(0, 32);
+bool has_asset_code(const SheetTable& table, const SheetRow& row) {
+    return parse_asset_code(upper_cell(table.cell(row, "asset").text).substr(0, kAssetCodeBytes))
+        .has_value();
 }
+
+enum class TradeReading : std::uint8_t { kCurrent, kAsBefore };
 
 class TradeReader {
   public:
-    TradeReader(const SheetTable& table, const TradeRules& rules, SheetLanguage say)
-        : table_(table), rules_(rules), say_(say), prices_(table, rules.prices, say) {}
-
-    // A total, a note or a repeated header. A row with an asset code is never one of them.
-    [[nodiscard]] bool is_decoration(const SheetRow& row) const {
-        static const std::set<std::string> kTotals = {"合计",   "总计", "小计",     "TOTAL",
-                                                      "TOTALS", "SUM",  "SUBTOTAL", "GRANDTOTAL"};
-        const std::string asset = upper_cell(table_.cell(row, "asset").text);
-        if (parse_asset_code(asset.substr(0, kAssetCodeBytes))) {
-            return false;
+    TradeReader(const SheetTable& table, const TradeRules& rules, TradeReading reading,
+                SheetLanguage say)
+        : table_(table), rules_(rules), say_(say), prices_(table, rules.prices, say) {
+        const auto& columns = table.columns.contains("date") ? table.columns : table.candidates;
+        if (const auto column = columns.find("date");
+            reading == TradeReading::kCurrent && column != columns.end()) {
+            dates_.emplace(table.rows, column->second, rules.date_order, say);
         }
-        const auto is_total = [](const SheetCell& cell) {
-            std::string word = upper_cell(cell.text);
-            std::erase_if(word, [](char c) { return c == ' ' || c == ':'; });
-            return kTotals.contains(word);
-        };
-        // A sale with other separators than the header's arrives as one cell, which is not a note.
-        const std::string& first = row.cells.front().text;
-        for (std::size_t at = 0; at + kAssetCodeBytes <= first.size(); ++at) {
-            if (parse_asset_code(std::string_view(first).substr(at, kAssetCodeBytes))) {
-                return false;
-            }
-        }
-        return row.cells.size() == 1 || is_unit_row(table_, row) ||
-               asset == upper_cell(table_.cell(table_.header, "asset").text) ||
-               (table_.cell(row, "buyer").text.empty() && table_.cell(row, "price").text.empty()) ||
-               std::any_of(row.cells.begin(), row.cells.end(), is_total);
     }
 
-    Status read(const SheetRow& row, TradeRow& trade) {
+    Result<std::vector<TradeRow>> read_all() {
+        std::vector<TradeRow> trades;
+        trades.reserve(table_.rows.size());
+        for (const SheetRow& row : table_.rows) {
+            TradeRow& trade = trades.emplace_back();
+            trade.number = row.number;
+            if (is_decoration(table_, row)) {
+                trade.mark(TradeStatus::kSkipped,
+                           say_("a total, a note or a header", "合计、备注或表头"));
+                continue;
+            }
+            // Rows that the filter leaves out are read too, so that it changes no derived reference.
+            const Status filtered = check_filtered_cells(row);
+            const bool is_kept = !filtered || rules_.filter.keeps(row);
+            const Status sale = read(row, is_kept, trade);
+            if (!sale && info(sale.error().code).group == CodeGroup::kOperating) {
+                return tl::unexpected(sale.error());
+            }
+            if (!is_kept) {
+                trade.mark(TradeStatus::kSkipped, say_("left out by --where", "不符合 --where"));
+            } else if (const Status& fault = sale ? filtered : sale; !fault) {
+                trade.mark(TradeStatus::kInvalid, fault.error().context, text(fault.error().code));
+            }
+        }
+        return trades;
+    }
+
+  private:
+    [[nodiscard]] Status check_filtered_cells(const SheetRow& row) const {
+        for (const std::size_t column : rules_.filter.columns()) {
+            SANQUAN_TRY(check_cell(row, column, say_));
+        }
+        return {};
+    }
+
+    Status read(const SheetRow& row, bool is_kept, TradeRow& trade) {
         if (has_extra_cells(row)) {
             return fail(Code::kBadEncoding,
                         say_("the row has more cells than the header; quote values that contain a "
@@ -66,21 +88,23 @@ class TradeReader {
         SANQUAN_TRY(
             read_field(row, "price", trade.price, [&](const auto&) { return prices_.read(row); }));
         SANQUAN_TRY(read_field(row, "date", trade.date, [&](const auto& cell) {
-            return read_cell_date(cell, rules_.date_order, say_);
+            return dates_ ? dates_->read(table_.cell(row, "date"))
+                          : read_cell_date(cell, rules_.date_order, say_);
         }));
-        SANQUAN_TRY(read_field(row, "reference", trade.reference,
-                               [&](const auto& cell) { return own_reference(cell, row.number); }));
+        if (dates_ && trade.date.empty() && table_.candidates.at("date") < row.cells.size()) {
+            trade.unused_date = dates_->read(row.cells[table_.candidates.at("date")]).value_or("");
+        }
+        SANQUAN_TRY(read_field(row, "reference", trade.reference, [&](const auto& cell) {
+            return is_kept ? own_reference(cell, row.number)
+                           : Result<std::string>(ledger_reference(cell));
+        }));
         if (trade.reference.empty()) {
-            // The time of day stays out, because Excel drops the seconds when it saves a CSV file.
-            const std::string digest = reference_digest(
-                trade.asset + '\n' + trade.seller + '\n' + trade.buyer + '\n' +
-                trade.price.currency + '\n' + trade.price.amount.to_string() + '\n' + trade.date);
-            trade.reference = "row-" + digest + "-" + std::to_string(++occurrences_[digest]);
+            const std::string stem = derived_reference_stem(trade, trade.date);
+            trade.reference = stem + "-" + std::to_string(++occurrences_[stem]);
         }
         return {};
     }
 
-  private:
     // An unquoted 12,500.00 must not be read as 12, even when it only pushes a blank cell past the header.
     [[nodiscard]] bool has_extra_cells(const SheetRow& row) const {
         const std::size_t next = table_.columns.at("price") + 1;
@@ -96,6 +120,7 @@ class TradeReader {
         if (!table_.columns.contains(field)) {
             return {};
         }
+        SANQUAN_TRY(check_cell(row, table_.columns.at(field), say_));
         const auto heading = [&] { return plain_cell(table_.cell(table_.header, field).text); };
         const std::string cell = plain_cell(table_.cell(row, field).text);
         if (cell.empty()) {
@@ -127,7 +152,7 @@ class TradeReader {
     Result<std::string> own_reference(const std::string& cell, std::size_t number) {
         const bool is_rounded = upper_cell(cell).find("E+") != std::string::npos &&
                                 cell.find_first_not_of("0123456789.,eE+") == std::string::npos;
-        if (is_rounded || cell == "#N/A" || (cell.starts_with('#') && cell.ends_with('!'))) {
+        if (is_rounded) {
             return fail(Code::kBadText, say_("the spreadsheet has lost this value; format the "
                                              "column as text and enter it again",
                                              "表格软件已丢失该值；请将此列设为文本格式后重新填写"));
@@ -138,23 +163,21 @@ class TradeReader {
                                                       "编号重复，首次出现的行号为 {0}")),
                                     first->second));
         }
-        const bool fits =
-            cell.size() <= limits::kReferenceBytesMax &&
-            std::all_of(cell.begin(), cell.end(), [](char c) { return c > ' ' && c <= '~'; });
-        return fits ? cell : std::string("ref-").append(reference_digest(cell));
+        return ledger_reference(cell);
     }
 
     const SheetTable& table_;
     const TradeRules& rules_;
     SheetLanguage say_;
     PriceColumn prices_;
+    std::optional<DateColumn> dates_;
     std::map<std::string, std::size_t> occurrences_;
     std::map<std::string, std::size_t> row_of_reference_;
 };
 
 }  // namespace
 
-// A new heading for `date` or `reference` would change the references of files that were already imported.
+// These lists never change: read_trades_as_before relies on them. Other headings are guessed.
 std::vector<SheetField> trade_fields() {
     return {{"asset", true, {"asset", "asset code", "资产", "资产编码", "资产编号", "资产代码"}},
             {"seller", false, {"seller", "卖方", "卖家", "卖方名称", "转让方", "出让方"}},
@@ -172,24 +195,61 @@ std::vector<SheetField> trade_fields() {
               "合同编号", "业务编号"}}};
 }
 
-Result<std::vector<TradeRow>> read_trades(const SheetTable& table, const TradeRules& rules,
-                                          SheetLanguage say) {
-    TradeReader reader(table, rules, say);
-    std::vector<TradeRow> trades;
-    for (const SheetRow& row : table.rows) {
-        TradeRow& trade = trades.emplace_back();
-        trade.number = row.number;
-        if (reader.is_decoration(row)) {
-            trade.mark(TradeStatus::kSkipped,
-                       say("a total, a note or a header", "合计、备注或表头"));
-        } else if (const Status read = reader.read(row, trade); !read) {
-            if (info(read.error().code).group == CodeGroup::kOperating) {
-                return tl::unexpected(read.error());
-            }
-            trade.mark(TradeStatus::kInvalid, read.error().context, text(read.error().code));
+const char* doubt_word(TradeDoubt doubt) {
+    constexpr std::array kWords = {"", "unfinished", "repeat", "zero-price"};
+    return kWords.at(static_cast<std::size_t>(doubt));
+}
+
+bool is_total_row(const SheetTable& table, const SheetRow& row) {
+    return !has_asset_code(table, row) && std::ranges::any_of(row.cells, [](const SheetCell& cell) {
+        std::string word = simplified_cell(cell.text);
+        std::erase_if(word, [](char c) { return c == ' ' || c == ':'; });
+        return is_one_of(
+            word.substr(0, word.find('(')),
+            "合计|总计|小计|共计|本页合计|本月合计|total|totals|sum|subtotal|grandtotal");
+    });
+}
+
+bool is_decoration(const SheetTable& table, const SheetRow& row) {
+    if (has_asset_code(table, row)) {
+        return false;
+    }
+    // A sale with other separators than the header's arrives as one cell, which is not a note.
+    const std::string first = row.cells.empty() ? "" : row.cells.front().text;
+    for (std::size_t at = 0; at + kAssetCodeBytes <= first.size(); ++at) {
+        if (parse_asset_code(std::string_view(first).substr(at, kAssetCodeBytes))) {
+            return false;
         }
     }
-    return trades;
+    return row.cells.size() == 1 || is_unit_row(table, row) ||
+           upper_cell(table.cell(row, "asset").text) ==
+               upper_cell(table.cell(table.header, "asset").text) ||
+           (table.cell(row, "buyer").text.empty() && table.cell(row, "price").text.empty()) ||
+           is_total_row(table, row);
+}
+
+// The time of day stays out, because Excel drops the seconds when it saves a CSV file.
+std::string derived_reference_stem(const TradeRow& trade, const std::string& date) {
+    return "row-" + reference_digest(trade.asset + '\n' + trade.seller + '\n' + trade.buyer + '\n' +
+                                     trade.price.currency + '\n' + trade.price.amount.to_string() +
+                                     '\n' + date);
+}
+
+Result<std::vector<TradeRow>> read_trades(const SheetTable& table, const TradeRules& rules,
+                                          SheetLanguage say) {
+    return TradeReader(table, rules, TradeReading::kCurrent, say).read_all();
+}
+
+Result<std::vector<TradeRow>> read_trades_as_before(const SheetTable& table,
+                                                    const TradeRules& rules, SheetLanguage say) {
+    SheetTable earlier = table;
+    std::ranges::transform(table.rows, earlier.rows.begin(), earlier_row);
+    for (const SheetField& field : trade_fields()) {
+        if (!field.is_required && table.guessed.contains(field.name)) {
+            earlier.columns.erase(field.name);
+        }
+    }
+    return TradeReader(earlier, rules, TradeReading::kAsBefore, say).read_all();
 }
 
 }  // namespace sanquan::cli

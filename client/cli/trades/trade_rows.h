@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "client/cli/trades/price_column.h"
+#include "client/cli/trades/row_filter.h"
 #include "client/formats/sheets/cell_values.h"
 
 namespace sanquan::cli {
@@ -27,6 +28,12 @@ enum class TradeStatus : std::uint8_t {
     kUnknown
 };
 
+// Why a row is booked only with the user's consent.
+enum class TradeDoubt : std::uint8_t { kNone, kUnfinished, kRepeat, kZeroPrice };
+
+// The value of --allow that gives this consent.
+const char* doubt_word(TradeDoubt doubt);
+
 struct TradeRow {
     std::size_t number = 0;
     std::string asset;
@@ -34,9 +41,12 @@ struct TradeRow {
     std::string buyer;
     RowPrice price;
     std::string date;
-    std::string reference;  // empty if the row is not a readable sale
+    std::string reference;    // empty if the row is not a readable sale
+    std::string unused_date;  // from a column that is only a candidate
+    std::string unfinished;   // "HEADING=VALUE" if the row says that it is not a completed sale
 
     TradeStatus status = TradeStatus::kNotSent;
+    TradeDoubt doubt = TradeDoubt::kNone;
     std::string code;
     std::string reason;
     std::string id;  // of the sale in the journal
@@ -46,7 +56,17 @@ struct TradeRow {
         status = new_status;
         reason = std::move(new_reason);
         code = new_code;
+        doubt = TradeDoubt::kNone;
     }
+    void hold(TradeDoubt new_doubt, std::string new_reason) {
+        mark(TradeStatus::kHeld, std::move(new_reason));
+        doubt = new_doubt;
+    }
+    // Readable, and not left out by --where.
+    [[nodiscard]] bool is_sale() const {
+        return !reference.empty() && status != TradeStatus::kSkipped;
+    }
+    [[nodiscard]] bool is_unchecked() const { return status == TradeStatus::kNotSent; }
     [[nodiscard]] bool is_to_send() const {
         return status == TradeStatus::kReady || status == TradeStatus::kDepends;
     }
@@ -59,6 +79,7 @@ struct TradeRow {
 struct TradeRules {
     std::string seller;  // for a table without that column
     PriceRules prices;
+    RowFilter filter;
     DateOrder date_order = DateOrder::kUnknown;
     std::function<Result<std::string>(const std::string& id_or_name)> party_of;
 };
@@ -66,8 +87,19 @@ struct TradeRules {
 // The fields of a sale and the headings that are recognised without --columns.
 std::vector<SheetField> trade_fields();
 
+// A total, a note or a repeated header. A row with an asset code is never one of them.
+bool is_decoration(const SheetTable& table, const SheetRow& row);
+bool is_total_row(const SheetTable& table, const SheetRow& row);
+
+// The reference of a row that has none of its own, before its number among equal rows.
+std::string derived_reference_stem(const TradeRow& trade, const std::string& date);
+
 // One entry per row of the table: kNotSent, kInvalid or kSkipped. Fails only when a look-up meets an operating failure.
 Result<std::vector<TradeRow>> read_trades(const SheetTable& table, const TradeRules& rules,
                                           SheetLanguage say);
+
+// The same rows as releases up to dc14a9b read them, which guessed no heading. Their references may be booked.
+Result<std::vector<TradeRow>> read_trades_as_before(const SheetTable& table,
+                                                    const TradeRules& rules, SheetLanguage say);
 
 }  // namespace sanquan::cli

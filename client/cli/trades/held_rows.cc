@@ -1,0 +1,104 @@
+#include "client/cli/trades/held_rows.h"
+
+#include <algorithm>
+#include <iostream>
+#include <map>
+#include <set>
+
+#include "client/cli/shell/confirm.h"
+#include "client/cli/trades/import_results.h"
+#include "client/cli/trades/sale_status.h"
+#include "client/cli/trades/trade_table.h"
+
+namespace sanquan::cli {
+namespace {
+
+constexpr std::size_t kFilterValuesShown = 8;
+
+// A list of the good values is the safer filter, since tomorrow's file may have a new bad one.
+std::string filter_for(const SheetTable& table, std::size_t column,
+                       const std::vector<SaleStatus>& statuses,
+                       const std::vector<TradeRow>& trades) {
+    std::map<SaleStatus, std::set<std::string>> values;
+    for (std::size_t i = 0; i < trades.size(); ++i) {
+        if (trades[i].status != TradeStatus::kSkipped &&
+            values[statuses[i]].size() < kFilterValuesShown) {
+            values[statuses[i]].insert(plain_cell_at(table.rows[i], column));
+        }
+    }
+    if (!values.contains(SaleStatus::kUnfinished)) {
+        return {};
+    }
+    const bool lists_good =
+        values.contains(SaleStatus::kCompleted) && !values.contains(SaleStatus::kUnstated);
+    std::string options;
+    for (const auto& value :
+         values[lists_good ? SaleStatus::kCompleted : SaleStatus::kUnfinished]) {
+        options += where_option(table.header, column, lists_good ? "=" : "!=", value);
+    }
+    return options;
+}
+
+}  // namespace
+
+std::string find_unfinished(const SheetTable& table, const RowFilter& filter,
+                            std::vector<TradeRow>& trades) {
+    std::string options;
+    for (const std::size_t column : other_columns(table)) {
+        const auto statuses = read_sale_statuses(table, column);
+        const bool is_chosen = filter.names_values_of(column);
+        for (std::size_t i = 0; i < trades.size(); ++i) {
+            if (statuses[i] == SaleStatus::kUnfinished && trades[i].unfinished.empty() &&
+                (!is_chosen || trades[i].status == TradeStatus::kSkipped)) {
+                trades[i].unfinished = plain_cell_at(table.header, column) + "=" +
+                                       plain_cell_at(table.rows[i], column);
+            }
+        }
+        options += is_chosen ? "" : filter_for(table, column, statuses, trades);
+    }
+    return options;
+}
+
+void hold_unfinished(const Context& context, std::vector<TradeRow>& trades) {
+    for (TradeRow& trade : trades) {
+        // An unreadable row counts too: a refund with a negative price means that its sale is off.
+        if (!trade.unfinished.empty() &&
+            (trade.is_unchecked() || trade.status == TradeStatus::kInvalid)) {
+            trade.hold(TradeDoubt::kUnfinished,
+                       context.say("{0} says that this is not a completed sale",
+                                   "“{0}”表明这不是已完成的交易", trade.unfinished));
+        }
+    }
+}
+
+void hold_zero_prices(const Context& context, std::vector<TradeRow>& trades) {
+    for (TradeRow& trade : trades) {
+        if (trade.is_unchecked() && trade.price.amount.is_zero()) {
+            trade.hold(
+                TradeDoubt::kZeroPrice,
+                context.say("the price is zero, so the asset would be given away; correct "
+                            "it, or give --allow zero-price",
+                            "成交价为零，资产将被无偿转让；请更正，或加 --allow zero-price"));
+        }
+    }
+}
+
+void ask_about(const Context& context, TradeDoubt doubt, std::vector<TradeRow>& trades) {
+    const auto is_held = [&](const TradeRow& trade) { return trade.doubt == doubt; };
+    if (std::ranges::none_of(trades, is_held)) {
+        return;
+    }
+    std::cerr << rejected_rows(context, trades, is_held);
+    if (!ask_yes(doubt == TradeDoubt::kRepeat
+                     ? context.say("Book these rows as new sales?", "是否将这些行作为新交易入账？")
+                     : context.say("Book these rows for nothing?", "是否以零价格将这些行入账？"))) {
+        return;
+    }
+    for (TradeRow& trade : trades) {
+        if (is_held(trade)) {
+            trade.mark(TradeStatus::kNotSent);
+        }
+    }
+}
+
+}  // namespace sanquan::cli
