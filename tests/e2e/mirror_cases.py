@@ -14,6 +14,7 @@ from postgres import Postgres
 AWKWARD = "\\N \\u0000 ');-- \"三权\" %s"
 YEAR_10000 = 253_402_300_800_000
 EPOCH = datetime.datetime(1970, 1, 1, tzinfo=datetime.UTC)
+KEPT_REPORTS = ("catalogue", "platforms", "scorecard", "due", "targets", "plan", "requests", "disclosure")
 NOT_IN_SQL = {("market_day_refusals", "reason"), ("descendants_totals", "shown")}
 
 
@@ -97,9 +98,9 @@ def same_reports(play, main, source, **login):
     day = main.run("SELECT max(day) FROM sanquan.trades", **login)
     for name, flags, condition in (("market-day", ["--day", day, "--top", "1000"], f"day = '{day}'"), ("money", [], "true"),
                                    ("descendants", ["--asset", source], f"source = '{source}'"),
-                                   *((name, [], f"height = {height}") for name in ("catalogue", "platforms", "scorecard", "due"))):
+                                   *((name, [], f"height = {height}") for name in KEPT_REPORTS)):
         report = json.loads(play.cli("--json", "report", name, "--as", AUDITOR, "--at", height, *flags).stdout)
-        expect(f"{name} has rows", any(table["rows"] for table in report["tables"]))
+        expect(f"{name} has rows", name in ("plan", "requests", "disclosure") or any(table["rows"] for table in report["tables"]))
         for table in report["tables"]:
             view = name if table["name"] == name else f"{name}_{table['name']}".replace("-", "_")
             same_table(view, table, main.rows(f"SELECT * FROM sanquan.{view} WHERE {condition}", **login))
@@ -133,7 +134,7 @@ def mistakes(play, main, first, second):
     def refused(text, words):
         done = play.cli(*words, "--once", check=False)
         expect(f"{words} says {text}: {done.stderr}", done.returncode != 0 and text in done.stderr and "s3cret" not in done.stderr)
-    refused("FORBIDDEN", command(main.uri(), reader=EX))
+    refused("FORBIDDEN", command(main.uri(), first, second, reader=EX))
     refused("not a connection URI", command("postgresql://admin:s3cret@[/"))
     refused("does not exist", command(main.uri("missing", "admin:s3cret")))
     refused("has 2 shard", command(main.uri()))

@@ -10,6 +10,7 @@
 
 #include "client/cli/founding/protections.h"
 #include "client/cli/shell/signing_keys.h"
+#include "client/cli/shell/wait_notice.h"
 #include "ledger/base/amount.h"
 #include "ledger/base/bytes.h"
 #include "ledger/crypto/digest.h"
@@ -336,7 +337,7 @@ Status BenchWorld::certify(const std::vector<Asset>& assets) {
     };
     // The last asset's notice ends last: once it is certified, so can all others be.
     const auto deadline = std::chrono::steady_clock::now() + kNoticeDeadline;
-    for (;;) {
+    for (const Wait wait("waiting for the public notice to end", "正在等待公示期满");;) {
         SANQUAN_TRY_ASSIGN(auto last, batch(assets.size() - 1, assets.size()));
         std::vector<client::SignedTransaction> one;
         one.push_back(std::move(last));

@@ -16,8 +16,10 @@
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
+#include "client/cli/shell/wait_notice.h"
 #include "client/lib/host_port.h"
 #include "client/lib/ledger_client.h"
+#include "client/lib/ledger_position.h"
 #include "ledger/base/number.h"
 
 namespace sanquan::cli {
@@ -220,7 +222,7 @@ Status status(Context& context, bool audit_only) {
 }
 
 struct EventFlags {
-    std::optional<std::uint64_t> after;
+    std::string after;
     std::uint64_t count = 0;
     std::optional<std::uint64_t> until;
 };
@@ -282,18 +284,22 @@ Status events(Context& context, const EventFlags& flags) {
                                print({"alarm", "", {{"alarm", alarm}, {"node", node}}});
                            });
     client::LedgerClient ledger(profile->chain, nodes);
-    if (flags.after.value_or(0) > 0) {
-        warn_if_ahead(context, ledger, *flags.after);
+    const auto after = client::parse_position(flags.after);
+    if (after && after->height > 0) {
+        warn_if_ahead(context, ledger, after->height);
     }
+    Wait wait("waiting for the next block; Ctrl-C stops", "正在等待下一区块；按 Ctrl-C 结束");
     std::uint64_t seen = 0;
-    return ledger.follow(flags.after, [&](const client::LedgerEvent& event) {
+    const auto take = [&](const client::LedgerEvent& event) {
+        wait.restart();
         print(event);
         ++seen;
         const bool enough = flags.count != 0 && seen >= flags.count;
         const auto height = parse_whole<std::uint64_t>(event.id).value_or(0);
         const bool reached = flags.until && !event.id.empty() && height >= *flags.until;
         return !enough && !reached;
-    });
+    };
+    return after ? client::follow_from(ledger, *after, take) : ledger.follow(std::nullopt, take);
 }
 
 }  // namespace
@@ -329,9 +335,14 @@ void add_status_commands(Subcommand& app, Context& context) {
         "events", context.say("Follow the ledger block by block", "逐块跟踪账本"));
     follower
         ->add_option("--after", flags->after,
-                     context.say("Resume after this height (default: from now)",
-                                 "从该高度之后继续（默认从现在起）"))
-        ->check(height, "HEIGHT");
+                     context.say("Resume after this height, or after an event's data.position "
+                                 "(default: from now)",
+                                 "从该高度或事件的 data.position 之后继续（默认从现在起）"))
+        ->check(
+            [height](const std::string& text) {
+                return client::parse_position(text) ? std::string() : height(text);
+            },
+            "HEIGHT");
     follower->add_option("--count", flags->count,
                          context.say("Stop after this many events", "收到指定数量的事件后停止"));
     follower

@@ -19,7 +19,7 @@ constexpr std::size_t kIndexedBytesMax = 512;
 constexpr std::array kTextColumns{"transaction", "operation", "kind",      "code",   "subject",
                                   "asset",       "sector",    "sender",    "seller", "buyer",
                                   "currency",    "amount",    "reference", "detail"};
-constexpr std::array kJsonColumns{"sources", "others", "movements"};
+constexpr std::array kJsonColumns{"sources", "others", "movements", "hidden"};
 
 std::string timestamp_text(std::string_view milliseconds) {
     const auto time = parse_number(milliseconds);
@@ -108,7 +108,7 @@ Result<BlockCopy> make_block_copy(const json::value& block, Zone zone) {
 }
 
 Status add_row(BlockCopy& block, const json::value& row) {
-    if (text_at(row, "id").empty() || row.get_object().contains("hidden")) {
+    if (text_at(row, "id").empty()) {
         return fail(Code::kBadAnswer,
                     "a journal row of block " + std::to_string(block.height) + " is incomplete");
     }

@@ -47,6 +47,11 @@ Result<std::int64_t> head_of(const json::value& answer) {
     return parse_number(stamp == nullptr ? "" : text_at(*stamp, "height"));
 }
 
+std::string changes_target(const Feed& feed, std::int64_t from) {
+    return "/v1/changes?from=" + std::to_string(from) + "&types=" + kRecordTypes +
+           (feed.member.empty() ? "" : "&own=true");
+}
+
 // Members decide how wide rows are, so a full page may be larger than any answer that the client reads.
 Result<json::object> load_journal_page(const Feed& feed, const std::string& target) {
     for (std::size_t rows = kPageRowsMax;; rows /= 8) {
@@ -60,15 +65,15 @@ Result<json::object> load_journal_page(const Feed& feed, const std::string& targ
 }  // namespace
 
 Result<std::int64_t> Feed::head() const {
-    SANQUAN_TRY_ASSIGN(const json::value answer,
-                       get("/v1/changes?from=" + std::to_string(INT64_MAX)));
+    SANQUAN_TRY_ASSIGN(const json::value answer, get(changes_target(*this, INT64_MAX)));
     return head_of(answer);
 }
 
 Result<std::int64_t> Feed::read(std::int64_t from,
                                 const std::function<Status(const BlockCopy&)>& take) const {
-    SANQUAN_TRY_ASSIGN(const json::value changes,
-                       get("/v1/changes?from=" + std::to_string(from) + "&types=" + kRecordTypes));
+    SANQUAN_TRY_ASSIGN(const json::value changes, get(changes_target(*this, from)));
+    SANQUAN_TRY_ASSIGN(const std::int64_t newest, head_of(changes));
+    SANQUAN_TRY(check_stamp ? check_stamp(changes.at("stamp")) : Status());
     SANQUAN_TRY_ASSIGN(auto blocks, blocks_of(changes, from, zone));
     const std::int64_t last = blocks.empty() ? 0 : blocks.back().height;
     const auto take_below = [&](std::int64_t height) -> Status {
@@ -79,7 +84,8 @@ Result<std::int64_t> Feed::read(std::int64_t from,
     };
     const std::string query =
         "/v1/journal?from=" + std::to_string(std::max<std::int64_t>(from, 1)) +
-        "&to=" + std::to_string(last);
+        "&to=" + std::to_string(last) +
+        (member.empty() ? "" : "&party=" + client::percent_encode(member));
     for (std::string target = last > 0 ? query : ""; !target.empty();) {
         SANQUAN_TRY_ASSIGN(const json::value page, load_journal_page(*this, target));
         if (text_at(page, "header_digest") != blocks.back().header_digest) {
@@ -93,13 +99,16 @@ Result<std::int64_t> Feed::read(std::int64_t from,
                 return fail(Code::kBadAnswer, "the journal's rows are out of order");
             }
             SANQUAN_TRY(take_below(height));
+            if (member.empty() && row.get_object().contains("hidden")) {
+                return fail(Code::kBadAnswer, "the node hides a part of a journal row");
+            }
             SANQUAN_TRY(add_row(blocks.front(), row));
         }
         const std::string_view cursor = text_at(page, "next_cursor");
         target = cursor.empty() ? "" : query + "&cursor=" + client::percent_encode(cursor);
     }
     SANQUAN_TRY(take_below(last + 1));
-    return head_of(changes);
+    return newest;
 }
 
 }  // namespace sanquan::cli::mirror

@@ -12,8 +12,11 @@ namespace sanquan::cli::mirror {
 struct Feed {
     std::function<Result<boost::json::object>(const std::string& target)> get;
     Zone zone = {};
+    std::string member = {};  // whose own rows and records are read; empty: everybody's
+    // Sees the stamp of each page before any of its blocks is taken, and may refuse it.
+    std::function<Status(const boost::json::value& stamp)> check_stamp = {};
 
-    // The ledger's height; kForbidden when the reader may not follow the changes.
+    // The ledger's height; kForbidden when the reader may not follow everybody's changes.
     [[nodiscard]] Result<std::int64_t> head() const;
 
     // Hands some blocks to `take`, from `from` on and without a gap, and returns the ledger's height.

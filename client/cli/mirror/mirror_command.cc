@@ -4,14 +4,17 @@
 #include <chrono>
 #include <iostream>
 #include <memory>
+#include <optional>
 #include <thread>
 #include <utility>
 
 #include "client/cli/mirror/feed.h"
+#include "client/cli/mirror/lost_blocks.h"
 #include "client/cli/mirror/store.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
+#include "client/cli/shell/wait_notice.h"
 
 namespace sanquan::cli {
 namespace {
@@ -20,9 +23,12 @@ constexpr std::chrono::milliseconds kMirrorPoll{200};
 constexpr std::chrono::milliseconds kMirrorRetryMax{10'000};
 constexpr std::chrono::seconds kMirrorProgressEvery{2};
 constexpr std::chrono::seconds kMirrorLineEvery{60};
+constexpr std::chrono::seconds kLagNoticeAfter{3};
+constexpr std::chrono::seconds kLagOnceMax{10};
 
 // The reports that only the ledger's rules can answer. Each reads the whole state, so the node gets a long rest.
-constexpr std::array kKeptReports{"catalogue", "platforms", "scorecard", "due"};
+constexpr std::array kKeptReports{"catalogue", "platforms", "scorecard", "due",
+                                  "targets",   "plan",      "requests",  "disclosure"};
 constexpr std::chrono::seconds kReportsRestMin{10};
 constexpr int kReportsRestFactor = 50;
 
@@ -31,13 +37,14 @@ struct MirrorFlags {
     std::string postgres;
     std::vector<std::string> shards;
     bool once = false;
+    bool rebuild = false;
 };
 
 class Follower {
   public:
     Follower(const Context& context, const MirrorFlags& flags, client::LedgerClient& ledger,
-             std::string chain)
-        : context_(context), flags_(flags), ledger_(ledger), chain_(std::move(chain)) {}
+             mirror::StoreOptions options)
+        : context_(context), flags_(flags), ledger_(ledger), options_(std::move(options)) {}
 
     Status run() {
         while (true) {
@@ -56,8 +63,8 @@ class Follower {
 
     // A failure at the start is more likely a mistyped address than an outage.
     [[nodiscard]] bool should_retry(const Error& error) const {
-        constexpr std::array kOutages{Code::kIo, Code::kUnreachable, Code::kStopping,
-                                      Code::kNotFound, Code::kTimeout};
+        constexpr std::array kOutages{Code::kIo,       Code::kUnreachable, Code::kStopping,
+                                      Code::kNotFound, Code::kTimeout,     Code::kNodeBehind};
         const bool is_indexing = error.context.find("the journal has reached") != std::string::npos;
         return error.code == Code::kRateLimited || is_indexing ||
                (has_started_ && !flags_.once && std::ranges::count(kOutages, error.code) > 0);
@@ -66,18 +73,37 @@ class Follower {
     Status copy() {
         mirror::Feed feed{[this](const std::string& target) { return ledger_.get(target); }};
         // Asking first leaves the databases untouched when the reader is refused.
-        SANQUAN_TRY_ASSIGN(const std::int64_t goal, feed.head());
-        std::vector uris{flags_.postgres};
-        uris.insert(uris.end(), flags_.shards.begin(), flags_.shards.end());
-        SANQUAN_TRY_ASSIGN(auto store, mirror::Store::open(uris, chain_, context_.zone));
+        auto goal = feed.head();
+        options_.sees_everything = goal.has_value();
+        if (!goal && goal.error().code == Code::kForbidden) {
+            feed.member = options_.reader;
+            goal = feed.head();
+        }
+        SANQUAN_TRY(goal);
+        SANQUAN_TRY_ASSIGN(auto store, mirror::Store::open(context_, options_));
         has_started_ = true;
+        options_.rebuild = false;
         if (store.next() <= store.cursor()) {
             std::cerr << context_.say(
-                "A shard has lost rows. The views are incomplete until the mirror is back at "
+                "A shard has lost rows. Queries on the journal fail until the mirror is back at "
                 "block {0}\n",
-                "某个分片缺少数据，补齐至区块 {0} 之前视图不完整\n", store.cursor());
+                "某个分片缺少数据，补齐至区块 {0} 之前无法查询流水\n", store.cursor());
         }
         feed.zone = store.zone();
+        feed.member = store.member();
+        boost::json::value checked;
+        feed.check_stamp = [&](const boost::json::value& stamp) -> Status {
+            if (std::exchange(checked, stamp) == stamp) {
+                return {};
+            }
+            SANQUAN_TRY_ASSIGN(const auto head,
+                               mirror::parse_number(mirror::text_at(stamp, "height")));
+            return mirror::check_for_lost_blocks(context_, ledger_, store, head);
+        };
+        return follow(feed, store, *goal);
+    }
+
+    Status follow(const mirror::Feed& feed, mirror::Store& store, std::int64_t goal) {
         const auto take = [&](const mirror::BlockCopy& block) -> Status {
             SANQUAN_TRY_ASSIGN(const auto written, store.write(block));
             rows_ += written;
@@ -86,12 +112,17 @@ class Follower {
         for (bool was_level = false;;) {
             SANQUAN_TRY_ASSIGN(const auto head, feed.read(store.next(), take));
             pause_ = kMirrorPoll;
+            if (head < std::min(store.cursor(), store.next())) {
+                SANQUAN_TRY(wait_for_node(head, store.cursor()));
+                continue;
+            }
+            lags_since_.reset();
             if (store.next() <= (flags_.once ? goal : head)) {
                 tell(store, head, was_level ? kMirrorLineEvery : kMirrorProgressEvery);
                 continue;
             }
             SANQUAN_TRY(store.flush());
-            SANQUAN_TRY(refresh_reports(store));
+            SANQUAN_TRY(store.member().empty() ? refresh_reports(store) : Status());
             tell(store, head,
                  std::exchange(was_level, true) ? kMirrorLineEvery : std::chrono::seconds(0));
             if (flags_.once) {
@@ -99,6 +130,22 @@ class Follower {
             }
             std::this_thread::sleep_for(kMirrorPoll);
         }
+    }
+
+    // The node's blocks are all the mirror's too. Whether it will get the others, only its next block can tell.
+    Status wait_for_node(std::int64_t head, std::int64_t cursor) {
+        lags_since_ = lags_since_.value_or(Clock::now());
+        const auto waited = Clock::now() - *lags_since_;
+        if (flags_.once && waited >= kLagOnceMax) {
+            return fail(Code::kNodeBehind,
+                        context_.say("the node is at block {0}, and the mirror at block {1}",
+                                     "节点高度为 {0}，镜像已到区块 {1}", head, cursor));
+        }
+        if (waited >= kLagNoticeAfter) {
+            announce_lagging_node(static_cast<std::uint64_t>(cursor));
+        }
+        std::this_thread::sleep_for(kMirrorPoll);
+        return {};
     }
 
     Status refresh_reports(mirror::Store& store) {
@@ -153,7 +200,8 @@ class Follower {
     const Context& context_;
     const MirrorFlags& flags_;
     client::LedgerClient& ledger_;
-    std::string chain_;
+    mirror::StoreOptions options_;
+    std::optional<Clock::time_point> lags_since_;
     bool has_started_ = false;
     std::uint64_t rows_ = 0;
     std::chrono::milliseconds pause_ = kMirrorPoll;
@@ -171,9 +219,9 @@ void add_mirror_command(Subcommand& app, Context& context) {
                     "将流水和状态复制到 PostgreSQL，并持续同步"));
     const auto flags = std::make_shared<MirrorFlags>();
     command
-        ->add_option(
-            "--as", flags->as,
-            context.say("An auditor or the informatisation authority", "审计方或信息化主管部门"))
+        ->add_option("--as", flags->as,
+                     context.say("The reader; a member gets its own rows, and an auditor gets all",
+                                 "读取方；成员同步本机构的数据，审计方同步全部数据"))
         ->required();
     command
         ->add_option("--postgres", flags->postgres,
@@ -185,16 +233,26 @@ void add_mirror_command(Subcommand& app, Context& context) {
         context.say(
             "URI of a further database for journal rows; repeat it, always in the same order",
             "分担流水存储的数据库的 URI；可重复指定，每次顺序须一致"));
-    command->add_flag(
+    auto* once = command->add_flag(
         "--once", flags->once,
         context.say("Stop at the ledger's present height", "同步到账本当前高度后退出"));
+    command
+        ->add_flag("--rebuild", flags->rebuild,
+                   context.say("Empty the mirror and copy the ledger again, as after a restore",
+                               "清空镜像并重新复制，用于账本从备份恢复之后"))
+        ->needs(once);
     command->footer(example_footer(context,
                                    "sanquan mirror --as regulator --postgres postgresql:///ledger "
                                    "--once\n  psql ledger -c 'TABLE sanquan.market_day_totals'"));
     on_call(command, context, [&context, flags]() -> Status {
         SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags->as));
         SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
-        return Follower(context, *flags, ledger, profile->chain.id.hex()).run();
+        mirror::StoreOptions options{.uris = {flags->postgres},
+                                     .chain = profile->chain.id.hex(),
+                                     .reader = profile->organisation_id(flags->as),
+                                     .rebuild = flags->rebuild};
+        options.uris.insert(options.uris.end(), flags->shards.begin(), flags->shards.end());
+        return Follower(context, *flags, ledger, std::move(options)).run();
     });
 }
 

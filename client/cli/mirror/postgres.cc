@@ -6,6 +6,8 @@
 #include <array>
 #include <utility>
 
+#include "client/cli/shell/wait_notice.h"
+
 namespace sanquan::cli::mirror {
 namespace {
 
@@ -15,6 +17,12 @@ using Options = std::unique_ptr<PQconninfoOption, decltype(&PQconninfoFree)>;
 
 std::string first_line(std::string_view text) {
     return std::string(text.substr(0, text.find('\n')));
+}
+
+// Locks are the usual cause, since a migration waits for the readers' open transactions.
+Wait wait_for_database(const std::string& label) {
+    return {"waiting for the database of " + label + "; pg_stat_activity shows why",
+            "正在等待 " + label + " 的数据库；原因见 pg_stat_activity"};
 }
 
 // The SQLSTATE classes of lost connections, deadlocks, full disks, locks, shutdowns and I/O errors.
@@ -36,6 +44,7 @@ Result<Postgres> Postgres::connect(const std::string& uri, std::string label) {
         return fail(Code::kBadRequest,
                     label + " is not a connection URI; write postgresql://USER@HOST:PORT/DATABASE");
     }
+    const Wait wait = wait_for_database(label);
     // The URI overrides the options before it.
     const auto names =
         std::to_array<const char*>({"application_name", "connect_timeout", "keepalives_idle",
@@ -84,6 +93,7 @@ Result<Postgres::Rows> Postgres::take(pg_result* result) {
 
 Result<Postgres::Rows> Postgres::run(const std::string& sql,
                                      const std::vector<std::string>& values) {
+    const Wait wait = wait_for_database(label_);
     if (values.empty()) {
         return take(PQexec(connection_.get(), sql.c_str()));
     }
@@ -96,6 +106,7 @@ Result<Postgres::Rows> Postgres::run(const std::string& sql,
 
 Status Postgres::copy(const std::string& sql, std::string_view lines) {
     SANQUAN_TRY(run(sql));
+    const Wait wait = wait_for_database(label_);
     bool is_sent = true;
     while (is_sent && !lines.empty()) {
         const std::string_view piece = lines.substr(0, kCopyPieceBytes);

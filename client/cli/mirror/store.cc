@@ -13,6 +13,7 @@ namespace {
 // The wait lets the session of a mirror that was just killed end. The key is "sanquan" in ASCII.
 constexpr const char* kLockWriter = R"(
     SET search_path = sanquan, sanquan_store; SET synchronous_commit = on; SET jit = off;
+    SET default_transaction_isolation = 'read committed';
     SET tcp_keepalives_idle = 30; SET tcp_keepalives_interval = 5;
     DO $$ BEGIN
         SET LOCAL lock_timeout = '2s';
@@ -31,6 +32,28 @@ Result<Postgres> open_server(const std::string& uri, std::string label) {
     return server;
 }
 
+// Returns the member whose rows the database holds, or nothing for a copy of everything. All who see everything get
+// the same rows, so they count as one reader.
+Result<std::string> settle_member(const Context& context, Postgres& main,
+                                  const StoreOptions& options) {
+    SANQUAN_TRY_ASSIGN(const auto found,
+                       main.run("SELECT reader, height < 0 AND generation = 0 FROM mirror"));
+    const std::string& member = found.at(0).at(0);
+    if (member.empty() ? options.sees_everything : member == options.reader) {
+        return member;
+    }
+    if (member.empty() && found.at(0).at(1) == "t") {
+        SANQUAN_TRY(main.run("CALL keep_to_member($1)", {options.reader}));
+        return options.reader;
+    }
+    return fail(
+        Code::kForbidden,
+        context.say("this database holds the rows of {0}; for {1}, create another with `createdb`",
+                    "此数据库存放的是 {0} 的数据；请用 `createdb` 为 {1} 另建数据库",
+                    member.empty() ? context.say("all members", "全体成员") : member,
+                    options.reader));
+}
+
 std::string options_json(const Postgres& server) {
     boost::json::object options;
     for (const auto& [name, value] : server.options()) {
@@ -41,27 +64,31 @@ std::string options_json(const Postgres& server) {
 
 }  // namespace
 
-Result<Store> Store::open(const std::vector<std::string>& uris, const std::string& chain,
-                          Zone zone) {
+Result<Store> Store::open(const Context& context, const StoreOptions& options) {
     Store store;
-    store.zone_ = zone;
-    SANQUAN_TRY(store.add_main(uris.front(), chain, uris.size() - 1));
-    for (std::size_t number = 1; number < uris.size(); ++number) {
-        SANQUAN_TRY(store.add_shard(uris[number], chain));
+    SANQUAN_TRY(store.add_main(context, options));
+    for (std::size_t number = 1; number < options.uris.size(); ++number) {
+        SANQUAN_TRY(store.add_shard(options.uris[number], options.chain));
     }
     return store;
 }
 
-Status Store::add_main(const std::string& uri, const std::string& chain, std::size_t shards) {
-    SANQUAN_TRY_ASSIGN(Postgres server, open_server(uri, "--postgres"));
-    SANQUAN_TRY_ASSIGN(
-        const auto mirror,
-        server.run("SELECT id, height, zone_minutes FROM open_main($1, $2, $3)",
-                   {chain, std::to_string(zone_.minutes_east), std::to_string(shards)}));
+Status Store::add_main(const Context& context, const StoreOptions& options) {
+    SANQUAN_TRY_ASSIGN(Postgres server, open_server(options.uris.front(), "--postgres"));
+    SANQUAN_TRY(server.run("SELECT open_main($1, $2, $3)",
+                           {options.chain, std::to_string(context.zone.minutes_east),
+                            std::to_string(options.uris.size() - 1)}));
+    SANQUAN_TRY_ASSIGN(member_, settle_member(context, server, options));
+    if (options.rebuild) {
+        SANQUAN_TRY(server.run("CALL start_again()"));
+    }
+    SANQUAN_TRY_ASSIGN(const auto mirror,
+                       server.run("SELECT id, height, zone_minutes, generation FROM mirror"));
     SANQUAN_TRY(server.run("COMMIT"));
     SANQUAN_TRY_ASSIGN(const auto height, parse_number(mirror.at(0).at(1)));
     SANQUAN_TRY_ASSIGN(const auto minutes, parse_number(mirror.at(0).at(2)));
     id_ = mirror.at(0).at(0);
+    generation_ = mirror.at(0).at(3);
     zone_ = Zone{static_cast<std::int32_t>(minutes)};
     next_ = height + 1;
     servers_.push_back({std::move(server), height});
@@ -76,11 +103,12 @@ Status Store::add_shard(const std::string& uri, const std::string& chain) {
         const auto known,
         main.run("SELECT coalesce(max(height), -1) FROM shards WHERE number = $1", {number}));
     const std::string& expected = known.at(0).at(0);
-    SANQUAN_TRY_ASSIGN(const auto held, shard.run("SELECT open_shard($1, $2, $3, $4)",
-                                                  {id_, chain, number, expected}));
+    SANQUAN_TRY(shard.run("SELECT open_shard($1, $2, $3, $4)", {id_, chain, number, expected}));
+    SANQUAN_TRY_ASSIGN(const auto held, shard.run("SELECT join_generation($1)", {generation_}));
     SANQUAN_TRY(shard.run("COMMIT"));
     SANQUAN_TRY_ASSIGN(const auto linked,
                        main.run("SELECT link_shard($1, $2)", {number, options_json(shard)}));
+    SANQUAN_TRY(main.run("CALL default_to_one_snapshot()"));
     SANQUAN_TRY_ASSIGN(const auto height, parse_number(held.at(0).at(0)));
     SANQUAN_TRY_ASSIGN(const auto first_height, parse_number(linked.at(0).at(0)));
     if (held.at(0).at(0) != expected) {
@@ -130,6 +158,27 @@ Result<std::uint64_t> Store::write(const BlockCopy& block) {
     }
     next_ = block.height + 1;
     return rows;
+}
+
+Result<client::LedgerPosition> Store::load_position(std::int64_t height) {
+    SANQUAN_TRY_ASSIGN(const auto found, servers_.front().connection.run(
+                                             "SELECT concat_ws('-', height, (extract(epoch FROM "
+                                             "time) * 1000)::bigint, header_digest) "
+                                             "FROM sanquan_store.blocks WHERE height = $1",
+                                             {std::to_string(height)}));
+    auto position = client::parse_position(found.empty() ? "" : found.at(0).at(0));
+    if (!position) {
+        return fail(Code::kBadConfig, "--postgres: block " + std::to_string(height) +
+                                          " was removed; add --rebuild --once");
+    }
+    return *std::move(position);
+}
+
+Status Store::mark_lost_from(std::optional<std::int64_t> height) {
+    const std::string value = height ? std::to_string(*height) : "NULL";
+    SANQUAN_TRY(servers_.front().connection.run("UPDATE mirror SET lost_from = " + value +
+                                                " WHERE lost_from IS DISTINCT FROM " + value));
+    return {};
 }
 
 Status Store::keep_report(const std::string& name, const boost::json::value& answer) {

@@ -5,24 +5,40 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "client/cli/mirror/block_copy.h"
 #include "client/cli/mirror/postgres.h"
+#include "client/cli/shell/command.h"
+#include "client/lib/ledger_position.h"
 
 namespace sanquan::cli::mirror {
 
+struct StoreOptions {
+    std::vector<std::string> uris;  // the main database first
+    std::string chain;
+    std::string reader;
+    bool sees_everything = false;
+    bool rebuild = false;  // empty the databases first
+};
+
 class Store {
   public:
-    // Locks, migrates and reconciles the databases. The first URI is the main one, and `zone` applies only to a new mirror.
-    static Result<Store> open(const std::vector<std::string>& uris, const std::string& chain,
-                              Zone zone);
+    // Locks, migrates and reconciles the databases. The context's zone applies only to a new mirror.
+    // kForbidden when the databases hold another reader's rows.
+    static Result<Store> open(const Context& context, const StoreOptions& options);
 
     // The first block that some database lacks. It is at or below the cursor when a shard has lost rows.
     [[nodiscard]] std::int64_t next() const { return next_; }
     [[nodiscard]] std::int64_t cursor() const { return servers_.front().height; }
     [[nodiscard]] Zone zone() const { return zone_; }
+    // The organisation whose own rows these are; empty in a copy of everything.
+    [[nodiscard]] const std::string& member() const { return member_; }
+    Result<client::LedgerPosition> load_position(std::int64_t height);
+    // Tells the readers, in the view `cursor`, from which block on the ledger differs.
+    Status mark_lost_from(std::optional<std::int64_t> height);
     // Writes block next() wherever it is missing, and returns the number of journal rows that it wrote.
     Result<std::uint64_t> write(const BlockCopy& block);
     // Replaces the stored answer of /v1/reports/NAME.
@@ -38,13 +54,15 @@ class Store {
         std::string day = {};           // known to have its partitions
     };
 
-    Status add_main(const std::string& uri, const std::string& chain, std::size_t shards);
+    Status add_main(const Context& context, const StoreOptions& options);
     Status add_shard(const std::string& uri, const std::string& chain);
     [[nodiscard]] std::size_t home_of(const BlockCopy& block) const;
     static Status begin(Server& server, const BlockCopy& block, bool with_rows);
 
     std::vector<Server> servers_;
     std::string id_;
+    std::string generation_;
+    std::string member_;
     Zone zone_;
     std::int64_t next_ = 0;
     bool is_durable_ = true;

@@ -5,6 +5,7 @@
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/reader.h"
+#include "client/cli/shell/wait_notice.h"
 #include "client/cli/shell/write_file.h"
 #include "client/lib/ledger_client.h"
 #include "ledger/codec/json_format.h"
@@ -36,6 +37,7 @@ std::vector<std::string> targets_of(const GetFlags& flags) {
     if (flags.targets != std::vector<std::string>{"-"}) {
         return flags.targets;
     }
+    const Wait wait = wait_for_input();
     std::vector<std::string> targets;
     for (std::string line; std::getline(std::cin, line);) {
         if (!line.empty()) {

@@ -19,6 +19,7 @@
 #include "client/cli/shell/receipt_text.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/signing_keys.h"
+#include "client/cli/shell/wait_notice.h"
 #include "client/lib/bundles.h"
 #include "client/lib/ledger_client.h"
 #include "ledger/codec/json_format.h"
@@ -141,7 +142,10 @@ Status submit_lines(Context& context, const SubmitFlags& flags, std::istream& in
     LineFeed feed(input, source, flags.connections, !flags.any_order);
     SubmitTotals totals;
     Progress progress(context, context.say("Submitting", "提交中"));
+    Wait wait("waiting for the next line, or for the ledger to confirm the last ones",
+              "正在等待下一行输入，或等待账本确认已发送的提交");
     const auto done = [&](const client::SubmitResult& result) {
+        wait.restart();
         const std::uint64_t open_before = totals.open;
         json::object line = result_line(result, totals);
         repeatable.finish(result.number, totals.open > open_before, line);

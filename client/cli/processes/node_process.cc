@@ -15,6 +15,7 @@
 
 #include "client/cli/processes/node_toml.h"
 #include "client/cli/queries/node_status.h"
+#include "client/cli/shell/wait_notice.h"
 
 namespace sanquan::cli {
 namespace {
@@ -235,6 +236,7 @@ Result<std::size_t> stop_nodes(const fs::path& directory, const std::vector<std:
         }
     }
     const std::size_t count = open.size();
+    const Wait wait("waiting for the nodes to stop", "正在等待节点停止");
     const auto end = std::chrono::steady_clock::now() + deadline;
     while (!open.empty() && std::chrono::steady_clock::now() < end) {
         std::erase_if(open, [&](const auto& node) {

@@ -6,6 +6,7 @@
 
 #include "client/cli/shell/money_text.h"
 #include "client/cli/shell/record_json.h"
+#include "client/cli/shell/wait_notice.h"
 #include "ledger/display/time_text.h"
 
 namespace sanquan::cli {
@@ -18,6 +19,8 @@ constexpr auto kSealPatience = std::chrono::seconds(30);
 
 Result<ProvenTrade> fetch_sealed_trade(client::LedgerClient& ledger, const ChainId& chain,
                                        const std::string& query) {
+    const Wait wait("waiting for the next block, which seals the trade",
+                    "正在等待下一区块最终确认该交易");
     const auto deadline = std::chrono::steady_clock::now() + kSealPatience;
     for (auto pause = kFirstSealPause;; pause = std::min(pause * 3 / 2, kLongestSealPause)) {
         auto file = ledger.get_file("/v1/proofs/trade?" + query);

@@ -96,7 +96,9 @@ Status LedgerLink::check_current(const boost::json::object& stamp, std::uint64_t
     const auto now = std::chrono::steady_clock::now();
     const auto stale_after = kStaleHeartbeats * settings_.heartbeat;
     const std::scoped_lock lock(mutex_);
-    if (height > height_) {
+    // A node that lags has no later block than ours, so this ledger was restored from a backup.
+    const bool is_restored = height <= height_ && time > block_time_;
+    if (height > height_ || is_restored) {
         height_ = height;
         block_time_ = time;
         height_seen_ = now;
@@ -105,7 +107,7 @@ Status LedgerLink::check_current(const boost::json::object& stamp, std::uint64_t
     const bool is_old =
         time.value + static_cast<std::uint64_t>(stale_after.count()) < client::now_ms().value ||
         now - height_seen_ > stale_after;
-    return is_old || height < height_min
+    return is_old || height < std::min(height_min, height_)
                ? fail(Code::kLedgerUnavailable, "the node's newest block is too old")
                : Status();
 }

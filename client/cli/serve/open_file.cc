@@ -7,6 +7,8 @@
 #include <cerrno>
 #include <system_error>
 
+#include "client/cli/shell/wait_notice.h"
+
 namespace sanquan::cli {
 
 std::string last_system_error() { return std::generic_category().message(errno); }
@@ -40,6 +42,8 @@ Result<OpenFile> lock_file(const std::filesystem::path& file, bool wait) {
     if (!lock) {
         return fail(Code::kIo, file.string() + ": " + lock.error().context);
     }
+    const Wait waiting("waiting for another command to unlock " + file.string(),
+                       "正在等待另一条命令解锁 " + file.string());
     if (::flock(lock->descriptor(), wait ? LOCK_EX : LOCK_EX | LOCK_NB) != 0) {
         const Code code = errno == EWOULDBLOCK ? Code::kAddressInUse : Code::kIo;
         return fail(code, "cannot lock " + file.string() + ": " + last_system_error());

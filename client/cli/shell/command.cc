@@ -10,6 +10,7 @@
 
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/record_json.h"
+#include "client/cli/shell/wait_notice.h"
 #include "client/lib/ledger_client.h"
 
 namespace sanquan::cli {
@@ -200,6 +201,7 @@ std::string example_footer(const Context& context, const std::string& lines) {
 
 void on_call(Subcommand* app, Context& context, std::function<Status()> body) {
     app->callback([&context, body = std::move(body)] {
+        const WaitNotices notices(context);
         const Status status = body();
         if (!status) {
             report(context, status.error());
@@ -215,6 +217,12 @@ Progress::Progress(const Context& context, std::string what)
 
 void Progress::update(const std::string& state) {
     const auto now = std::chrono::steady_clock::now();
+    // A log gets one line, so that a command that takes long never looks dead.
+    if (!visible_ && now - drawn_ >= std::chrono::seconds(5)) {
+        drawn_ = std::chrono::steady_clock::time_point::max();
+        const std::string line = what_ + ": " + state;
+        WaitNotices::announce(line, line);
+    }
     if (!visible_ || now - start_ < std::chrono::seconds(2) ||
         now - drawn_ < std::chrono::milliseconds(200)) {
         return;

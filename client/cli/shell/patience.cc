@@ -1,6 +1,7 @@
 #include "client/cli/shell/patience.h"
 
 #include "client/cli/shell/record_json.h"
+#include "client/cli/shell/wait_notice.h"
 
 namespace sanquan::cli {
 
@@ -18,6 +19,10 @@ bool Patience::allows_retry(const Error& error, Clock::time_point now) {
         }
     }
     busy_answers_ = is_busy ? busy_answers_ + 1 : 0;
+    if (progress_ == nullptr && busy_answers_ * kRetryPause == std::chrono::seconds(3)) {
+        const std::string cause = visible(to_string(error));
+        WaitNotices::announce("waiting for a busy node: " + cause, "节点繁忙，正在等待：" + cause);
+    }
     return is_busy ? busy_answers_ <= kBusyRetriesMax : now - advanced_ <= stalled_max_;
 }
 

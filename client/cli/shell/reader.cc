@@ -8,6 +8,7 @@
 
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/signing_keys.h"
+#include "client/cli/shell/wait_notice.h"
 
 namespace sanquan::cli {
 
@@ -83,8 +84,11 @@ Result<Bytes> read_whole_file(const std::filesystem::path& file, std::size_t byt
 }
 
 Result<std::string> read_input(const std::string& file) {
-    return file == "-" ? read_stream(std::cin, "standard input", kInputBytesMax)
-                       : read_whole_file(file, kInputBytesMax);
+    if (file != "-") {
+        return read_whole_file(file, kInputBytesMax);
+    }
+    const Wait wait = wait_for_input();
+    return read_stream(std::cin, "standard input", kInputBytesMax);
 }
 
 std::string file_and_line(const std::filesystem::path& file, const Bytes& text, std::size_t at) {

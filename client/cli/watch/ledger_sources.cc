@@ -5,6 +5,7 @@
 
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/record_json.h"
+#include "client/cli/watch/restored_ledger.h"
 #include "client/cli/watch/sources.h"
 #include "client/lib/ledger_client.h"
 #include "ledger/display/time_text.h"
@@ -164,7 +165,7 @@ Result<bool> note_journal(const Context& context, JournalFeed feed, const std::s
         if (!sentence.empty()) {
             auto event = row_event(context, type, member_text(row, "id"), told_row(row, sentence));
             event["data"] = row;
-            state.outbox.push_back(std::move(event));
+            queue_event(std::move(event), state);
         }
     }
     JournalPosition& position = position_of(feed, state);
@@ -186,11 +187,16 @@ Result<bool> note_alerts(const Context& context, const json::object& answer, Wat
     }
     context.directory().learn(answer);
     for (const auto& row : rows) {
-        state.outbox.push_back(
-            row_event(context, "alert", member_text(row.get_object(), "id"), row.get_object()));
+        queue_event(
+            row_event(context, "alert", member_text(row.get_object(), "id"), row.get_object()),
+            state);
     }
     state.alerts_cursor = cursor;
     return std::strtoull(cursor.c_str(), nullptr, 10) <= member_number(answer, "height");
+}
+
+std::string alerts_cursor_after(std::uint64_t height) {
+    return std::to_string(height + 1) + ".0.0.0-0";
 }
 
 Status note_waiting(const Context& context, const json::object& answer, WatchState& state) {
@@ -206,7 +212,7 @@ Status note_waiting(const Context& context, const json::object& answer, WatchSta
         const std::string id =
             member_text(row, "id").append(member_text(row, "late") == "yes" ? "/late" : "");
         if (open.emplace(id, true).second && !state.waiting.contains(id)) {
-            state.outbox.push_back(row_event(context, "waiting", id, row));
+            queue_event(row_event(context, "waiting", id, row), state);
         }
     }
     state.waiting = std::move(open);

@@ -12,6 +12,9 @@ namespace sanquan::cli {
 Result<bool> note_alerts(const Context& context, const boost::json::object& answer,
                          WatchState& state);
 
+// The cursor of /v1/alerts that skips all blocks up to `height`.
+std::string alerts_cursor_after(std::uint64_t height);
+
 // `answer` is /v1/waiting. An item is announced when it appears, and again when it becomes late; kBadAnswer.
 Status note_waiting(const Context& context, const boost::json::object& answer, WatchState& state);
 

@@ -43,7 +43,12 @@ void add_watch_command(Subcommand& app, Context& context) {
         ->excludes(webhook);
     option("--state", flags->state, "File that saves progress (default: in the profile)",
            "保存进度的文件（默认位于配置目录）");
-    flag("--once", flags->once, "Deliver what is new, then exit", "推送完新事件后退出");
+    auto* once =
+        flag("--once", flags->once, "Deliver what is new, then exit", "推送完新事件后退出");
+    option("--resume-after", flags->resume_after,
+           "After the ledger has lost blocks: the last block that it kept",
+           "账本丢失区块后使用：账本保留的最后一个区块")
+        ->needs(once);
     flag("--skip-past", flags->skip_past,
          "On the first run, skip earlier alerts, payments and orders",
          "首次运行时跳过已有的预警、收付款和订单");

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
+#include <boost/json/value_from.hpp>
+#include <cstdlib>
 
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
@@ -49,6 +51,17 @@ Result<WatchState> load_watch_state(const std::filesystem::path& file, const std
                       member_text(saved, "payments_cursor")};
     state.orders = {member_number(saved, "orders_height"), member_text(saved, "orders_cursor")};
     state.waiting_height = member_number(saved, "waiting_height");
+    // The files of earlier releases hold only heights. The alerts' cursor may name the next block.
+    const std::uint64_t alerts = std::strtoull(state.alerts_cursor.c_str(), nullptr, 10);
+    state.position = client::parse_position(member_text(saved, "position"))
+                         .value_or(client::LedgerPosition{std::max(
+                             {state.payments.height, state.orders.height, state.waiting_height,
+                              std::max<std::uint64_t>(alerts, 1) - 1})});
+    if (const auto* restores = saved["restores"].if_array()) {
+        for (const auto& kept : *restores) {
+            state.restores.push_back(kept.to_number<std::uint64_t>(error));
+        }
+    }
     state.waiting = std::move(saved["waiting"].get_object());
     state.nodes = std::move(saved["nodes"].get_object());
     state.outbox = std::move(saved["outbox"].get_array());
@@ -57,6 +70,8 @@ Result<WatchState> load_watch_state(const std::filesystem::path& file, const std
 
 Status save_watch_state(const std::filesystem::path& file, const WatchState& state) {
     const boost::json::object saved{{"reader", state.reader},
+                                    {"position", client::position_text(state.position)},
+                                    {"restores", boost::json::value_from(state.restores)},
                                     {"alerts_cursor", state.alerts_cursor},
                                     {"payments_height", std::to_string(state.payments.height)},
                                     {"payments_cursor", state.payments.cursor},

@@ -8,7 +8,9 @@
 #include <filesystem>
 #include <memory>
 #include <string>
+#include <vector>
 
+#include "client/lib/ledger_position.h"
 #include "ledger/base/result.h"
 
 namespace sanquan::cli {
@@ -24,6 +26,8 @@ struct JournalPosition {
 // New events are saved together with the cursors that passed them, so a crash loses none and changes no id.
 struct WatchState {
     std::string reader;  // chain and organisation: the cursors mean nothing for another
+    client::LedgerPosition position;      // the newest block that any cursor relies on
+    std::vector<std::uint64_t> restores;  // the last block that each restore of the ledger kept
     std::string alerts_cursor;
     JournalPosition payments;
     JournalPosition orders;

@@ -7,8 +7,10 @@
 
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
+#include "client/cli/shell/wait_notice.h"
 #include "client/cli/watch/destination.h"
 #include "client/cli/watch/early_warnings.h"
+#include "client/cli/watch/restored_ledger.h"
 #include "client/cli/watch/sources.h"
 #include "ledger/crypto/digest.h"
 
@@ -22,7 +24,8 @@ constexpr unsigned kAttemptsOnce = 3;
 // Whether the nodes may answer later without anybody changing the command.
 bool is_temporary(const Error& error) {
     return error.code == Code::kRateLimited ||
-           (info(error.code).group == CodeGroup::kOperating && error.code != Code::kHistoryPruned);
+           (info(error.code).group == CodeGroup::kOperating && error.code != Code::kHistoryPruned &&
+            error.code != Code::kHistoryChanged);
 }
 
 TimeMs watcher_clock() {
@@ -42,6 +45,7 @@ class Watcher {
     Status run() {
         SANQUAN_TRY_ASSIGN(const auto nodes, context_.all_nodes());
         SANQUAN_TRY_ASSIGN(ledger_, open_ledger(context_, flags_.as));
+        SANQUAN_TRY(check_saved_position());
         for (unsigned failures = 0;;) {
             SANQUAN_TRY(deliver_outbox());
             if (flags_.node_health) {
@@ -75,11 +79,53 @@ class Watcher {
         std::this_thread::sleep_for(pause);
     }
 
+    // It runs before the saved outbox is delivered, which may tell of lost blocks. Nodes that are away stop nothing here.
+    Status check_saved_position() {
+        const auto reached = client::check_position(*ledger_, state_.position);
+        if (reached || reached.error().code != Code::kHistoryChanged) {
+            return {};
+        }
+        if (!flags_.resume_after || *flags_.resume_after >= state_.position.height) {
+            return tl::unexpected(explain_restore(context_, *ledger_, state_));
+        }
+        resume_after(context_, *flags_.resume_after, state_);
+        return {};
+    }
+
+    // A table that continues the history which the cursors have read.
+    Result<boost::json::object> load_table(const std::string& target) {
+        auto answer = ledger_->get(target);
+        // A cursor beyond the node's height is not found.
+        if (!answer && answer.error().code != Code::kNotFound) {
+            return answer;
+        }
+        const auto end = answer ? client::LedgerPosition{member_number(*answer, "height"),
+                                                         member_number(*answer, "time_ms"),
+                                                         member_text(*answer, "header_digest")}
+                                : client::LedgerPosition();
+        const std::uint64_t height = state_.position.height;
+        const auto reached = end == state_.position
+                                 ? Result<std::uint64_t>(height)
+                                 : client::check_position(*ledger_, state_.position);
+        if (!reached && reached.error().code == Code::kHistoryChanged) {
+            return tl::unexpected(explain_restore(context_, *ledger_, state_));
+        }
+        SANQUAN_TRY(reached);
+        if (!answer || *reached < height) {
+            return fail(Code::kNodeBehind, context_.say("waiting for the node to reach block {0}",
+                                                        "正在等待节点到达区块 {0}", height));
+        }
+        if (end.height >= height) {
+            state_.position = end;
+        }
+        return answer;
+    }
+
     // Each poll_ function returns whether more events are ready.
     Result<bool> poll_ledger() {
         const std::string language = context_.say("?lang=en", "?lang=zh");
         if (flags_.waiting) {
-            SANQUAN_TRY_ASSIGN(auto answer, ledger_->get("/v1/waiting" + language));
+            SANQUAN_TRY_ASSIGN(auto answer, load_table("/v1/waiting" + language));
             const TimeMs now = std::max(watcher_clock(), TimeMs{member_number(answer, "time_ms")});
             SANQUAN_TRY(early_warnings_.remove(*ledger_, now, answer));
             SANQUAN_TRY(note_waiting(context_, answer, state_));
@@ -101,12 +147,9 @@ class Watcher {
         }
         SANQUAN_TRY_ASSIGN(const auto* profile, context_.profile());
         const std::string organisation = profile->organisation_id(flags_.as);
-        const auto answer = ledger_->get(journal_target(feed, organisation, state_));
-        if (!answer && answer.error().code == Code::kNotFound) {
-            return fail(Code::kTimeout, "the node is behind the page that was read last");
-        }
-        SANQUAN_TRY(answer);
-        return note_journal(context_, feed, organisation, *answer, state_);
+        SANQUAN_TRY_ASSIGN(const auto answer,
+                           load_table(journal_target(feed, organisation, state_)));
+        return note_journal(context_, feed, organisation, answer, state_);
     }
 
     Result<bool> poll_alerts(const std::string& language) {
@@ -116,10 +159,10 @@ class Watcher {
             target.append("&cursor=").append(client::percent_encode(state_.alerts_cursor));
         } else if (flags_.skip_past) {
             SANQUAN_TRY_ASSIGN(const auto status, ledger_->get("/v1/status"));
-            state_.alerts_cursor = std::to_string(member_number(status, "height") + 1) + ".0.0.0-0";
+            state_.alerts_cursor = alerts_cursor_after(member_number(status, "height"));
             return true;
         }
-        SANQUAN_TRY_ASSIGN(const auto answer, ledger_->get(target));
+        SANQUAN_TRY_ASSIGN(const auto answer, load_table(target));
         return note_alerts(context_, answer, state_);
     }
 
@@ -132,10 +175,16 @@ class Watcher {
         return {};
     }
 
+    Status hand_over(const boost::json::object& event) const {
+        const Wait wait("waiting for the webhook or the command to take an event",
+                        "正在等待回调地址或命令接收事件");
+        return destination_(event);
+    }
+
     Status deliver(const boost::json::object& event) {
         auto pause = kFirstBackOff;
         for (unsigned attempt = 1; destination_; ++attempt) {
-            const Status delivered = destination_(event);
+            const Status delivered = hand_over(event);
             if (delivered) {
                 break;
             }

@@ -1,6 +1,8 @@
 // The loop of `sanquan watch`: poll, save, deliver.
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <string>
 
 #include "client/cli/shell/command.h"
@@ -21,6 +23,7 @@ struct WatchFlags {
     std::string state;
     bool once = false;
     bool skip_past = false;
+    std::optional<std::uint64_t> resume_after;
     unsigned interval_seconds = 5;
     unsigned timeout_seconds = 30;
 };

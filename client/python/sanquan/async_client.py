@@ -13,7 +13,7 @@ from . import wire
 from .amounts import Currencies, Price
 from .codec import Json
 from .errors import SanquanError, require
-from .events import Event, read_events
+from .events import Event, Position, read_events
 from .keys import Signer
 from .profile import Profile
 from .proof.voucher import verify
@@ -110,7 +110,7 @@ class AsyncClient:
                   max_size: int | None = None, progress: Progress | None = None) -> Purchase:
         """Orders a licence, downloads the file, checks it, accepts, settles, and saves the voucher as TO.voucher.
 
-        After any error or crash, repeat the call: it continues, and never pays twice. To buy a listing again, pass a new `reference`.
+        After any error or crash, repeat the call: it continues, and never pays twice. To buy an asset again, pass a new `reference`.
         Accepting ends your right to complain. `inspect=True` stops before that, and so do wrong bytes, which raise `WrongContent`.
         `progress` runs on the client's event loop, so it must not wait for this client.
         """
@@ -268,24 +268,30 @@ class AsyncClient:
         path = f"/v1/{name}" if name in ("journal", "statement", "waiting") else f"/v1/reports/{name}"
         return Report([page async for page in self.pages(path, **query)])
 
-    async def events(self, after: int | None = None) -> AsyncGenerator[Event, None]:
+    async def events(self, after: int | str | None = None) -> AsyncGenerator[Event, None]:
         """Every block above the height `after`, once and in order, and alarms. The default is the height at the first read.
 
-        A broken stream resumes on the next node. To resume after your own restart, store `event.height`.
+        A broken stream resumes on the next node. To resume after your own restart, store `event.position` and pass it as
+        `after`. If the ledger has lost that block, the stream raises HISTORY_CHANGED.
         """
-        height = int((await self.get("/v1/status"))["height"]) if after is None else after
+        own = Position.parse((await self.get("/v1/status"))["height"] if after is None else after, "BAD_REQUEST")
         failures: list[float] = []
         while True:
             node = self._transport.nodes[0]
             try:
-                async with self._transport.open(node, Request(f"/v1/events?after={height}", signer=await self._reader()), None) as stream:
+                request = Request(f"/v1/events?after={own.height}", signer=await self._reader(),
+                                  headers={"Accept": "text/event-stream; positions=1"})
+                async with self._transport.open(node, request, None) as stream:
                     async for event in read_events(stream.content.iter_any()):
+                        if event and event.type == "position":
+                            own = own.confirmed_by(Position.parse(event.position))
+                            continue
                         if event:
-                            require(event.height in (None, height + 1), "BAD_ANSWER", "the node skipped or repeated a block")
-                            height = event.height or height
+                            require(event.height in (None, own.height + 1), "BAD_ANSWER", "the node skipped or repeated a block")
+                            own = own if event.height is None else Position.parse(event.position)
                             yield event
                         failures.clear()
-                raise SanquanError("UNREACHABLE", f"{node.address} closed the event stream; resume with after={height}")
+                raise SanquanError("UNREACHABLE", f"{node.address} closed the event stream; resume with after={own.height}")
             except SanquanError as error:
                 failures.append(time.monotonic())
                 may_recover = is_transient(error) and failures[-1] - failures[0] < self._transport.timeout

@@ -1,5 +1,6 @@
 #include "node/gateway/http/event_stream.h"
 
+#include <algorithm>
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/write.hpp>
@@ -7,9 +8,11 @@
 #include <boost/json/serialize.hpp>
 #include <functional>
 #include <stop_token>
+#include <utility>
 
 #include "ledger/state/read_meter.h"
 #include "node/base/wall_clock.h"
+#include "node/gateway/http/block_position.h"
 #include "node/gateway/http/http_date.h"
 #include "node/net/await.h"
 
@@ -78,6 +81,14 @@ Result<EventTexts::Text> read_event(SessionShared& shared, Height height,
     return event;
 }
 
+Result<std::string> position_event(const LedgerService& ledger, Height height) {
+    SANQUAN_TRY_ASSIGN(const StoredBlock stored, ledger.bare_block(height));
+    SANQUAN_TRY_ASSIGN(const auto block, decode<wire::Block>(stored.block, limits::kFrameBytesMax));
+    SANQUAN_TRY_ASSIGN(const std::string position, block_position(ledger.chain(), height, block));
+    return "event: position\ndata: " + json::serialize(json::object{{"position", position}}) +
+           "\n\n";
+}
+
 constexpr std::string_view kHead =
     "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nCache-Control: no-store\r\n"
     "X-Content-Type-Options: nosniff\r\nConnection: close\r\n";
@@ -121,7 +132,7 @@ bool EventStream::has_ended() {
            (certificate_end_ && *certificate_end_ < wall_clock());
 }
 
-asio::awaitable<void> EventStream::run(bool needs_cursor) {
+asio::awaitable<void> EventStream::run(bool needs_cursor, bool needs_positions) {
     auto bell = std::make_shared<Bell>(stream_.get_executor());
     const Subscription subscription(*shared_, bell);
     std::string head = std::string(kHead) + "Date: " + http_date() + "\r\n\r\n";
@@ -135,6 +146,7 @@ asio::awaitable<void> EventStream::run(bool needs_cursor) {
     if (!co_await send(std::move(head))) {
         co_return;
     }
+    const Height cursor = sent_;
     std::string told;  // the last alarm
     std::chrono::seconds silent(0);
     while (!has_ended()) {
@@ -144,6 +156,11 @@ asio::awaitable<void> EventStream::run(bool needs_cursor) {
             told = status.alarm();
             const std::string alarm = json::serialize(json::object{{"alarm", told}});
             if (!co_await send("event: alarm\ndata: " + alarm + "\n\n")) {
+                co_return;
+            }
+        }
+        if (needs_positions) {
+            if (!co_await send_position(std::min(cursor, status.height))) {
                 co_return;
             }
         }
@@ -189,6 +206,17 @@ asio::awaitable<bool> EventStream::send_up_to(Height height) {
         sent_ = sent_.next();
     }
     co_return true;
+}
+
+asio::awaitable<bool> EventStream::send_position(Height height) {
+    if (std::exchange(named_, height) == height) {
+        co_return true;
+    }
+    auto event = position_event(shared_->ledger, height);
+    if (!event) {
+        co_return true;  // a node that began with a snapshot may lack the block
+    }
+    co_return co_await send(*std::move(event));
 }
 
 asio::awaitable<bool> EventStream::send_text(EventTexts::Text text) {

@@ -42,12 +42,14 @@ class EventStream {
     // Sends head and events from the block after `after` on, until the client goes or its certificate
     // has ended; a comment every 15 s keeps it open.
     // With `needs_cursor` the stream opens with an id, so that a reader can resume before its first block.
-    boost::asio::awaitable<void> run(bool needs_cursor);
+    // With `needs_positions` it names the cursor's block first, and each newest block while the node lags behind that.
+    boost::asio::awaitable<void> run(bool needs_cursor, bool needs_positions);
 
   private:
     [[nodiscard]] bool has_ended();
     // False when the stream has ended.
     boost::asio::awaitable<bool> send_up_to(Height height);
+    boost::asio::awaitable<bool> send_position(Height height);
     boost::asio::awaitable<bool> send_text(EventTexts::Text text);
     boost::asio::awaitable<bool> send(std::string text);
     boost::beast::tcp_stream& socket() { return boost::beast::get_lowest_layer(stream_); }
@@ -57,6 +59,7 @@ class EventStream {
     std::string budget_;
     Height start_;
     Height sent_;
+    Height named_;  // by the last position
     std::optional<TimeMs> certificate_end_;
 };
 

@@ -1,6 +1,9 @@
 // /v1/changes: the records that each block wrote or deleted, for programs that keep a copy of the state.
 #include <algorithm>
+#include <array>
 #include <boost/json/object.hpp>
+#include <functional>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -10,6 +13,7 @@
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/period.h"
+#include "node/gateway/views/record_access.h"
 
 namespace sanquan::node {
 namespace {
@@ -38,10 +42,32 @@ Result<RecordTypes> read_record_types(const Call& call) {
     return types;
 }
 
-Result<json::array> changes_json(const StateWrites& writes, const RecordTypes& types) {
+// The records that a member may read whatever roles and assets it has. Its copy of any other would go stale without
+// notice when those change. Orders and grants keep their parties, and are never deleted.
+bool is_own_record(const StateSnapshot& now, const Bytes& key, const std::optional<Bytes>& value,
+                   const std::string& member) {
+    const KeyShape shape = shape_of(key);
+    if (reads_any_value(now, shape, std::nullopt) || is_catalogue_entry(shape) ||
+        std::ranges::count(shape.parties, member) > 0) {
+        return true;
+    }
+    if ((shape.type != "order" && shape.type != "grant") || !value ||
+        value->find(member) == Bytes::npos) {
+        return false;
+    }
+    const auto record = decode_record(key, *value);
+    json::object fields = record == nullptr ? json::object() : to_json(*record);
+    return std::ranges::any_of(
+        std::array{"buyer", "seller", "exchange", "grantor", "holder"},
+        [&](const char* party) { return fields[party] == json::string(member); });
+}
+
+using ChangeFilter = std::function<bool(const Bytes& key, const std::optional<Bytes>& value)>;
+
+Result<json::array> changes_json(const StateWrites& writes, const ChangeFilter& is_shown) {
     json::array changes;
     for (const auto& [key, value] : writes) {
-        if (!types.empty() && !types.contains(ByteView(key).substr(0, key.find('/')))) {
+        if (!is_shown(key, value)) {
             continue;
         }
         json::object change{{"key", key}};
@@ -58,22 +84,30 @@ Result<json::array> changes_json(const StateWrites& writes, const RecordTypes& t
 }
 
 Result<Answer> list_changes(const LedgerService& ledger, const Call& call, const Viewer& viewer) {
-    // What others may read changes with their rights, so their copy would go stale without notice.
-    if (!viewer.sees_everything) {
+    const auto own = call.parameter("own");
+    if (own && own != "true") {
+        return fail(Code::kBadRequest, "own: write true, or leave it out");
+    }
+    if (!own && !viewer.sees_everything) {
         return fail(Code::kForbidden,
                     "only an auditor or the informatisation authority may follow all records; "
-                    "`sanquan journal --csv` exports your own rows");
+                    "add own=true for your own");
     }
     SANQUAN_TRY_ASSIGN(const Height from, parse_height(call.parameter("from").value_or("0")));
     SANQUAN_TRY_ASSIGN(const std::size_t limit, read_limit(call));
     SANQUAN_TRY_ASSIGN(const RecordTypes types, read_record_types(call));
+    const StateSnapshot now = ledger.state();
+    const ChangeFilter is_shown = [&](const Bytes& key, const std::optional<Bytes>& value) {
+        return (types.empty() || types.contains(ByteView(key).substr(0, key.find('/')))) &&
+               (!own || is_own_record(now, key, value, viewer.organisation));
+    };
     json::array blocks;
     std::size_t bytes = 0;
-    std::size_t shown = 0;
+    std::size_t charged = 0;
     const auto add = [&](Height height, const StateWrites& writes) -> Result<bool> {
         SANQUAN_TRY_ASSIGN(const BlockStamp stamp, load_stamp(ledger, height));
-        SANQUAN_TRY_ASSIGN(json::array changes, changes_json(writes, types));
-        shown += changes.size();
+        SANQUAN_TRY_ASSIGN(json::array changes, changes_json(writes, is_shown));
+        charged += own ? writes.size() : changes.size();
         for (const auto& [key, value] : writes) {
             bytes += key.size() + (value ? value->size() : 0);
         }
@@ -89,14 +123,14 @@ Result<Answer> list_changes(const LedgerService& ledger, const Call& call, const
     json::object body;
     body["blocks"] = std::move(blocks);
     Answer answer = json_answer(stamp_of(ledger.state()), std::move(body));
-    answer.work = static_cast<double>(shown) / kChangesPerToken;
+    answer.work = static_cast<double>(charged) / kChangesPerToken;
     return answer;
 }
 
 }  // namespace
 
 void add_change_routes(Router& router, const RouteContextPtr& context) {
-    router.add("GET", "/v1/changes", {"from", "types", "limit"},
+    router.add("GET", "/v1/changes", {"from", "types", "own", "limit"},
                member_read(context, [context](const Call& call, const Viewer& viewer) {
                    return list_changes(context->ledger, call, viewer);
                }));

@@ -8,6 +8,7 @@
 #include "ledger/base/limits.h"
 #include "ledger/codec/block.pb.h"
 #include "ledger/codec/canonical.h"
+#include "node/gateway/http/block_position.h"
 #include "node/gateway/views/receipt_json.h"
 
 namespace sanquan::node {
@@ -21,6 +22,7 @@ Result<std::string> block_event(const LedgerService& ledger, Height height) {
     event["height"] = std::to_string(height.value);
     event["time_ms"] = std::to_string(header.time_ms());
     event["view"] = std::to_string(header.view());
+    SANQUAN_TRY_ASSIGN(event["position"], block_position(ledger.chain(), height, block));
     boost::json::array transactions;
     for (const Bytes& bytes : stored.receipts) {
         SANQUAN_TRY_ASSIGN(const auto receipt, decode<wire::Receipt>(bytes, kReceiptBytesMax));

@@ -8,6 +8,8 @@
 
 #include "client/cli/queries/node_status.h"
 #include "client/cli/shell/program.h"
+#include "client/lib/event_parser.h"
+#include "client/lib/ledger_position.h"
 #include "client/lib/profile.h"
 #include "node/gateway/http/event_stream.h"
 #include "node/gateway/views/block_event.h"
@@ -131,6 +133,32 @@ TEST_CASE("a block that comes while another is sent is sent at once", "[gateway]
         1, [&](const LedgerEvent& event) { return event.id != std::to_string(kBlocks); }));
     // A stream that overheard them would look only once a second.
     CHECK(std::chrono::steady_clock::now() - start < std::chrono::seconds(kBlocks / 2));
+}
+
+TEST_CASE("a stream names its history to a follower that asks, and a lagging node is no fork",
+          "[gateway][events]") {
+    Server server;
+    server.ledger.grow_to(2);
+    auto request = resume_after("3");
+    request.headers.emplace_back("Accept", "text/event-stream; positions=1");
+    client::EventParser parser;
+    std::vector<LedgerEvent> events;
+    REQUIRE(client::HttpClient(server.address).stream(request, kIdle, [&](std::string_view piece) {
+        std::ranges::move(parser.feed(piece), std::back_inserter(events));
+        if (!events.empty()) {
+            server.ledger.grow_to(4);
+        }
+        return events.empty() || events.back().type != "block";
+    }));
+    REQUIRE(events.size() == 3);
+    client::LedgerPosition own{3};
+    REQUIRE(note_position(events[0], own));
+    REQUIRE(note_position(events[1], own));
+    CHECK(own.height == 3);
+    CHECK(note_position(events[0], own));
+    own.digest.assign(64, '0');
+    CHECK(note_position(events[1], own).error().code == Code::kHistoryChanged);
+    CHECK(check_same_history(own, {2, own.time_ms + 1}).error().code == Code::kHistoryChanged);
 }
 
 TEST_CASE("a malformed place to resume at is refused, not taken for the beginning",
