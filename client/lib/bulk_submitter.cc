@@ -13,6 +13,7 @@
 
 #include "client/lib/bundles.h"
 #include "client/lib/connection.h"
+#include "client/lib/submit_doubt.h"
 
 namespace sanquan::client {
 namespace {
@@ -38,6 +39,7 @@ struct Bundle {
     Bytes body;
     std::vector<TransactionId> ids;
     std::vector<Result<HttpResponse>> responses;  // none if the node takes no bundles
+    SubmitDoubt doubt;                            // about an answer that could not be split
 };
 
 // One for each node.
@@ -109,6 +111,7 @@ class Lane {
     awaitable<SubmitResult> submit(SubmitTask task) {
         const auto start = std::chrono::steady_clock::now();
         Result<HttpResponse> response = fail(Code::kUnreachable);
+        SubmitDoubt doubt;
         for (std::uint32_t attempt = 0; attempt < shared_.options.attempts_max; ++attempt) {
             if (attempt > 0) {
                 asio::steady_timer timer(shared_.context, kBackOff * (1U << (attempt - 1)));
@@ -118,10 +121,11 @@ class Lane {
             }
             if (attempt == 0 && shared_.bundling[node_].enabled &&
                 task.transaction.raw.size() <= kBundledBytesMax) {
-                response = co_await send_bundled(&task.transaction);
+                response = co_await send_bundled(&task.transaction, &doubt);
             } else {
                 response = co_await send_alone(task.transaction.raw);
             }
+            doubt.note(response);
             if (!worth_another_try(response)) {
                 break;
             }
@@ -129,7 +133,7 @@ class Lane {
         SubmitResult result;
         result.number = task.number;
         result.id = task.transaction.id;
-        result.response = std::move(response);
+        result.response = doubt.settle(std::move(response));
         result.node = shared_.nodes[node_].name;
         result.latency = std::chrono::duration_cast<std::chrono::microseconds>(
             std::chrono::steady_clock::now() - start);
@@ -149,7 +153,8 @@ class Lane {
         return post("/v1/transactions", "application/x-protobuf", raw);
     }
 
-    awaitable<Result<HttpResponse>> send_bundled(const SignedTransaction* transaction) {
+    awaitable<Result<HttpResponse>> send_bundled(const SignedTransaction* transaction,
+                                                 SubmitDoubt* doubt) {
         auto& gathering = shared_.bundling[node_].gathering;
         if (gathering == nullptr || gathering->ids.size() == kBundleSize) {
             gathering = std::make_shared<Bundle>(shared_.context);
@@ -164,6 +169,7 @@ class Lane {
             co_await bundle->answered.async_wait(kWait);
         }
         if (bundle->responses.empty()) {
+            *doubt = bundle->doubt;
             co_return co_await send_alone(transaction->raw);
         }
         co_return std::move(bundle->responses[place]);
@@ -197,6 +203,8 @@ class Lane {
         }
         if (answers) {
             std::move(answers->begin(), answers->end(), std::back_inserter(bundle->responses));
+        } else {
+            bundle->doubt.note(response);
         }
     }
 

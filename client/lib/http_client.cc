@@ -1,5 +1,7 @@
 #include "client/lib/http_client.h"
 
+#include <poll.h>
+
 #include <algorithm>
 #include <array>
 #include <boost/asio/co_spawn.hpp>
@@ -12,6 +14,8 @@
 #include <optional>
 
 #include "client/lib/connection.h"
+#include "client/lib/request_observer.h"
+#include "client/lib/submit_doubt.h"
 
 namespace sanquan::client {
 namespace {
@@ -82,6 +86,23 @@ struct HttpClient::State {
         co_return co_await connection->exchange(std::move(request), deadline);
     }
 
+    // As exchange, but a second attempt must not hide that the first may have been admitted.
+    awaitable<Result<HttpResponse>> submit(Connection::Request request,
+                                           Connection::Deadline deadline,
+                                           std::chrono::milliseconds connect_timeout) {
+        SubmitDoubt doubt;
+        if (connection->is_open() && !was_closed_by_server()) {
+            auto response = co_await connection->exchange(request, deadline);
+            if (response || response.error().code != Code::kUnreachable) {
+                co_return response;
+            }
+            doubt.note(response);
+        }
+        connection->close();
+        auto response = co_await exchange(std::move(request), deadline, connect_timeout);
+        co_return doubt.settle(std::move(response));
+    }
+
     awaitable<Result<HttpResponse>> stream(Connection::Request request,
                                            std::chrono::milliseconds idle, DataHandler on_data) {
         Status opened = co_await connection->open(after(kConnectTimeout));
@@ -101,6 +122,13 @@ struct HttpClient::State {
     }
 
   private:
+    // A server sends nothing between two requests, except when it closes the connection.
+    [[nodiscard]] bool was_closed_by_server() const {
+        pollfd idle{beast::get_lowest_layer(connection->stream()).socket().native_handle(), POLLIN,
+                    0};
+        return ::poll(&idle, 1, 0) != 0;
+    }
+
     awaitable<Result<HttpResponse>> read_pieces(std::chrono::milliseconds idle,
                                                 DataHandler on_data) {
         auto& stream = connection->stream();
@@ -148,9 +176,12 @@ const NodeAddress& HttpClient::node() const { return state_->node; }
 Result<HttpResponse> HttpClient::request(const HttpRequest& request,
                                          std::chrono::milliseconds timeout,
                                          std::chrono::milliseconds connect_timeout) {
+    const RequestObserver observer = request_observer();
+    const auto observed = observer == nullptr ? nullptr : observer(node(), request);
     SANQUAN_TRY(state_->prepare());
-    return run(state_->context, state_->exchange(state_->connection->make(request), after(timeout),
-                                                 connect_timeout));
+    const auto send = is_submission(request) ? &State::submit : &State::exchange;
+    return run(state_->context,
+               (*state_.*send)(state_->connection->make(request), after(timeout), connect_timeout));
 }
 
 Result<HttpResponse> HttpClient::stream(const HttpRequest& request, std::chrono::milliseconds idle,

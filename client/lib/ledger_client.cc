@@ -6,6 +6,8 @@
 #include <limits>
 
 #include "client/lib/event_parser.h"
+#include "client/lib/ledger_position.h"
+#include "client/lib/submit_doubt.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/strict_json.h"
 #include "ledger/crypto/digest.h"
@@ -172,6 +174,7 @@ Result<HttpResponse> LedgerClient::send_to_any(HttpRequest request,
     const auto deadline = std::chrono::steady_clock::now() + timeout;
     Result<HttpResponse> response = fail(Code::kUnreachable);
     std::optional<HttpResponse> unknown;
+    SubmitDoubt doubt;
     for (std::size_t tried = 0; tried < nodes_.size(); ++tried) {
         const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(
             deadline - std::chrono::steady_clock::now());
@@ -181,6 +184,9 @@ Result<HttpResponse> LedgerClient::send_to_any(HttpRequest request,
         // Each node that is left to try has its share of the time to connect.
         const auto share = left / static_cast<std::int64_t>(nodes_.size() - tried);
         response = nodes_[current_].request(request, left, std::min(share, kConnectTimeout));
+        if (is_submission(request)) {
+            doubt.note(response);
+        }
         // Who lags, or began with a snapshot, does not know what the others do; told "no such transaction", one pays twice.
         const bool lacks_it = response && response->status == 404 && request.method == "GET";
         if (lacks_it) {
@@ -196,12 +202,14 @@ Result<HttpResponse> LedgerClient::send_to_any(HttpRequest request,
         if (away || silent) {
             current_ = (current_ + 1) % nodes_.size();
         }
-        if (!away) {  // after a silence there is no time left: the next request goes elsewhere
+        // After a silence there is usually no time left, and the next request goes elsewhere.
+        if (!away && (response || !silent || !is_submission(request))) {
             break;
         }
     }
     const bool answered = response && !says_nothing(response->status);
-    return answered || !unknown ? std::move(response) : Result<HttpResponse>(*std::move(unknown));
+    return answered || !unknown ? doubt.settle(std::move(response))
+                                : Result<HttpResponse>(*std::move(unknown));
 }
 
 Result<SubmitAnswer> LedgerClient::submit(const SignedTransaction& transaction, Stage wait,
@@ -308,11 +316,13 @@ RulesVersion LedgerClient::rules() {
 Status LedgerClient::follow(std::optional<std::uint64_t> after,
                             const std::function<bool(const LedgerEvent&)>& on_event) {
     std::string cursor = after ? std::to_string(*after) : std::string();
+    LedgerPosition position;
+    Status same_history;
     std::size_t failures = 0;
     while (failures < nodes_.size()) {
         HttpRequest request;
         request.target = "/v1/events";
-        request.headers.emplace_back("Accept", "text/event-stream");
+        request.headers.emplace_back("Accept", "text/event-stream; positions=1");
         if (!cursor.empty()) {
             request.headers.emplace_back("Last-Event-ID", cursor);
         }
@@ -322,13 +332,17 @@ Status LedgerClient::follow(std::optional<std::uint64_t> after,
         const auto ended =
             nodes_[current_].stream(request, kEventIdle, [&](std::string_view piece) {
                 for (auto& event : parser.feed(piece)) {
-                    failures = 0;
-                    wanted = wanted && on_event(event);
+                    same_history = wanted ? note_position(event, position) : same_history;
+                    wanted = wanted && same_history;
+                    if (event.type != "position") {
+                        failures = 0;
+                        wanted = wanted && on_event(event);
+                    }
                 }
                 return wanted;
             });
         if (!wanted) {
-            return {};
+            return same_history;
         }
         if (!parser.cursor().empty()) {
             cursor = parser.cursor();

@@ -1,9 +1,9 @@
-# docs/operating/monitor.md says what to do about each alert. Give each network a job of its own.
+# docs/operating/monitor.md says what to do about each alert. Give each network a job of its own, whose name begins with sanquan.
 groups:
   - name: sanquan
     rules:
       - alert: SanquanNodeDown
-        expr: up{job="sanquan"} == 0
+        expr: up{job=~"sanquan.*"} == 0
         for: 1m
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} does not answer"}

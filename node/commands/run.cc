@@ -42,7 +42,7 @@ Exit codes:
   3  configuration, genesis or keys: the message names the file
   4  data directory: missing, locked by a running node, another node's, or without its vote log
   5  damaged data: keep a copy, then fetch the blocks again from the other nodes
-  6  the address is in use
+  6  the address is in use, or this machine does not have it yet
   7  storage failed while running: free some disk space and restart
   8  started with a restart order that its state contradicts: keep the directory, ask the other operators
      (a node whose state diverges keeps running and reports it: `sanquan status`, /metrics, the log)

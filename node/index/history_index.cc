@@ -12,8 +12,6 @@ namespace sanquan::node {
 namespace {
 
 constexpr std::size_t kPlaceBytes = 16;
-// Raise it whenever keys, rows or their derivation change.
-constexpr std::string_view kVersion = "6";
 constexpr auto kCatchUpTime = std::chrono::milliseconds(500);
 // BOUND: with more blocks missing, a question does not queue, so that a rebuild leaves a thread to those who submit.
 // A history can answer from what there is; a walk cannot.
@@ -46,9 +44,15 @@ Result<std::optional<IndexExtent>> load_extent(const IndexStore& store,
         *height = std::max(*height, Height{index_keys::number_in(value)});
     }
     SANQUAN_TRY_ASSIGN(const Bytes chain, store.get(index_keys::kChain));
-    if (chain != ledger.chain().id.bytes() + Bytes(kVersion) || extent.to > ledger.state().height) {
+    if (chain != ledger.chain().id.bytes() + Bytes(index_keys::kVersion) ||
+        extent.to > ledger.state().height) {
         return std::nullopt;
     }
+    const auto size = load_size(store, extent.to);
+    if (!size) {
+        return std::nullopt;
+    }
+    extent.size = *size;
     // The blocks' folder may have been replaced while this one stayed: by a longer history, or by a shorter one.
     if (extent.history_from.value > 1 && ledger.block(Height{extent.history_from.value - 1})) {
         return std::nullopt;
@@ -109,7 +113,7 @@ Status HistoryIndex::add_blocks(Height target, Clock::time_point end) const {
     do {
         SANQUAN_TRY(writer_->add_block(batch));
     } while (extent.to < target && Clock::now() < end);
-    batch.put(index_keys::kChain, ledger_.chain().id.bytes() + Bytes(kVersion));
+    batch.put(index_keys::kChain, ledger_.chain().id.bytes() + Bytes(index_keys::kVersion));
     batch.put(index_keys::kHeight, index_keys::with_number({}, extent.to.value));
     batch.put(index_keys::kHistoryFrom, index_keys::with_number({}, extent.history_from.value));
     batch.put(index_keys::kRowsFrom, index_keys::with_number({}, extent.rows_from.value));
@@ -185,6 +189,16 @@ Status HistoryIndex::walk(const journal::Filter& filter, const journal::Visitor&
         return tl::unexpected(store_.report_damage());
     }
     return status;
+}
+
+Result<Height> HistoryIndex::page_end(Height start, Height last, std::uint64_t size) const {
+    SANQUAN_TRY_ASSIGN(const std::uint64_t generation, reach(std::max(start, last)));
+    auto end = block_at_distance(store_, start, last, size);
+    SANQUAN_TRY(check_generation(generation));
+    if (!end && end.error().code == Code::kCorrupt) {
+        return tl::unexpected(store_.report_damage());
+    }
+    return end;
 }
 
 Result<std::set<std::string>> HistoryIndex::currencies_of(const std::string& party,

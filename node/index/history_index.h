@@ -60,6 +60,8 @@ class HistoryIndex final : public journal::Journal {
 
     // Also kTimeout, with the progress, while the index is far behind the filter's end: ask again.
     Status walk(const journal::Filter& filter, const journal::Visitor& visit) const override;
+    // As block_at_distance (index_walk.h), for blocks that the ledger has; errors as walk().
+    Result<Height> page_end(Height start, Height last, std::uint64_t size) const;
     // The currencies in which the party's balance has moved, in the blocks up to `height` at least; errors as walk().
     Result<std::set<std::string>> currencies_of(const std::string& party, Height height) const;
 

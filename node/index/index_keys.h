@@ -4,6 +4,7 @@
 //          "h" -> height(8)                       the last block in the index
 //          "f", "g" -> height(8)                  the first block with a history, and with rows
 //          "j" height(8) -> rows                  for every block from "g" on, so that a gap shows
+//          "n" height(8) -> size(8)               of the ledger up to that block, see index_walk.h
 //          list(1) subject 0x00 height(8) transaction(4) operation(4)   in the narrowest HistoryList only
 //          ("P" party | "A" asset | "K" kind | "R" reference) 0x00 span(8)   blocks that have such a row
 //          "b" party 0x00 currency                a balance that has moved
@@ -16,11 +17,15 @@
 
 namespace sanquan::node::index_keys {
 
+// Raise it whenever keys, rows or their derivation change.
+constexpr ByteView kVersion = "7";
+
 constexpr ByteView kChain = "c";
 constexpr ByteView kHeight = "h";
 constexpr ByteView kHistoryFrom = "f";
 constexpr ByteView kRowsFrom = "g";
 constexpr char kRows = 'j';
+constexpr char kSize = 'n';
 constexpr char kParty = 'P';
 constexpr char kAsset = 'A';
 constexpr char kKind = 'K';
@@ -60,5 +65,6 @@ inline ByteView reference_start(ByteView reference) {
 }
 
 inline Bytes rows(std::uint64_t height) { return with_number(Bytes(1, kRows), height); }
+inline Bytes size(std::uint64_t height) { return with_number(Bytes(1, kSize), height); }
 
 }  // namespace sanquan::node::index_keys

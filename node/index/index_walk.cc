@@ -1,7 +1,9 @@
 #include "node/index/index_walk.h"
 
 #include <algorithm>
+#include <numeric>
 #include <optional>
+#include <utility>
 
 #include "ledger/state/read_meter.h"
 #include "node/index/index_keys.h"
@@ -10,6 +12,12 @@
 
 namespace sanquan::node {
 namespace {
+
+thread_local const WalkDeadline* walk_deadline = nullptr;
+
+std::uint64_t gap_between(std::uint64_t one, std::uint64_t other) {
+    return std::max(one, other) - std::min(one, other);
+}
 
 // Every matching row is filed under one of these terms. None: any block may hold one.
 std::vector<Bytes> terms_for(const journal::Filter& filter) {
@@ -87,6 +95,48 @@ Result<bool> walk_blocks(const IndexStore& store, std::uint64_t low, std::uint64
 
 }  // namespace
 
+WalkDeadline::WalkDeadline(std::stop_token stopping, std::chrono::steady_clock::time_point end)
+    : stopping_(std::move(stopping)), end_(end) {
+    walk_deadline = this;
+}
+
+WalkDeadline::~WalkDeadline() { walk_deadline = nullptr; }
+
+Status WalkDeadline::check() const {
+    if (stopping_.stop_requested()) {
+        return fail(Code::kStopping);
+    }
+    if (std::chrono::steady_clock::now() > end_) {
+        return fail(Code::kTimeout,
+                    "reading the journal took too long; choose a shorter period, or use `sanquan "
+                    "mirror`");
+    }
+    return {};
+}
+
+Result<std::uint64_t> load_size(const IndexStore& store, Height height) {
+    if (height.value == 0) {
+        return 0;
+    }
+    SANQUAN_TRY_ASSIGN(const Bytes size, store.get(index_keys::size(height.value)));
+    if (size.size() != sizeof(std::uint64_t)) {
+        return fail(Code::kCorrupt, "the journal lacks a block's size");
+    }
+    return index_keys::number_in(size);
+}
+
+Result<Height> block_at_distance(const IndexStore& store, Height start, Height last,
+                                 std::uint64_t size) {
+    SANQUAN_TRY_ASSIGN(const std::uint64_t origin, load_size(store, start));
+    // Most pages reach their last block, so that one is tried first.
+    for (Height near = start, tried = last; gap_between(near.value, last.value) > 1;
+         tried = Height{std::midpoint(near.value, last.value)}) {
+        SANQUAN_TRY_ASSIGN(const std::uint64_t reached, load_size(store, tried));
+        (gap_between(origin, reached) < size ? near : last) = tried;
+    }
+    return last;
+}
+
 Status walk_index(const IndexStore& store, const journal::Filter& filter,
                   const journal::Visitor& visit) {
     using index_keys::kSpanBlocks;
@@ -99,6 +149,9 @@ Status walk_index(const IndexStore& store, const journal::Filter& filter,
     }
     const std::vector<Bytes> terms = terms_for(filter);
     for (bool goes_on = true; goes_on && from <= to;) {
+        if (walk_deadline != nullptr) {
+            SANQUAN_TRY(walk_deadline->check());
+        }
         SANQUAN_TRY_ASSIGN(const auto span,
                            next_span(store, terms, (filter.descending ? to : from) / kSpanBlocks,
                                      filter.descending));

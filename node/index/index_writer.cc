@@ -1,5 +1,6 @@
 #include "node/index/index_writer.h"
 
+#include <algorithm>
 #include <map>
 
 #include "ledger/model/block.h"
@@ -91,12 +92,23 @@ void add_history(const ReadView& state, const journal::FinalBlock& block, KvBatc
     }
 }
 
+// SECURITY: this counts only what /v1/blocks shows to every member, which is each receipt's number of results.
+std::uint64_t public_size(const journal::FinalBlock& block) {
+    std::uint64_t size = 0;
+    for (const journal::BlockTransaction& transaction : block.transactions) {
+        size += static_cast<std::uint64_t>(std::max(1, transaction.receipt.results_size()));
+    }
+    return size;
+}
+
 }  // namespace
 
 Status IndexWriter::add_block(KvBatch& batch) {
     const auto parent = replay_(extent_.to);
     extent_.to = extent_.to.next();
     const auto block = parse_final_block(ledger_, extent_.to);
+    extent_.size += std::max<std::uint64_t>(1, block ? public_size(*block) : 0);
+    batch.put(index_keys::size(extent_.to.value), index_keys::with_number({}, extent_.size));
     if (block) {
         add_history(*ledger_.state().view, *block, batch);
     } else {

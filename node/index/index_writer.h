@@ -18,6 +18,7 @@ struct IndexExtent {
     Height history_from{1};
     Height rows_from{1};
     Height to;
+    std::uint64_t size = 0;  // of the ledger up to `to`, see index_walk.h
 };
 
 class IndexWriter {

@@ -7,6 +7,7 @@
 #include "ledger/model/state_keys.h"
 #include "ledger/store/storage_faults.h"
 #include "node/base/log.h"
+#include "node/base/outcome_unknown.h"
 #include "node/service/past_view.h"
 #include "node/service/prover.h"
 #include "node/service/state_changes.h"
@@ -149,6 +150,8 @@ void LedgerServiceImpl::submit(Bytes raw, WaitFor wait, std::chrono::millisecond
                 auto known = find_transaction(answer->id);
                 if (known) {
                     known->duplicate = known->height.value > 0;
+                } else if (info(known.error().code).group != CodeGroup::kOperating) {
+                    known = tl::unexpected(outcome_unknown(known.error()));
                 }
                 done(std::move(known));  // an error too: another node can tell
                 return;

@@ -1,5 +1,7 @@
 #include "node/service/outcome_waiters.h"
 
+#include "node/base/outcome_unknown.h"
+
 namespace sanquan::node {
 namespace {
 
@@ -19,7 +21,7 @@ OutcomeWaiters::Ticket OutcomeWaiters::add(WaitFor wait, Clock::time_point deadl
 
 void OutcomeWaiters::watch(Ticket ticket, const TransactionId& id) {
     Done refused;
-    Error why{Code::kRateLimited, "16 others wait for this transaction already"};
+    Error why;
     {
         const std::lock_guard lock(mutex_);
         const auto found = waiters_.find(ticket);
@@ -33,6 +35,9 @@ void OutcomeWaiters::watch(Ticket ticket, const TransactionId& id) {
             found->second.watching = true;
             by_id_.emplace(id, ticket);
             return;
+        } else {
+            why = outcome_unknown(
+                {Code::kRateLimited, "16 others wait for this transaction already"});
         }
         refused = take(ticket);
     }
@@ -149,7 +154,7 @@ void OutcomeWaiters::on_evicted(const std::vector<std::pair<TransactionId, Error
                 continue;  // it is final; on_final tells
             }
             for (auto entry = by_id_.find(id); entry != by_id_.end(); entry = by_id_.find(id)) {
-                answers.push_back({take(entry->second), tl::unexpected(why)});
+                answers.push_back({take(entry->second), tl::unexpected(outcome_unknown(why))});
             }
         }
     }

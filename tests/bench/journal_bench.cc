@@ -1,6 +1,6 @@
 // Measures the journal over a million sales in LevelDB: indexing, a day's report, and a member's rows as CSV.
 //
-// Usage: bench_journal [--json] [--small]. The figures leave out HTTP and the look-up of names.
+// The figures leave out HTTP and the look-up of names. With --rows, journal_readers.h measures instead.
 #include <unistd.h>
 
 #include <chrono>
@@ -11,6 +11,8 @@
 #include "node/gateway/views/visible_journal.h"
 #include "node/reports/reports.h"
 #include "tests/bench/bench_report.h"
+#include "tests/bench/journal_readers.h"
+#include "tests/bench/options.h"
 #include "tests/support/sales_ledger.h"
 
 namespace sanquan::node {
@@ -43,8 +45,9 @@ double csv_rows_per_second(const SalesLedger& ledger, const HistoryIndex& index,
     std::size_t count = 0;
     const double seconds = seconds_of([&] {
         do {
-            const VisibleJournal rows(index, ledger.state(), {member, false});
-            const Sheet sheet = load_journal_page(ledger, rows, call).value();
+            const VisibleJournal rows(index, ledger.state(), {member, false},
+                                      VisibleJournal::Reading::kOnePage);
+            const Sheet sheet = load_journal_page(ledger, index, rows, call).value();
             SANQUAN_ASSERT(table_answer(call, *ledger.state().view, sheet).status == 200);
             count += sheet.tables[0].rows.size();
             call.query["cursor"] = sheet.next_cursor;
@@ -82,10 +85,21 @@ void measure(const std::filesystem::path& folder, int sales, bool json) {
 }  // namespace sanquan::node
 
 int main(int argc, char** argv) {
-    const std::set<std::string> flags(argv + 1, argv + argc);
+    bool json = false;
+    bool small = false;
+    std::uint64_t rows = 0;
+    sanquan::bench::parse_options(
+        argc, argv, "Measures the journal.",
+        {{"--json", &json, "One JSON object per line"},
+         {"--small", &small, "10,000 sales instead of a million"},
+         {"--rows", &rows,
+          "Measure submissions and health checks beside two readers of so many rows"}});
     const auto folder =
         std::filesystem::temp_directory_path() / ("bench-journal-" + std::to_string(getpid()));
-    sanquan::node::measure(folder, flags.contains("--small") ? 10'000 : 1'000'000,
-                           flags.contains("--json"));
+    if (rows > 0) {
+        sanquan::node::measure_beside_readers(folder, rows, json);
+    } else {
+        sanquan::node::measure(folder, small ? 10'000 : 1'000'000, json);
+    }
     std::filesystem::remove_all(folder);
 }

@@ -27,8 +27,8 @@ FINAL = 200, {"id": SIGNED.id, "stage": "final", "accepted": True, "height": "7"
 HANG_UP = None, None
 
 
-def problem(status, code):
-    return status, {"code": code, "title": "", "detail": ""}
+def problem(status, code, detail=""):
+    return status, {"code": code, "title": "", "detail": detail}
 
 
 def blocks(*heights):
@@ -81,6 +81,13 @@ class Faults(unittest.TestCase):
             error = error_of(self.client([first, expired]).submit, SIGNED)
             self.assertEqual(pickle.loads(pickle.dumps(error)).transaction, SIGNED)
 
+    def test_a_released_node_may_answer_429_after_admission(self):
+        for detail, is_unknown in (("too many unread responses for 10.0.0.1", True), ("answers that 10.0.0.1 has not read", True),
+                                   ("16 others wait for this transaction already", True), ("too many requests from 10.0.0.1", False)):
+            script = [problem(429, "RATE_LIMITED", detail), problem(400, "EXPIRED")]
+            errors = [error_of(self.client(script).submit, SIGNED), *self.client(script).submit_all([SIGNED] * 2)]
+            self.assertEqual([isinstance(error, sanquan.OutcomeUnknown) for error in errors], [is_unknown] * 3)
+
     def test_a_bundle_retries_only_what_is_open(self):
         lines = [FINAL[1], *(problem(status, code)[1] | {"status": status} for status, code in ((403, "SIG_INVALID"), (504, "TIMEOUT")))]
         client = self.client([(200, "".join(json.dumps(line) + "\n" for line in lines).encode()), problem(400, "EXPIRED")])
@@ -124,6 +131,16 @@ class Faults(unittest.TestCase):
         client = self.client([blocks(1, 2), blocks(4)], [blocks(3, 5)])
         self.assertEqual([event.height for event in itertools.islice(client.events(0), 4)], [1, 2, 3, 4])
         self.assertEqual([path for path, _ in self.seen], [f"/v1/events?after={height}" for height in (0, 2, 3)])
+
+    def test_events_stop_when_the_ledger_has_lost_our_block(self):
+        ours = "5-500-" + "a" * 64
+
+        def after(*positions):
+            named = "".join(f'event: position\ndata: {{"position":"{one}"}}\n\n' for one in positions)
+            return next(self.client([(200, named.encode() + blocks(6)[1])]).events(ours))
+        self.assertEqual(after("3-300-" + "b" * 64, ours).height, 6)
+        for other in ("5-500-" + "b" * 64, "3-501-" + "b" * 64):
+            self.assertEqual(error_of(after, other).code, "HISTORY_CHANGED")
 
     def test_a_voucher_of_something_else_is_refused(self):
         expected, files = next(recordings())

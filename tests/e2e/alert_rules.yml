@@ -4,6 +4,8 @@ tests:
   - interval: 1m
     input_series:
       - {series: 'up{job="sanquan",instance="a"}', values: 1+0x20 0+0x20}
+      - {series: 'up{job="sanquan-test",instance="b"}', values: 1+0x20 0+0x20}
+      - {series: 'up{job="postgres",instance="c"}', values: 1+0x20 0+0x20}
     alert_rule_test:
       - {alertname: SanquanNodeDown, eval_time: 20m, exp_alerts: []}
       - alertname: SanquanNodeDown
@@ -11,6 +13,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: sanquan, severity: critical, instance: a}
             exp_annotations: {summary: "a does not answer"}
+          - exp_labels: {job: sanquan-test, severity: critical, instance: b}
+            exp_annotations: {summary: "b does not answer"}
   - interval: 1m
     input_series:
       - {series: 'sanquan_quorum_margin{job="sanquan",instance="a"}', values: 0+0x20 -1+0x20}

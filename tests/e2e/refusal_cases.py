@@ -158,6 +158,9 @@ def bad_directory(bin_dir):
             taken.bind(second.address("client"))
             taken.listen()
             refused(second, ADDRESS, "ADDRESS_IN_USE", "client.listen", "choose another port")
+        unit = (ROOT / "network-config/packaging/sanquan-node@.service").read_text()
+        lasting = unit.partition("RestartPreventExitStatus=")[2].splitlines()[0].split()
+        expect("systemd starts a node again whose address came late", str(ADDRESS) not in lasting and str(DAMAGED) in lasting)
         network.start([second])
 
 

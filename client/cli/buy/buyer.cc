@@ -12,6 +12,7 @@
 #include "client/cli/shell/receipt_text.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/signing_keys.h"
+#include "client/lib/submit_doubt.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::cli::buy {
@@ -108,12 +109,22 @@ Result<Sent> Buyer::send(const std::vector<wire::Operation>& operations) {
     SANQUAN_TRY_ASSIGN(const auto built, builder.build());
     SANQUAN_TRY_ASSIGN(const auto transaction, sign_whole(*context_, built, {id_}));
     constexpr std::chrono::milliseconds kWait{2'000};  // short, so that a longer wait is shown
-    SANQUAN_TRY_ASSIGN(auto answer, ask_until_answered([&]() -> Result<client::SubmitAnswer> {
-                           auto one = ledger_.submit(transaction, client::Stage::kFinal, kWait);
-                           return one && one->stage == "admitted"
-                                      ? fail(Code::kTimeout, "transaction " + one->id.hex())
-                                      : std::move(one);
-                       }));
+    client::SubmitDoubt doubt;
+    const auto submit = [&]() -> Result<client::SubmitAnswer> {
+        auto one = ledger_.submit(transaction, client::Stage::kFinal, kWait);
+        if (one && one->stage == "admitted") {
+            one = fail(Code::kTimeout, "transaction " + one->id.hex());
+        }
+        if (!one) {
+            doubt.note(one.error());
+        }
+        return one;
+    };
+    auto submitted = ask_until_answered(submit);
+    if (!submitted) {
+        return tl::unexpected(doubt.settle(submitted.error()));
+    }
+    const client::SubmitAnswer& answer = *submitted;
     height_ = std::max(height_, answer.height);
     const boost::json::object& receipt = member_object(answer.body, "receipt");
     const auto results = member_objects(receipt, "results");
@@ -137,7 +148,5 @@ Error Buyer::refusal_of(const Sent& sent) const {
                                         "账本已拒绝；参见 `sanquan explain {0} --as {1}`",
                                         member_text(sent.answer, "id"), id_)};
 }
-
-std::string default_reference(const std::string& listing) { return "buy-" + listing; }
 
 }  // namespace sanquan::cli::buy

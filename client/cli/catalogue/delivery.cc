@@ -177,8 +177,7 @@ Status note_results(const Batch& batch, const Result<std::vector<json::object>>&
         return {};
     }
     const Code code = results ? Code::kBadAnswer : results.error().code;
-    const bool is_open =
-        code == Code::kTimeout || code == Code::kUnreachable || code == Code::kBadAnswer;
+    const bool is_open = info(code).group == CodeGroup::kOperating;
     for (const OnResult& on_result : batch.items) {
         on_result(is_open ? Delivery::kUnanswered : Delivery::kRefused, {{"code", text(code)}});
     }

@@ -2,6 +2,8 @@
 
 #include <chrono>
 
+#include "client/lib/submit_doubt.h"
+
 namespace sanquan::cli {
 namespace {
 
@@ -76,6 +78,7 @@ void NodeForwarder::forward(const BrowserRequest& request, BrowserConnection& br
     };
     Result<client::HttpResponse> best =
         fail(Code::kNotFound, "X-Sanquan-Node names no node of the profile");
+    client::SubmitDoubt doubt;
     // Repeating a request is safe, because a transaction counts only once.
     for (const std::size_t index : candidates(name)) {
         auto& node = clients_.try_emplace(index, nodes_[index]).first->second;
@@ -83,6 +86,9 @@ void NodeForwarder::forward(const BrowserRequest& request, BrowserConnection& br
                                      : node.request(forwarded, timeout);
         if (streaming) {
             return;  // the browser resumes from its last event
+        }
+        if (client::is_submission(forwarded)) {
+            doubt.note(response);
         }
         if (response || !best) {
             best = std::move(response);
@@ -94,6 +100,7 @@ void NodeForwarder::forward(const BrowserRequest& request, BrowserConnection& br
             break;
         }
     }
+    best = doubt.settle(std::move(best));
     if (best) {
         relay_answer(*best, browser);
     } else {

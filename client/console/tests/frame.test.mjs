@@ -58,11 +58,24 @@ async function readDraft(stage, page) {
   }
 }
 
+async function signInWithSlowClock(stage) {
+  const page = await stage.open('');
+  await page.evaluate(() => {
+    const now = Date.now;
+    Date.now = () => now() - 90_000;
+  });
+  const refused = stage.signIn(page, BANK).catch(() => {});
+  await page.getByText(/clock differs from the node's by \d+ seconds/).waitFor();
+  await page.close();
+  await refused;
+}
+
 test('the frame', async (t) => {
   const stage = await startStage();
   t.after(() => stage.close());
   const cli = async (words, document) =>
     JSON.parse((await stage.play('cli', ['--json', ...words], { stdin: JSON.stringify(document) })).stdout);
+  await signInWithSlowClock(stage);
   const { registration } = await cli(['key', 'new', MEMBER, '--algorithm', 'ecdsa-p256']);
   await stage.play('do', ['X-INFORMATISATION-AUTHORITY', 'register_organisation'], {
     id: MEMBER,

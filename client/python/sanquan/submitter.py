@@ -42,7 +42,6 @@ class Submitter:
                 return await asyncio.gather(*map(self._settle, transactions, answer.split(b"\n")))
             except SanquanError as error:
                 self._without_bundles.add(node)
-                request.in_doubt |= error.status == 429  # a node also says so when it has no room for the response
                 if error.status is None:
                     self._transport.demote(node)
         return await asyncio.gather(*(self._retry(one, in_doubt=request.in_doubt) for one in transactions))

@@ -65,7 +65,10 @@ def is_node_specific(error: SanquanError) -> bool:
 
 def leaves_doubt(error: SanquanError) -> bool:
     """Whether the node may have acted on the request despite this answer."""
-    return error.code in ("BAD_ANSWER", "DUPLICATE") or (error.status or 0) >= 500
+    if error.code == "RATE_LIMITED":
+        # Released nodes also answer so when they have no room for a receipt. Only this sentence precedes admission.
+        return "requests from " not in str(error.problem.get("detail"))
+    return error.code in ("BAD_ANSWER", "DUPLICATE", "NOT_FOUND") or (error.status or 0) >= 500
 
 
 @dataclass

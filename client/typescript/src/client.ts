@@ -1,5 +1,6 @@
 // The client that applications use: it reads, signs and submits on behalf of one organisation.
 import { toHex, utf8 } from "./bytes.js";
+import { ledgerTime } from "./clock.js";
 import type { Chain } from "./crypto/digest.js";
 import { authorization, type Signer } from "./crypto/signer.js";
 import { check } from "./error.js";
@@ -16,7 +17,7 @@ import { Listings } from "./trade/listings.js";
 import { Orders } from "./trade/orders.js";
 import { Rights } from "./trade/rights.js";
 import { Session } from "./trade/session.js";
-import { type BuildOptions, type Operation, Transaction } from "./transaction.js";
+import { type BuildOptions, type Operation, Transaction, VALIDITY_MS } from "./transaction.js";
 
 export interface ClientOptions {
   /** Base addresses, in order of preference. */
@@ -28,7 +29,7 @@ export interface ClientOptions {
 }
 
 export interface EventOptions {
-  /** The last height that you have handled; the current height by default. */
+  /** The `data.position` of the last block that you have handled, or its height; the current height by default. */
   after?: string | number | bigint;
   signal?: AbortSignal;
   /** Hears of each failed connection. The stream keeps trying. */
@@ -124,6 +125,11 @@ export class Client {
     return this.get("/v1/status");
   }
 
+  /** The time from which deadlines count, in milliseconds: this machine's clock, or the last block's time if that is later. */
+  ledgerTime(): Promise<number> {
+    return ledgerTime(this.nodes);
+  }
+
   /** The organisation that registered this key. */
   async organisationOf(signer: Signer): Promise<string> {
     const { records } = await this.as("", signer).get<{ records: { record: KeyRecord }[] }>("/v1/records", {
@@ -169,7 +175,7 @@ export class Client {
     yield* follow(
       this.nodes,
       this.signed({ path: "/v1/events", signal }),
-      BigInt(after ?? (await this.status()).height),
+      after ?? (await this.status()).height,
       onRetry,
     );
   }
@@ -178,7 +184,9 @@ export class Client {
   async build(operations: Operation[], options: Partial<BuildOptions> = {}): Promise<Transaction> {
     const sender = options.sender ?? this.identity?.organisation;
     check(sender, "NO_SIGNING_KEY", "this client has no identity; use client.as(organisation, key)");
-    return Transaction.build(this.chain, await withUseReferences(this.nodes, operations), { ...options, sender });
+    const completed = await withUseReferences(this.nodes, operations);
+    const validUntilMs = options.validUntilMs ?? (await this.ledgerTime()) + VALIDITY_MS;
+    return Transaction.build(this.chain, completed, { ...options, sender, validUntilMs });
   }
 
   /** As `build`, but a node encodes the transaction too. BAD_ANSWER if its bytes say anything else. */

@@ -16,14 +16,14 @@ export interface BuildOptions {
   mode?: "ATOMIC" | "INDEPENDENT";
   /** The organisations that sign besides the sender. */
   cosigners?: string[];
-  /** Five minutes from now by default, and at most an hour. */
+  /** Five minutes from now by default, and at most an hour. `Client.build` counts them from the ledger's time. */
   validUntilMs?: number | string;
 }
 
 const BYTES_MAX = 1 << 20;
 const OPERATIONS_MAX = 1000;
 const SIGNATURES_MAX = 64;
-const VALIDITY_MS = 300_000;
+export const VALIDITY_MS = 300_000;
 
 function checkBody(chain: Chain, body: decoded.TransactionBody): void {
   const { sender, cosigners, operations } = body;

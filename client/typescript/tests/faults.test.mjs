@@ -10,7 +10,7 @@ const key = generateKey();
 const issue = (amount) => [{ issue_money: { to: "X-B", money: { currency: "CNY", amount } } }];
 const transaction = await Transaction.build(chain, issue("5"), { sender: "X-A" }).sign(key);
 const json = (body, status = 200) => new Response(JSON.stringify(body), { status });
-const problem = (code, status) => () => json({ code }, status);
+const problem = (code, status, detail) => () => json({ code, detail }, status);
 const lost = () => Promise.reject(new Error("connection reset"));
 const sealed = () => json({ id: transaction.id, stage: "sealed", accepted: true });
 
@@ -47,6 +47,34 @@ test("a refusal after a lost answer is not reported as a refusal", async () => {
   });
 });
 
+test("a released node may answer 429 after admission", async () => {
+  const [expired, unknown] = [problem("EXPIRED", 409), problem("NOT_FOUND", 404)];
+  for (const [detail, code] of [
+    ["too many unread responses for 10.0.0.1", "TIMEOUT"],
+    ["answers that 10.0.0.1 has not read", "TIMEOUT"],
+    ["16 others wait for this transaction already", "TIMEOUT"],
+    ["too many requests from 10.0.0.1", "EXPIRED"],
+  ]) {
+    const { client } = scripted(problem("RATE_LIMITED", 429, detail), expired, unknown, unknown);
+    await assert.rejects(client.submit(transaction), { code });
+  }
+});
+
+test("expiry counts from the ledger's time, which one node of four cannot move", async () => {
+  const tomorrow = Date.now() + 86_400_000;
+  const endWith = async (...times) => {
+    const fetch = async (url) =>
+      times[new URL(url).host[1]] ? json({ time_ms: String(times[new URL(url).host[1]]) }) : lost();
+    const client = new Client({ chain, nodes: times.map((_, index) => `https://n${index}.invalid`), fetch });
+    return Number((await client.build(issue("5"), { sender: "X-A" })).content.valid_until_ms);
+  };
+  assert.equal(await endWith(tomorrow + 9, 0, tomorrow, 0), tomorrow + 300_000);
+  for (const others of [0, 1]) {
+    const end = await endWith(tomorrow, others, others, others);
+    assert.ok(end > Date.now() && end < tomorrow);
+  }
+});
+
 test("prepare refuses another body, message or id", async () => {
   const prepared = (content) => {
     const { id, body, message } = new Transaction(chain, encode("TransactionBody", content));
@@ -57,7 +85,7 @@ test("prepare refuses another body, message or id", async () => {
       const asked = JSON.parse(Buffer.from(body));
       return json({ ...prepared(asked), [part]: prepared({ ...asked, operations: issue("500") })[part] });
     });
-    await assert.rejects(client.prepare(issue("5")), { code: "BAD_ANSWER" });
+    await assert.rejects(client.prepare(issue("5"), { validUntilMs: 1 }), { code: "BAD_ANSWER" });
   }
 });
 
@@ -81,6 +109,19 @@ test("events survive a cut and a gap, and end when every node is pruned", async 
     { code: "HISTORY_PRUNED" },
   );
   assert.deepEqual([heights.join(""), calls.map(({ url }) => url.at(-1)).join("")], ["123", "01133"]);
+});
+
+test("events wait for a node that lags, and stop when the ledger has lost our block", async () => {
+  const [ours, theirs] = [`5-500-${"a".repeat(64)}`, "b".repeat(64)];
+  const after = (...positions) => {
+    const named = positions.map((one) => `event: position\ndata: {"position":"${one}"}\n\n`).join("");
+    const { client } = scripted(() => new Response(`${named}event: block\ndata: {"height":"6"}\n\n`));
+    return client.events({ after: ours }).next();
+  };
+  assert.equal((await after(`3-300-${theirs}`, ours)).value.data.height, "6");
+  for (const other of [`5-500-${theirs}`, `3-501-${theirs}`]) {
+    await assert.rejects(after(other), { code: "HISTORY_CHANGED" });
+  }
 });
 
 test("a walk outlasts rate limits and empty pages, and ends with a feed", async () => {
@@ -119,7 +160,7 @@ test("a paid use gets a reference only where the rules know one", async () => {
     { record_use: { grant: "G", action: "USE", count: "1", paid: { currency: "CNY", amount: "5" }, ...more } },
   ];
   const referenceOf = async (client, operations) =>
-    (await client.build(operations)).content.operations[0].record_use.reference;
+    (await client.build(operations, { validUntilMs: 1 })).content.operations[0].record_use.reference;
   const newest = scripted(() => json({ rules: 3 }));
   const operations = use();
   assert.match(await referenceOf(newest.client, operations), /^use-[0-9a-f]{24}$/);

@@ -15,6 +15,7 @@
 #include <utility>
 
 #include "ledger/base/limits.h"
+#include "node/base/outcome_unknown.h"
 #include "node/base/wall_clock.h"
 #include "node/gateway/http/client_certificate.h"
 #include "node/gateway/http/event_stream.h"
@@ -118,6 +119,11 @@ std::string head_text(const http::response_header<>& head) {
     }
     out += "\r\n";
     return out;
+}
+
+bool is_submission(const Call& call) {
+    return call.method == "POST" &&
+           (call.path == "/v1/transactions" || call.path == "/v1/transactions:bundle");
 }
 
 class Session {
@@ -340,6 +346,8 @@ class Session {
         // A hand-written reader may take an id without data for an event, so only those that name the format get one.
         const bool needs_cursor = call->last_event_id.empty() && call->query.empty() &&
                                   call->accept.find(kEventStream) != std::string::npos;
+        const bool submits = is_submission(*call);
+        const bool needs_positions = call->accept.find("positions=1") != std::string::npos;
         seat_.set_busy(true);
         Underway::Mark underway(*shared_->underway);
         Answer answer = co_await ask(*route, std::move(*call));
@@ -358,10 +366,10 @@ class Session {
             EventStream events(
                 stream_, shared_, remote_, *answer.events_after,
                 certificate_ ? std::optional(certificate_->not_after) : std::nullopt);
-            co_await events.run(needs_cursor);
+            co_await events.run(needs_cursor, needs_positions);
             co_return false;
         }
-        co_return co_await send(std::move(answer), keep_alive);
+        co_return co_await send(std::move(answer), keep_alive, submits);
     }
 
     // Runs the handler and waits for its reply without holding a thread.
@@ -382,18 +390,20 @@ class Session {
         co_return meeting->answer->later ? meeting->answer->later() : std::move(*meeting->answer);
     }
 
-    awaitable<bool> send(Answer answer, bool keep_alive) {
+    // `submits`: the answer may be about a transaction in the pool or on the ledger, so no refusal may take its place.
+    awaitable<bool> send(Answer answer, bool keep_alive, bool submits = false) {
         if (answer.charge && answer.status < 400) {
             // What is final is told whatever the budget: who does not hear of it may pay twice.
             shared_->gate.charge(remote_, 1, AdmissionGate::Clock::now());
         } else if (answer.charge && !shared_->gate.spend(remote_, AdmissionGate::Clock::now())) {
-            answer = problem(Error{Code::kRateLimited, "too many refused requests"}, language_);
+            answer = problem(Error{Code::kRateLimited, "too many refused requests from " + remote_},
+                             language_);
             keep_alive = false;
         }
         // BOUND: what clients have not read yet, together with the bodies that are being read.
         if (!body_share_.grow_to(answer.body.size(), 0)) {
-            answer = problem(Error{Code::kRateLimited, "too many unread responses for " + remote_},
-                             language_);
+            const Error full{Code::kRateLimited, "too many unread responses for " + remote_};
+            answer = problem(submits ? outcome_unknown(full) : full, language_);
             keep_alive = false;
         }
         http::response<http::string_body> message;

@@ -374,7 +374,13 @@ void add_asset_routes(Router& router, const RouteContextPtr& context) {
     route("/v1/assets/{code}", {}, &show_asset);
     route("/v1/assets/{code}/history", {"only", "cursor", "limit"}, &show_history);
     route("/v1/assets/{code}/revisions", {"cursor", "limit"}, &show_revisions);
-    route("/v1/assets/{code}/provenance", {}, &show_provenance);
+    router.add(
+        {"GET",
+         "/v1/assets/{code}/provenance",
+         {},
+         public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
+             return show_provenance(*context, call, viewer);
+         })});
     router.add("GET", "/v1/assets/{code}/sale", {"seller", "buyer", "basis_points"},
                member_read(context, [context](const Call& call, const Viewer&) {
                    return show_sale(*context, call);

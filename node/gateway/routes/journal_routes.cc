@@ -19,9 +19,12 @@ Answer journal_answer(const RouteContext& context, const Call& call, const Visib
 }
 
 Result<Answer> show_journal(const RouteContext& context, const Call& call, const Viewer& viewer) {
-    const VisibleJournal rows(context.indexes->history(), context.ledger.state(), viewer);
-    const ReferencedJournal searched(rows, context.indexes->history());
-    return journal_answer(context, call, rows, load_journal_page(context.ledger, searched, call));
+    HistoryIndex& index = context.indexes->history();
+    const VisibleJournal rows(index, context.ledger.state(), viewer,
+                              VisibleJournal::Reading::kOnePage);
+    const ReferencedJournal searched(rows, index);
+    return journal_answer(context, call, rows,
+                          load_journal_page(context.ledger, index, searched, call));
 }
 
 Result<Answer> show_statement(const RouteContext& context, const Call& call, const Viewer& viewer) {
@@ -32,7 +35,8 @@ Result<Answer> show_statement(const RouteContext& context, const Call& call, con
                     "only auditors and the informatisation authority may read another "
                     "organisation's statement");
     }
-    const VisibleJournal rows(context.indexes->history(), context.ledger.state(), viewer);
+    const VisibleJournal rows(context.indexes->history(), context.ledger.state(), viewer,
+                              VisibleJournal::Reading::kOnePage);
     return journal_answer(
         context, call, rows,
         load_statement_page(context.ledger, context.indexes->history(), rows, call, party));
@@ -51,18 +55,20 @@ Result<Answer> show_height_at(const LedgerService& ledger, const Call& call) {
 }  // namespace
 
 void add_journal_routes(Router& router, const RouteContextPtr& context) {
-    router.add("GET", "/v1/journal",
-               {"from", "to", "day", "at", "zone", "format", "lang", "party", "asset", "sector",
-                "kind", "code", "reference", "order", "limit", "cursor"},
-               member_read(context, [context](const Call& call, const Viewer& viewer) {
-                   return show_journal(*context, call, viewer);
-               }));
-    router.add("GET", "/v1/statement",
-               {"from", "to", "day", "at", "zone", "format", "lang", "party", "currency", "limit",
-                "cursor"},
-               member_read(context, [context](const Call& call, const Viewer& viewer) {
-                   return show_statement(*context, call, viewer);
-               }));
+    router.add({"GET",
+                "/v1/journal",
+                {"from", "to", "day", "at", "zone", "format", "lang", "party", "asset", "sector",
+                 "kind", "code", "reference", "order", "limit", "cursor"},
+                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+                    return show_journal(*context, call, viewer);
+                })});
+    router.add({"GET",
+                "/v1/statement",
+                {"from", "to", "day", "at", "zone", "format", "lang", "party", "currency", "limit",
+                 "cursor"},
+                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+                    return show_statement(*context, call, viewer);
+                })});
     router.add("GET", "/v1/time/{when}", {"zone"},
                public_read(context, [context](const Call& call, const MaybeViewer& /*viewer*/) {
                    return show_height_at(context->ledger, call);

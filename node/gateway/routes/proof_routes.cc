@@ -134,10 +134,12 @@ void add_proof_routes(Router& router, const RouteContextPtr& context) {
                member_read(context, [context](const Call& call, const Viewer& viewer) {
                    return prove_receipt(*context, call, viewer);
                }));
-    router.add("GET", "/v1/proofs/trade", {"id", "reference"},
-               member_read(context, [context](const Call& call, const Viewer& viewer) {
-                   return prove_trade(*context, call, viewer);
-               }));
+    router.add({"GET",
+                "/v1/proofs/trade",
+                {"id", "reference"},
+                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+                    return prove_trade(*context, call, viewer);
+                })});
     router.add("GET", "/v1/proofs/state", {"key", "at"},
                public_read(context, [context](const Call& call, const MaybeViewer& viewer) {
                    return prove_state(*context, call, viewer);

@@ -99,8 +99,8 @@ void add_report_routes(Router& router, const RouteContextPtr& context) {
         const auto show = [context, report](const Call& call, const Viewer& viewer) {
             return show_report(*context, call, viewer, report);
         };
-        router.add("GET", path, std::move(parameters),
-                   member_read(context, show, Reach::kWholeState));
+        router.add({"GET", path, std::move(parameters),
+                    member_list(router, context, show, Reach::kWholeState)});
     };
     route("/v1/reports/market-day", reports::market_day, {"sector", "top"});
     route("/v1/reports/catalogue", reports::catalogue, {});

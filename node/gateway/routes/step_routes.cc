@@ -109,7 +109,12 @@ class StepReader {
         offices.erase("");
         steps::Question asked = question(code, offices);
         asked.intent = intent;
+        const std::size_t rows_before = listings_.rows_read();
         SANQUAN_TRY_ASSIGN(asked.listings, listings_.of(state_, code));
+        // SECURITY: rows that the reader may not see must not move the end of a page.
+        if (asked.insight == steps::Insight::kWhole) {
+            visible_rows_ += listings_.rows_read() - rows_before;
+        }
         return way_json(asked, steps::find_way(asked));
     }
 
@@ -157,7 +162,7 @@ class StepReader {
     }
 
     [[nodiscard]] bool is_spent() const {
-        return ways_ >= kWaysMax || listings_.rows_read() >= kStepRowsMax;
+        return ways_ >= kWaysMax || visible_rows_ >= kStepRowsMax;
     }
     [[nodiscard]] double work() const { return static_cast<double>(ways_) / kWaysPerToken; }
 
@@ -202,6 +207,7 @@ class StepReader {
     contracts::BlockContext block_;
     AssetListings listings_;
     std::size_t ways_ = 0;
+    std::size_t visible_rows_ = 0;
 };
 
 Result<Answer> show_steps(const RouteContext& context, const OfficeIds& offices, const Call& call,
@@ -296,11 +302,13 @@ Result<Answer> list_cases(const RouteContext& context, const OfficeIds& offices,
 
 void add_step_routes(Router& router, const RouteContextPtr& context) {
     const auto offices = std::make_shared<const OfficeIds>(founding_offices(context->ledger));
-    router.add(
-        "GET", "/v1/assets/{code}/steps", {"seller", "price", "term_ms", "purpose", "exchange"},
-        public_read(context, [context, offices](const Call& call, const MaybeViewer& viewer) {
-            return show_steps(*context, *offices, call, viewer);
-        }));
+    router.add({"GET",
+                "/v1/assets/{code}/steps",
+                {"seller", "price", "term_ms", "purpose", "exchange"},
+                public_list(router, context,
+                            [context, offices](const Call& call, const MaybeViewer& viewer) {
+                                return show_steps(*context, *offices, call, viewer);
+                            })});
     router.add(
         {"GET",
          "/v1/steps",

@@ -12,6 +12,7 @@
 
 #include "ledger/codec/canonical.h"
 #include "ledger/model/fact_money.h"
+#include "node/base/outcome_unknown.h"
 #include "node/gateway/views/receipt_json.h"
 
 namespace sanquan::node {
@@ -116,7 +117,7 @@ Answer submit_answer(Language language, const Answer& stamped,
     }
     auto body = outcome_text(*outcome);
     if (!body) {
-        return problem(body.error(), language);
+        return refusal_answer(language, outcome_unknown(body.error()), id);
     }
     Answer answer;
     answer.status = outcome->receipt == nullptr ? 202 : 200;

@@ -115,6 +115,29 @@ Result<journal::Filter> read_row_filter(const Call& call, const PageRequest& req
     return filter;
 }
 
+// Narrows the filter to the blocks of one page, and returns the place after which the next page starts, if there is one.
+// SECURITY: a caller chooses where a page starts, so a count of hidden rows would let it find them. The end therefore depends only
+// on the blocks' public sizes: not on the reader, the filter, or the blocks that the index lets a walk skip.
+Result<std::optional<journal::Place>> narrow_to_page(const HistoryIndex& index,
+                                                     journal::Filter& filter) {
+    filter.from = std::max(filter.from, Height{1});
+    // The index leads straight to these rows. A program that took an empty page for "not booked" would book twice.
+    if (filter.from > filter.to || !filter.reference.empty() || !filter.asset.empty()) {
+        return std::nullopt;
+    }
+    Height& last = filter.descending ? filter.from : filter.to;
+    const Height first = filter.descending ? filter.to : filter.from;
+    const Height start =
+        filter.after ? std::clamp(filter.after->height, filter.from, filter.to) : first;
+    SANQUAN_TRY_ASSIGN(const Height end, index.page_end(start, last, kRowsExaminedMax));
+    if (end == last) {
+        return std::nullopt;
+    }
+    last = end;
+    const std::uint32_t edge = filter.descending ? 0 : UINT32_MAX;
+    return journal::Place{end, edge, edge, edge};
+}
+
 // The currencies that a statement may need. On a node that joined from a snapshot, a balance may never have moved.
 Result<std::set<std::string>> statement_currencies(const LedgerService& ledger,
                                                    const HistoryIndex& index, const Call& call,
@@ -145,6 +168,7 @@ struct StatementPage {
     StateReplay replay;
     const bool shows_unused;  // an account with no money and no movement
     Sheet sheet{"statement", request.period, {journal::statement_table()}};
+    std::uint64_t examined = 0;  // rows that the reader may see
 
     Result<Amount> balance_at(const journal::Account& account, Height height) const {
         SANQUAN_TRY_ASSIGN(const auto state, replay(height));
@@ -166,6 +190,12 @@ struct StatementPage {
         return {};
     }
 
+    void end_after(const journal::Place& place, const journal::Account& account) {
+        sheet.next_cursor = request.cursor_after(place) + '_' + account.currency + '_' +
+                            account.balance.to_string() + '_' + account.debits.to_string() + '_' +
+                            account.credits.to_string();
+    }
+
     // Adds the account's lines until the page is full, and then sets the cursor.
     Status book(journal::Account& account) {
         auto& lines = sheet.tables[0].rows;
@@ -175,14 +205,15 @@ struct StatementPage {
                                      .party = account.party,
                                      .after = account.last};
         SANQUAN_TRY(rows.walk(filter, [&](const journal::Row& row) {
+            ++examined;
             if (!account.is_moved_by(row)) {
-                return true;
+                if (examined >= kRowsExaminedMax) {
+                    end_after(row.place, account);
+                }
+                return examined < kRowsExaminedMax;
             }
             if (lines.size() >= request.limit) {
-                sheet.next_cursor = request.cursor_after(account.last.value_or(journal::Place())) +
-                                    '_' + account.currency + '_' + account.balance.to_string() +
-                                    '_' + account.debits.to_string() + '_' +
-                                    account.credits.to_string();
+                end_after(account.last.value_or(journal::Place()), account);
                 return false;
             }
             auto line = account.book(row);
@@ -215,11 +246,15 @@ struct StatementPage {
 
 }  // namespace
 
-Result<Sheet> load_journal_page(const LedgerService& ledger, const journal::Journal& rows,
-                                const Call& call) {
+Result<Sheet> load_journal_page(const LedgerService& ledger, const HistoryIndex& index,
+                                const journal::Journal& rows, const Call& call) {
     SANQUAN_TRY_ASSIGN(const PageRequest request, read_page_request(ledger, call, 3));
-    SANQUAN_TRY_ASSIGN(const journal::Filter filter, read_row_filter(call, request));
-    Sheet sheet{"journal", request.period, {journal::journal_table()}};
+    SANQUAN_TRY_ASSIGN(journal::Filter filter, read_row_filter(call, request));
+    SANQUAN_TRY_ASSIGN(const auto end, narrow_to_page(index, filter));
+    Sheet sheet{"journal",
+                request.period,
+                {journal::journal_table()},
+                end ? request.cursor_after(*end) : ""};
     journal::Place last;
     SANQUAN_TRY(rows.walk(filter, [&](const journal::Row& row) {
         if (sheet.tables[0].rows.size() == request.limit) {

@@ -6,9 +6,12 @@
 
 namespace sanquan::node {
 
+// BOUND: a page ends with a cursor after about so many rows examined.
+constexpr std::uint64_t kRowsExaminedMax = 100'000;
+
 // `rows` is the journal as the caller may see it. Both return kBadRequest, and the errors of period_of and of a walk.
-Result<Sheet> load_journal_page(const LedgerService& ledger, const journal::Journal& rows,
-                                const Call& call);
+Result<Sheet> load_journal_page(const LedgerService& ledger, const HistoryIndex& index,
+                                const journal::Journal& rows, const Call& call);
 
 // Opening and closing balances come from the state and the lines from the journal; kStateMismatch if they disagree.
 Result<Sheet> load_statement_page(const LedgerService& ledger, const HistoryIndex& index,

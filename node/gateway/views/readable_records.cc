@@ -9,7 +9,6 @@ namespace sanquan::node {
 namespace {
 
 constexpr std::size_t kRecordsPerRange = 500;
-constexpr auto kHiddenWorkTimeMax = std::chrono::seconds(30);
 // A hundred records cost a token. The meter counts them, because it also charges a request that fails.
 constexpr auto kBytesPerHiddenRecord = static_cast<std::uint64_t>(kReadBytesPerToken / 100);
 

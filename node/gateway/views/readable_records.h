@@ -17,6 +17,9 @@
 
 namespace sanquan::node {
 
+// BOUND: how long one request may pass over records or rows.
+constexpr auto kHiddenWorkTimeMax = std::chrono::seconds(30);
+
 // What a request pays for the hidden things that it passes over.
 class HiddenWork {
   public:

@@ -8,7 +8,7 @@
 namespace sanquan::node {
 namespace {
 
-constexpr double kJournalRowsPerToken = 4'096;
+constexpr double kJournalRowsPerToken = 256;
 constexpr double kAssetLookUpsPerToken = 256;
 // So many reads of asset records cost about as much as a walk over the reader's own rows.
 constexpr std::size_t kAssetLookUpsPerWalk = 20'000;
@@ -80,7 +80,7 @@ bool VisibleJournal::oversees(const std::string& asset) const {
     const auto [known, is_new] = assets_.try_emplace(asset);
     if (is_new) {
         known->second = sees_any_asset(now_, {asset}, viewer_);
-        if (assets_.size() == kAssetLookUpsPerWalk) {
+        if (reading_ == Reading::kLong && assets_.size() == kAssetLookUpsPerWalk) {
             collect_own_assets();
         }
     }

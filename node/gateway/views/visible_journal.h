@@ -1,6 +1,7 @@
 // The journal as one organisation may see it. One per request.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <unordered_map>
@@ -14,9 +15,13 @@ namespace sanquan::node {
 
 class VisibleJournal final : public journal::Journal {
   public:
+    // A long reading may walk all the viewer's own rows once, to save look-ups. One page must not.
+    enum class Reading : std::uint8_t { kLong, kOnePage };
+
     // SECURITY: `now` is the present state, so that a past height does not bring back a lost right.
-    VisibleJournal(const journal::Journal& all, StateSnapshot now, Viewer viewer)
-        : all_(all), now_(std::move(now)), viewer_(std::move(viewer)) {}
+    VisibleJournal(const journal::Journal& all, StateSnapshot now, Viewer viewer,
+                   Reading reading = Reading::kLong)
+        : all_(all), now_(std::move(now)), viewer_(std::move(viewer)), reading_(reading) {}
 
     Status walk(const journal::Filter& filter, const journal::Visitor& visit) const override;
     // Whether the viewer may see the row's parties and price.
@@ -31,6 +36,7 @@ class VisibleJournal final : public journal::Journal {
     const journal::Journal& all_;
     StateSnapshot now_;
     Viewer viewer_;
+    Reading reading_;
     mutable std::unordered_map<std::string, bool> assets_;
     mutable std::unordered_map<std::string, bool> sectors_;
     mutable std::optional<std::unordered_set<std::string>> own_assets_;

@@ -238,7 +238,7 @@ class FakeLedger final : public LedgerService {
         if (before_past_) {
             SANQUAN_TRY(before_past_());
         }
-        if (at > Height{1}) {
+        if (at > Height{1} && (!keeps_journal_ || at != state().height)) {
             return fail(Code::kNotFound);
         }
         StateSnapshot then = state();

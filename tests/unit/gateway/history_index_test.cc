@@ -6,6 +6,7 @@
 #include <future>
 
 #include "ledger/store/memory_kv_store.h"
+#include "node/index/index_keys.h"
 #include "node/index/subjects.h"
 #include "tests/support/catch.h"
 #include "tests/unit/gateway/test_server.h"
@@ -54,7 +55,7 @@ TEST_CASE("a history index of another chain or ahead of the ledger is built agai
     auto store = std::make_unique<MemoryKvStore>();
     KvBatch batch;
     SECTION("another chain") { batch.put("c", Bytes(32, 'x')); }
-    SECTION("ahead") { batch.put("c", ledger.chain().id.bytes() + "5"); }
+    SECTION("ahead") { batch.put("c", ledger.chain().id.bytes() + Bytes(index_keys::kVersion)); }
     SECTION("an older form") { batch.put("c", ledger.chain().id.bytes()); }
     batch.put("h", Bytes(7, '\0') + Bytes(1, '\x09'));
     batch.put("eX-BUYER" + Bytes(1, '\0') + Bytes(16, '\x05'), "");
@@ -75,8 +76,9 @@ TEST_CASE("a history index that outlived its blocks is built again", "[gateway]"
     ledger.repeat_block(6);
     auto store = std::make_unique<MemoryKvStore>();
     KvBatch batch;
-    batch.put("c", ledger.chain().id.bytes() + "5");
+    batch.put("c", ledger.chain().id.bytes() + Bytes(index_keys::kVersion));
     batch.put("h", Bytes(7, '\0') + Bytes(1, '\x03'));
+    batch.put(index_keys::size(3), index_keys::with_number({}, 3));
     batch.put("eX-BUYER" + Bytes(1, '\0') + Bytes(7, '\0') + Bytes(1, '\x02') + Bytes(8, '\0'), "");
     REQUIRE(store->write(batch, /*sync=*/false));
     const std::uint64_t first =

@@ -16,7 +16,10 @@ namespace sanquan::node {
 
 // A running gateway and the address under which clients find it.
 struct Server {
-    explicit Server(GatewayLimits limits = {}, const std::filesystem::path& console_dir = {})
+    // `prepare` sees the ledger before the gateway does.
+    explicit Server(GatewayLimits limits = {}, const std::filesystem::path& console_dir = {},
+                    const std::filesystem::path& index_dir = {},
+                    const std::function<void(FakeLedger&)>& prepare = {})
         : key(SigningKey::generate(KeyAlgorithm::kEcdsaP256)) {
         GatewayConfig config;
         config.host = "127.0.0.1";
@@ -25,6 +28,10 @@ struct Server {
         config.key_pem = key.plain_pem();
         config.limits = limits;
         config.console_dir = console_dir;
+        config.index_dir = index_dir;
+        if (prepare) {
+            prepare(ledger);
+        }
         gateway = std::move(Gateway::start(std::move(config), ledger).value());
         address = {"test", "127.0.0.1", std::to_string(gateway->port()),
                    spki_hash(key).value().hex(), ""};

@@ -6,7 +6,8 @@
 namespace sanquan::node {
 namespace {
 
-TEST_CASE("the seventeenth who waits for a transaction is refused at once", "[node][waiters]") {
+TEST_CASE("the seventeenth who waits for a transaction is told that the outcome is unknown",
+          "[node][waiters]") {
     OutcomeWaiters waiters;
     std::vector<Code> refused;
     const TransactionId id;
@@ -18,7 +19,7 @@ TEST_CASE("the seventeenth who waits for a transaction is refused at once", "[no
                         });
         waiters.watch(ticket, id);
     }
-    CHECK(refused == std::vector<Code>{Code::kRateLimited, Code::kRateLimited});
+    CHECK(refused == std::vector<Code>{Code::kTimeout, Code::kTimeout});
     CHECK(waiters.size() == 16);
     waiters.stop();
     CHECK(refused.size() == 18);
@@ -47,6 +48,18 @@ TEST_CASE("who waits beyond its deadline is told that the outcome is open", "[no
     CHECK(waiters.size() == 1);
     waiters.stop();
     CHECK(told == std::vector<Code>{Code::kTimeout, Code::kStopping});
+}
+
+TEST_CASE("what this node drops from its pool may still be in another's", "[node][waiters]") {
+    OutcomeWaiters waiters;
+    Error told;
+    const auto ticket =
+        waiters.add(WaitFor::kFinal, OutcomeWaiters::Clock::time_point::max(),
+                    [&](const Result<TransactionOutcome>& outcome) { told = outcome.error(); });
+    waiters.watch(ticket, {});
+    waiters.on_evicted({{TransactionId(), Error{Code::kUnknownKey, "it was revoked"}}});
+    CHECK(told.code == Code::kTimeout);
+    CHECK(told.context.find("UNKNOWN_KEY") != std::string::npos);
 }
 
 TEST_CASE("who waits for a seal in vain is told what is final", "[node][waiters]") {

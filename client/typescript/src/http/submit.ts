@@ -22,6 +22,14 @@ function parseOutcome(answer: Uint8Array, id: string): Outcome {
   return outcome;
 }
 
+/** Whether the node may have admitted the transaction despite this failure. */
+function leavesDoubt(error: unknown): boolean {
+  if (!(error instanceof SanquanError) || ["WRONG_SERVER", "POOL_FULL"].includes(error.code)) return false;
+  // Released nodes also answer so when they have no room for a receipt. Only this sentence precedes admission.
+  if (error.code === "RATE_LIMITED") return !String(error.problem?.detail).includes("requests from ");
+  return ["BAD_ANSWER", "DUPLICATE", "NOT_FOUND"].includes(error.code) || isTransient(error);
+}
+
 export async function submit(
   nodes: Nodes,
   signed: (call: Call) => Call,
@@ -43,8 +51,8 @@ export async function submit(
       mayHaveArrived = true;
     } catch (error) {
       cause = error;
+      mayHaveArrived ||= leavesDoubt(error);
       if (!isTransient(error)) break;
-      mayHaveArrived ||= error.status !== 429 && !["WRONG_SERVER", "POOL_FULL"].includes(error.code);
     }
     await backOff(Math.floor(failures++ / nodes.addresses.length));
   }

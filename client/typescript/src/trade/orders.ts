@@ -40,7 +40,7 @@ export interface Order {
 }
 
 export interface OrderOptions {
-  /** A repeated one returns the first order and pays nothing. The default is the same for each call on a listing. */
+  /** A repeated one returns the first order and pays nothing. Without one, an asset is never bought twice. */
   reference?: string;
   /** Needed if the listing offers several. */
   purpose?: string;
@@ -51,9 +51,19 @@ export interface OrderOptions {
 
 const ACCEPTANCE_MS = 7 * 86_400_000;
 
-/** The command line uses the same, so each finds the other's order. */
-export function defaultReference(listing: Id): string {
-  return `buy-${idOf(listing)}`;
+type OwnPurchase = { already_bought: boolean; reference: string; order: string; listing: string; grant: string };
+
+/** What the node finds among our orders and licences for the listing's asset. */
+export function ownPurchase(session: Session, listing: Id): Promise<OwnPurchase> {
+  return session.get<OwnPurchase>(`/v1/market/listings/${segment(idOf(listing))}/purchase`);
+}
+
+/** The command line asks the same, so each finds the other's order. */
+export async function defaultReference(session: Session, listing: Id): Promise<string> {
+  const { already_bought, reference, order, grant, ...earlier } = await ownPurchase(session, listing);
+  const held = order ? `order ${order} (listing ${earlier.listing}, reference "${reference}")` : `licence ${grant}`;
+  check(!already_bought, "ALREADY_BOUGHT", `you have ${held} for this asset; pass a new \`reference\` to buy again`);
+  return reference;
 }
 
 export async function checkPrice(session: Session, price?: Money, maxPrice?: Price): Promise<void> {
@@ -73,14 +83,14 @@ export function onlyPurpose(purposes: string[]): string {
 export class Orders {
   constructor(private readonly session: Session) {}
 
-  /** Orders a licence and moves its price into escrow. To buy a listing again, pass a new `reference`. */
+  /** Orders a licence and moves its price into escrow. To buy an asset again, pass a new `reference`. */
   async create(listing: Id, options: OrderOptions = {}): Promise<Order> {
-    const reference = options.reference || defaultReference(listing);
+    const reference = options.reference || (await defaultReference(this.session, listing));
     const order =
       (await this.byReference(reference)) ??
       (await this.place(await this.session.client.listings.get(listing), reference, options));
     check(
-      order.listing === idOf(listing),
+      order.listing === idOf(listing) || !options.reference,
       "REFERENCE_USED",
       `"${reference}" belongs to order ${order.id} of another listing`,
     );
@@ -141,7 +151,7 @@ export class Orders {
 
   private async place(listing: Listing, reference: string, options: OrderOptions): Promise<Order> {
     await checkPrice(this.session, listing.price, options.maxPrice);
-    const deliverBy = Date.now() + durationMs(options.deliverWithin ?? "1h");
+    const deliverBy = (await this.session.client.ledgerTime()) + durationMs(options.deliverWithin ?? "1h");
     const acceptanceMs = Math.min(ACCEPTANCE_MS, Number(listing.raw.acceptance_ms_max) || ACCEPTANCE_MS);
     const place_order = {
       client_reference: reference,

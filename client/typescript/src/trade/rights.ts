@@ -51,7 +51,7 @@ export class Rights {
 
   async grant(asset: string, options: GrantOptions): Promise<Grant> {
     const { holder, right, constraints, exclusive } = options;
-    const now = Date.now();
+    const now = await this.session.client.ledgerTime();
     const outcome = await this.session.send({
       grant_right: {
         asset,

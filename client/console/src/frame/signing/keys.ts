@@ -1,5 +1,5 @@
 // Turns a key file into a session.
-import { authorization, Client, openKeyFile, walletKey, type Signer } from '@sanquan/client';
+import { authorization, Client, openKeyFile, type SanquanError, walletKey, type Signer } from '@sanquan/client';
 import { language, t } from '../language';
 import { get } from '../ledger';
 import { credentials, type Credentials } from '../session';
@@ -32,6 +32,20 @@ function enter(id: string, { roles }: Registration, key?: Credentials) {
   me.value = { id, roles: roles.map(({ role }) => role) };
 }
 
+/** A node gives one code for an unknown key and for a wrong clock. Its detail tells them apart. */
+function lookUpFailure(error: SanquanError, unknown: Error): Error {
+  const nodeMs = /clock, which says (\d+)/.exec(error.problem?.detail ?? '')?.[1];
+  if (!nodeMs)
+    return ['AUTHENTICATION_FAILED', 'AUTHENTICATION_REQUIRED', 'NOT_FOUND'].includes(error.code) ? unknown : error;
+  const seconds = Math.round(Math.abs(Number(nodeMs) - Date.now()) / 1000);
+  return new Error(
+    t(
+      `本机时钟与节点相差 ${seconds} 秒。请校准本机时钟后重新登录。`,
+      `This computer's clock differs from the node's by ${seconds} seconds. Set the clock, and sign in again.`,
+    ),
+  );
+}
+
 /** `named` is needed for a wallet, which holds the keys of many organisations, and when there is no key at all. */
 export async function signIn(pem: string, passphrase: string, named: string): Promise<void> {
   if (!pem) return enter(named, await registration(named));
@@ -52,10 +66,7 @@ export async function signIn(pem: string, passphrase: string, named: string): Pr
   );
   const client = await connect();
   const id =
-    named ||
-    (await client
-      .organisationOf(opened)
-      .catch((error) => Promise.reject(error.code === 'UNREACHABLE' ? error : unknown)));
+    named || (await client.organisationOf(opened).catch((error) => Promise.reject(lookUpFailure(error, unknown))));
   const entry = await registration(id);
   const isListed = (key: Signer) => entry.keys.some(({ key_id }) => key_id === key.id);
   const signer = isListed(opened) ? opened : await walletKey(opened, id);

@@ -19,6 +19,8 @@ export class Signing {
   readonly refusal = shallowRef<{ receipt: Receipt; recorded: boolean }>();
   private readonly parties = shallowRef<({ id: string } & Registration)[]>([]);
   private client?: Client;
+  /** The failure of an earlier attempt that may have taken effect. No later refusal may replace it. */
+  private doubt?: unknown;
 
   constructor(private readonly request: SigningRequest) {}
 
@@ -44,7 +46,7 @@ export class Signing {
       sender: as,
       cosigners: also,
       mode,
-      validUntilMs: Date.now() + VALIDITY_MS,
+      validUntilMs: (await client.ledgerTime()) + VALIDITY_MS,
     });
     await this.show(built);
     if (!this.signer.value || this.missing.value.length) return;
@@ -76,7 +78,10 @@ export class Signing {
 
   /** Sending again is safe, because the ledger executes one body once. */
   async send(): Promise<Receipt | undefined> {
-    const outcome = await (await this.connected()).submit(await this.signed(), { wait: 'sealed' });
+    const outcome = await (await this.connected()).submit(await this.signed(), { wait: 'sealed' }).catch((error) => {
+      if (error.code === 'TIMEOUT') this.doubt = error;
+      throw this.doubt ?? error;
+    });
     const receipt = outcome.receipt as Receipt;
     if (outcome.accepted) return receipt;
     this.refusal.value = { receipt, recorded: true };
@@ -92,6 +97,7 @@ export class Signing {
     this.parties.value = await Promise.all(
       [sender, ...cosigners].map(async (id) => ({ ...(await registration(id)), id })),
     );
+    if (transaction.id !== this.transaction.value?.id) this.doubt = undefined;
     this.transaction.value = transaction;
   }
 

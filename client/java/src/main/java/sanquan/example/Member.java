@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import sanquan.api.TransactionsApi;
 import sanquan.http.ApiClient;
 import sanquan.http.ApiException;
@@ -29,6 +30,21 @@ import sanquan.wire.Transaction;
 final class Member {
     interface Call<T> {
         T on(ApiClient node) throws ApiException;
+    }
+
+    /** The generated client would give every API object an HttpClient of its own, with a thread and a TLS connection. */
+    private static final class NodeClient extends ApiClient {
+        private final HttpClient shared;
+
+        NodeClient(HttpClient.Builder http, String address) {
+            super(http, JSON, "https://" + address);
+            shared = http.build();
+        }
+
+        @Override
+        public HttpClient getHttpClient() {
+            return shared;
+        }
     }
 
     static final ObjectMapper JSON = ApiClient.createDefaultObjectMapper();
@@ -52,7 +68,7 @@ final class Member {
                     .version(HttpClient.Version.HTTP_1_1)
                     .connectTimeout(Duration.ofSeconds(3))
                     .sslContext(PinnedTls.context(node.pin()));
-            nodes.add(new ApiClient(http, JSON, "https://" + node.address())
+            nodes.add(new NodeClient(http, node.address())
                     .setReadTimeout(Duration.ofSeconds(40))
                     .setRequestInterceptor(this::signRead));
         }
@@ -93,9 +109,25 @@ final class Member {
         return new SignedTransaction().body(hex(bytes)).addSignaturesItem(signature);
     }
 
-    /** Every attempt sends the same bytes, which the ledger executes at most once. */
+    /** Every attempt sends the same bytes, which the ledger executes at most once. Only OutcomeUnknownException leaves that open. */
     Outcome submit(SignedTransaction transaction) throws ApiException, InterruptedException {
-        return ask(node -> new TransactionsApi(node).submitTransaction(transaction, "sealed", 30_000));
+        var inDoubt = new AtomicBoolean();
+        try {
+            return ask(node -> {
+                try {
+                    return new TransactionsApi(node).submitTransaction(transaction, "sealed", 30_000);
+                } catch (ApiException failure) {
+                    inDoubt.compareAndSet(false, OutcomeUnknownException.leavesDoubt(failure));
+                    throw failure;
+                }
+            });
+        } catch (ApiException last) {
+            // A late refusal says nothing about an earlier attempt whose answer was lost.
+            if (inDoubt.get()) {
+                throw new OutcomeUnknownException(hex(chain.digest("transaction", ByteString.fromHex(transaction.getBody()))), last);
+            }
+            throw last;
+        }
     }
 
     static String fromNow(Duration duration) {
