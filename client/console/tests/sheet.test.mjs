@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import test from 'node:test';
-import { strToU8, zipSync } from 'fflate';
 import { startStage } from './stage.mjs';
+import { workbook } from './workbooks.mjs';
 
 const CSV = `数据清单,,,,,
 编号,条目,提供单位,开放属性,发布日期,许可
@@ -14,29 +14,6 @@ const CSV = `数据清单,,,,,
 3,值班表,观测站,待定,,
 4,${'长'.repeat(200)},观测站,不予开放,,
 `;
-
-function workbook(rows) {
-  const cell = (value, column, row) => `<c r="${'AB'[column]}${row}" t="inlineStr"><is><t>${value}</t></is></c>`;
-  const cells = rows.map(
-    (row, index) =>
-      `<row r="${index + 1}">${row.map((value, column) => cell(value, column, index + 1)).join('')}</row>`,
-  );
-  const relations = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships';
-  return Buffer.from(
-    zipSync({
-      'xl/workbook.xml': strToU8(
-        `<workbook xmlns:r="${relations}"><sheets><sheet name="List" sheetId="1" r:id="a"/></sheets></workbook>`,
-      ),
-      'xl/_rels/workbook.xml.rels': strToU8(
-        `<Relationships><Relationship Id="a" Type="${relations}/worksheet" Target="worksheets/sheet1.xml"/></Relationships>`,
-      ),
-      // The padding passes the size at which the parser would start a worker.
-      'xl/worksheets/sheet1.xml': strToU8(
-        `<worksheet>${' '.repeat(600_000)}<sheetData>${cells.join('')}</sheetData></worksheet>`,
-      ),
-    }),
-  );
-}
 
 test('spreadsheets become a catalogue', async (context) => {
   const stage = await startStage();
@@ -83,6 +60,18 @@ test('spreadsheets become a catalogue', async (context) => {
   await click('Check the rows');
   await click('Sign and register 101');
   await sees('Registered 101');
+
+  await drop(
+    'codes.xlsx',
+    workbook([
+      ['编号', '名称', '开放属性'],
+      [{ value: 1, format: '000' }, '气候观测', '无条件开放'],
+    ]),
+  );
+  await sees('codes.xlsx');
+  await choose('defaults', 'sector', 'S01');
+  await click('Check the rows');
+  await sees('Identifier already registered 1');
 
   const operations = [{ revise_dataset: { asset: code, dataset: { issued: '2025-03-10' }, reason: 'a typing error' } }];
   await stage.play('cli', ['submit', '-'], { stdin: JSON.stringify({ as: owner, operations }) });

@@ -18,7 +18,7 @@ const { table, registrant, organisations } = defineProps<{
 const sectors = registrant.sectors.map(({ key, record }) => ({ code: key.split('/')[1], ...record.name }));
 const ownName = registrant.name.zh || registrant.name.en || myId();
 const plan = reactive<Plan>({
-  columns: guessColumns(table.headings),
+  columns: guessColumns(table.headings, table.rows),
   defaults: { publisher: ownName, sector: '', access: '', level: 'GENERAL', source_class: '' },
   owners: new Map([[ownName, myId()]]),
   catalogue: myId().toLowerCase(),

@@ -44,8 +44,26 @@ function record(entry: Entry, result: Receipt['results'][number], passed: Entry[
   if (entry.state === 'known') entry.asset = result.facts?.find(({ name }) => name === 'asset')?.value;
 }
 
+/** Marks the entries whose dataset an earlier release registered under another identifier. */
+async function* recognise(entries: Entry[]): AsyncGenerator<number> {
+  const trials = entries.flatMap((entry) =>
+    entry.earlier.map((operation) => ({ entry, trial: { ...entry, operation } })),
+  );
+  yield* send(
+    trials.map(({ trial }) => trial),
+    'ready',
+  );
+  for (const { entry, trial } of trials)
+    if (trial.state === 'known' && trial.result) record(entry, trial.result, 'known');
+}
+
 /** Takes unchecked entries to `ready`, or ready ones to `registered`. Yields the fraction done before each batch. */
 export async function* advance(entries: Entry[], goal: 'ready' | 'registered'): AsyncGenerator<number> {
+  if (goal === 'ready') yield* recognise(entries);
+  yield* send(entries, goal);
+}
+
+async function* send(entries: Entry[], goal: 'ready' | 'registered'): AsyncGenerator<number> {
   const [sender, { signer }] = [myId(), credentials.value!];
   const client = (await connect()).as(sender, signer);
   const batches = batchesOf(entries.filter(({ state }) => state === (goal === 'ready' ? 'unchecked' : 'ready')));

@@ -2,8 +2,11 @@
 import { digest, toHex, type Operation, type wire } from '@sanquan/client';
 import type { Text } from '../../../frame';
 import type { Receipt } from '../../../frame/signing/transact';
-import type { Columns, FieldName, Table } from './columns';
-import { bilingual, readAccess, readDate, readLevel, readMediaType, readPeriod, readSourceClass } from './values';
+import { faultOf, type Row } from './cells';
+import { listedColumns, type Columns, type FieldName, type Table } from './columns';
+import { dateColumn } from './dates';
+import { ownHeading } from './headings';
+import { bilingual, readAccess, readLevel, readMediaType, readPeriod, readSourceClass } from './values';
 
 export interface Plan {
   columns: Columns;
@@ -25,20 +28,41 @@ export interface Entry {
   state: 'unchecked' | 'ready' | 'registered' | 'known' | 'refused' | 'left-out';
   notes: (Text & { field?: FieldName })[];
   operation: Operation;
+  /** The same registration under the other identifiers that earlier releases gave this row. */
+  earlier: Operation[];
   result?: Receipt['results'][number];
   asset?: string;
 }
 
 const ROW_CHARACTERS_MAX = 40_000; // More than the rules take, and far less than a transaction holds.
+// Without one of these cells, a row could become another dataset, or get another owner or other rights.
+const DECISIVE = 'identifier title title_en publisher parent access licence sector level source_class'.split(' ');
 const sha256 = (written: string) => toHex(digest('sha256', new TextEncoder().encode(written)));
 
 const oneLine = (cell = '') => cell.replace(/\s+/g, ' ').normalize('NFC');
-const pathOf = (cells: string[], { columns }: Plan, ...fields: FieldName[]) =>
+const pathOf = (cells: string[], { columns }: Pick<Plan, 'columns'>, ...fields: FieldName[]) =>
   fields.map((field) => oneLine(cells[columns[field]])).filter(Boolean);
 
 /** The whole path, because two cities may each have a bureau of the same name. */
 export const publisherOf = (cells: string[], plan: Plan) =>
   pathOf(cells, plan, 'parent', 'publisher').join(' / ') || plan.defaults.publisher || '';
+
+const identifierOf = (cells: string[], columns: Columns) =>
+  columns.identifier < 0
+    ? pathOf(cells, { columns }, 'parent', 'publisher', 'title').join('/')
+    : oneLine(cells[columns.identifier]);
+
+/** Rows that have no identifier, but the same publisher and title, are told apart by their addresses. */
+function identifiersOf(rows: Row[], columns: Columns): string[] {
+  const plain = rows.map(({ cells }) => identifierOf(cells, columns));
+  if (columns.identifier >= 0) return plain;
+  const addresses = rows.map(({ cells }) => cells[columns.page] || cells[columns.download] || '');
+  const firstAddresses = new Map(plain.map((name, index) => [name, addresses[index]] as const).reverse());
+  const shared = new Set(plain.filter((name, index) => firstAddresses.get(name) !== addresses[index]));
+  return plain.map((name, index) =>
+    shared.has(name) && addresses[index] ? `${name}#${sha256(addresses[index]).slice(0, 12)}` : name,
+  );
+}
 
 /** RFC 8785 for an object of strings. A JavaScript object would put numeric headings first. */
 function canonical(headings: string[], cells: string[]): string {
@@ -49,14 +73,28 @@ function canonical(headings: string[], cells: string[]): string {
     .join(',')}}`;
 }
 
+type DateReader = ReturnType<typeof dateColumn>;
+
 class RowReader {
   readonly notes: Entry['notes'] = [];
+  readonly cells: string[];
+  readonly faulty = new Set<FieldName>();
   isUsable = true;
 
   constructor(
-    readonly cells: string[],
+    readonly row: Row,
     readonly plan: Plan,
-  ) {}
+  ) {
+    this.cells = [...row.cells];
+    for (const [field, column] of Object.entries(plan.columns) as [FieldName, number][]) {
+      const fault = faultOf(row, column);
+      if (!fault) continue;
+      this.faulty.add(field);
+      this.notes.push({ ...fault, field });
+      this.cells[column] = '';
+      if (DECISIVE.includes(field)) this.isUsable = false;
+    }
+  }
 
   line(field: FieldName): string {
     return oneLine(this.cells[this.plan.columns[field]]) || this.plan.defaults[field] || '';
@@ -89,10 +127,18 @@ class RowReader {
     return value;
   }
 
+  date(field: FieldName, read: DateReader): string | undefined {
+    const date = read(this.row);
+    if (typeof date !== 'object') return this.optional(field, () => date);
+    this.notes.push({ ...date, field });
+    return undefined;
+  }
+
   /** A word that decides rights never falls back to the default, which might be the more open choice. */
   required(field: FieldName, read = (cell: string): string | undefined => cell): string | undefined {
     const cell = this.line(field);
     const value = read(cell);
+    if (this.faulty.has(field)) return undefined;
     if (!cell)
       this.leaveOut('未填写。请补全表格，或调整第 1 步。', 'It is missing. Fill it in, or change step 1.', field);
     else if (!value)
@@ -105,25 +151,25 @@ class RowReader {
   }
 }
 
-function datasetOf(row: RowReader, headings: string[]): wire.Dataset {
+const formatsOf = (row: RowReader) =>
+  row.line('format') && !readMediaType(row.line('format')) ? row.list('format') : [row.line('format')];
+
+function datasetOf(row: RowReader, headings: string[], identifier: string, dates: DateReader[]): wire.Dataset {
   const [title = '', publisher] = [row.required('title'), row.line('publisher')];
   return {
     catalogue: row.plan.catalogue,
-    identifier:
-      row.plan.columns.identifier < 0
-        ? pathOf(row.cells, row.plan, 'parent', 'publisher', 'title').join('/')
-        : row.required('identifier'),
+    identifier: row.plan.columns.identifier < 0 ? identifier : row.required('identifier'),
     title: bilingual(title, row.line('title_en')),
-    description: sha256(canonical(headings, row.cells)),
+    description: sha256(canonical(headings, row.row.cells)),
     publisher,
     access: row.required('access', (cell) =>
-      readAccess(cell, headings[row.plan.columns.access]),
+      readAccess(cell, ownHeading(headings[row.plan.columns.access] ?? '')),
     ) as wire.Dataset['access'],
     license: row.line('licence'),
-    media_type: readMediaType(row.line('format')) ?? 'application/octet-stream',
+    media_type: formatsOf(row).map(readMediaType).find(Boolean) ?? 'application/octet-stream',
     accrual_periodicity: row.optional('period', readPeriod),
-    issued: row.optional('issued', readDate),
-    modified: row.optional('modified', readDate),
+    issued: row.date('issued', dates[0]),
+    modified: row.date('modified', dates[1]),
     spatial: row.line('spatial'),
     landing_page: row.line('page'),
     keywords: row.list('keywords'),
@@ -131,23 +177,30 @@ function datasetOf(row: RowReader, headings: string[]): wire.Dataset {
 }
 
 function detailsOf(row: RowReader): wire.DatasetDetails {
-  const [download_url, format] = [row.line('download'), row.line('format')];
+  const download_url = row.line('download');
   const description = row.cells[row.plan.columns.description]?.replace(/\r\n?/g, '\n');
   return {
     description: description ? bilingual(description) : undefined,
     publisher_path: [row.line('parent'), row.line('publisher')].filter(Boolean),
     themes: row.list('theme'),
-    distributions: download_url || format ? [{ download_url, format, media_type: readMediaType(format) }] : [],
+    distributions: formatsOf(row)
+      .filter((format) => download_url || format)
+      .map((format) => ({ download_url, format, media_type: readMediaType(format) })),
   };
 }
 
 export function entriesOf({ headings, rows }: Table, plan: Plan): Entry[] {
   const firstRows = new Map<string | undefined, number>();
   const isPadded = rows.every(({ cells }) => cells.length > headings.length);
-  return rows.map(({ number, cells }) => {
-    const row = new RowReader(cells, plan);
+  const dates = [dateColumn(rows, plan.columns.issued), dateColumn(rows, plan.columns.modified)];
+  const identifiers = identifiersOf(rows, plan.columns);
+  const claimed = new Set(['', ...identifiers]);
+  const layouts = [plan.columns, listedColumns(headings)].filter(({ title }) => title >= 0);
+  return rows.map((source, index) => {
+    const { number, cells } = source;
+    const row = new RowReader(source, plan);
     const owner = plan.owners.get(publisherOf(cells, plan));
-    const dataset = datasetOf(row, headings);
+    const dataset = datasetOf(row, headings, identifiers[index], dates);
     const written = JSON.stringify({
       dataset,
       details: plan.hasDetails ? detailsOf(row) : undefined,
@@ -169,6 +222,10 @@ export function entriesOf({ headings, rows }: Table, plan: Plan): Entry[] {
     if (written.includes('\ufffd'))
       row.notes.push({ zh: '含有乱码，请检查文字编码。', en: 'It has a broken character. Check the encoding.' });
     const operation = { register_asset: JSON.parse(written) };
+    const earlier = layouts
+      .map((columns) => identifierOf(source.earlier ?? cells, columns))
+      .filter((identifier) => !claimed.has(identifier) && claimed.add(identifier))
+      .map((identifier) => ({ register_asset: { ...operation.register_asset, dataset: { ...dataset, identifier } } }));
     return {
       number,
       title: row.line('title'),
@@ -176,6 +233,7 @@ export function entriesOf({ headings, rows }: Table, plan: Plan): Entry[] {
       state: row.isUsable ? 'unchecked' : 'left-out',
       notes: row.notes,
       operation,
+      earlier,
     };
   });
 }

@@ -1,20 +1,18 @@
 // Reads a CSV file or an Excel workbook into cells of text. Each parser is loaded when a file needs it.
 import { t } from '../../../frame';
+import { widthOf, type Row } from './cells';
 
 export interface Sheet {
   name: string;
-  rows: string[][];
+  /** Trimmed, and without blank rows. */
+  rows: Row[];
 }
 
 export const ENCODINGS = ['utf-8', 'gb18030', 'big5', 'windows-1252', 'utf-16le', 'utf-16be'];
 const FILE_BYTES_MAX = 16 << 20;
-const UNPACKED_BYTES_MAX = 64 << 20;
-const CELLS_MAX = 4_000_000;
 const ROWS_MAX = 20_000;
 const COLUMNS_MAX = 256;
 const SAMPLE_BYTES = 1 << 16;
-// Frequent in catalogues, and rare in text that was decoded wrongly.
-const FREQUENT = /[数數据據资資料名称稱编編号號单單位市局年月日的信息公共开開放统統计計标標题題]/g;
 
 const tooLarge = () =>
   new Error(
@@ -34,6 +32,9 @@ const unreadable = () =>
 function guessEncoding(bytes: Uint8Array): string {
   if ((bytes[0] === 0xff && bytes[1] === 0xfe) || bytes[1] === 0) return 'utf-16le';
   if ((bytes[0] === 0xfe && bytes[1] === 0xff) || bytes[0] === 0) return 'utf-16be';
+  // A text that begins in Chinese has its first zero byte later, at the latest in a line break.
+  const lineEnd = bytes.subarray(0, SAMPLE_BYTES).findIndex((byte, at) => byte === 10 && bytes[at ^ 1] === 0);
+  if (lineEnd >= 0) return lineEnd % 2 ? 'utf-16be' : 'utf-16le';
   const start = Math.max(
     0,
     bytes.findIndex((byte) => byte > 127),
@@ -41,21 +42,54 @@ function guessEncoding(bytes: Uint8Array): string {
   const found = (encoding: string, pattern: RegExp) =>
     new TextDecoder(encoding).decode(bytes.subarray(start, start + SAMPLE_BYTES)).match(pattern)?.length ?? 0;
   if (found('utf-8', /\ufffd/g) * 4 <= found('utf-8', /\P{ASCII}/gu)) return 'utf-8';
-  const [simplified, traditional] = [found('gb18030', FREQUENT), found('big5', FREQUENT)];
-  if (traditional > simplified) return 'big5';
-  return simplified || found('gb18030', /\p{Script=Han}{4}/gu) ? 'gb18030' : 'windows-1252';
+  // Each Chinese encoding keeps its everyday characters in one block, while Western accents stand among ASCII letters.
+  let [pairs, high, simplified, traditional] = [0, 0, 0, 0];
+  for (let at = 0; at < bytes.length; at++) {
+    if (bytes[at] < 0x80) continue;
+    const [lead, trail] = [bytes[at], bytes[++at]];
+    pairs++;
+    high += Number(trail >= 0x80);
+    simplified += Number(lead >= 0xb0 && lead <= 0xd7 && trail >= 0xa1);
+    traditional += Number(lead >= 0xa4 && lead <= 0xc6 && trail >= 0x40);
+  }
+  if (4 * Math.min(high, Math.max(simplified, traditional)) < pairs) return 'windows-1252';
+  return traditional > simplified ? 'big5' : 'gb18030';
 }
 
-async function readCsv(written: string): Promise<string[][]> {
+/** Many portals export such a table under the name .xls. */
+const markupTable = () =>
+  new Error(
+    t(
+      '该文件实为 HTML 或 XML 表格。请用 Excel 或 WPS 打开，另存为 .xlsx。',
+      'This is a table in HTML or XML, whatever the file’s name. Open it in Excel or WPS, and save it as .xlsx.',
+    ),
+  );
+
+const rowsOf = (grid: string[][]): Row[] =>
+  grid.map((cells, index) => ({ number: index + 1, cells: cells.map((cell) => cell.trim()) })).filter(widthOf);
+
+/** The size of the largest block of equally wide rows, which the right separator yields. */
+function blockOf(rows: Row[]): number {
+  const sizes = new Map<number, number>();
+  for (const width of rows.map(widthOf)) sizes.set(width, (sizes.get(width) ?? 0) + width - 1);
+  return Math.max(0, ...sizes.values());
+}
+
+async function readCsv(written: string): Promise<Row[]> {
+  const start = written.slice(0, SAMPLE_BYTES);
+  if (/^\s*(<|MIME-Version:)/i.test(start) && /<table|schemas-microsoft-com:office:/i.test(start)) throw markupTable();
   if (written.includes('\0') || /^\s*(<|\{|\[\s*\{|%PDF)/.test(written)) throw unreadable();
   const { default: Papa } = await import('papaparse');
-  const body = written.replace(/\r\n?/g, '\n').replace(/^sep=.\n/, '');
-  const options = { delimitersToGuess: [',', '\t', ';'] };
-  // Empty lines mislead the guess, but they count in the row numbers.
-  const { delimiter } = Papa.parse(body, { ...options, preview: 10, skipEmptyLines: true }).meta;
+  const body = written.replace(/\r\n?/g, '\n');
+  const separators = ['\t', ';', ',', '|'];
+  const blocks = separators.map((delimiter) =>
+    blockOf(rowsOf(Papa.parse<string[]>(body.slice(0, SAMPLE_BYTES), { delimiter }).data)),
+  );
+  const best = Math.max(...blocks);
+  const delimiter = /^sep=(.)/.exec(body)?.[1] ?? (best ? separators[blocks.indexOf(best)] : ',');
   const { data, errors } = Papa.parse<string[]>(body, { delimiter, preview: 2 * ROWS_MAX });
   if (data.length >= 2 * ROWS_MAX) throw tooLarge();
-  if (errors.length === 0) return data;
+  if (errors.length === 0) return rowsOf(data);
   const row = (errors[0].row ?? 0) + 1;
   throw new Error(
     t(
@@ -65,43 +99,20 @@ async function readCsv(written: string): Promise<string[][]> {
   );
 }
 
-/** The parser fills the whole rectangle up to the farthest cell, however small the file is. */
-function areaOf(xml: Uint8Array): number {
-  let [width, height] = [1, 0];
-  for (const [, letters, digits] of new TextDecoder().decode(xml).matchAll(/\sr=["']([A-Z]*)(\d+)/g)) {
-    width = Math.max(
-      width,
-      [...letters].reduce((sum, letter) => sum * 26 + parseInt(letter, 36) - 9, 0),
-    );
-    height = Math.max(height, Number(digits));
-  }
-  return width * height;
-}
-
-async function readWorkbook(bytes: Uint8Array): Promise<Sheet[]> {
-  const [{ unzipSync, zipSync }, { default: readXlsx }] = await Promise.all([
-    import('fflate'),
-    import('read-excel-file/universal'),
-  ]);
-  const cellText = (cell: unknown) => (cell instanceof Date ? (cell.toJSON() ?? '').slice(0, 10) : String(cell ?? ''));
-  let unpacked = 0;
+/** Every row gets the width of its sheet, since a workbook has no separators that could shift its cells. */
+async function readWorkbookSheets(bytes: Uint8Array): Promise<Sheet[]> {
+  const [{ readWorkbook }, { budget }] = await Promise.all([import('./workbook'), import('./workbook-parts')]);
   try {
-    const parts = unzipSync(bytes, {
-      filter: ({ name, size, originalSize }) =>
-        /\.(xml|rels)$/.test(name) && (unpacked += Math.max(size, originalSize)) <= UNPACKED_BYTES_MAX,
+    const spendCells = budget(ROWS_MAX * COLUMNS_MAX);
+    return readWorkbook(bytes).map(({ name, rows }) => {
+      const length = rows.reduce((widest, row) => Math.max(widest, widthOf(row)), 0);
+      spendCells(length * rows.length);
+      const filled = (cells: string[] = []) => Array.from({ length }, (_, index) => cells[index] ?? '');
+      return { name, rows: rows.map((row) => ({ ...row, cells: filled(row.cells), earlier: filled(row.earlier) })) };
     });
-    if (
-      unpacked <= UNPACKED_BYTES_MAX &&
-      Object.values(parts).reduce((sum, part) => sum + areaOf(part), 0) <= CELLS_MAX
-    ) {
-      // The parser would inflate large parts in a worker, which the Content-Security-Policy forbids.
-      const sheets = await readXlsx(new Blob([zipSync(parts, { level: 0 })]), { parseNumber: (digits) => digits });
-      return sheets.map(({ sheet, data }) => ({ name: sheet, rows: data.map((row) => row.map(cellText)) }));
-    }
-  } catch {
-    throw unreadable();
+  } catch (error) {
+    throw error instanceof RangeError ? tooLarge() : unreadable();
   }
-  throw tooLarge();
 }
 
 /** Returns the sheets that have content. A workbook has no `encoding`. */
@@ -112,10 +123,9 @@ export async function readSheets(file: File, chosen?: string): Promise<{ sheets:
     String.fromCharCode(...bytes.subarray(0, 4)) === 'PK\x03\x04' ? undefined : (chosen ?? guessEncoding(bytes));
   const all = encoding
     ? [{ name: file.name, rows: await readCsv(new TextDecoder(encoding).decode(bytes)) }]
-    : await readWorkbook(bytes);
-  const height = ({ rows }: Sheet) => rows.filter((row) => row.some(Boolean)).length - 1;
-  const sheets = all.filter((sheet) => height(sheet) > 0);
-  if (sheets.some((sheet) => height(sheet) > ROWS_MAX || sheet.rows.some((row) => row.length > COLUMNS_MAX)))
+    : await readWorkbookSheets(bytes);
+  const sheets = all.filter(({ rows }) => rows.length > 1);
+  if (sheets.some(({ rows }) => rows.length - 1 > ROWS_MAX || rows.some(({ cells }) => cells.length > COLUMNS_MAX)))
     throw tooLarge();
   if (sheets.length) return { sheets, encoding };
   throw new Error(

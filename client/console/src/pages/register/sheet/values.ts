@@ -1,4 +1,4 @@
-// Reads the words and dates that people type into cells. Each reader returns nothing when it does not understand.
+// Reads the words that people type into cells. Each reader returns nothing when it does not understand.
 import { accessLevels, accessQuestions, mediaTypes, periods } from 'virtual:vocabulary';
 import type { Text } from '../../../frame';
 import { folded } from './columns';
@@ -37,20 +37,6 @@ export const readPeriod = (cell: string) => (/^R\/P(T?\d+(\.\d+)?[YMWDHS])+$/.te
 const namedType = oneOf(mediaTypes);
 export const readMediaType = (cell: string) =>
   /^(application|audio|image|model|text|video)\/[\w.+-]+$/i.test(cell) ? cell.toLowerCase() : namedType(cell);
-
-/** The year must come first, because 1/2/2024 means different days in different countries. */
-export function readDate(cell: string): string | undefined {
-  const found =
-    /^(\d{4})(\d\d)(\d\d)$/.exec(cell) ??
-    /^(\d{4})(?:[-/.年](\d\d?)(?:[-/.月](\d\d?))?)?[年月日]?(?:[ T]\d\d?:.*)?$/.exec(cell);
-  if (!found) return undefined;
-  const written = found
-    .slice(1)
-    .filter(Boolean)
-    .map((part) => part.padStart(2, '0'))
-    .join('-');
-  return new Date(written).toJSON()?.startsWith(written) ? written : undefined;
-}
 
 /** The script decides which text is the Chinese one, because people do not always type in the language of the page. */
 export function bilingual(first: string, second = ''): Text {

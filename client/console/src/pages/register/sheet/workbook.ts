@@ -1,0 +1,172 @@
+// Reads the visible sheets of an .xlsx file as their author saw them, as client/formats/sheets/workbook.cc does.
+import { NOT_CALCULATED, type Row } from './cells';
+import { numberFormat, shownNumber, shownText, type NumberFormat } from './number-format';
+import { budget, child, isTrue, Parts, type XmlNode } from './workbook-parts';
+
+const CELLS_MAX = 4_000_000;
+const CHARACTERS_MAX = 64 << 20;
+const FORMAT_COST = 4096;
+const GENERAL = numberFormat(0);
+
+/** 27 for "AB7"; -1 without letters. */
+const columnOf = (address = '') =>
+  [...address.slice(0, 4).replace(/[^A-Z]/g, '')].reduce((sum, letter) => sum * 26 + parseInt(letter, 36) - 9, 0) - 1;
+
+const unescaped = (text = '') =>
+  text.replace(/_x(?!0000)([\da-fA-F]{4})_/g, (_, unit: string) => String.fromCharCode(parseInt(unit, 16)));
+
+/** Joins formatted runs and leaves out phonetic guides. */
+const richText = (item?: XmlNode) =>
+  unescaped(
+    [item, ...(item?.children.filter(({ name }) => name === 'r') ?? [])].map((run) => child(run, 't')?.text).join(''),
+  );
+
+/** Libraries that cannot calculate store 0 as each result, and ask the next program to recalculate. */
+const awaitsCalculation = ({ attributes }: XmlNode) =>
+  isTrue(attributes.fullCalcOnLoad) || !isTrue(attributes.calcCompleted ?? '1');
+
+/** The position of the first row that has at least this number. */
+function positionOf(rows: Row[], number: number): number {
+  let [low, high] = [0, rows.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (rows[middle].number < number) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** The rows that a range such as "A2:C4" touches, and its other ends. */
+function rangeIn(rows: Row[], range: string) {
+  const [first, last = first] = range.split(':');
+  const [top, bottom] = [first, last].map((address) => Number(address.replace(/\D/g, '')));
+  const [left, right] = [columnOf(first), columnOf(last)];
+  const within = left < 0 || right < left ? [] : rows.slice(positionOf(rows, top), positionOf(rows, bottom + 1));
+  return { within, top, left, right };
+}
+
+class Workbook {
+  readonly spendCells = budget(CELLS_MAX);
+  readonly spendCovered = budget(CELLS_MAX);
+  readonly spendText = budget(CHARACTERS_MAX);
+  readonly strings: string[] = [];
+  styles: NumberFormat[] = [];
+  countsFrom1904 = false;
+  awaitsCalculation = false;
+
+  constructor(readonly parts: Parts) {}
+
+  readStyles(path: string): void {
+    const [codes, formats] = [new Map<number, string | undefined>(), new Map<number, NumberFormat>()];
+    let ids: number[] = [];
+    this.parts.read(path, {
+      numFmts: ({ children }) =>
+        children.forEach(({ attributes: one }) => codes.set(Number(one.numFmtId), one.formatCode)),
+      cellXfs: ({ children }) => (ids = children.map(({ attributes }) => Number(attributes.numFmtId ?? 0))),
+    });
+    for (const id of new Set(ids)) {
+      this.spendText(FORMAT_COST);
+      formats.set(id, numberFormat(id, codes.get(id)));
+    }
+    this.styles = ids.map((id) => formats.get(id) ?? GENERAL);
+  }
+
+  /** What the cell shows, and what earlier releases read. */
+  valueOf(cell: XmlNode): [shown: string, earlier: string] {
+    const { t: type = 'n', s: style = 0 } = cell.attributes;
+    const [stored, format] = [child(cell, 'v')?.text ?? '', this.styles[Number(style)] ?? GENERAL];
+    if (type === 'b') return isTrue(stored) ? ['TRUE', 'true'] : ['FALSE', 'false'];
+    if (type === 'n' && stored.trim()) return [shownNumber(stored, format, this.countsFrom1904), stored];
+    let text: string | undefined = unescaped(stored);
+    if (type === 'inlineStr') text = richText(child(cell, 'is'));
+    if (type === 's' && stored) text = this.strings[Number(stored)];
+    if (text === undefined) throw new Error('a shared string is missing');
+    return [type === 'e' ? text : shownText(text, format), text];
+  }
+
+  readRow(stored: XmlNode, row: Required<Row>, formulas: { row: Row; column: number; cell: XmlNode }[]): void {
+    let column = -1;
+    for (const cell of stored.children) {
+      column = cell.attributes.r ? columnOf(cell.attributes.r) : column + 1;
+      if (column < row.cells.length) throw new Error('the cells are out of order');
+      const [shown, earlier] = this.valueOf(cell);
+      if (child(cell, 'f')) formulas.push({ row, column, cell });
+      else if (!shown) continue;
+      this.spendCells(column + 1 - row.cells.length);
+      this.spendText(shown.length);
+      [row.cells[column], row.earlier[column]] = [shown.trim(), earlier.trim()];
+    }
+  }
+
+  /** Gives `text` to the cells of a range after its first. */
+  cover(rows: Row[], range: string, text: string): void {
+    const { within, top, left, right } = rangeIn(rows, range);
+    for (const { number, cells } of within) {
+      this.spendCovered(1 + cells.length);
+      cells.fill(text, number === top ? left + 1 : left, right + 1);
+    }
+  }
+
+  repeatDownwards(rows: Row[], range: string): void {
+    const { within, top, left } = rangeIn(rows, range);
+    const text = within[0]?.number === top && within[0].cells[left];
+    if (!text) return;
+    for (const row of within.slice(1)) {
+      this.spendCells(Math.max(0, left + 1 - row.cells.length));
+      this.spendText(text.length);
+      row.cells[left] = text;
+      row.copies?.push(left);
+    }
+  }
+
+  readSheet(path: string): Row[] {
+    const [rows, merges, formulas]: [Row[], string[], Parameters<Workbook['readRow']>[2]] = [[], [], []];
+    let [number, isStale] = [0, this.awaitsCalculation];
+    this.parts.read(path, {
+      row: (stored) => {
+        number = Number(stored.attributes.r) || number + 1;
+        const row = { number, cells: [], earlier: [], copies: [], countsFrom1904: this.countsFrom1904 };
+        this.readRow(stored, row, formulas);
+        if (row.cells.length) rows.push(row);
+      },
+      sheetCalcPr: (settings) => (isStale ||= awaitsCalculation(settings)),
+      mergeCell: ({ attributes }) => merges.push(attributes.ref ?? ''),
+    });
+    rows.sort((one, other) => one.number - other.number);
+    for (const { row, column, cell } of formulas) {
+      // Only a formula that yields text can have an empty result.
+      const result = child(cell, 'v') ?? child(cell, 'is');
+      if (!isStale && result && (result.text || /^(str|inlineStr)$/.test(cell.attributes.t ?? ''))) continue;
+      row.cells[column] = NOT_CALCULATED;
+      const { t: kind, ref = '' } = child(cell, 'f')?.attributes ?? {};
+      if (kind === 'array') this.cover(rows, ref, NOT_CALCULATED);
+    }
+    for (const merge of merges) this.cover(rows, merge, '');
+    const filled = rows.filter(({ cells }) => cells.some(Boolean));
+    for (const merge of merges) this.repeatDownwards(filled, merge);
+    return filled;
+  }
+}
+
+/** The rows have holes where cells are blank. Throws a RangeError if the workbook is too large. */
+export function readWorkbook(bytes: Uint8Array): { name: string; rows: Row[] }[] {
+  const parts = new Parts(bytes);
+  const book = new Workbook(parts);
+  const main = parts.has('_rels/.rels') ? parts.links('').find(({ type }) => type === 'officeDocument') : undefined;
+  const path = main?.path ?? 'xl/workbook.xml';
+  const entries: XmlNode['attributes'][] = [];
+  parts.read(path, {
+    workbookPr: ({ attributes }) => (book.countsFrom1904 ||= isTrue(attributes.date1904)),
+    calcPr: (settings) => (book.awaitsCalculation = awaitsCalculation(settings)),
+    sheet: ({ attributes }) => entries.push(attributes),
+  });
+  const paths = new Map<string, string>();
+  for (const link of parts.links(path)) {
+    paths.set(link.id, link.path);
+    if (link.type === 'sharedStrings') parts.read(link.path, { si: (item) => book.strings.push(richText(item)) });
+    if (link.type === 'styles') book.readStyles(link.path);
+  }
+  return entries
+    .filter(({ state = 'visible' }) => state === 'visible')
+    .map(({ name = '', id = '' }) => ({ name, rows: book.readSheet(paths.get(id) ?? '') }));
+}

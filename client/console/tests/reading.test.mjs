@@ -1,0 +1,109 @@
+// Goal: the console and `sanquan` read a spreadsheet as its author saw it, and in the same way however it was saved.
+// Method: both get the files of reading-cases.mjs. The console's modules run without a browser, and nothing needs a network.
+import assert from 'node:assert/strict';
+import { File } from 'node:buffer';
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import test, { after } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { createServer } from 'vite';
+import { CASES, savedAgain } from './reading-cases.mjs';
+import { workbook } from './workbooks.mjs';
+
+const SEEDS = process.env.SANQUAN_LONG ? 400 : 20;
+const englishFrame = {
+  name: 'english-frame',
+  enforce: 'pre',
+  load: (id) => (id.endsWith('/src/frame/index.ts') ? 'export const t = (_, english) => english;' : undefined),
+};
+const vite = await createServer({
+  root: fileURLToPath(new URL('..', import.meta.url)),
+  plugins: [englishFrame],
+  server: { middlewareMode: true, ws: false, watch: null },
+  optimizeDeps: { noDiscovery: true },
+  ssr: { resolve: { conditions: ['sanquan-source', 'node'] } },
+});
+after(() => vite.close());
+const [{ readSheets }, { guessColumns, tableOf }, { entriesOf }] = await Promise.all(
+  ['file', 'columns', 'entries'].map((name) => vite.ssrLoadModule(`/src/pages/register/sheet/${name}.ts`)),
+);
+
+const summary = ({ identifier, title, publisher, access, issued }) =>
+  [identifier, title.zh, publisher, access, issued].join('|');
+
+async function entriesIn(file) {
+  const { sheets } = await readSheets(new File([file], 'list'));
+  const table = tableOf(sheets[0].rows);
+  return entriesOf(table, {
+    columns: guessColumns(table.headings, table.rows),
+    defaults: { sector: 'S01', level: 'GENERAL' },
+    owners: { get: () => 'X-A' },
+    hasDetails: true,
+    readSector: (cell) => cell,
+  });
+}
+
+const READERS = {
+  console: async (file) =>
+    (await entriesIn(file)).map(({ state, notes, operation }) =>
+      state === 'left-out' ? notes.map(({ en }) => en).join(' ') : summary(operation.register_asset.dataset),
+    ),
+  async sanquan(file) {
+    const program = join(process.env.SANQUAN_BIN ?? '', 'sanquan');
+    const done = spawnSync(program, ['--lang', 'en', '--json', 'catalogue', 'read', '-'], { input: file });
+    const lines = String(done.stdout).split('\n').filter(Boolean);
+    const records = lines.map((line) => JSON.parse(line)).filter(({ number }) => number);
+    if (records.length === 0) throw new Error(`${done.stdout}${done.stderr}`);
+    const causeOf = ({ place }) => new RegExp(`cell [A-Z]${/\d+$/.exec(place)}: .*`).exec(done.stderr)?.[0];
+    return records.map((record) => (record.left_out ? (causeOf(record) ?? record.left_out) : summary(record.dataset)));
+  },
+};
+
+async function check(read, { file, rows, refusal }) {
+  if (refusal) return assert.rejects(read(file), refusal);
+  const found = await read(file);
+  assert.deepEqual(
+    found.map((row, index) => (rows[index]?.test?.(row) ? rows[index] : row)),
+    rows,
+  );
+}
+
+for (const [reader, read] of Object.entries(READERS)) {
+  for (const [name, one] of Object.entries(CASES)) test(`${reader}: ${name}`, () => check(read, one));
+  test(`${reader}: a file that was saved again gives the same datasets`, async (context) => {
+    for (let seed = 1; seed <= SEEDS; seed++) await context.test(`seed ${seed}`, () => check(read, savedAgain(seed)));
+  });
+}
+
+test('the console also tries the identifiers that earlier releases registered', async () => {
+  const earlier = async (...file) =>
+    (await entriesIn(workbook(...file))).map((entry) =>
+      entry.earlier.map((one) => one.register_asset.dataset.identifier),
+    );
+  assert.deepEqual(
+    await earlier([
+      ['编号', '名称'],
+      [{ value: 101, format: '000000' }, '甲'],
+      [102, '乙'],
+    ]),
+    [['101'], []],
+  );
+  assert.deepEqual(
+    await earlier(
+      [
+        ['提供单位', '名称'],
+        ['教育局', '甲'],
+        ['', '乙'],
+      ],
+      { merges: ['A2:A3'] },
+    ),
+    [[], ['乙']],
+  );
+  assert.deepEqual(
+    await earlier([
+      ['数据集ID', '名称'],
+      ['D-1', '甲'],
+    ]),
+    [['甲']],
+  );
+});
