@@ -51,7 +51,7 @@ TEST_CASE("a price is read exactly or refused with its cause", "[trades]") {
                                                   {"0.125", "more decimals"},
                                                   {"1,25,0", "not a number"},
                                                   {"1.2E+17", "scientific"},
-                                                  {"#DIV/0!", "not a number"},
+                                                  {"#DIV/0!", "its formula failed"},
                                                   {"-5", "negative"},
                                                   {"(5)", "negative"},
                                                   {"5%", "units"},
