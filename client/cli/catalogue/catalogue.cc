@@ -8,6 +8,7 @@
 #include "client/cli/catalogue/sector_mapping.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/record_json.h"
+#include "client/cli/shell/wait_notice.h"
 #include "ledger/base/assert.h"
 #include "ledger/crypto/digest.h"
 
@@ -133,6 +134,7 @@ CatalogueRecord& enter_record(const CatalogueImport& job, HarvestedDataset& read
     const auto& title = read.dataset.title();
     record.title = title.zh().empty() ? title.en() : title.zh();
     record.digest = to_hex(read.dataset.description());
+    record.aliases = std::move(read.aliases);
     record.has_access = read.has_access;
     record.states_access = read.states_access;
     for (const HarvestNote& note : read.notes) {
@@ -186,6 +188,7 @@ Status load_records(const CatalogueImport& job) {
         record.packed = pack_dataset(job, read);
         return {};
     };
+    await_input_of(job.flags.harvest.files);
     SANQUAN_TRY_ASSIGN(job.catalogue.harvest, harvest_catalogue(job.flags.harvest, take));
     return {};
 }

@@ -70,6 +70,7 @@ struct CatalogueRecord {
     std::string digest;  // hexadecimal
     std::string released_identifier;
     std::string released_digest;
+    RowAliases aliases;
     std::string left_out;
     Bytes packed;  // a RegisterAsset; encoded, it takes a third of the memory
     bool has_access = false;

@@ -1,10 +1,12 @@
 // What an import would change: each record against its asset, and the assets that the file no longer lists.
 #include <algorithm>
+#include <iterator>
 #include <string_view>
 #include <unordered_set>
 
 #include "client/cli/catalogue/catalogue.h"
 #include "client/cli/catalogue/normalise.h"
+#include "client/cli/catalogue/pairing.h"
 #include "client/cli/shell/record_json.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/crypto/digest.h"
@@ -34,8 +36,7 @@ Result<Difference> compare_record(const CatalogueImport& job, CatalogueRecord& r
     wire::Dataset& dataset = *fields.mutable_dataset();
     dataset.set_catalogue(held.catalogue);
     dataset.set_identifier(held.identifier);
-    const bool has_same_digest = !held.digest.empty() && (held.digest == record.digest ||
-                                                          held.digest == record.released_digest);
+    const bool has_same_digest = Pairing{&record, &held}.has_same_digest();
     if (!record.has_access) {
         dataset.set_access(held.access);
     } else if (dataset.access() < held.access && !job.flags.refresh) {
@@ -78,7 +79,13 @@ std::vector<const HeldDataset*> find_unlisted(const CatalogueImport& job) {
     std::unordered_set<std::string_view> listed;  // a record that was left out is still listed
     std::unordered_set<std::string_view> registrants{job.ledger.sender};
     std::unordered_set<std::string_view> publishers;
+    std::unordered_set<std::string> aliases;  // of the records that were left out
     for (const CatalogueRecord& record : catalogue.records) {
+        if (record.difference == Difference::kLeftOut && !record.aliases.identifiers.empty()) {
+            aliases.insert({alias_key(record.identifier), alias_key(record.aliases.with_address)});
+            std::ranges::transform(record.aliases.identifiers,
+                                   std::inserter(aliases, aliases.end()), alias_key);
+        }
         listed.insert(record.held != nullptr ? record.held->identifier : record.identifier);
         if (record.held != nullptr) {
             registrants.insert(record.held->registered_by);
@@ -91,7 +98,8 @@ std::vector<const HeldDataset*> find_unlisted(const CatalogueImport& job) {
                              (catalogue.earlier_names.contains(held.catalogue) &&
                               publishers.contains(held.path.empty() ? held.publisher : held.path));
         if (belongs && !held.has_ended && !held.is_gone &&
-            registrants.contains(held.registered_by) && !listed.contains(held.identifier)) {
+            registrants.contains(held.registered_by) && !listed.contains(held.identifier) &&
+            !aliases.contains(alias_key(held.identifier))) {
             unlisted.push_back(&held);
         }
     }
@@ -157,6 +165,11 @@ Status compare_records(const CatalogueImport& job) {
             ++matched;
             record.asset = record.held->code;
             record.sector = sector_of(record.asset);
+            if (record.held->identifier != record.identifier &&
+                !record.aliases.identifiers.empty()) {
+                job.warn("the ledger has it under an earlier identifier, which it keeps",
+                         "账本上已按早先的标识符登记，该标识符保持不变");
+            }
             if (record.difference != Difference::kSame) {
                 SANQUAN_TRY_ASSIGN(record.difference, compare_record(job, record));
             }

@@ -4,13 +4,16 @@
 // recognised one by one, and new datasets never join them.
 #include <algorithm>
 #include <filesystem>
+#include <functional>
 #include <string_view>
 #include <unordered_map>
 #include <utility>
 
 #include "client/cli/catalogue/catalogue.h"
 #include "client/cli/catalogue/normalise.h"
+#include "client/cli/catalogue/pairing.h"
 #include "client/cli/shell/record_json.h"
+#include "client/cli/shell/shell_word.h"
 #include "ledger/base/limits.h"
 #include "ledger/base/text.h"
 #include "ledger/crypto/digest.h"
@@ -24,20 +27,11 @@ constexpr std::size_t kSerialBytesMax =
 constexpr std::size_t kTitleSamplesMax = 8;
 constexpr std::size_t kRenumberingSamplesMax = 32;
 
-struct Pairing {
-    CatalogueRecord* record = nullptr;
-    const HeldDataset* held = nullptr;
-
-    [[nodiscard]] bool has_same_digest() const {
-        return !held->digest.empty() &&
-               (held->digest == record->digest || held->digest == record->released_digest);
-    }
-    // Every city has an education bureau with a dataset 1, so such a pair proves nothing.
-    [[nodiscard]] bool is_certain() const {
-        return has_same_digest() || held->identifier.size() > kSerialBytesMax ||
-               held->path.find('\n') != std::string::npos;
-    }
-};
+// Every city has an education bureau with a dataset 1, so such a pair proves nothing.
+bool is_certain(const Pairing& pair) {
+    return pair.has_same_digest() || pair.held->identifier.size() > kSerialBytesMax ||
+           pair.held->path.find('\n') != std::string::npos;
+}
 
 // The records that share an identifier with one catalogue of the ledger.
 struct Overlap {
@@ -74,27 +68,44 @@ bool has_same_publisher(const Holdings& ledger, const Pairing& pair) {
            held.publisher == fold_name(publisher.name.en);
 }
 
-// The largest comes first.
-std::vector<Overlap> find_overlaps(const CatalogueImport& job) {
+std::vector<Pairing> pair_by_identifiers(const CatalogueImport& job) {
     std::unordered_map<std::string_view, CatalogueRecord*> records;
     for (CatalogueRecord& record : job.catalogue.records) {
         if (record.publisher != nullptr && !record.is_exported) {
             records[record.identifier] = &record;
             records.try_emplace(record.released_identifier, &record);
+            if (!record.aliases.with_address.empty()) {
+                records.try_emplace(record.aliases.with_address, &record);
+            }
         }
     }
-    std::map<std::string, Overlap> by_name;
+    std::vector<Pairing> pairs;
     for (const HeldDataset& held : job.ledger.datasets) {
         const auto found = records.find(held.identifier);
-        if (found == records.end() || held.has_ended) {
-            continue;
+        if (found != records.end() && !held.has_ended && is_credible(job, {found->second, &held})) {
+            pairs.push_back({found->second, &held});
         }
-        if (const Pairing pair{found->second, &held}; is_credible(job, pair)) {
-            Overlap& overlap = by_name[held.catalogue];
-            (has_same_publisher(job.ledger, pair) ? overlap.same_publisher
-                                                  : overlap.other_publisher)
-                .push_back(pair);
-        }
+    }
+    // A row whose namesake has left the file keeps its own asset.
+    std::ranges::stable_partition(pairs, [](const Pairing& pair) {
+        return pair.held->identifier == pair.record->aliases.with_address;
+    });
+    return pairs;
+}
+
+// The largest comes first.
+Result<std::vector<Overlap>> find_overlaps(const CatalogueImport& job) {
+    auto pairs = pair_by_identifiers(job);
+    SANQUAN_TRY_ASSIGN(const auto by_aliases,
+                       pair_by_aliases(job, pairs, std::bind_front(is_credible, job)));
+    pairs.insert(pairs.end(), by_aliases.begin(), by_aliases.end());
+    std::map<std::string, Overlap> by_name;
+    for (const Pairing& pair : pairs) {
+        // The very same row names the very same publisher, whatever an earlier import made of it.
+        const bool is_same = has_same_publisher(job.ledger, pair) ||
+                             (pair.record->aliases.names_publisher && pair.has_same_digest());
+        Overlap& overlap = by_name[pair.held->catalogue];
+        (is_same ? overlap.same_publisher : overlap.other_publisher).push_back(pair);
     }
     std::vector<Overlap> overlaps;
     overlaps.reserve(by_name.size());
@@ -117,7 +128,7 @@ Result<bool> has_same_title(Holdings& ledger, const Pairing& pair) {
 
 // Whether at least half of the pairs are evidently the same datasets.
 Result<bool> is_confirmed(Holdings& ledger, const std::vector<Pairing>& pairs) {
-    if (2 * std::ranges::count_if(pairs, &Pairing::is_certain) >= std::ssize(pairs)) {
+    if (2 * std::ranges::count_if(pairs, is_certain) >= std::ssize(pairs)) {
         return true;
     }
     const std::size_t samples = std::min(kTitleSamplesMax, pairs.size());
@@ -225,6 +236,35 @@ Status ask_which(const Context& context, const std::string& name) {
                             visible(name)));
 }
 
+// Earlier releases advised --publisher where they missed the column of publishers. If every row has changed since, that import
+// looks just like another city's list from the same template.
+Status ask_about_one_publisher(const CatalogueImport& job, const Overlap& overlap) {
+    const Harvest& harvest = job.catalogue.harvest;
+    const auto& pairs = overlap.other_publisher;
+    const auto has_first_path = [&](const Pairing& pair) {
+        return pair.held->path == pairs.front().held->path;
+    };
+    if (harvest.publisher_heading.empty() || harvest.is_publisher_listed || pairs.empty() ||
+        !std::ranges::all_of(pairs, has_first_path) ||
+        2 * std::ssize(pairs) <
+            std::ranges::count(job.ledger.datasets, overlap.name, &HeldDataset::catalogue)) {
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(const bool confirmed, is_confirmed(job.ledger, pairs));
+    if (!confirmed) {
+        return {};
+    }
+    return fail(
+        Code::kBadRequest,
+        job.context.say("a catalogue on the ledger has this file's datasets under the one "
+                        "publisher {0}. If it is a different catalogue, name this one with "
+                        "--catalogue NAME. If it is the same one, add{1}",
+                        "账本上某目录已有此文件中的数据集，发布机构均为 {0}。"
+                        "如为另一目录，请用 --catalogue 为本目录命名；如为同一目录，请加{1}",
+                        visible(pairs.front().held->publisher),
+                        flag_with("catalogue", visible(overlap.name))));
+}
+
 void warn_of_copies(const CatalogueImport& job, const Overlap& overlap) {
     for (const Pairing& pair : overlap.same_publisher) {
         if (pair.record->held == nullptr && pair.has_same_digest()) {
@@ -293,7 +333,7 @@ Status find_renumbering(const CatalogueImport& job) {
 Status identify_catalogue(const CatalogueImport& job) {
     Catalogue& catalogue = job.catalogue;
     catalogue.name = stated_name(job);
-    auto overlaps = find_overlaps(job);
+    SANQUAN_TRY_ASSIGN(auto overlaps, find_overlaps(job));
     const auto moved = std::ranges::find(overlaps, bare_address(catalogue.name),
                                          [](const Overlap& one) { return bare_address(one.name); });
     if (job.flags.catalogue.empty() && !catalogue.name.empty() && moved != overlaps.end()) {
@@ -322,6 +362,11 @@ Status identify_catalogue(const CatalogueImport& job) {
     }
     if (catalogue.name.empty() && !doubtful.empty()) {
         return ask_which(job.context, doubtful);
+    }
+    for (const Overlap& overlap : overlaps) {
+        if (catalogue.name.empty() && catalogue.earlier_names.empty()) {
+            SANQUAN_TRY(ask_about_one_publisher(job, overlap));
+        }
     }
     if (catalogue.name.empty()) {
         catalogue.name = generated_name(catalogue);

@@ -107,6 +107,8 @@ json::object outcome_json(const CatalogueImport& job, Tally& tally, const json::
             {"left_out_because", group_sizes(tally.left_out)},
             {"warnings", json::value_from(catalogue.findings)},
             {"obstacles", json::value_from(catalogue.obstacles)},
+            {"columns", columns_json(catalogue.harvest.columns)},
+            {"complete", catalogue.harvest.is_complete},
             {"changes", preview}};
 }
 

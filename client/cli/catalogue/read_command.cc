@@ -2,6 +2,7 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <iostream>
 #include <map>
 #include <memory>
@@ -9,6 +10,7 @@
 #include <utility>
 
 #include "client/cli/shell/record_json.h"
+#include "client/cli/shell/wait_notice.h"
 #include "client/formats/catalogues/terms.h"
 #include "ledger/codec/json_format.h"
 
@@ -106,6 +108,19 @@ std::string harvested_text(const Context& context, const HarvestedDataset& recor
     return text + "\n";
 }
 
+// One name for all rows would be wrong in a file that has a column of publishers.
+std::string publisher_advice(const Context& context, const Harvest& harvest) {
+    if (harvest.publisher_heading.empty()) {
+        return context.say("Name a missing publisher with --publisher NAME.\n",
+                           "可用 --publisher 名称 补充缺少的发布机构。\n");
+    }
+    if (std::ranges::count(harvest.columns.used, "publisher", &ColumnReport::Use::field) == 0) {
+        return "";  // a warning has the --columns line
+    }
+    return context.say("Fill in the empty cells of the column {0}.\n",
+                       "请补全 {0} 列中的空白单元格。\n", visible(harvest.publisher_heading));
+}
+
 struct ReadTally {
     std::size_t records = 0;
     std::size_t usable = 0;
@@ -131,7 +146,7 @@ struct ReadTally {
         }
     }
 
-    [[nodiscard]] std::string text(const Context& context) const {
+    [[nodiscard]] std::string text(const Context& context, const Harvest& harvest) const {
         std::string lines = context.say("{0} usable, {1} left out\n", "{0} 条可用，{1} 条略去\n",
                                         usable, records - usable);
         const auto add = [&](const char* lead, const auto& counts) {
@@ -149,10 +164,7 @@ struct ReadTally {
                       "public.\n",
                       "未注明访问级别的数据集不会公开。如属开放数据，请加上 --access public。\n")
                 : "";
-        lines += lacks_publisher ? context.say("Name a missing publisher with --publisher NAME.\n",
-                                               "可用 --publisher 名称 补充缺少的发布机构。\n")
-                                 : "";
-        return lines;
+        return lines + (lacks_publisher ? publisher_advice(context, harvest) : "");
     }
 };
 
@@ -165,8 +177,10 @@ Status show_catalogue(const Context& context, const HarvestOptions& options, boo
                      : show(context, {}, harvested_text(context, record));
         return Status();
     };
+    await_input_of(options.files);
     SANQUAN_TRY_ASSIGN(const Harvest harvest, harvest_catalogue(options, print));
-    (context.json ? std::cerr : std::cout) << harvest_text(context, harvest) << tally.text(context);
+    (context.json ? std::cerr : std::cout)
+        << harvest_text(context, harvest) << tally.text(context, harvest);
     if (tally.usable == 0) {
         return fail(Code::kBadCatalogue, context.say("no record is usable", "没有可用的记录"));
     }
@@ -198,8 +212,8 @@ void add_harvest_options(Subcommand& command, const Context& context, HarvestOpt
     command.add_option("--sheet", options.sheet, context.say("Sheet of a workbook", "工作表名称"));
     command
         .add_option("--columns", options.columns,
-                    context.say("FIELD=HEADING,… (default: guessed from the headings)",
-                                "字段=列名,…（默认按表头推测）"))
+                    context.say("FIELD=HEADING,… (default: guessed from headings and values)",
+                                "字段=列名,…（默认按表头和内容推测）"))
         ->delimiter(',')
         ->allow_extra_args(false);
     command.add_option("--access", options.access,
@@ -216,12 +230,9 @@ void add_harvest_options(Subcommand& command, const Context& context, HarvestOpt
 std::string harvest_text(const Context& context, const Harvest& harvest) {
     std::string text = context.say("Form: {0}\n", "格式：{0}\n",
                                    visible(joined_by(" · ", {harvest.form, harvest.id})));
-    const char* lead =
-        context.say("Columns (change with --columns): ", "列对应关系（可用 --columns 修改）：");
-    for (const auto& [field, heading] : harvest.columns) {
-        text += fmt::format("{}{}={}", std::exchange(lead, ","), field, visible(heading));
+    for (const std::string& line : column_lines(harvest.columns, {context.chinese})) {
+        text.append(visible(line)).append("\n");
     }
-    text += harvest.columns.empty() ? "" : "\n";
     for (const std::string& warning : harvest.warnings) {
         text.append(paint(context, 'y', context.say("Warning: ", "警告：")))
             .append(visible(warning))

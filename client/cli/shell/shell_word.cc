@@ -2,25 +2,11 @@
 
 #include <fmt/core.h>
 
-#include <algorithm>
-#include <cctype>
+#include "ledger/display/shell_quoting.h"
 
 namespace sanquan::cli {
 
-std::string shell_word(std::string_view word) {
-    const bool is_plain = std::ranges::all_of(word, [](unsigned char letter) {
-        return std::isalnum(letter) != 0 ||
-               std::string_view("-_.:/").find(static_cast<char>(letter)) != std::string_view::npos;
-    });
-    if (is_plain && !word.empty()) {
-        return std::string(word);
-    }
-    std::string text = "'";
-    for (const char letter : word) {
-        text += letter == '\'' ? std::string("'\\''") : std::string(1, letter);
-    }
-    return text + "'";
-}
+std::string shell_word(std::string_view word) { return quoted_for_shell(word); }
 
 std::string flag_with(std::string_view flag, std::string_view value) {
     // Without the equals sign, a value that begins with a dash would be read as a flag.

@@ -51,6 +51,12 @@ function source(): string {
     actors: phrases(['ledger/model/actors.def'], 'SANQUAN_ACTOR'),
     subjects: phrases(['ledger/model/actors.def'], 'SANQUAN_SUBJECT'),
     headings: wordRows('inventory_headings').map(([name, term, others]) => [name, [term, name, ...others.split(' ')]]),
+    headingParts: wordRows('heading_parts').flatMap(([part, words]) => words.split(' ').map((word) => [word, part])),
+    headingPatterns: wordRows('heading_patterns').map(([field, kind, all]) => [
+      field,
+      { kind, patterns: all.split(' ') },
+    ]),
+    simplified: wordRows('traditional'),
     accessLevels: spellings('access_levels'),
     periods: spellings('periods'),
     mediaTypes: spellings('media_types'),
@@ -59,6 +65,7 @@ function source(): string {
   return [
     ...Object.entries(maps).map(([name, entries]) => `export const ${name} = new Map(${JSON.stringify(entries)});`),
     `export const accessQuestions = ${JSON.stringify(wordRows('access_questions').flat())};`,
+    `export const officeWords = ${JSON.stringify(wordRows('office_words').flat())};`,
   ].join('\n');
 }
 

@@ -5,6 +5,11 @@ declare module 'virtual:vocabulary' {
   export const actors: typeof codes;
   export const subjects: typeof codes;
   export const headings: Map<string, string[]>;
+  /** The part of a heading that each word spells. */
+  export const headingParts: Map<string, string>;
+  export const headingPatterns: Map<string, { kind: string; patterns: string[] }>;
+  export const simplified: Map<string, string>;
+  export const officeWords: string[];
   export const accessQuestions: string[];
   /** Each value with its spellings. */
   export const accessLevels: Map<string, string[]>;

@@ -357,9 +357,7 @@ class Describer {
         if (text.empty()) {
             return "";
         }
-        std::string usual = usual_date(text, options_.date_order == "dmy"   ? DateOrder::kDayFirst
-                                             : options_.date_order == "mdy" ? DateOrder::kMonthFirst
-                                                                            : DateOrder::kUnknown);
+        std::string usual = usual_date(text, date_order_of(options_));
         if (usual.empty() && options_.date_order.empty() &&
             !(usual_date(text, DateOrder::kDayFirst) + usual_date(text, DateOrder::kMonthFirst))
                  .empty()) {
@@ -497,6 +495,13 @@ void add_note(HarvestedDataset& record, HarvestNote note) {
         record.notes.push_back(
             {std::move(note.field), shortened(note.from), shortened(note.to), std::move(note.why)});
     }
+}
+
+DateOrder date_order_of(const HarvestOptions& options) {
+    if (options.date_order.empty()) {
+        return DateOrder::kUnknown;
+    }
+    return options.date_order == "dmy" ? DateOrder::kDayFirst : DateOrder::kMonthFirst;
 }
 
 void describe(const json::value& terms, const HarvestOptions& options, HarvestedDataset& record) {

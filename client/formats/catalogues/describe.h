@@ -2,6 +2,7 @@
 #pragma once
 
 #include "client/formats/catalogues/harvest.h"
+#include "client/formats/sheets/cell_values.h"
 
 namespace sanquan::cli::forms {
 
@@ -11,5 +12,7 @@ void describe(const boost::json::value& terms, const HarvestOptions& options,
 
 // Long values are shortened, and notes beyond the 200th are dropped.
 void add_note(HarvestedDataset& record, HarvestNote note);
+
+DateOrder date_order_of(const HarvestOptions& options);
 
 }  // namespace sanquan::cli::forms

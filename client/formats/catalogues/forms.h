@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "client/formats/catalogues/harvest.h"
+#include "client/formats/catalogues/pages.h"
 #include "client/formats/catalogues/terms.h"
 #include "client/formats/sheets/sheet.h"
 
@@ -46,6 +47,7 @@ class Reading {
     const SheetLanguage say;
     Harvest harvest;
     std::size_t announced = 0;  // the datasets of all pages, if a page tells
+    Pages pages;
 
   private:
     const HarvestSink& sink_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <span>
 #include <utility>
 
 #include "client/formats/catalogues/canonical_json.h"
@@ -10,6 +11,7 @@ namespace sanquan::cli::forms {
 namespace {
 
 constexpr std::size_t kContextEntryBytesMax = 256;
+constexpr std::size_t kLanguageTagBytesMax = 36;
 
 bool is_known_namespace(std::string_view space) {
     if (const std::size_t scheme = space.find("://"); scheme != kNowhere) {
@@ -62,6 +64,30 @@ void sort_set(json::array& values) {
     }
 }
 
+// A context without `@language` keeps the outer one, and null ends it.
+std::string language_in(const json::value& context, std::string language) {
+    for (const auto& part : each(context)) {
+        if (part.is_object() && part.get_object().contains("@language")) {
+            language = label_of(term(part, {"@language"})).substr(0, kLanguageTagBytesMax);
+        }
+    }
+    return language;
+}
+
+// Only these texts are kept by language.
+void tag_plain_texts(std::string_view name, json::value& value, const std::string& language) {
+    if (language.empty() ||
+        !is_among(name, {"title", "description", "name", "legalName", "prefLabel", "label"})) {
+        return;
+    }
+    for (json::value& item : value.is_array() ? std::span<json::value>(value.get_array())
+                                              : std::span<json::value>(&value, 1)) {
+        if (item.is_string() && !trim(item.get_string()).empty()) {
+            item = json::object{{"@value", item}, {"@language", language}};
+        }
+    }
+}
+
 }  // namespace
 
 Graph::Graph(Reading& reading, FindNode find, bool has_sets)
@@ -76,9 +102,16 @@ void Graph::add_context(const json::value& context) {
                     !entry.key().starts_with('@')) {
                     context_[entry.key()] = std::move(meaning);
                 }
+                if (entry.value().is_object() && entry.value().get_object().contains("@language")) {
+                    term_languages_[entry.key()] = language_in(entry.value(), "");
+                }
             }
         }
     }
+}
+
+void Graph::set_language(const json::value& context) {
+    language_ = language_in(context, language_);
 }
 
 std::string Graph::expanded(std::string_view name) const {
@@ -143,11 +176,11 @@ void Graph::embed(json::value& value, bool is_part, int depth) {
     open_.pop_back();
 }
 
-json::value Graph::plain_terms(const json::value& value) const {
+json::value Graph::plain_terms(const json::value& value, const std::string& outer_language) const {
     if (const auto* list = value.if_array()) {
         json::array items;
         for (const auto& item : *list) {
-            items.push_back(plain_terms(item));
+            items.push_back(plain_terms(item, outer_language));
         }
         return items;
     }
@@ -155,10 +188,13 @@ json::value Graph::plain_terms(const json::value& value) const {
         return value;
     }
     json::object terms;
+    const std::string language = language_in(term(value, {"@context"}), outer_language);
     for (const auto& member : value.get_object()) {
         const std::string name = plain_name(member.key());
         json::value plain = name == "@id" ? json::value(expanded(label_of(member.value())))
-                                          : plain_terms(member.value());
+                                          : plain_terms(member.value(), language);
+        const auto own = term_languages_.find(std::string_view(member.key()));
+        tag_plain_texts(name, plain, own == term_languages_.end() ? language : own->second);
         if (name == "@set" || name == "@list") {
             return plain;
         }
@@ -178,7 +214,7 @@ json::value Graph::translate(json::value& dataset, HarvestedDataset& record) {
     embedded_bytes_ = 0;
     add_context(term(dataset, {"@context"}));
     embed(dataset, true, 0);
-    json::value terms = plain_terms(dataset);
+    json::value terms = plain_terms(dataset, language_);
     if (embedded_bytes_ > kRecordBytesMax || !terms.is_object()) {
         record.left_out = reading_.say("damaged, or beyond 8 MiB with its parts",
                                        "已损坏，或连同各部分超过 8 MiB");
@@ -197,7 +233,7 @@ json::value Graph::translate(json::value& dataset, HarvestedDataset& record) {
 }
 
 void Graph::note_page(const json::value& page) {
-    const std::string total = label_of(term(plain_terms(page), {"totalItems"}));
+    const std::string total = label_of(term(plain_terms(page, ""), {"totalItems"}));
     reading_.announced =
         std::max<std::size_t>(reading_.announced, std::strtoul(total.c_str(), nullptr, 10));
 }

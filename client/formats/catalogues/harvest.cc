@@ -82,7 +82,7 @@ Status read_decoded(Reading& reading, std::string_view text) {
 
 bool is_table(const Reading& reading, std::string_view text) {
     const std::string& format = reading.options.format;
-    return format == "sheet" ||
+    return format == "sheet" || is_markup_table(text) ||
            (format != "turtle" && !text.empty() && !is_among(text.substr(0, 1), {"{", "[", "<"}) &&
             !is_turtle(text) && std::ranges::count(text.substr(0, 256), '\0') < 3);
 }

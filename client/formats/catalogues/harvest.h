@@ -5,9 +5,9 @@
 #include <cstddef>
 #include <functional>
 #include <string>
-#include <utility>
 #include <vector>
 
+#include "client/formats/sheets/column_report.h"
 #include "ledger/base/result.h"
 #include "ledger/codec/operations_asset.pb.h"
 #include "ledger/codec/operations_party.pb.h"
@@ -39,6 +39,14 @@ struct HarvestedText {
     std::string en;  // also any other language
 };
 
+// What else a row of a table may be called on a ledger, because an earlier release or edition gave it another identifier.
+struct RowAliases {
+    std::vector<std::string> identifiers;
+    std::string with_address;      // the identifier that it has while it has a namesake
+    std::string digest;            // hexadecimal; set only if its cells were read differently
+    bool names_publisher = false;  // by itself, without --publisher
+};
+
 struct HarvestedDataset {
     std::size_t number = 0;  // from 1, across all files
     std::string place;       // "data.json:17": a line, or the row of a sheet
@@ -51,6 +59,8 @@ struct HarvestedDataset {
     wire::SourceClass source_class{};           // zero unless stated
     bool has_access = false;                    // otherwise it is NON_PUBLIC for want of --access
     bool states_access = false;                 // by itself, without --access
+    bool has_made_identifier = false;           // of its publisher and title
+    RowAliases aliases;
     std::vector<std::string> subjects;
     std::vector<HarvestNote> notes;
 };
@@ -59,7 +69,9 @@ struct Harvest {
     std::string
         form;  // dcat-us, dcat-jsonld, turtle, rdf-xml, ckan, schema-org, sheet, json-list, firstdata
     std::string id;  // the catalogue's own address, if it states one
-    std::vector<std::pair<std::string, std::string>> columns;  // field and heading, to show back
+    ColumnReport columns;
+    std::string publisher_heading;  // of the column of publishers, or of the best candidate for it
+    bool is_publisher_listed = false;  // that heading needs neither a guess nor --columns
     std::vector<std::string> warnings;
     bool is_complete =
         true;  // otherwise a page or a record is unreadable, and no dataset may be called gone

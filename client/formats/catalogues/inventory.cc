@@ -5,157 +5,100 @@
 #include <utility>
 #include <vector>
 
+#include "client/formats/catalogues/canonical_json.h"
 #include "client/formats/catalogues/describe.h"
 #include "client/formats/catalogues/forms.h"
-#include "client/formats/sheets/cell_values.h"
-#include "client/formats/sheets/columns.h"
+#include "client/formats/catalogues/row_terms.h"
+#include "client/formats/sheets/cell_faults.h"
+#include "client/formats/sheets/column_match.h"
+#include "client/formats/sheets/column_values.h"
+#include "client/formats/sheets/date_column.h"
+#include "ledger/crypto/digest.h"
 #include "ledger/display/word_tables.h"
 
 namespace sanquan::cli::forms {
 namespace {
 
-constexpr std::size_t kHeadingsMax = 1'000;
-constexpr std::size_t kRowsAboveHeaderMax = 100;
+constexpr std::size_t kNamedFaultsMax = 10;
+// Inventories often have both "name" and "title", so the order of a field's headings settles a tie.
+constexpr TableRules kInventoryRules{.prefers_earlier_heading = true};
 
-struct InventoryField {
-    std::string name;
-    std::string term;
-    std::string headings;  // besides the two above; the earlier one wins
+struct InventoryFields {
+    std::vector<SheetField> fields;
+    std::map<std::string, std::string> terms;  // by field
+
+    InventoryFields() {
+        for (const WordRow& row : word_rows("inventory_headings")) {
+            const std::string name(row[0]);
+            std::vector<std::string> headings = split(row[2], {" "});
+            headings.insert(headings.begin(), {std::string(row[1]), name});
+            fields.push_back({name, name == "title", std::move(headings)});
+            terms[name] = row[1];
+        }
+    }
 };
 
-const std::vector<InventoryField>& known_fields() {
-    static const auto kFields = [] {
-        std::vector<InventoryField> fields;
-        for (const WordRow& row : word_rows("inventory_headings")) {
-            fields.push_back({std::string(row[0]), std::string(row[1]), std::string(row[2])});
-        }
-        return fields;
-    }();
+const InventoryFields& known_fields() {
+    static const InventoryFields kFields;
     return kFields;
 }
 
-// Under any other heading, such as 是否涉密, "yes" may mean the opposite.
-bool asks_whether_public(const std::string& heading) {
-    static const auto kQuestions = word_rows("access_questions");
-    return std::ranges::any_of(kQuestions,
-                               [&](const WordRow& row) { return is_among(heading, {row[0]}); });
-}
-
-// For each of known_fields(), its heading or "".
-using Matches = std::vector<std::string>;
-
+// A choice may also name its field by DCAT's term.
 Result<std::vector<SheetField>> inventory_fields(const Reading& reading) {
-    std::vector<SheetField> fields;
-    fields.reserve(known_fields().size());
-    for (const InventoryField& field : known_fields()) {
-        fields.push_back({field.name, field.name == "title",
-                          split(field.term + " " + field.name + " " + field.headings, {" "})});
-    }
     std::vector<std::string> choices = reading.options.columns;
     for (std::string& choice : choices) {
-        for (const InventoryField& field : known_fields()) {
+        for (const auto& [name, term] : known_fields().terms) {
             if (const std::size_t sign = choice.find('=');
-                fold(choice.substr(0, sign)) == fold(field.term)) {
-                choice.replace(0, sign, field.name);
+                fold(choice.substr(0, sign)) == fold(term)) {
+                choice.replace(0, sign, name);
             }
         }
     }
-    return choose_headings(std::move(fields), choices, reading.say);
+    return choose_headings(known_fields().fields, choices, reading.say);
 }
 
-// Inventories often have both "name" and "title", so the order of a field's headings settles a tie.
-Matches match_headings(const std::vector<SheetField>& fields,
-                       const std::vector<std::string>& headings) {
-    std::map<std::string, std::string> by_key;
-    for (const char* note : {"", "(["}) {
-        for (const std::string& heading : headings) {
-            const std::string plain = plain_cell(heading);
-            by_key.emplace(fold(plain.substr(0, plain.find_first_of(note))), heading);
+RowTerms row_terms_of(const Reading& reading, const SheetTable& table,
+                      const std::vector<std::string>& headings) {
+    const auto by_term = [&](const std::map<std::string, std::size_t>& columns) {
+        std::map<std::string, std::string> found;
+        for (const auto& [field, column] : columns) {
+            found[known_fields().terms.at(field)] = headings[column];
         }
-    }
-    Matches matches(fields.size());
-    for (std::size_t i = 0; i < matches.size(); ++i) {
-        for (const std::string& wanted : fields[i].headings) {
-            if (const auto found = by_key.find(fold(wanted));
-                matches[i].empty() && found != by_key.end()) {
-                matches[i] = found->second;
-            }
-        }
-    }
-    return matches;
+        return found;
+    };
+    return {reading, by_term(table.columns), by_term(table.overruled)};
 }
 
-Result<Matches> settle_columns(Reading& reading, const std::vector<SheetField>& fields,
-                               const std::vector<std::string>& headings) {
-    Matches matches = match_headings(fields, headings);
-    std::string all;
-    for (const std::string& heading : headings) {
-        all += all.size() + heading.size() > 600
-                   ? ""
-                   : std::string(all.empty() ? "" : ", ").append(heading);
-    }
-    reading.harvest.columns.clear();
-    for (std::size_t i = 0; i < matches.size(); ++i) {
-        if (!matches[i].empty()) {
-            reading.harvest.columns.emplace_back(fields[i].name, matches[i]);
-        } else if (fields[i].is_required) {
-            SANQUAN_TRY(reading.refuse_form(
-                reading
-                    .say("a table that lacks a column (give --columns ",
-                         "缺少所需列的表格（请指定 --columns ")
-                    .append(fields[i].name)
-                    .append(reading.say("=HEADING; it has: ", "=列名；现有列："))
-                    .append(all)
-                    .append(reading.say(")", "）"))));
+void show_columns(Reading& reading, const SheetTable& table) {
+    Harvest& harvest = reading.harvest;
+    const auto earlier = std::exchange(harvest.columns, report_columns(table)).unused;
+    for (const std::string& heading : earlier) {  // of the other files
+        if (harvest.columns.unused.size() < kMatchedColumnsMax &&
+            std::ranges::count(harvest.columns.unused, heading) == 0) {
+            harvest.columns.unused.push_back(heading);
         }
     }
-    return matches;
-}
-
-json::value inventory_terms(const json::value& row, const Matches& matches,
-                            HarvestedDataset& record, const Reading& reading) {
-    json::object terms{{"distribution", term(row, {"distribution"})},
-                       {"accessURL", term(row, {"accessURL"})}};
-    for (std::size_t i = 0; i < matches.size(); ++i) {
-        terms[known_fields()[i].term] =
-            matches[i].empty() ? json::value() : term(row, {matches[i]});
-        if (asks_whether_public(matches[i])) {
-            json::value& answer = terms[known_fields()[i].term];
-            if (const std::string word = label_of(answer); is_among(word, {"是", "否"})) {
-                answer = word == "是" ? "public" : "non-public";
-            }
-        }
+    if (const auto used = table.columns.find("publisher"); used != table.columns.end()) {
+        harvest.publisher_heading = column_name(table, used->second);
+        harvest.is_publisher_listed =
+            !table.guessed.contains("publisher") && !table.choices.contains("publisher");
+    } else if (const auto other = table.candidates.find("publisher");
+               other != table.candidates.end()) {
+        harvest.publisher_heading = column_name(table, other->second);
+        harvest.warnings.push_back(
+            reading.say("the unused column ", "未使用的列 ") + harvest.publisher_heading +
+            reading.say(" may hold the publishers; if it does not, add --columns publisher=, and "
+                        "otherwise ",
+                        " 可能是发布机构；如果不是，请加 --columns publisher=；如果是，请加 ") +
+            columns_option(table, {*other}));
     }
-    if (matches.front().empty()) {
-        std::string path;
-        for (const char* part : {"parent", "publisher", "title"}) {
-            path.append(path.empty() ? "" : "/")
-                .append(tidy(label_of(terms[part]), TextKind::kName));
-        }
-        terms["identifier"] = composed(path);
-        add_note(record, {"identifier", "", path,
-                          reading.say("made of publisher and title", "由发布机构和名称生成")});
-    }
-    if (!terms["title_en"].is_null()) {
-        terms["title"] = json::object{{"und", terms["title"]}, {"en", terms["title_en"]}};
-    }
-    if (terms["title"].is_null()) {
-        record.left_out = reading.say("no title", "缺少名称");
-    }
-    if (!terms["parent"].is_null()) {
-        const json::value name = terms["publisher"].is_null()
-                                     ? json::value(reading.options.publisher)
-                                     : terms["publisher"];
-        terms["publisher"] = json::object{{"name", name}, {"subOrganizationOf", terms["parent"]}};
-    }
-    return terms;
 }
 
 // A blank or repeated heading gets the number of its column.
 std::vector<std::string> headings_of(const SheetRow& row) {
     std::vector<std::string> headings;
     std::set<std::string> seen{""};
-    for (std::size_t i = 0; i < std::min(row.cells.size(), kHeadingsMax); ++i) {
+    for (std::size_t i = 0; i < std::min(row.cells.size(), kMatchedColumnsMax); ++i) {
         const std::string heading =
             row.cells[i].text.size() > 256 ? "" : tidy(row.cells[i].text, TextKind::kName);
         headings.push_back(seen.insert(heading).second ? heading
@@ -164,64 +107,168 @@ std::vector<std::string> headings_of(const SheetRow& row) {
     return headings;
 }
 
-struct Header {
-    const Sheet* sheet = nullptr;
-    std::size_t row = 0;
-    std::size_t matched = 0;
-};
-
-Header best_header(const Sheet& sheet, const std::vector<SheetField>& fields) {
-    Header best{&sheet, 0, 0};
-    for (std::size_t row = 0; row < std::min(sheet.rows.size(), kRowsAboveHeaderMax); ++row) {
-        const Matches matches = match_headings(fields, headings_of(sheet.rows[row]));
-        if (const std::size_t matched =
-                matches.size() - static_cast<std::size_t>(std::ranges::count(matches, ""));
-            matched > best.matched) {
-            best = {&sheet, row, matched};
+json::value cells_of(const SheetRow& row, const std::vector<std::string>& headings) {
+    json::object cells;
+    for (std::size_t i = 0; i < std::min(row.cells.size(), headings.size()); ++i) {
+        if (const std::string_view text = trim(row.cells[i].text); !text.empty()) {
+            cells[headings[i]] = text;
         }
     }
-    return best;
+    return cells;
 }
 
-Status read_rows(Reading& reading, const Header& header, const std::vector<SheetField>& fields) {
-    const SheetRow& top = header.sheet->rows[header.row];
-    const auto headings = headings_of(top);
-    SANQUAN_TRY_ASSIGN(const Matches matches, settle_columns(reading, fields, headings));
-    const auto rows = std::span(header.sheet->rows).subspan(header.row + 1);
-    const auto is_wider = [&](const SheetRow& row) { return row.separators > top.separators; };
-    const bool is_padded =
-        2 * static_cast<std::size_t>(std::ranges::count_if(rows, is_wider)) > rows.size();
-    std::size_t numbered = 0;
-    for (const SheetRow& row : rows) {
-        if (std::ranges::equal(row.cells, top.cells, {}, &SheetCell::text, &SheetCell::text)) {
-            continue;
-        }
-        json::value cells = json::object();
-        for (std::size_t i = 0; i < std::min(row.cells.size(), headings.size()); ++i) {
-            if (const std::string_view text = trim(row.cells[i].text); !text.empty()) {
-                cells.get_object()[headings[i]] = text;
+bool was_read_differently(const SheetRow& row) {
+    return std::ranges::any_of(row.cells,
+                               [](const SheetCell& cell) { return cell.earlier != nullptr; });
+}
+
+class InventoryRows {
+  public:
+    InventoryRows(Reading& reading, const SheetTable& table)
+        : reading_(reading),
+          table_(table),
+          headings_(headings_of(table.header)),
+          earlier_headings_(headings_of(earlier_row(table.header))),
+          terms_(row_terms_of(reading, table, headings_)) {
+        const auto wider =
+            std::ranges::count_if(table.rows, [&](const SheetRow& row) { return is_wider(row); });
+        is_padded_ = 2 * wider > std::ssize(table.rows);
+        for (const char* field : {"issued", "modified"}) {
+            if (table.columns.contains(field)) {
+                dates_.try_emplace(field, table.rows, table.columns.at(field),
+                                   date_order_of(reading.options), reading.say);
             }
         }
+    }
+
+    Status read() {
+        for (const SheetRow& row : table_.rows) {
+            if (terms_.makes_identifiers()) {
+                terms_.look_for_namesakes(cells_of(row, headings_));
+            }
+        }
+        for (const SheetRow& row : table_.rows) {
+            if (!repeats_header(row)) {
+                SANQUAN_TRY(read_row(row));
+            }
+        }
+        warn_of_rows();
+        return {};
+    }
+
+  private:
+    [[nodiscard]] bool is_wider(const SheetRow& row) const {
+        return row.separators > table_.header.separators;
+    }
+
+    [[nodiscard]] bool repeats_header(const SheetRow& row) const {
+        const SheetRow& top = table_.header;
+        return table_.header_rows > 1
+                   ? table_.cell(row, "title").text == table_.cell(top, "title").text
+                   : std::ranges::equal(row.cells, top.cells, {}, &SheetCell::text,
+                                        &SheetCell::text);
+    }
+
+    Status read_row(const SheetRow& row) {
+        const json::value cells = cells_of(row, headings_);
         HarvestedDataset record;
-        record.place = reading.place(row.number);
-        json::value terms = inventory_terms(cells, matches, record, reading);
-        numbered += label_of(term(terms, {"identifier"})) == std::to_string(numbered + 1) ? 1U : 0U;
+        record.place = reading_.place(row.number);
+        json::value terms = terms_.translate(cells, record);
+        for (const auto& [field, dates] : dates_) {
+            // The column may contradict a date that would pass by itself. Other faults get their notes later.
+            const SheetCell& cell = table_.cell(row, field);
+            if (const auto date = dates.settle(cell)) {
+                terms.get_object()[field] = trim(*date);
+            } else if (read_cell_date(cell.text, DateOrder::kUnknown, {})) {
+                add_note(record, {field, cell.text, "", date.error().context});
+                terms.get_object().erase(field);
+            }
+        }
+        if (was_read_differently(row) || earlier_headings_ != headings_) {
+            const json::value earlier = cells_of(earlier_row(row), earlier_headings_);
+            record.aliases.digest = hash(HashAlgorithm::kSha256, {canonical_json(earlier)}).hex();
+            record.aliases.identifiers.push_back(table_.cell(row, "identifier").earlier_text());
+        }
+        drop_faults(row, terms, record);
         // A comma too many shifts the cells after it, and could give the dataset another owner.
-        if (is_wider(row) && (!is_padded || row.cells.size() > top.separators + 1)) {
-            record.left_out = reading.say("more cells than headings", "单元格多于表头");
+        if (is_wider(row) && (!is_padded_ || row.cells.size() > table_.header.separators + 1)) {
+            record.left_out = reading_.say("more cells than headings", "单元格多于表头");
             terms = nullptr;
         }
-        SANQUAN_TRY(reading.add(std::move(record), cells, terms));
+        return reading_.add(std::move(record), cells, terms);
     }
-    if (numbered > 2 && numbered == rows.size()) {
-        reading.harvest.warnings.push_back(
-            matches.front() +
-            reading.say(
-                " counts the rows; if a later edition may renumber them, choose another column "
-                "with --columns identifier=HEADING",
-                " 是连续行号；若以后可能重新编号，请用 --columns identifier=列名 另选一列"));
+
+    // A cell whose value is lost costs its field, or its row if the field says whose data it is or who may use it.
+    void drop_faults(const SheetRow& row, json::value& terms, HarvestedDataset& record) {
+        for (const auto& [field, column] : table_.columns) {
+            const Status cell = check_cell(row, column, reading_.say);
+            if (cell) {
+                continue;
+            }
+            if (++faults_ <= kNamedFaultsMax) {
+                reading_.harvest.warnings.push_back(reading_.place(0) + ": " +
+                                                    cell.error().context);
+            }
+            if (is_among(field, {"identifier", "title", "title_en", "publisher", "parent", "access",
+                                 "licence"})) {
+                record.left_out = reading_.say("unreadable cell", "单元格无法读取");
+                terms = nullptr;
+                return;
+            }
+            terms.get_object().erase(known_fields().terms.at(field));
+            add_note(record, {field, cell.error().context, "",
+                              reading_.say("unreadable cell", "单元格无法读取")});
+        }
     }
-    return {};
+
+    void warn_of_rows() {
+        auto& warnings = reading_.harvest.warnings;
+        std::size_t numbered = 0;
+        for (const SheetRow& row : table_.rows) {
+            const std::string_view identifier = trim(table_.cell(row, "identifier").text);
+            numbered += identifier == std::to_string(numbered + 1) ? 1U : 0U;
+        }
+        if (numbered > 2 && numbered == table_.rows.size()) {
+            warnings.push_back(
+                headings_[table_.columns.at("identifier")] +
+                reading_.say(
+                    " counts the rows; if a later edition may renumber them, choose another column "
+                    "with --columns identifier=HEADING",
+                    " 是连续行号；若以后可能重新编号，请用 --columns identifier=列名 另选一列"));
+        }
+        if (const auto hidden = std::ranges::count_if(table_.rows, &SheetRow::is_hidden);
+            hidden > 0) {
+            warnings.push_back(reading_.say("hidden or filtered rows are read too: ",
+                                            "隐藏或被筛选掉的行也已读取，行数：") +
+                               std::to_string(hidden));
+        }
+    }
+
+    Reading& reading_;
+    const SheetTable& table_;
+    std::vector<std::string> headings_;
+    std::vector<std::string> earlier_headings_;
+    RowTerms terms_;
+    std::map<std::string, DateColumn> dates_;
+    bool is_padded_ = false;
+    std::size_t faults_ = 0;
+};
+
+// The keys as a header, and the first records as its rows.
+SheetTable table_of_records(const std::vector<std::string>& keys,
+                            const std::vector<Span>& records) {
+    SheetTable table;
+    for (const std::string& key : keys) {
+        table.header.cells.push_back({key});
+    }
+    for (std::size_t i = 0; i < std::min(records.size(), kSampledRowsMax); ++i) {
+        const json::value record = value_of(records[i].text);
+        SheetRow& row = table.rows.emplace_back();
+        for (const std::string& key : keys) {
+            row.cells.push_back({label_of(term(record, {key}))});
+        }
+    }
+    return table;
 }
 
 }  // namespace
@@ -229,26 +276,16 @@ Status read_rows(Reading& reading, const Header& header, const std::vector<Sheet
 Status read_inventory(Reading& reading, std::vector<Sheet> sheets) {
     SANQUAN_TRY(reading.recognise("sheet"));
     SANQUAN_TRY_ASSIGN(const auto fields, inventory_fields(reading));
-    std::erase_if(sheets, [](const Sheet& sheet) { return sheet.rows.empty(); });
-    if (sheets.empty()) {
+    if (std::ranges::all_of(sheets, [](const Sheet& sheet) { return sheet.rows.empty(); })) {
         return reading.refuse_form(reading.say("an empty table", "空表格"));
     }
-    Header best;
-    std::size_t tables = 0;
-    std::string names;
-    for (const Sheet& sheet : sheets) {
-        names.append(names.empty() ? "" : ", ").append(sheet.name);
-        if (sheet.name.empty() || is_among(reading.options.sheet, {"", sheet.name})) {
-            const Header header = best_header(sheet, fields);
-            tables += header.matched > 1 ? 1 : 0;
-            best = best.sheet == nullptr || header.matched > best.matched ? header : best;
-        }
+    const auto table =
+        find_table(std::move(sheets), reading.options.sheet, fields, reading.say, kInventoryRules);
+    if (!table) {
+        return reading.refuse(0, table.error().context);
     }
-    if (best.sheet == nullptr || tables > 1) {
-        return reading.refuse(
-            0, reading.say("choose a sheet with --sheet: ", "请用 --sheet 指定工作表：") + names);
-    }
-    return read_rows(reading, best, fields);
+    show_columns(reading, *table);
+    return InventoryRows(reading, *table).read();
 }
 
 Status read_json_list(Reading& reading, const std::vector<Span>& records) {
@@ -257,7 +294,8 @@ Status read_json_list(Reading& reading, const std::vector<Span>& records) {
     std::set<std::string> keys;
     for (const Span& record : records) {
         for (const Span& member : spans_of(record.text)) {
-            if (keys.size() < kHeadingsMax) {
+            if (keys.size() < kMatchedColumnsMax &&
+                !is_among(member.key, {"distribution", "accessURL"})) {  // read as in DCAT
                 keys.insert(member.key);
             }
         }
@@ -266,10 +304,22 @@ Status read_json_list(Reading& reading, const std::vector<Span>& records) {
         return reading.refuse_form(
             reading.say("a JSON list without records", "不含记录的 JSON 列表"));
     }
-    SANQUAN_TRY_ASSIGN(const Matches matches,
-                       settle_columns(reading, fields, {keys.begin(), keys.end()}));
+    const std::vector<std::string> headings(keys.begin(), keys.end());
+    SheetTable table = table_of_records(headings, records);
+    if (const Status settled = settle_columns(table, fields, reading.say, kInventoryRules);
+        !settled) {
+        return reading.refuse(0, settled.error().context);
+    }
+    table.rows = {table.header};  // a key counts as filled even if only a later record has it
+    show_columns(reading, table);
+    RowTerms terms = row_terms_of(reading, table, headings);
+    for (const Span& record : records) {
+        if (terms.makes_identifiers()) {
+            terms.look_for_namesakes(value_of(record.text));
+        }
+    }
     return reading.add_spans(records, [&](const json::value& row, HarvestedDataset& record) {
-        return inventory_terms(row, matches, record, reading);
+        return terms.translate(row, record);
     });
 }
 

@@ -58,6 +58,7 @@ Status read_dcat_us_list(Reading& reading, const std::vector<Span>& members) {
 Status read_document(Reading& reading, std::string_view document) {
     const SheetLanguage say = reading.say;
     const auto members = spans_of(document);
+    reading.pages.begin_page();
     if (document.starts_with('[')) {
         return !members.empty() && is_linked(spans_of(members.front().text))
                    ? read_json_ld(reading, document)
@@ -71,6 +72,9 @@ Status read_document(Reading& reading, std::string_view document) {
     }
     if (is_linked(members)) {
         return read_json_ld(reading, document);
+    }
+    if (has_any(members, {"dataset", "result", "sources"})) {
+        reading.pages.note_envelope(members);
     }
     if (has_any(members, {"dataset"})) {
         return read_dcat_us_list(reading, members);

@@ -94,6 +94,10 @@ class LinkedDocument {
             }
             role = Role::kPart;
         }
+        if (role == Role::kFrame && !members.empty()) {
+            reading_.pages.note_members(members);
+            graph_.set_language(value_of(span_named(members, "@context")));
+        }
         for (const Span& member : members) {
             if (member.key == "totalItems" && role == Role::kFrame) {
                 graph_.note_page(json::object{{"totalItems", value_of(member.text)}});

@@ -29,6 +29,11 @@ class RdfDocument {
         nodes_[subject].emplace_back(&*predicates_.insert(is_type ? "@type" : predicate).first,
                                      text);
         const std::string name = graph_.plain_name(is_type ? object : predicate);
+        // DCAT's own `next` and `prev` link the datasets of a series.
+        if (is_type || predicate.find("/ns/hydra/") != kNowhere ||
+            predicate.find("/ns/activitystreams") != kNowhere) {
+            reading_.pages.note(subject, predicate, value);
+        }
         if (is_type ? is_among(name, {"Dataset", "DatasetSeries"}) : name == "dataset") {
             if (const std::string& id = is_type ? subject : object; listed_.insert(id).second) {
                 datasets_.emplace_back(id, line);
@@ -106,6 +111,7 @@ json::value rdf_literal(const std::string& text, const std::string& language,
 
 Status read_rdf(Reading& reading, std::string_view text, bool is_xml) {
     SANQUAN_TRY(reading.recognise(is_xml ? "rdf-xml" : "turtle"));
+    reading.pages.begin_page();
     RdfDocument document(reading);
     SANQUAN_TRY((is_xml ? parse_rdf_xml : parse_turtle)(
         reading, text, std::bind_front(&RdfDocument::add, &document)));

@@ -47,7 +47,10 @@ Status Reading::add(HarvestedDataset record, const json::value& published,
         harvest.is_complete = false;
     }
     if (record.left_out.empty() && !identifiers_.insert(record.dataset.identifier()).second) {
-        record.left_out = say("identifier used twice", "标识符重复");
+        record.left_out = record.has_made_identifier
+                              ? say("same publisher, title and address as an earlier row",
+                                    "发布机构、名称和网址均与前面某行相同")
+                              : say("identifier used twice", "标识符重复");
         ++repeated_;
     }
     return sink_(std::move(record), published, harvest);
@@ -105,6 +108,14 @@ Harvest Reading::finish() {
             say(" datasets are here; download the rest (rows=1000&start=N) and name all files "
                 "together",
                 " 个；请下载其余各页（rows=1000&start=N）并同时指定所有文件"));
+    } else if (const std::string page = pages.missing(announced > 0); !page.empty()) {
+        harvest.is_complete = false;
+        harvest.warnings.push_back(
+            say("pages are missing: a page names a next or previous one that is not here (",
+                "缺少分页：文件提到的上一页或下一页不在其中（") +
+            page +
+            say("); download all pages, and name all files together",
+                "）；请下载全部分页，并同时指定所有文件"));
     }
     return harvest;
 }

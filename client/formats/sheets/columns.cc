@@ -1,17 +1,22 @@
 #include "client/formats/sheets/columns.h"
 
 #include <algorithm>
+#include <array>
+#include <cstdint>
 #include <iterator>
-#include <set>
+#include <span>
 #include <utility>
 
 #include "client/formats/sheets/cell_values.h"
+#include "client/formats/sheets/column_match.h"
+#include "client/formats/sheets/column_report.h"
+#include "client/formats/sheets/header_rows.h"
 
 namespace sanquan::cli {
 namespace {
 
 constexpr std::size_t kTitleRowsMax = 100;
-constexpr std::size_t kListedBytesMax = 400;
+constexpr std::size_t kListedBytesMax = 600;
 
 void add_to_list(std::string& list, const std::string& item) {
     if (list.size() + item.size() <= kListedBytesMax) {
@@ -19,91 +24,106 @@ void add_to_list(std::string& list, const std::string& item) {
     }
 }
 
-std::string heading_key(const std::string& heading) {
-    std::string key = upper_cell(heading);
-    std::erase_if(
-        key, [](char c) { return std::string_view(" _-*:.#").find(c) != std::string_view::npos; });
-    return key;
-}
-
-std::vector<std::size_t> columns_of(const SheetRow& row, const SheetField& field) {
-    std::set<std::string> wanted;
-    for (const std::string& heading : field.headings) {
-        wanted.insert(heading_key(heading));
-    }
-    std::vector<std::size_t> exact;
-    std::vector<std::size_t> annotated;
-    for (std::size_t i = 0; i < row.cells.size(); ++i) {
-        const std::string key = heading_key(row.cells[i].text);
-        if (wanted.contains(key)) {
-            exact.push_back(i);
-        } else if (wanted.contains(key.substr(0, key.find_first_of("([/")))) {
-            annotated.push_back(i);
-        }
-    }
-    if (exact.empty() || wanted.size() > 1) {  // only the user's own choice settles a tie
-        exact.insert(exact.end(), annotated.begin(), annotated.end());
-    }
-    return exact;
-}
+// Whether a sheet holds a table of the wanted kind.
+enum class TableEvidence : std::uint8_t { kNone, kGuessed, kListed };
 
 struct HeaderCandidate {
     Sheet* sheet = nullptr;
     std::size_t row = 0;
-    std::string missing;
-    std::pair<std::size_t, std::size_t> likeness;  // fields found, then width
+    SheetTable table;  // without rows
+    TableEvidence evidence = TableEvidence::kNone;
+    std::size_t ties = 0;
+
+    // Fields found, those found without a guess, and width, of which a title row has little.
+    [[nodiscard]] std::array<std::size_t, 3> likeness() const {
+        return {table.columns.size() + ties, table.columns.size() - table.guessed.size(),
+                std::min<std::size_t>(table.header.cells.size(), 3)};
+    }
 };
 
-// The first row with all required fields, or otherwise the row that looks most like a header.
-HeaderCandidate find_header(Sheet& sheet, const std::vector<SheetField>& fields) {
+HeaderCandidate judge_header(JoinedHeader header, const std::vector<SheetField>& fields,
+                             TableRules rules) {
+    HeaderCandidate candidate;
+    SheetTable& table = candidate.table;
+    table.header = std::move(header.row);
+    table.header_rows = header.height;
+    const auto ties = match_columns(table, fields, rules);
+    candidate.ties = ties.size();
+    bool is_complete = true;
+    bool is_listed = true;
+    for (const SheetField& field : fields) {
+        if (field.is_required) {
+            is_complete &=
+                table.columns.contains(field.name) || std::ranges::count(ties, field.name) > 0;
+            is_listed &= !table.guessed.contains(field.name);
+        }
+    }
+    if (rules.prefers_earlier_heading) {  // one heading such as "name" is in every sheet
+        is_complete &= table.columns.size() > 1;
+        is_listed = table.columns.size() - table.guessed.size() > 1;
+    }
+    if (is_complete) {
+        candidate.evidence = is_listed ? TableEvidence::kListed : TableEvidence::kGuessed;
+    }
+    return candidate;
+}
+
+// The row that looks most like a header. Where ties are refused, so that nothing is skipped, the first complete one.
+HeaderCandidate find_header(Sheet& sheet, const std::vector<SheetField>& fields, TableRules rules) {
     HeaderCandidate best;
-    for (std::size_t i = 0; i < std::min(sheet.rows.size(), kTitleRowsMax); ++i) {
-        HeaderCandidate candidate{&sheet, i, "", {0, sheet.rows[i].cells.size()}};
-        for (const SheetField& field : fields) {
-            if (!columns_of(sheet.rows[i], field).empty()) {
-                ++candidate.likeness.first;
-            } else if (field.is_required) {
-                add_to_list(candidate.missing, field.name);
+    for (std::size_t i = 0; i < std::min(sheet.rows.size(), kTitleRowsMax);) {
+        HeaderCandidate candidate = judge_header({sheet.rows[i], 1}, fields, rules);
+        if (!candidate.table.columns.empty()) {
+            if (JoinedHeader joined = join_header(std::span(sheet.rows).subspan(i));
+                joined.height > 1) {
+                candidate = judge_header(std::move(joined), fields, rules);
             }
         }
-        if (candidate.missing.empty()) {
+        candidate.sheet = &sheet;
+        candidate.row = i;
+        i += candidate.table.header_rows;
+        if (candidate.evidence != TableEvidence::kNone && !rules.prefers_earlier_heading) {
             return candidate;
         }
-        if (candidate.likeness > best.likeness) {
-            best = candidate;
+        if (best.sheet == nullptr || candidate.likeness() > best.likeness()) {
+            best = std::move(candidate);
         }
     }
     return best;
 }
 
-Result<SheetTable> make_table(const HeaderCandidate& found, const std::vector<SheetField>& fields,
-                              SheetLanguage say) {
+std::string column_advice(const SheetTable& table, const std::vector<std::string>& lacking,
+                          SheetLanguage say, TableRules rules) {
+    std::string headings;
+    for (std::size_t i = 0; i < std::min(table.header.cells.size(), kMatchedColumnsMax); ++i) {
+        add_to_list(headings, column_name(table, i));
+    }
+    const std::string advice = say("; the headings are: ", "；现有列：") + headings + "\n";
+    if (!rules.has_columns_option) {
+        return advice + say("Rename the columns in the file.", "请在文件中修改列名。");
+    }
+    const auto hopeless = std::ranges::find_if(
+        lacking, [&](const std::string& field) { return !table.candidates.contains(field); });
+    if (hopeless != lacking.end()) {
+        return advice + say("Name the column with --columns ", "请指定：--columns ") + *hopeless +
+               say("=HEADING", "=列名");
+    }
+    return advice + say("If these are the right columns, add: ", "如下列对应关系无误，请加上：") +
+           columns_option(table, table.candidates);
+}
+
+Result<SheetTable> make_table(HeaderCandidate found, const std::vector<SheetField>& fields,
+                              SheetLanguage say, TableRules rules) {
     std::vector<SheetRow>& rows = found.sheet->rows;
     const auto header = rows.begin() + static_cast<std::ptrdiff_t>(found.row);
-    std::string headings;
-    for (const SheetCell& cell : header->cells) {
-        add_to_list(headings, plain_cell(cell.text));
-    }
-    const std::string advice = say("; choose with --columns FIELD=HEADING among: ",
-                                   "；请用 --columns 字段=列名 从下列各列中指定：") +
-                               headings;
-    if (!found.missing.empty()) {
-        return fail(Code::kBadRequest,
-                    say("no column for ", "找不到对应的列：") + found.missing + advice);
-    }
-    SheetTable table{{rows.begin(), header}, *header, {}, {}};
-    for (const SheetField& field : fields) {
-        const auto columns = columns_of(*header, field);
-        if (columns.size() > 1) {
-            return fail(Code::kBadRequest, say("several columns could be ", "有多列可能对应 ")
-                                               .append(field.name)
-                                               .append(advice));
-        }
-        if (!columns.empty()) {
-            table.columns[field.name] = columns.front();
-        }
-    }
-    table.rows.assign(std::make_move_iterator(header + 1), std::make_move_iterator(rows.end()));
+    SheetTable table;
+    table.titles.assign(rows.begin(), header);
+    table.header = std::move(found.table.header);
+    table.header_rows = found.table.header_rows;
+    table.rows.assign(
+        std::make_move_iterator(header + static_cast<std::ptrdiff_t>(table.header_rows)),
+        std::make_move_iterator(rows.end()));
+    SANQUAN_TRY(settle_columns(table, fields, say, rules));
     return table;
 }
 
@@ -132,6 +152,7 @@ Result<std::vector<SheetField>> choose_headings(std::vector<SheetField> fields,
         if (field == fields.end()) {
             return fail(Code::kBadRequest, choice + usage);
         }
+        field->is_chosen = true;
         field->headings.clear();
         if (choice.size() > field->name.size() + 1) {
             field->headings.push_back(choice.substr(field->name.size() + 1));
@@ -141,31 +162,54 @@ Result<std::vector<SheetField>> choose_headings(std::vector<SheetField> fields,
     return fields;
 }
 
+Status settle_columns(SheetTable& table, const std::vector<SheetField>& fields, SheetLanguage say,
+                      TableRules rules) {
+    std::vector<std::string> lacking = match_columns(table, fields, rules);
+    const bool is_tied = !lacking.empty();
+    for (const SheetField& field : fields) {
+        if (!is_tied && field.is_required && !table.columns.contains(field.name)) {
+            lacking.push_back(field.name);
+        }
+    }
+    if (lacking.empty()) {
+        return {};
+    }
+    std::string names;
+    for (const std::string& field : lacking) {
+        add_to_list(names, field);
+    }
+    return fail(Code::kBadRequest, (is_tied ? say("several columns could be ", "有多列可能对应 ")
+                                            : say("no column for ", "找不到对应的列：")) +
+                                       names + column_advice(table, lacking, say, rules));
+}
+
 Result<SheetTable> find_table(std::vector<Sheet> sheets, const std::string& sheet_name,
-                              const std::vector<SheetField>& fields, SheetLanguage say) {
-    HeaderCandidate best;
-    std::size_t complete = 0;
+                              const std::vector<SheetField>& fields, SheetLanguage say,
+                              TableRules rules) {
+    std::vector<HeaderCandidate> found;
     std::string names;
     for (Sheet& sheet : sheets) {
         add_to_list(names, sheet.name);
-        if (sheet.rows.empty() ||
-            (!sheet_name.empty() && !sheet.name.empty() && sheet.name != sheet_name)) {
-            continue;
+        if (!sheet.rows.empty() &&
+            (sheet_name.empty() || sheet.name.empty() || sheet.name == sheet_name)) {
+            found.push_back(find_header(sheet, fields, rules));
         }
-        const HeaderCandidate candidate = find_header(sheet, fields);
-        if (candidate.missing.empty() || (complete == 0 && candidate.likeness > best.likeness)) {
-            best = candidate;
-        }
-        complete += candidate.missing.empty() ? 1U : 0U;
     }
-    if (complete > 1 || (best.sheet == nullptr && !sheet_name.empty())) {
+    if (found.empty() && sheet_name.empty()) {
+        return fail(Code::kBadRequest, say("the file is empty", "文件为空"));
+    }
+    const auto best = std::ranges::max_element(found, {}, [](const HeaderCandidate& one) {
+        return std::pair(one.evidence, one.likeness());
+    });
+    const auto is_rival = [&](const HeaderCandidate& other) {
+        return other.sheet != best->sheet && other.evidence != TableEvidence::kNone &&
+               (other.evidence == best->evidence || other.likeness() > best->likeness());
+    };
+    if (found.empty() || std::ranges::any_of(found, is_rival)) {
         return fail(Code::kBadRequest,
                     say("choose a sheet with --sheet: ", "请用 --sheet 指定工作表：") + names);
     }
-    if (best.sheet == nullptr) {
-        return fail(Code::kBadRequest, say("the file is empty", "文件为空"));
-    }
-    return make_table(best, fields, say);
+    return make_table(std::move(*best), fields, say, rules);
 }
 
 }  // namespace sanquan::cli

@@ -216,12 +216,69 @@ TEST_CASE("a missing page is told, even if another one is there twice", "[harves
     CHECK_FALSE(harvested(page("1") + page("1")).whole.value().is_complete);
 }
 
+TEST_CASE("a page that names an absent one is incomplete, with or without a total", "[harvest]") {
+    const auto is_complete = [](const std::string& text) {
+        return harvested(text).whole.value().is_complete;
+    };
+    const auto page = [](const std::string& view) {
+        return R"({"@context":{},"@type":"dcat:Catalog","hydra:view":{)" + view + "}}";
+    };
+    const std::string first = page(R"("hydra:next":{"@id":"c?page=2"})");
+    const std::string second = page(R"("hydra:previous":"c?page=1","hydra:next":"c?page=3")");
+    const std::string last = page(R"("hydra:previous":"c?page=2","hydra:next":null)");
+    const std::string one = R"([{"id":1,"identifier":1,"title":"T","organization":"P"}])";
+    for (const std::string& text :
+         {first, last, first + last, first + second, second + last,
+          R"({"dataset":)" + one + R"(,"links":[{"rel":"next","href":"c?from=1"}]})",
+          R"({"result":{"count":1,"results":)" + one + R"(,"_links":{"next":"c?from=1"}}})",
+          R"({"result":)" + one + R"(,"meta":{"has_more":true}})",
+          std::string("<urn:c> a <http://www.w3.org/ns/dcat#Catalog>; "
+                      "<http://www.w3.org/ns/hydra/core#nextPage> \"c?page=2\" .")}) {
+        CAPTURE(text);
+        CHECK_FALSE(is_complete(text));
+    }
+    CHECK(is_complete(last + first + second));
+    CHECK(is_complete(page(R"("@id":"a","next":"b")") + page(R"("@id":"b","previous":"a")")));
+    CHECK(is_complete(R"({"@context":{},"@type":"dcat:Dataset","dcat:next":"urn:2027"})"));
+}
+
+TEST_CASE("a context's default language tags plain texts", "[harvest]") {
+    const auto read = harvested(R"({"@context":{"@language":"ja"},"@type":"Catalog","dataset":[
+{"@context":{"@language":null},"identifier":"1","title":"人口","publisher":"都"},
+{"identifier":"2","title":"人口","publisher":{"name":"都"}}]})");
+    CHECK(read.records.at(0).dataset.title().zh() == "人口");
+    CHECK(read.records.at(1).dataset.title().zh().empty());
+    CHECK(read.records.at(1).details.translations().at(0).language() == "ja");
+}
+
+TEST_CASE("an inventory keeps its namesakes, formats and dates", "[harvest]") {
+    const auto rows = harvested(
+                          "资源标题,数源单位,详情页,格式,最近更新日期,更新频度\n"
+                          "学校,教育局,https://a.example/1,\"xlsx,csv\",01/03/2026,静态数据\n"
+                          "学校,教育局,https://a.example/2,CSV/JSON,15/04/2026\n"
+                          "学校,教育局,https://a.example/2,text/csv,46082\n"
+                          "公园,园林局,https://a.example/3,csv,#REF!\n"
+                          "#REF!,园林局\n")
+                          .records;
+    CHECK(rows.at(0).details.distributions().at(1).media_type() == "text/csv");
+    CHECK(rows.at(0).dataset.modified() == "2026-03-01");
+    CHECK(is_noted(rows.at(0), "no fixed period"));
+    CHECK(rows.at(1).left_out.empty());
+    CHECK(rows.at(1).dataset.media_type() == "text/csv");
+    CHECK(rows.at(2).left_out.starts_with("same publisher, title and address"));
+    CHECK(rows.at(2).dataset.modified() == "2026-03-01");
+    CHECK(rows.at(3).dataset.identifier() == "园林局/公园");
+    CHECK(is_noted(rows.at(3), "unreadable cell"));
+    CHECK(rows.at(4).left_out == "unreadable cell");
+}
+
 TEST_CASE("a refused catalogue is told what it looks like", "[harvest]") {
     for (
         const auto& [text, words] : SpellingRows{
             {"", "empty"},
             {"<html>", "web page"},
             {"a,b\n1,2", "--columns title="},
+            {"<html><table><tr><td>", ".xlsx"},
             {"{\"dataset\":[\n{", "-:2: the JSON is cut off"},
             {"@prefix : <urn:> .\n:a x:b :c .", "-:2: damaged Turtle"},
             {"@prefix : <urn:> . :a :b " + std::string(99, '('), "64 levels"},
