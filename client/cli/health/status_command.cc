@@ -299,7 +299,16 @@ Status events(Context& context, const EventFlags& flags) {
         const bool reached = flags.until && !event.id.empty() && height >= *flags.until;
         return !enough && !reached;
     };
-    return after ? client::follow_from(ledger, *after, take) : ledger.follow(std::nullopt, take);
+    Status ended =
+        after ? client::follow_from(ledger, *after, take) : ledger.follow(std::nullopt, take);
+    if (!ended && ended.error().code == Code::kHistoryChanged) {
+        ended.error().context = context.say(
+            "undo what you took from the lost blocks, and run `sanquan events --after HEIGHT` with "
+            "the last block of the backup",
+            "请撤销依据丢失区块所做的处理，再以备份的最后一个区块运行 `sanquan events --after "
+            "高度`");
+    }
+    return ended;
 }
 
 }  // namespace
