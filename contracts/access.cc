@@ -122,16 +122,23 @@ bool is_raw_public_data(const ReadView& view, const Context& now, const AccessTe
     return !first || first->steps().empty() || first->steps(0).input() == terms.fingerprint;
 }
 
+Verdict require_servable(const ReadView& view, const Context& now, const AccessTerms& terms) {
+    if (terms.fingerprint.empty()) {
+        return refuse(Code::kAccessNoContent);
+    }
+    return is_raw_public_data(view, now, terms) && !is_in_open_channel(view, terms.asset)
+               ? refuse(Code::kAccessRawPublicData)
+               : kPass;
+}
+
 // A download states no place, recipient or payment, and it is counted apart. Of the constraints, only time can refuse it.
-Verdict require_time_permits(const ReadView& view, const Context& now, const std::string& grant) {
+Verdict require_time_permits(const Constraints& constraints, const Context& now) {
     UseFacts facts;
     facts.time = now.time;
     Constraints broken;
-    for (const GrantLink& link : counting_links(view, grant_chain(view, grant))) {
-        for (const wire::Constraint& constraint : link.record.constraints()) {
-            if (evaluate(constraint, facts) == Truth::kFalse) {
-                *broken.Add() = constraint;
-            }
+    for (const wire::Constraint& constraint : constraints) {
+        if (evaluate(constraint, facts) == Truth::kFalse) {
+            *broken.Add() = constraint;
         }
     }
     return permits(broken, facts);
@@ -150,8 +157,10 @@ void drop_constraints(const std::vector<GrantLink>& chain, Overlay& scratch) {
 }
 
 Verdict try_use(const std::string& grant, const Context& now, Overlay& scratch) {
-    SANQUAN_TRY_PASS(require_time_permits(scratch, now, grant));
     const auto chain = grant_chain(scratch, grant);
+    for (const GrantLink& link : counting_links(scratch, chain)) {
+        SANQUAN_TRY_PASS(require_time_permits(link.record.constraints(), now));
+    }
     wire::Operation operation;
     wire::RecordUse& use = *operation.mutable_record_use();
     use.set_grant(grant);
@@ -208,12 +217,7 @@ Verdict check_licensed_file(const ReadView& view, const Context& now, const Acce
     Overlay scratch(view);
     SANQUAN_TRY_PASS(terms.basis == AccessBasis::kOrder ? try_order(terms, now, scratch)
                                                         : try_use(terms.grant, now, scratch));
-    if (terms.fingerprint.empty()) {
-        return refuse(Code::kAccessNoContent);
-    }
-    if (is_raw_public_data(view, now, terms) && !is_in_open_channel(view, terms.asset)) {
-        return refuse(Code::kAccessRawPublicData);
-    }
+    SANQUAN_TRY_PASS(require_servable(view, now, terms));
     return terms.is_metered ? require_recorded_use(view, terms, use) : kPass;
 }
 
@@ -253,7 +257,24 @@ Verdict judge_access(const ReadView& view, const Context& now, const AccessQuest
     return check_licensed_file(view, now, *terms, question.use);
 }
 
+Verdict check_listed_file(const ReadView& view, const Context& now,
+                          const wire::CreateListing& listing) {
+    AccessTerms terms;
+    terms.asset = listing.asset();
+    if (const auto asset = peek<wire::AssetRecord>(view, keys::asset(listing.asset()))) {
+        terms.fingerprint = asset->content();
+    }
+    SANQUAN_TRY_PASS(require_servable(view, now, terms));
+    return require_time_permits(listing.constraints(), now);
+}
+
 }  // namespace
+
+Code decide_listed_file(const ReadView& view, const BlockContext& block,
+                        const wire::CreateListing& listing) {
+    const Verdict verdict = check_listed_file(view, question_context(block), listing);
+    return verdict.refused() ? verdict.refusal().code : Code::kOk;
+}
 
 Access decide_access(const ReadView& view, const BlockContext& block,
                      const AccessQuestion& question) {

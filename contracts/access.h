@@ -10,6 +10,7 @@
 
 #include "contracts/core/block_context.h"
 #include "ledger/base/error.h"
+#include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/state/read_view.h"
 
@@ -53,5 +54,9 @@ struct Access {
 // A missing use is reported last, so kAccessUseNeeded and kUseCountExceeded mean that nothing else stands in the way.
 Access decide_access(const ReadView& view, const BlockContext& block,
                      const AccessQuestion& question);
+
+// What would keep every buyer of this listing from downloading the file, or kOk. An order's own question may find more.
+Code decide_listed_file(const ReadView& view, const BlockContext& block,
+                        const wire::CreateListing& listing);
 
 }  // namespace sanquan::contracts

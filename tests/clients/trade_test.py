@@ -15,7 +15,7 @@ import tempfile
 import threading
 import unittest
 from contextlib import contextmanager
-from datetime import timedelta
+from datetime import date, timedelta
 from decimal import Decimal
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
@@ -157,7 +157,7 @@ class Market(unittest.TestCase):
         listing = self.offer(**terms)
         self.assertEqual(self.offer(**terms).id, listing.id)
         self.exchange.cases.approve_listing(listing.id)
-        self.refused("PURPOSE_NOT_OFFERED", self.buyer.orders.create, listing)
+        self.refused("PURPOSE_NOT_OFFERED", self.buyer.orders.create, listing, reference=self.reference)
         order = self.buyer.orders.create(listing, reference=self.reference, purpose="research")
         self.assertEqual((self.buyer.orders.create(listing, reference=self.reference), self.paid()), (order, PRICE))
         self.refused("REFERENCE_USED", self.buyer.orders.create, self.rain, reference=self.reference)
@@ -207,14 +207,33 @@ class Market(unittest.TestCase):
         self.assertEqual(sorted(path.name for path in self.folder.iterdir()), ["data.bin", "data.bin.voucher"])
 
     def test_it_and_the_command_line_continue_each_other(self):
-        begun = self.market.answer(BUYER, "buy", self.large.id, "-o", self.to, "--inspect")
-        self.assertEqual(self.buyer.buy(self.large, to=self.to).order.id, begun["order"])
-        self.to.unlink()
         self.assertRaises(Interrupted, self.buy, self.large, progress=interrupt)
         missing = len(LARGE) - (self.folder / "data.bin.part").stat().st_size
         self.market.run(BUYER, "buy", self.large.id, "-o", self.to, "--reference", self.reference)
         wait_for("only the rest was sent", lambda: missing in [int(line["bytes"]) for line in self.market.service.log()])
-        self.assertEqual((self.to.read_bytes() == LARGE, self.paid()), (True, 2 * PRICE))
+        self.assertEqual((self.to.read_bytes() == LARGE, self.paid()), (True, PRICE))
+
+    def test_an_asset_is_bought_once_whichever_listing_is_named(self):
+        (self.folder / "once.csv").write_text(self.reference)
+        sale = self.market.sell(self.folder / "once.csv")
+        begun, second = self.market.answer(BUYER, "buy", sale["listing"], "-o", self.to, "--inspect"), self.market.offer(sale)
+        first = self.buy(second, reference=None)
+        self.assertIn(begun["order"], str(self.refused("ALREADY_BOUGHT", self.buy, second, reference=None)))
+        self.refused("ALREADY_BOUGHT", self.buyer.orders.create, second)
+        self.assertEqual((first.order.id, self.buy(sale["listing"], reference=None).voucher), (begun["order"], first.voucher))
+        self.assertEqual(self.paid(), PRICE)
+        again = self.buy(second)
+        self.assertEqual((again.voucher.name, self.paid()), (f"data.bin.{again.order.id}.voucher", 2 * PRICE))
+        self.refused("OWNER_HAS_NO_DOWNLOAD", self.seller.fetch, sale["asset"], to=self.to)
+
+    def test_a_listing_without_a_download_is_marked_and_not_ordered(self):
+        next_week = date.today() + timedelta(days=7)
+        listing = self.offer(constraints=[{"left_operand": "dateTime", "operator": "gteq", "right_operand": [f"{next_week}T00:00:00Z"]}])
+        self.exchange.cases.approve_listing(listing.id)
+        marks = {one.id: one.download for one in self.buyer.listings.search()}
+        self.assertEqual((marks[listing.id], marks[self.rain.id]), ("USE_OUTSIDE_TIME", "OK"))
+        self.refused("USE_OUTSIDE_TIME", self.buy, listing)
+        self.assertEqual(self.paid(), 0)
 
     def test_a_damaged_beginning_and_a_wrong_clock_do_no_harm(self):
         self.assertRaises(Interrupted, self.buy, self.large, progress=interrupt)

@@ -5,8 +5,11 @@ import json
 import os
 import pathlib
 import pty
+import shlex
+import shutil
 import subprocess
 from collections.abc import Iterator
+from datetime import date, timedelta
 
 from network import expect, wait_for
 from trade_fixture import BUYER, PRICE, SELLER, TERMS, Json, Trade
@@ -86,6 +89,10 @@ def whole_trade(bin_dir: str) -> None:
         expect(f"the same command orders nothing: {again}", again["status"] == "SETTLED" and not again["ordered"])
         expect("the price was paid once", (trade.balance(BUYER), trade.balance(SELLER)) == (before - PRICE, PRICE))
         proven = json.loads(trade.network.cli("--json", "verify", str(trade.home(BUYER) / "rain.csv.voucher")).stdout)
+        printed = shlex.split(done.stdout.splitlines()[-1])
+        subprocess.run([trade.program, *printed[1:]], cwd=shutil.copytree(
+            trade.home(BUYER), trade.network.directory / "outsider", ignore=shutil.ignore_patterns("client.toml")),
+            stdout=subprocess.DEVNULL, check=True, timeout=60)
         expect(f"the voucher proves this trade: {proven}", proven["trade"]["id"] == again["order"])
         trade.run(BUYER, "fetch", sale["asset"], "-o", "copy.csv")
         has_rain(trade, "copy.csv")
@@ -186,6 +193,7 @@ def buy_choices(bin_dir: str) -> None:
 
 def counted_licence(trade: Trade, sale: Json) -> None:
     listing = trade.offer(sale, "--constraint", "count:lteq:2", "--purpose", "research", "tourism")
+    expect("the search uses plain words", "uses at most 2" in trade.run(BUYER, "market", "search").stdout)
     trade.refused("PURPOSE_NOT_OFFERED", BUYER, "buy", listing, "-o", "counted.csv")
     trade.run(BUYER, "buy", listing, "-o", "counted.csv", "--purpose", "research")
     trade.refused("ACCESS_USE_NEEDED", BUYER, "buy", listing, "-o", "elsewhere.csv")
@@ -212,14 +220,18 @@ def paid_grant(trade: Trade, asset: str) -> None:
     trade.refused("GRANT_REVOKED", BUYER, "fetch", grant, "-o", "revoked.csv")
 
 
+def with_authority(trade: Trade, *words: str) -> None:
+    file = str(trade.network.directory / f"{trade.reference()}.tx")
+    trade.run(SELLER, *words, "--also", "sector-authority", "--out", file)
+    trade.run("sector-authority", "cosign", file)
+    trade.network.cli("submit", file)
+
+
 def open_channel(trade: Trade) -> None:
     (trade.home(SELLER) / "open.csv").write_bytes(b"1")
     asset = trade.sell("open.csv", "--title", "One byte")["asset"]
     trade.refused("ACCESS_NOT_OPEN", BUYER, "fetch", asset, "-o", "open.csv")
-    opening = str(trade.network.directory / "open.tx")
-    trade.run(SELLER, "asset", "channel", "--asset", asset, "--channel", "CHANNEL_OPEN", "--also", "sector-authority", "--out", opening)
-    trade.run("sector-authority", "cosign", opening)
-    trade.network.cli("submit", opening)
+    with_authority(trade, "asset", "channel", "--asset", asset, "--channel", "CHANNEL_OPEN")
     expect("anybody gets it", trade.answer(BUYER, "fetch", asset, "-o", "open.csv")["bytes"] == 1)
 
 
@@ -233,8 +245,9 @@ def licence_kinds(bin_dir: str) -> None:
 
         before = trade.balance(BUYER)
         free = trade.offer(sale, free=True)
-        trade.run(BUYER, "buy", free, "-o", "free.csv", "--max-price", "0.00:CNY", "--inspect")
-        grant = trade.answer(BUYER, "buy", free, "-o", "free.csv")["grant"]
+        buy = ("buy", free, "-o", "free.csv", "--reference", "free")
+        trade.run(BUYER, *buy, "--max-price", "0.00:CNY", "--inspect")
+        grant = trade.answer(BUYER, *buy)["grant"]
         expect("a free licence costs nothing", trade.balance(BUYER) == before)
         expect("the salt is kept", files_named(trade, "free") == ["free.csv", "free.csv.salt", "free.csv.voucher"])
         expect("fetch prefers it to one that counts", trade.answer(BUYER, "fetch", sale["asset"], "-o", "a.csv")["grant"] == grant)
@@ -248,18 +261,101 @@ def licence_kinds(bin_dir: str) -> None:
         has_rain(trade, "damaged.csv")
 
         short = trade.offer(sale, term="1s")
-        trade.run(BUYER, "buy", short, "-o", "short.csv")
+        ending = trade.answer(BUYER, "buy", short, "-o", "short.csv", "--reference", "short")["order"]
 
         def has_ended() -> bool:
             trade.network.submit(1)  # block time moves only with a block
-            return trade.run(BUYER, "fetch", short, "-o", "short.csv", code=None).returncode != 0
+            return trade.run(BUYER, "fetch", ending, "-o", "short.csv", code=None).returncode != 0
 
         wait_for("the licence ends", has_ended)
-        trade.refused("GRANT_EXPIRED", BUYER, "fetch", short, "-o", "ended.csv")
+        trade.refused("GRANT_EXPIRED", BUYER, "fetch", ending, "-o", "ended.csv")
         trade.run("secrecy-authority", "govern", "freeze", "--subject", f"asset/{sale['asset']}", "--reason", "a leak",
                   "--evidence", EVIDENCE, "--until", "+30m")
-        trade.refused("SUBJECT_FROZEN", BUYER, "fetch", grant, "-o", "frozen.csv")
+        for alias, what in ((BUYER, grant), ("platform-company", sale["asset"])):
+            advice = trade.refused("SUBJECT_FROZEN", alias, "fetch", what, "-o", "frozen.csv")
+            expect(f"no licence would help: {advice}", "search" not in advice)
         expect("no byte came", not files_named(trade, "ended") and not files_named(trade, "frozen"))
 
 
-CASES = [whole_trade, buy_choices, licence_kinds]
+def printed_command(advice: str, number: int) -> list[str]:
+    """Its words after `sanquan`, without the `--as` that the fixture adds."""
+    line = [line for line in advice.splitlines() if line.startswith("    sanquan ")][number]
+    return shlex.split(line.replace(f" --as {BUYER}", ""))[1:]
+
+
+def relisted(trade: Trade, sale: Json) -> None:
+    before, first, second = trade.balance(BUYER), sale["listing"], trade.offer(sale)
+    child = start_slowly(trade, "rain.csv", "buy", first)
+    child.kill()
+    child.wait()
+    done = trade.answer(BUYER, "buy", second, "-o", "rain.csv")
+    expect(f"it continues the first order: {done}", (done["listing"], done["status"], done["ordered"]) == (first, "SETTLED", False))
+    advice = trade.refused("ALREADY_BOUGHT", BUYER, "buy", second, "-o", "rain.csv")
+    expect(f"it names the earlier purchase: {advice}", trade.answer(BUYER, *printed_command(advice, 0))["order"] == done["order"])
+    expect("one price was paid", trade.balance(BUYER) == before - PRICE)
+
+    voucher = (trade.home(BUYER) / "rain.csv.voucher").read_bytes()
+    for _ in range(2):
+        again = trade.answer(BUYER, *printed_command(advice, 1))
+        expect(f"the second voucher has its own name: {again}", again["voucher"] == f"rain.csv.{again['order']}.voucher")
+    expect("the first voucher stays", (trade.home(BUYER) / "rain.csv.voucher").read_bytes() == voucher)
+    expect("buying again on purpose pays again", trade.balance(BUYER) == before - 2 * PRICE)
+
+
+def other_holdings(trade: Trade, sale: Json) -> None:
+    listing, second = sale["listing"], trade.offer(sale, term="30d")
+    buy = ("buy", listing, "-o", "wind.csv")
+    grant = trade.subject(SELLER, "right", "grant", "--asset", sale["asset"], "--holder", trade.id_of(BUYER), "--right", "USAGE",
+                          "--action", "USE", "--until", "+30d")
+    trade.run(BUYER, *printed_command(trade.refused("ALREADY_BOUGHT", BUYER, *buy), 0))
+    trade.run(SELLER, "right", "revoke", "--grant", grant, "--reason", "ended")
+
+    order = trade.subject(BUYER, "trade", "order", "--listing", second, "--price", "500.00:CNY", "--reference", "own",
+                          "--deliver-by", "+1h", "--accept-by", "+7d", "--purpose", "research")
+    expect("an order under its own reference is named", "--reference own" in trade.refused("ALREADY_BOUGHT", BUYER, *buy))
+    trade.run(SELLER, "trade", "cancel", "--order", order, "--reason", "not today")
+
+    before = trade.balance(BUYER)
+    copies = [trade.start(BUYER, "buy", one, "-o", f"{one}.csv", log=trade.network.directory / f"{one}.log") for one in (listing, second)]
+    codes = [copy.wait(timeout=60) for copy in copies]
+    expect(f"two listings at once cost one price: {codes}", 0 in codes and trade.balance(BUYER) == before - PRICE)
+
+
+def without_download(trade: Trade, listing: str, code: str) -> None:
+    before = trade.balance(BUYER)
+    rows = trade.run(BUYER, "market", "search").stdout.splitlines()
+    marked = [row.split()[0] for row in rows if "(no download)" in row]
+    expect(f"the search marks it, but not all: {rows}", listing in marked and len(marked) < len(rows) - 1)
+    advice = trade.refused(code, BUYER, "buy", listing, "-o", "never.csv", "--reference", "never", "--order-anyway")
+    expect(f"nothing is ordered: {advice}", "no download" in advice and trade.balance(BUYER) == before)
+
+
+def silent_buyer(trade: Trade, listing: str) -> None:
+    buy = ("buy", listing, "-o", "silent.csv", "--reference", "silent", "--inspect")
+    order = trade.answer(BUYER, *buy, "--deliver-within", "3s", "--accept-within", "6s")["order"]
+    wait_for("the time to complain ends", lambda: "--complain" not in trade.run(BUYER, *buy).stdout)
+    advice = trade.run(BUYER, "fetch", order, "-o", "silent.csv").stdout
+    expect(f"no deadline is named: {advice}", "has ended" in advice and "Accept or complain" not in advice)
+    trade.run(BUYER, *printed_command(advice, 0))
+
+
+def bought_once(bin_dir: str) -> None:
+    """One asset is paid for once, whichever listing is named; nothing is ordered that cannot be downloaded."""
+    with rain_on_sale(bin_dir, strict=False) as (trade, sale):
+        (trade.home(SELLER) / "wind.csv").write_bytes(b"day,knots\n1,12\n")
+        wind = trade.sell("wind.csv", "--title", "Wind")
+        trade.serve()
+        relisted(trade, sale)
+        other_holdings(trade, wind)
+        later = trade.offer(sale, "--constraint", f"dateTime:gteq:{date.today() + timedelta(days=9)}")
+        without_download(trade, later, "USE_OUTSIDE_TIME")
+        with_authority(trade, "asset", "revise", "--asset", wind["asset"], "--source-class", "PUBLIC_DATA", "--reason", "it is public")
+        trade.run("secrecy-authority", "approve", wind["asset"])
+        without_download(trade, wind["listing"], "ACCESS_RAW_PUBLIC_DATA")
+        silent_buyer(trade, sale["listing"])
+        advice = trade.run(BUYER, "buy", sale["listing"], "-o", "rain.csv", "--reference", "订单-1", code=None).stderr
+        expect(f"it says what a reference may hold: {advice}", "outside ASCII" in advice)
+        trade.refused("OWNER_HAS_NO_DOWNLOAD", SELLER, "fetch", sale["asset"], "-o", "own.csv")
+
+
+CASES = [whole_trade, buy_choices, licence_kinds, bought_once]

@@ -68,7 +68,4 @@ class Buyer {
     std::uint64_t height_ = 0;  // of its last transaction
 };
 
-// The reference under which `buy` orders a listing, unless the user names another.
-std::string default_reference(const std::string& listing);
-
 }  // namespace sanquan::cli::buy

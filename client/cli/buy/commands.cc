@@ -11,8 +11,8 @@ namespace {
 void add_order_flags(Subcommand& command, const Context& context, PurchaseFlags& flags) {
     command.add_option(
         "--reference", flags.reference,
-        context.say("Your own name for this purchase; a new one buys again (default: buy-LISTING)",
-                    "本次购买的业务编号；换用新编号即再次购买（默认 buy-挂牌编号）"));
+        context.say("Your own name for this purchase; a new one buys the asset again",
+                    "本次购买的业务编号；换用新编号即再次购买该资产"));
     command.add_option("--voucher", flags.voucher,
                        context.say("Where to save the voucher (default: FILE.voucher)",
                                    "凭证保存位置（默认为 文件名.voucher）"));

@@ -6,6 +6,7 @@
 #include <iostream>
 #include <utility>
 
+#include "client/cli/buy/purchase_text.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/receipt_text.h"
 #include "client/cli/shell/record_json.h"
@@ -51,6 +52,25 @@ Result<Access> load_access(Buyer& buyer, const IncomingFile& file, const std::st
     return access;
 }
 
+// Whether another licence is all that is missing.
+bool lacks_licence(Code code) {
+    return code == Code::kAccessNotOpen || code == Code::kGrantExpired ||
+           code == Code::kGrantRevoked || code == Code::kUseCountExceeded;
+}
+
+// A licence is not the answer for an asset that is stopped, or for its owner.
+Result<Code> find_deeper_refusal(Buyer& buyer, const std::string& asset, Code code) {
+    SANQUAN_TRY_ASSIGN(const auto rights,
+                       buyer.get("/v1/rights?asset=" + client::percent_encode(asset)));
+    if (const std::string state = member_text(rights, "state"); state != "OK") {
+        return find_code(state).value_or(code);
+    }
+    const bool is_owner = std::ranges::any_of(
+        member_objects(rights, "owners"),
+        [&](const auto& owner) { return member_text(owner, "organisation") == buyer.id(); });
+    return is_owner ? Code::kOwnerHasNoDownload : code;
+}
+
 // Prefers a way that spends no use: the open channel, an unmetered licence, or a download that has begun.
 Result<Access> find_access_to_asset(Buyer& buyer, const IncomingFile& file,
                                     const std::string& code) {
@@ -63,6 +83,9 @@ Result<Access> find_access_to_asset(Buyer& buyer, const IncomingFile& file,
         const auto rights,
         buyer.get("/v1/rights?" + asset + "&holder=" + client::percent_encode(buyer.id())));
     auto grants = member_objects(rights, "grants");
+    std::erase_if(grants, [](const auto& grant) {
+        return member_text(member_object(grant, "grant"), "right") != "USAGE";
+    });
     grants.resize(std::min(grants.size(), kLicencesTriedMax));
     for (const auto& grant : grants) {
         SANQUAN_TRY_ASSIGN(
@@ -75,18 +98,17 @@ Result<Access> find_access_to_asset(Buyer& buyer, const IncomingFile& file,
             best = std::move(access);
         }
     }
+    if (lacks_licence(best.code)) {
+        SANQUAN_TRY_ASSIGN(best.code, find_deeper_refusal(buyer, code, best.code));
+    }
     return best;
 }
 
 Result<Access> find_access(Buyer& buyer, const IncomingFile& file, std::string what) {
     if (what.starts_with("L-")) {
-        SANQUAN_TRY_ASSIGN(std::string order, buyer.find_order(default_reference(what)));
-        if (order.empty()) {
-            SANQUAN_TRY_ASSIGN(const auto answer,
-                               buyer.get("/v1/market/listings/" + client::percent_encode(what)));
-            order = member_text(member_object(member_object(answer, "listing"), "terms"), "asset");
-        }
-        what = std::move(order);
+        SANQUAN_TRY_ASSIGN(const Offer offer, load_offer(buyer, what));
+        SANQUAN_TRY_ASSIGN(const OwnPurchase own, load_own_purchase(buyer, what));
+        what = own.order.empty() ? offer.terms.asset() : own.order;
     }
     if (what.starts_with("O-") || what.starts_with("G-")) {
         return load_access(
@@ -192,10 +214,13 @@ Status receive_by(Buyer& buyer, const FetchFlags& flags, IncomingFile& file, Acc
 
 // A download under an open order starts the time to complain.
 std::string open_order_advice(Buyer& buyer, const FetchFlags& flags, const std::string& id) {
-    const Context& context = buyer.context();
+    Context& context = buyer.context();
     const auto order = buyer.load_order(id);
     if (!order || order->record.status() != wire::DELIVERED) {
         return {};
+    }
+    if (!can_complain(context, *order)) {
+        return too_late_advice(context, flags, *order);
     }
     return context.say(
         "Accept or complain about order {0} by {1}; silence pays the seller:\n    sanquan "
@@ -211,10 +236,12 @@ Status fetch(Context& context, const FetchFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto file, IncomingFile::open(context, flags.out, flags.size_max));
     SANQUAN_TRY_ASSIGN(Access access, find_access(buyer, *file, flags.what));
     if (access.code != Code::kOk && !access.needs_use()) {
-        return fail(
-            access.code,
-            context.say("{0} cannot be downloaded; `sanquan market search` finds a licence to buy",
-                        "无法下载 {0}；可用 `sanquan market search` 查找在售的许可", flags.what));
+        return fail(access.code,
+                    context.say("{0} cannot be downloaded", "无法下载 {0}", flags.what) +
+                        (lacks_licence(access.code)
+                             ? context.say("; `sanquan market search` finds a licence to buy",
+                                           "；可用 `sanquan market search` 查找在售的许可")
+                             : ""));
     }
     client::Download& what = access.what;
     if (!flags.from.empty()) {

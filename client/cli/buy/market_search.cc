@@ -42,13 +42,19 @@ std::string beginning_of(const std::string& text) {
     return text.substr(0, end) + "…";
 }
 
+bool has_download(const boost::json::object& listing) {
+    boost::json::object about = member_object(listing, "about");
+    return about["has_service"] == boost::json::value(true) &&
+           member_text(about, "download") == "OK";
+}
+
 std::vector<std::string> listing_row(const Context& context, const boost::json::object& listing) {
     boost::json::object about = member_object(listing, "about");
     boost::json::object terms = member_object(listing, "terms");
     const char* separator = context.say("; ", "；");
     std::string seller = value_text(context, "name", about["seller_name"]);
-    if (about["has_service"] != boost::json::value(true)) {
-        seller += context.say(" (no download)", "（无下载服务）");
+    if (!has_download(listing)) {
+        seller += context.say(" (no download)", "（不可下载）");
     }
     std::string price = context.say("free", "免费");
     if (terms.contains("price")) {
@@ -87,7 +93,9 @@ Status search_market(Context& context, const MarketSearchFlags& flags) {
         {context.say("listing", "挂牌编号"), context.say("title", "名称"),
          context.say("seller", "卖方"), context.say("price", "价格"),
          context.say("licence", "许可"), context.say("description", "描述")}};
+    bool can_buy = false;
     const auto take = [&](const boost::json::object& listing) {
+        can_buy = can_buy || has_download(listing);
         if (context.json) {
             show(context, listing, "");
         } else {
@@ -104,6 +112,8 @@ Status search_market(Context& context, const MarketSearchFlags& flags) {
         std::cout << context.say("Nothing on sale matches.\n", "没有符合条件的在售挂牌。\n");
     } else if (!context.json) {
         std::cout << table(context, rows) << std::flush;
+    }
+    if (!context.json && can_buy) {
         std::cerr << context.say("To buy: sanquan buy {0} -o FILE{1}\n",
                                  "购买：sanquan buy {0} -o 文件名{1}\n",
                                  rows.size() == 2 ? rows[1][0] : context.say("LISTING", "挂牌编号"),

@@ -27,10 +27,13 @@ Status check_orderable(const Context& context, const Offer& offer) {
     if (offer.terms.mode() == wire::EXCHANGE_MODE || offer.terms.mode() == wire::COOPERATION_MODE) {
         return fail(Code::kAgreementRequired);
     }
-    if (offer.content.empty()) {
-        return fail(Code::kAccessNoContent,
-                    context.say("no download could be checked; order with `sanquan trade order`",
-                                "无法核对下载内容；请用 `sanquan trade order` 下单"));
+    if (const std::string code = member_text(offer.about, "download"); code != "OK") {
+        return fail(
+            find_code(code).value_or(Code::kBadAnswer),
+            context.say(
+                "this listing gives no download, so nothing was ordered. If the seller delivers in "
+                "another way, use `sanquan trade order`",
+                "该挂牌不提供下载，未下单。若卖方另行交付，请用 `sanquan trade order` 下单"));
     }
     return {};
 }
@@ -61,6 +64,14 @@ Result<Offer> load_offer(Buyer& buyer, const std::string& listing) {
     SANQUAN_TRY(from_json(member_object(offer.listing, "terms"), offer.terms));
     SANQUAN_TRY_ASSIGN(offer.content, from_hex(member_text(offer.about, "content")));
     return offer;
+}
+
+Result<OwnPurchase> load_own_purchase(Buyer& buyer, const std::string& listing) {
+    SANQUAN_TRY_ASSIGN(auto answer, buyer.get("/v1/market/listings/" +
+                                              client::percent_encode(listing) + "/purchase"));
+    return OwnPurchase{answer["already_bought"] != boost::json::value(false),
+                       member_text(answer, "reference"), member_text(answer, "order"),
+                       member_text(answer, "listing"), member_text(answer, "grant")};
 }
 
 std::string offer_text(const Context& context, const Offer& offer) {

@@ -18,6 +18,17 @@ struct Offer {
 
 Result<Offer> load_offer(Buyer& buyer, const std::string& listing);
 
+// What a purchase without a reference does. The node chooses, from the buyer's orders and licences for the listing's asset.
+struct OwnPurchase {
+    bool is_already_bought = false;  // it must not go on
+    std::string reference;
+    std::string order;  // empty for a new one, and for a licence that came without an order
+    std::string listing;
+    std::string grant;
+};
+
+Result<OwnPurchase> load_own_purchase(Buyer& buyer, const std::string& listing);
+
 // Asset, seller, terms and price.
 std::string offer_text(const Context& context, const Offer& offer);
 

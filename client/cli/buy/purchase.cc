@@ -16,6 +16,7 @@
 #include "client/cli/proofs/trade_proof.h"
 #include "client/cli/shell/confirm.h"
 #include "client/cli/shell/patience.h"
+#include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/shell_word.h"
 #include "client/cli/shell/write_file.h"
@@ -24,14 +25,16 @@
 namespace sanquan::cli::buy {
 namespace {
 
+constexpr std::size_t kVoucherFileBytesMax = 16U << 20U;
+
 class Purchase {
   public:
-    Purchase(Buyer& buyer, const PurchaseFlags& flags, Offer offer)
+    Purchase(Buyer& buyer, const PurchaseFlags& flags, Offer offer, std::string reference)
         : buyer_(buyer),
           context_(buyer.context()),
           flags_(flags),
           offer_(std::move(offer)),
-          reference_(flags.reference.empty() ? default_reference(flags.listing) : flags.reference),
+          reference_(std::move(reference)),
           voucher_(flags.voucher.empty() ? flags.out.string() + ".voucher"
                                          : flags.voucher.string()),
           file_(IncomingFile::open(context_, flags.out, flags.size_max)) {}
@@ -43,10 +46,7 @@ class Purchase {
         }
         SANQUAN_TRY_ASSIGN(order_, buyer_.load_order(id));
         if (order_.record.listing() != flags_.listing) {
-            return fail(
-                Code::kReferenceUsed,
-                context_.say("order {0} of another listing has it; choose another --reference",
-                             "另一挂牌的订单 {0} 已使用该编号；请更换 --reference", id));
+            SANQUAN_TRY(take_terms_of_order());
         }
         const Status outcome = flags_.complaint.empty() ? finish() : complain(flags_.complaint);
         return outcome ? outcome : explain(outcome.error());
@@ -57,6 +57,23 @@ class Purchase {
 
     Status reload() {
         SANQUAN_TRY_ASSIGN(order_, buyer_.load_order(order_.record.id()));
+        return {};
+    }
+
+    // The seller may have listed the asset anew since the order was placed.
+    Status take_terms_of_order() {
+        const wire::OrderRecord& order = order_.record;
+        if (!flags_.reference.empty() || order.asset() != offer_.terms.asset()) {
+            return fail(
+                Code::kReferenceUsed,
+                context_.say("order {0} of another listing has it; choose another --reference",
+                             "另一挂牌的订单 {0} 已使用该编号；请更换 --reference", order.id()));
+        }
+        SANQUAN_TRY_ASSIGN(offer_, load_offer(buyer_, order.listing()));
+        has_shown_terms_ = false;
+        tell(context_.say(
+            "You have already ordered this asset, from listing {0}. That order's terms apply.",
+            "本方已通过挂牌 {0} 订购该资产，以该订单的条件为准。", visible(order.listing())));
         return {};
     }
 
@@ -248,12 +265,28 @@ class Purchase {
         SANQUAN_TRY(await_delivery_record());
         SANQUAN_TRY(check_not_ended());
         if (flags_.inspect && status() == wire::DELIVERED) {
-            return show_result(output_line(context_, flags_) + acceptance_advice(context_, flags_) +
-                               '\n' + complaint_advice(context_, flags_, order_));
+            return show_result(output_line(context_, flags_) +
+                               acceptance_advice(context_, flags_, order_) + '\n' +
+                               complaint_advice(context_, flags_, order_));
         }
         SANQUAN_TRY(status() == wire::SETTLED ? Status() : accept_and_settle());
         SANQUAN_TRY_ASSIGN(const std::string trade, save_voucher());
         return show_result(output_line(context_, flags_) + trade);
+    }
+
+    // The voucher of another trade keeps its name.
+    void choose_voucher_name() {
+        std::error_code ignored;
+        if (!std::filesystem::exists(voucher_, ignored)) {
+            return;
+        }
+        const auto earlier = verify_trade_voucher(
+            buyer_.chain_id(), read_whole_file(voucher_, kVoucherFileBytesMax).value_or(Bytes()));
+        if (!earlier || earlier->id != order_.record.id()) {
+            std::filesystem::path path(voucher_);
+            voucher_ =
+                path.replace_extension(order_.record.id() + path.extension().string()).string();
+        }
     }
 
     // Returns the lines that tell people about the trade and its voucher.
@@ -262,10 +295,14 @@ class Purchase {
         SANQUAN_TRY_ASSIGN(
             const ProvenTrade proven,
             fetch_trade_voucher(buyer_.ledger(), buyer_.chain_id(), order_.record.id()));
+        choose_voucher_name();
         SANQUAN_TRY(replace_file(voucher_, proven.file));
-        return context_.say("{0}\nThe voucher is saved. Anybody can check it: sanquan verify {1}\n",
-                            "{0}\n凭证已保存，任何人均可验证：sanquan verify {1}\n",
-                            trade_sentence(context_, proven.trade), visible(shell_word(voucher_)));
+        return context_.say(
+            "{0}\nThe voucher is saved. Anybody can check it:\n    sanquan verify {1} "
+            "--genesis-digest {2}\n",
+            "{0}\n凭证已保存，任何人均可验证：\n    sanquan verify {1} --genesis-digest {2}\n",
+            trade_sentence(context_, proven.trade), visible(shell_word(voucher_)),
+            buyer_.chain_id().hex());
     }
 
     // The evidence is the digest of what arrived, or of the reason if nothing did.
@@ -299,7 +336,7 @@ class Purchase {
             std::ignore = reload();
         }
         if (error.code == Code::kWrongContent && status() == wire::DELIVERED && !flags_.yes &&
-            can_ask(context_)) {
+            can_complain(context_, order_) && can_ask(context_)) {
             tell(to_string(error) + '\n' + complaint_advice(context_, flags_, order_));
             if (ask_yes(context_.say("Complain now?", "是否立即投诉？"))) {
                 context_.exit = ExitCode::kRefused;
@@ -346,9 +383,9 @@ class Purchase {
     Buyer& buyer_;
     Context& context_;
     const PurchaseFlags& flags_;
-    const Offer offer_;
+    Offer offer_;
     const std::string reference_;
-    const std::string voucher_;
+    std::string voucher_;
     Result<std::unique_ptr<IncomingFile>> file_;
     Order order_;
     bool has_ordered_ = false;
@@ -360,7 +397,15 @@ class Purchase {
 Status purchase(Context& context, const PurchaseFlags& flags) {
     SANQUAN_TRY_ASSIGN(Buyer buyer, Buyer::open(context, flags.as, flags.patience));
     SANQUAN_TRY_ASSIGN(Offer offer, load_offer(buyer, flags.listing));
-    return Purchase(buyer, flags, std::move(offer)).run();
+    OwnPurchase own;
+    own.reference = flags.reference;
+    if (own.reference.empty()) {
+        SANQUAN_TRY_ASSIGN(own, load_own_purchase(buyer, flags.listing));
+    }
+    if (own.is_already_bought) {
+        return fail(Code::kAlreadyBought, already_bought_advice(context, flags, own));
+    }
+    return Purchase(buyer, flags, std::move(offer), own.reference).run();
 }
 
 }  // namespace sanquan::cli::buy

@@ -1,6 +1,6 @@
 // Takes one purchase from wherever the ledger says that it is to the file and the voucher.
 //
-// Every run orders under the same reference, which the ledger accepts once. So a run that is killed, repeated elsewhere or
+// Every run of it uses the same reference, which the ledger accepts once. So a run that is killed, repeated elsewhere or
 // started twice cannot pay twice, and it needs no state of its own.
 #pragma once
 
@@ -14,7 +14,7 @@ namespace sanquan::cli::buy {
 
 struct PurchaseFlags : ReceiveFlags {
     std::string listing;
-    std::string reference;  // empty: default_reference()
+    std::string reference;  // empty: the node finds one for the asset
     std::string complaint;  // the reason
     std::filesystem::path voucher;
     std::chrono::milliseconds deliver_within = std::chrono::hours(1);

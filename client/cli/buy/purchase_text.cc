@@ -8,20 +8,21 @@ namespace sanquan::cli::buy {
 namespace {
 
 std::string buy_command(const Context& context, const PurchaseFlags& flags,
-                        const std::string& reference) {
+                        const std::string& listing, const std::string& reference) {
     return visible(
         "sanquan" +
         flag_with("profile", context.profile_dir == "." ? "" : context.profile_dir.string()) +
-        " buy " + shell_word(flags.listing) + flag_with("out", flags.out.string()) +
+        " buy " + shell_word(listing) + flag_with("out", flags.out.string()) +
         flag_with("as", flags.as) + flag_with("purpose", flags.purpose) +
         flag_with("reference", reference) + flag_with("voucher", flags.voucher.string()));
 }
 
-// The order's id makes a reference that no earlier purchase has used, and that is the same whenever it is suggested.
-std::string again_advice(const Context& context, const PurchaseFlags& flags, const Order& order) {
+// The earlier purchase's id makes a reference that no earlier purchase has used, and that is the same whenever it is suggested.
+std::string again_advice(const Context& context, const PurchaseFlags& flags,
+                         const std::string& id) {
     return context.say("To buy again on purpose, name a new reference:\n    {0}",
                        "如确需再次购买，请指定新的业务编号：\n    {0}",
-                       buy_command(context, flags, "after-" + order.record.id()));
+                       buy_command(context, flags, flags.listing, "after-" + id));
 }
 
 }  // namespace
@@ -39,10 +40,41 @@ std::string acceptance_notice(const Context& context, const PurchaseFlags& flags
                      "--inspect。");
 }
 
-std::string complaint_advice(const Context& context, const PurchaseFlags& flags,
-                             const Order& order) {
+std::string already_bought_advice(const Context& context, const PurchaseFlags& flags,
+                                  const OwnPurchase& own) {
+    if (own.order.empty()) {
+        return context.say(
+            "You hold licence {0}. To download under it:\n    sanquan fetch {0}{1}{2}\n  {3}",
+            "本方持有许可 {0}。下载命令：\n    sanquan fetch {0}{1}{2}\n  {3}", visible(own.grant),
+            visible(flag_with("out", flags.out.string())), flag_with("as", flags.as),
+            again_advice(context, flags, own.grant));
+    }
+    return context.say(
+        "To get the file and the voucher of your order {0}, without paying again:\n    {1}\n  {2}",
+        "取得本方订单 {0} 的文件和凭证（无需再次付款）：\n    {1}\n  {2}", visible(own.order),
+        buy_command(context, flags, own.listing, own.reference),
+        again_advice(context, flags, own.order));
+}
+
+bool can_complain(Context& context, const Order& order) {
+    return context.ledger_time() <= order.complaint_deadline;
+}
+
+std::string too_late_advice(const Context& context, const ReceiveFlags& flags, const Order& order) {
+    return context.say(
+        "The time to complain has ended. The order stays open until you, the seller or the "
+        "exchange settle it:\n    sanquan trade settle --order {0}{1}",
+        "投诉期限已过。订单须由本方、卖方或交易所结算：\n    sanquan trade settle --order {0}{1}",
+        visible(order.record.id()), flag_with("as", flags.as));
+}
+
+std::string complaint_advice(Context& context, const PurchaseFlags& flags, const Order& order) {
+    if (!can_complain(context, order)) {
+        return too_late_advice(context, flags, order);
+    }
     const std::string deadline = time_text(order.complaint_deadline, context.zone);
-    const std::string command = buy_command(context, flags, flags.reference);
+    const std::string command =
+        buy_command(context, flags, order.record.listing(), flags.reference);
     return order.record.has_price()
                ? context.say(
                      "You can complain until {0}. If you stay silent, the seller is paid "
@@ -54,15 +86,22 @@ std::string complaint_advice(const Context& context, const PurchaseFlags& flags,
                              "可在 {0} 前投诉：\n    {1} --complain 理由", deadline, command);
 }
 
-std::string acceptance_advice(const Context& context, const PurchaseFlags& flags) {
+std::string acceptance_advice(const Context& context, const PurchaseFlags& flags,
+                              const Order& order) {
     return context.say("To accept:\n    {0}", "验收命令：\n    {0}",
-                       buy_command(context, flags, flags.reference));
+                       buy_command(context, flags, order.record.listing(), flags.reference));
 }
 
-std::string order_advice(const Context& context, const PurchaseFlags& flags, const Order& order) {
+std::string order_advice(Context& context, const PurchaseFlags& flags, const Order& order) {
     const std::string id = visible(order.record.id());
-    const std::string command = buy_command(context, flags, flags.reference);
+    const std::string command =
+        buy_command(context, flags, order.record.listing(), flags.reference);
     const wire::OrderStatus status = order.record.status();
+    if (status == wire::FUNDED &&
+        context.ledger_time().value > order.record.delivery_deadline_ms()) {
+        return context.say("Order {0} was not delivered in time. To get your money back:\n    {1}",
+                           "订单 {0} 逾期未交付。取回价款的命令：\n    {1}", id, command);
+    }
     if (status == wire::FUNDED) {
         return context.say(
             "Order {0} waits for its delivery until {1}. Run this command again before then to "
@@ -95,11 +134,11 @@ std::string order_advice(const Context& context, const PurchaseFlags& flags, con
     }
     if (status == wire::REFUNDED) {
         return context.say("Order {0} was refunded. {1}", "订单 {0} 已退款。{1}", id,
-                           again_advice(context, flags, order));
+                           again_advice(context, flags, id));
     }
     return context.say("Order {0} is settled, and this command will not pay for it again. {1}",
                        "订单 {0} 已结算，本命令不会重复付款。{1}", id,
-                       again_advice(context, flags, order));
+                       again_advice(context, flags, id));
 }
 
 }  // namespace sanquan::cli::buy

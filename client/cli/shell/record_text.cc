@@ -4,6 +4,7 @@
 #include <array>
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>
+#include <map>
 
 #include "client/cli/shell/condition_text.h"
 #include "client/cli/shell/directory.h"
@@ -136,9 +137,30 @@ std::string operand_text(const Context& context, const json::object& constraint,
                               : scalar_text(context, left, operand);
 }
 
+// ODRL's names are no English words.
+std::string constraint_word(const Context& context, const std::string& name) {
+    static const std::map<std::string_view, std::string> kEnglish{
+        {"count", "uses"},          {"payAmount", "payment per use"},
+        {"spatial", "region"},      {"eq", "is"},
+        {"neq", "is not"},          {"gt", "above"},
+        {"gteq", "at least"},       {"lt", "below"},
+        {"lteq", "at most"},        {"isA", "is a"},
+        {"isPartOf", "is part of"}, {"isAnyOf", "is one of"},
+        {"isNoneOf", "is none of"}, {"time gt", "after"},
+        {"time gteq", "from"},      {"time lt", "before"},
+        {"time lteq", "until"},     {"time eq", "at"},
+        {"time neq", "not at"}};
+    const auto found = kEnglish.find(name);
+    return context.chinese || found == kEnglish.end() ? field_label(context, name) : found->second;
+}
+
 std::string constraint_line(const Context& context, const json::object& constraint) {
-    std::string text = field_label(context, member_text(constraint, "left_operand")) + ' ' +
-                       field_label(context, member_text(constraint, "operator"));
+    const std::string left = member_text(constraint, "left_operand");
+    const std::string relation = member_text(constraint, "operator");
+    std::string text =
+        left == "dateTime" && !context.chinese
+            ? constraint_word(context, "time " + relation)
+            : constraint_word(context, left) + ' ' + constraint_word(context, relation);
     const auto* operands = constraint.if_contains("right_operand");
     if (operands != nullptr && operands->is_array()) {
         const char* separator = " ";

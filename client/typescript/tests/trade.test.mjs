@@ -56,9 +56,9 @@ function interrupt(received) {
   if (received > 1 << 20) throw new Error("interrupted");
 }
 
-function offer(more) {
+function offer(more, asset = large.asset) {
   const terms = { grant: sale.raw.grant, price: "500.00:CNY", term: "30d", exchange: EXCHANGE, until: "30d" };
-  return seller.listings.create(large.asset, { ...terms, ...more });
+  return seller.listings.create(asset, { ...terms, ...more });
 }
 
 async function withScriptedSeller(folder, wrongPin, work) {
@@ -208,9 +208,6 @@ test("a killed purchase continues", async () => {
 
 test("it and the command line continue each other, even after damage", async () => {
   const { folder, to, reference, buy, paid } = await scene();
-  const first = join(folder, "first.bin");
-  const begun = cli("lake-ferry", "buy", large.id, "-o", first, "--inspect");
-  assert.equal((await buyer.buy(large, { to: first })).order.id, begun.order);
   await assert.rejects(buy(large, { progress: interrupt }), /interrupted/);
   assert.equal(cli("lake-ferry", "buy", large.id, "-o", to, "--reference", reference).status, "SETTLED");
   const again = join(folder, "again.bin");
@@ -219,8 +216,39 @@ test("it and the command line continue each other, even after damage", async () 
   await buyer.fetch(large.asset, { to: again });
   assert.deepEqual(
     [readFileSync(to).equals(LARGE), readFileSync(again).equals(LARGE), await paid()],
-    [true, true, 2n * PRICE],
+    [true, true, PRICE],
   );
+});
+
+test("an asset is bought once, whichever listing is named", async () => {
+  const { folder, to, reference, buy, paid } = await scene();
+  const single = join(folder, "once.csv");
+  writeFileSync(single, reference);
+  const { asset } = await seller.sell(single, TERMS);
+  for (const office of [secrecy, sector]) await office.cases.approve(asset, { evidence });
+  const { listing, raw } = await seller.sell(single, TERMS);
+  const second = await offer({ grant: raw.grant }, asset);
+  for (const id of [listing, second.id]) await exchange.cases.approveListing(id);
+  const begun = cli("lake-ferry", "buy", listing, "-o", to, "--inspect");
+  const first = await buyer.buy(second, { to });
+  await assert.rejects(buyer.buy(second, { to }), { code: "ALREADY_BOUGHT", message: RegExp(begun.order) });
+  await assert.rejects(buyer.orders.create(second), { code: "ALREADY_BOUGHT" });
+  const { voucher } = await buyer.buy(listing, { to });
+  assert.deepEqual([first.order.id, voucher, await paid()], [begun.order, first.voucher, PRICE]);
+  const again = await buy(second);
+  assert.deepEqual([again.voucher, await paid()], [`${to}.${again.order.id}.voucher`, 2n * PRICE]);
+  await assert.rejects(seller.fetch(asset, { to }), { code: "OWNER_HAS_NO_DOWNLOAD" });
+});
+
+test("a listing without a download is marked, and not ordered", async () => {
+  const { buy, paid } = await scene();
+  const nextWeek = `${new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 19)}Z`;
+  const listing = await offer({
+    constraints: [{ left_operand: "dateTime", operator: "gteq", right_operand: [nextWeek] }],
+  });
+  await exchange.cases.approveListing(listing.id);
+  await assert.rejects(buy(listing), { code: "USE_OUTSIDE_TIME" });
+  assert.deepEqual([listing.download, rain.download, await paid()], ["USE_OUTSIDE_TIME", "OK", 0n]);
 });
 
 test("a paid use is spent once for each download", async () => {

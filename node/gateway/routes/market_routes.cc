@@ -21,6 +21,7 @@
 #include "node/gateway/views/effective_status.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/listing_about.h"
+#include "node/gateway/views/own_purchase.h"
 
 namespace sanquan::node {
 namespace {
@@ -148,7 +149,7 @@ Result<Answer> list_listings(const RouteContext& context, const Call& call,
             return Shown();
         }
         if (has_words || has_details) {
-            shown.as_object()["about"] = listing_about(*state.view, listing);
+            shown.as_object()["about"] = listing_about(state, context.ledger.chain(), listing);
         }
         return Shown(std::move(shown));
     };
@@ -273,7 +274,7 @@ Result<Answer> show_record(const RouteContext& context, const Bytes& key, const 
                 *state.view, record.asset(), *asset, TimeMs{record.placed_ms()}));
         }
     } else {
-        body["about"] = listing_about(*state.view, record);
+        body["about"] = listing_about(state, context.ledger.chain(), record);
     }
     add_payment_terms(state, context.ledger.chain(), record, body);
     return json_answer(stamp_of(state), std::move(body));
@@ -295,6 +296,13 @@ void add_market_routes(Router& router, const RouteContextPtr& context) {
                        *context, keys::listing(call.value("id")), viewer, "listing",
                        {Code::kAuthenticationRequired, "the asset of this listing is not open"});
                }));
+    router.add({"GET",
+                "/v1/market/listings/{id}/purchase",
+                {},
+                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+                    return show_own_purchase(context->ledger, call.value("id"),
+                                             viewer.organisation);
+                })});
     router.add({"GET",
                 "/v1/market/orders",
                 {"asset", "delivered", "status", "cursor", "limit"},

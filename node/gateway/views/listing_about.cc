@@ -1,5 +1,6 @@
 #include "node/gateway/views/listing_about.h"
 
+#include "contracts/access.h"
 #include "contracts/core/records.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/state_party.pb.h"
@@ -9,7 +10,11 @@
 
 namespace sanquan::node {
 
-boost::json::object listing_about(const ReadView& view, const wire::ListingRecord& listing) {
+boost::json::object listing_about(const StateSnapshot& state, const Chain& chain,
+                                  const wire::ListingRecord& listing) {
+    const ReadView& view = *state.view;
+    const Code download = contracts::decide_listed_file(
+        view, contracts::block_on(view, chain, state.height.next(), state.time), listing.terms());
     const CatalogueEntry entry = load_entry(view, listing.terms().asset());
     const auto seller =
         contracts::load<wire::OrganisationRecord>(view, keys::organisation(listing.seller()))
@@ -19,6 +24,7 @@ boost::json::object listing_about(const ReadView& view, const wire::ListingRecor
             {"seller_name", to_json(seller.name())},
             {"media_type", entry.dataset().media_type()},
             {"content", to_hex(entry.asset.content())},
+            {"download", text(download)},
             {"has_service", view.get(keys::service(listing.seller())).has_value()}};
 }
 

@@ -10,13 +10,16 @@ from ..codec import Json
 from ..errors import Refused, require
 from .destination import Destination
 from .listings import AsyncListings
-from .orders import AsyncOrders, check_price, default_reference
+from .orders import AsyncOrders, check_price, own_purchase
 from .rights import AsyncRights
 from .service import Download, Progress, Source
 from .session import Session
 
 _LICENCES_TRIED_MAX = 32
 _USE_NEEDED = "ACCESS_USE_NEEDED"
+_LACKS_LICENCE = ("ACCESS_NOT_OPEN", "GRANT_EXPIRED", "GRANT_REVOKED", "USE_COUNT_EXCEEDED")
+_ADVICE = dict.fromkeys(_LACKS_LICENCE, "; listings.search finds a licence") | {
+    "OWNER_HAS_NO_DOWNLOAD": "; ownership gives no download, so ask the former owner or a co-owner for the file"}
 
 
 @dataclass(frozen=True)
@@ -35,7 +38,8 @@ class Fetcher:
 
     async def fetch(self, what: str, seller: str | None, purpose: str | None, max_price: Price | None) -> Fetched:
         access = await self._find(what)
-        require(access["code"] in ("OK", _USE_NEEDED), access["code"], f"{what} cannot be downloaded; listings.search finds a licence")
+        advice = _ADVICE.get(access["code"], "")
+        require(access["code"] in ("OK", _USE_NEEDED), access["code"], f"{what} cannot be downloaded{advice}")
         source = Source(seller or access["seller"], access["asset"], access["fingerprint"], None, access["grant"] or None, access["use"])
         is_funded = False
         if access["order"] and not source.grant:
@@ -52,20 +56,28 @@ class Fetcher:
 
     async def _find(self, what: str) -> Json:
         if what.startswith("L-"):
-            order = await self._session.referenced("order", default_reference(what))
-            what = order or (await AsyncListings(self._session).get(what)).asset
+            what = (await own_purchase(self._session, what))["order"] or (await AsyncListings(self._session).get(what)).asset
         if what.startswith(("O-", "G-")):
             return await self._access(**{"order" if what.startswith("O-") else "grant": what})
         # A way that spends no use comes first.
         best = await self._access(asset=what)
         if best["code"] != "OK":
             for grant in await AsyncRights(self._session).list(what, holder=self._session.organisation, limit=_LICENCES_TRIED_MAX):
+                if grant.right != "USAGE":
+                    continue
                 access = await self._access(grant=grant.id)
                 if access["code"] == "OK":
                     return access
                 if not best.get("grant") or (access["code"] == _USE_NEEDED != best["code"]):
                     best = access
-        return best
+        return best | {"code": await self._deeper_refusal(what) or best["code"]} if best["code"] in _LACKS_LICENCE else best
+
+    async def _deeper_refusal(self, asset: str) -> str | None:
+        """A licence is not the answer for an asset that is stopped, or for its owner."""
+        rights = await self._session.client.get("/v1/rights", asset=asset)
+        if rights["state"] != "OK":
+            return str(rights["state"])
+        return "OWNER_HAS_NO_DOWNLOAD" if any(one["organisation"] == self._session.organisation for one in rights["owners"]) else None
 
     async def _access(self, **question: str) -> Json:
         access, note = await self._session.client.get("/v1/access", **question), self._destination.note

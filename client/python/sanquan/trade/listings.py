@@ -33,6 +33,7 @@ class Listing:
     exclusive: bool = field(repr=False)
     media_type: str = field(repr=False)
     content: str = field(repr=False)  # the file's fingerprint
+    download: str  # OK, or the code that says why `buy` would get no file
     raw: Json = field(repr=False, compare=False)
 
 
@@ -43,6 +44,11 @@ class Share:
     part: wire.SplitPart
     organisation: str
     basis_points: int
+
+
+def _download_of(about: Json) -> str:
+    code = str(about.get("download", "ACCESS_NO_CONTENT"))
+    return "NO_SERVICE" if code == "OK" and not about["has_service"] else code
 
 
 class AsyncListings:
@@ -110,4 +116,4 @@ class AsyncListings:
             status=raw.get("effective_status") or raw["status"], price=await self._session.currencies.read_optional(terms.get("price")),
             term=duration_of(terms["licence_term_ms"]), until=time_of(terms["valid_until_ms"]), actions=tuple(terms["actions"]),
             purposes=tuple(terms["purposes"]), exclusive=terms["exclusive"], media_type=about.get("media_type", ""),
-            content=about.get("content", ""), raw=raw)
+            content=about.get("content", ""), download=_download_of(about), raw=raw)

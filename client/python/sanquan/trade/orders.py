@@ -47,9 +47,17 @@ class Order:
     raw: Json = field(repr=False, compare=False)
 
 
-def default_reference(listing: str) -> str:
-    """The command line uses the same, so each finds the other's order."""
-    return f"buy-{listing}"
+async def own_purchase(session: Session, listing: str) -> Json:
+    """What the node finds among our orders and licences for the listing's asset."""
+    return await session.client.get(f"/v1/market/listings/{segment(listing)}/purchase")
+
+
+async def default_reference(session: Session, listing: str) -> str:
+    """The command line asks the same, so each finds the other's order."""
+    own = await own_purchase(session, listing)
+    held = f"order {own['order']} (listing {own['listing']}, reference {own['reference']!r})" if own["order"] else f"licence {own['grant']}"
+    require(not own["already_bought"], "ALREADY_BOUGHT", f"you have {held} for this asset; pass a new `reference` to buy again")
+    return str(own["reference"])
 
 
 async def check_price(session: Session, price: Money | None, max_price: Price | None) -> None:
@@ -71,15 +79,16 @@ class AsyncOrders:
                      max_price: Price | None = None, deliver_within: Duration = "1h") -> Order:
         """Orders a licence and moves its price into escrow. A repeated `reference` returns the first order and pays nothing.
 
-        The default reference is the same for each call on a listing, so pass a new one to buy it again.
+        Without one, it returns your open order for the asset, whichever listing that names. Pass a new one to buy the asset again.
         """
-        reference = reference or default_reference(id_of(listing))
-        order = await self.by_reference(reference)
+        used = reference or await default_reference(self._session, id_of(listing))
+        order = await self.by_reference(used)
         if order is None:
             offer = listing if isinstance(listing, Listing) else await AsyncListings(self._session).get(listing)
             await check_price(self._session, offer.price, max_price)
-            order = await self._place(offer, reference, purpose or only_purpose(offer.purposes), duration_ms(deliver_within))
-        require(order.listing == id_of(listing), "REFERENCE_USED", f"{reference!r} belongs to order {order.id} of another listing")
+            order = await self._place(offer, used, purpose or only_purpose(offer.purposes), duration_ms(deliver_within))
+        require(order.listing == id_of(listing) or not reference, "REFERENCE_USED",
+                f"{reference!r} belongs to order {order.id} of another listing")
         return order
 
     async def get(self, order: HasId | str) -> Order:

@@ -1,5 +1,6 @@
 """A whole purchase. The order's status says what is left to do, so any program can continue where another one stopped."""
 
+from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -34,12 +35,12 @@ class Buyer:
     async def order(self, listing: str, reference: str | None, purpose: str | None, max_price: Price | None,
                     deliver_within: Duration) -> Order:
         """Pays only if the file can arrive."""
-        reference = reference or default_reference(listing)
         offer: HasId | str = listing
-        if not await self._session.referenced("order", reference):
+        if not await self._session.referenced("order", reference or await default_reference(self._session, listing)):
             offer = await AsyncListings(self._session).get(listing)
             await check_price(self._session, offer.price, max_price)
-            require(offer.content, "ACCESS_NO_CONTENT", f"the asset of {listing} has no registered file; use orders.create")
+            require(offer.download == "OK", offer.download,
+                    f"{listing} gives no download; if its seller delivers in another way, use orders.create")
             await self._destination.holds(offer.content)
             await self._download(Source(offer.seller, offer.asset, offer.content)).probe()
         return await self._orders.create(offer, reference=reference, purpose=purpose, max_price=max_price, deliver_within=deliver_within)
@@ -62,9 +63,17 @@ class Buyer:
 
     async def close(self, purchase: Purchase) -> Purchase:
         order = purchase.order if purchase.order.status == "SETTLED" else await self._settle(purchase)
-        voucher, file = await self._orders.voucher(order), self._destination.beside("voucher")
+        voucher, file = await self._orders.voucher(order), self._voucher_file(order)
         replace_file(file, voucher)
         return Purchase(order, purchase.file, purchase.content, file, verify_trade(voucher, self._session.client.chain.id))
+
+    def _voucher_file(self, order: Order) -> Path:
+        """The voucher of another trade keeps its name."""
+        file = self._destination.beside("voucher")
+        with suppress(OSError, SanquanError):
+            if not file.exists() or verify_trade(file.read_bytes(), self._session.client.chain.id).id == order.id:
+                return file
+        return self._destination.beside(f"{order.id}.voucher")
 
     def _download(self, source: Source) -> Download:
         return Download(self._session, source, self._destination, self._progress)

@@ -5,7 +5,7 @@ import type { GrantRecord } from "../generated/decoded.js";
 import type { RecordUse } from "../generated/wire.js";
 import type { Query } from "../http/nodes.js";
 import type { Price } from "../trade/money.js";
-import { checkPrice, defaultReference } from "../trade/orders.js";
+import { checkPrice, ownPurchase } from "../trade/orders.js";
 import { hasCode, type Session } from "../trade/session.js";
 import type { Destination, DownloadOptions } from "./destination.js";
 import { Download, type Source } from "./service.js";
@@ -37,8 +37,17 @@ type Access = {
   use?: string;
 };
 
+type Rights = { state: string; owners: { organisation: string }[] };
+
 const LICENCES_TRIED_MAX = 32;
 const USE_NEEDED = "ACCESS_USE_NEEDED";
+const OWNER = "OWNER_HAS_NO_DOWNLOAD";
+const LACKS_LICENCE = ["ACCESS_NOT_OPEN", "GRANT_EXPIRED", "GRANT_REVOKED", "USE_COUNT_EXCEEDED"];
+
+function adviceFor(code: string): string {
+  if (code === OWNER) return "; ownership gives no download, so ask the former owner or a co-owner for the file";
+  return LACKS_LICENCE.includes(code) ? "; listings.search finds a licence" : "";
+}
 
 export class Fetcher {
   constructor(
@@ -49,7 +58,7 @@ export class Fetcher {
 
   async fetch(what: string): Promise<Fetched> {
     const { code, seller, asset, fingerprint, grant, use, ...access } = await this.find(what);
-    check(code === "OK" || code === USE_NEEDED, code, `${what} cannot be downloaded; listings.search finds a licence`);
+    check(code === "OK" || code === USE_NEEDED, code, `${what} cannot be downloaded${adviceFor(code)}`);
     const order = access.order && !grant ? await this.session.client.orders.get(access.order) : undefined;
     // The seller may have recorded another fingerprint than the one that was ordered.
     const content = order?.content ?? fingerprint;
@@ -73,19 +82,24 @@ export class Fetcher {
   private async find(named: string): Promise<Access> {
     const { client, organisation } = this.session;
     const what = named.startsWith("L-")
-      ? ((await this.session.referenced("order", defaultReference(named))) ?? (await client.listings.get(named)).asset)
+      ? (await ownPurchase(this.session, named)).order || (await client.listings.get(named)).asset
       : named;
     if (what.startsWith("O-")) return this.access({ order: what });
     if (what.startsWith("G-")) return this.access({ grant: what });
     // A way that spends no use comes first.
     let best = await this.access({ asset: what });
     if (best.code === "OK") return best;
-    for (const { id } of await client.rights.list(what, { holder: organisation, limit: LICENCES_TRIED_MAX })) {
+    for (const { id, right } of await client.rights.list(what, { holder: organisation, limit: LICENCES_TRIED_MAX })) {
+      if (right !== "USAGE") continue;
       const access = await this.access({ grant: id });
       if (access.code === "OK") return access;
       if (!best.grant || (access.code === USE_NEEDED && best.code !== USE_NEEDED)) best = access;
     }
-    return best;
+    if (!LACKS_LICENCE.includes(best.code)) return best;
+    // A licence is not the answer for an asset that is stopped, or for its owner.
+    const { state, owners } = await this.session.get<Rights>("/v1/rights", { asset: what });
+    if (state !== "OK") return { ...best, code: state };
+    return owners.some((owner) => owner.organisation === organisation) ? { ...best, code: OWNER } : best;
   }
 
   private async access(question: Query): Promise<Access> {

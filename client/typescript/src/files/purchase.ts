@@ -1,5 +1,6 @@
 // A whole purchase. The order's status says what is left to do, so any program can continue where another one stopped.
-import { check, WrongContent } from "../error.js";
+import { existsSync, readFileSync } from "node:fs";
+import { attempt, check, WrongContent } from "../error.js";
 import type { OrderRecord } from "../generated/decoded.js";
 import { type Trade, verifyTrade } from "../proof/trade.js";
 import { checkPrice, defaultReference, type Order, type OrderOptions } from "../trade/orders.js";
@@ -27,10 +28,15 @@ export interface Purchase {
 
 /** Pays only if the file can arrive. */
 async function place(session: Session, destination: Destination, listing: Id, options: OrderOptions): Promise<Order> {
-  if (!(await session.referenced("order", options.reference || defaultReference(listing)))) {
+  const reference = options.reference || (await defaultReference(session, listing));
+  if (!(await session.referenced("order", reference))) {
     const offer = await session.client.listings.get(listing);
     await checkPrice(session, offer.price, options.maxPrice);
-    check(offer.content, "ACCESS_NO_CONTENT", `the asset of ${offer.id} has no registered file; use orders.create`);
+    check(
+      offer.download === "OK",
+      offer.download,
+      `${offer.id} gives no download; if its seller delivers in another way, use orders.create`,
+    );
     await destination.holds(offer.content);
     await new Download(session, offer, destination).probe();
   }
@@ -74,6 +80,14 @@ async function settle(session: Session, { order, content }: Purchase): Promise<O
   return settled;
 }
 
+/** The voucher of another trade keeps its name. */
+function voucherFile(session: Session, destination: Destination, order: Order): string {
+  const file = destination.beside("voucher");
+  const isOurs =
+    !existsSync(file) || attempt(() => verifyTrade(readFileSync(file), session.client.chain.id).trade.id) === order.id;
+  return isOurs ? file : destination.beside(`${order.id}.voucher`);
+}
+
 export async function buy(
   session: Session,
   destination: Destination,
@@ -83,7 +97,7 @@ export async function buy(
   const purchase = await receive(session, destination, await place(session, destination, listing, options));
   if (options.inspect) return purchase;
   const order = purchase.order.status === "SETTLED" ? purchase.order : await settle(session, purchase);
-  const [bytes, voucher] = [await session.client.orders.voucher(order), destination.beside("voucher")];
+  const [bytes, voucher] = [await session.client.orders.voucher(order), voucherFile(session, destination, order)];
   await replaceFile(voucher, bytes);
   return { ...purchase, order, voucher, trade: verifyTrade(bytes, session.client.chain.id).trade };
 }

@@ -14,6 +14,8 @@ type About = {
   seller_name?: decoded.Text;
   media_type?: string;
   content?: string;
+  download?: string;
+  has_service?: boolean;
 };
 type RawListing = decoded.ListingRecord & {
   terms: decoded.CreateListing;
@@ -41,6 +43,8 @@ export interface Listing {
   mediaType: string;
   /** The file's fingerprint. */
   content: string;
+  /** OK, or the code that says why `buy` would get no file. */
+  download: string;
   raw: RawListing;
 }
 
@@ -136,6 +140,7 @@ export class Listings {
 
   private async read(raw: RawListing): Promise<Listing> {
     const { terms, about = {} } = raw;
+    const { download = "ACCESS_NO_CONTENT" } = about;
     return {
       id: raw.id,
       title: this.session.text(about.title),
@@ -152,6 +157,7 @@ export class Listings {
       exclusive: terms.exclusive,
       mediaType: about.media_type ?? "",
       content: about.content ?? "",
+      download: download === "OK" && !about.has_service ? "NO_SERVICE" : download,
       raw,
     };
   }
