@@ -24,7 +24,7 @@ info:
     * Public reads need no account and are rate-limited per address (an IPv6 address: its /64): each takes one token of a
       budget of 1,000 that refills by 200 a second. What a request takes is charged too, to members with a budget of their
       own, twenty times as large: one token for 64 KiB that the node receives or reads (an answer of more than 128 KiB counts
-      half its size), 64 steps back into the past, 100 listed records, 32 operations of a block or a history, each block that
+      half its size), 64 steps back into the past, 100 listed records, 256 rows of the journal, 32 operations of a block or a history, each block that
       a page of a history reads, or a weight of 1 in a dry run. An anonymous request goes at most 2,000 steps back, a
       member's 200,000 (TOO_LONG). A token also costs a transaction that did not enter the pool or was sent before, and an
       answer of 400, 401 or 403. A request with a body from an address whose budget is empty is refused unread. A request
@@ -64,6 +64,7 @@ paths:
       description: |
         The same bytes may be sent again after a time-out: within the window the first receipt comes back with
         `duplicate: true`. When the time is over before the wished seal, what is final is answered with `stage: final`.
+        Once the transaction may be in the pool, every failure is a 503 or 504, and means that the outcome is unknown.
         A transaction that a rule refuses is on the ledger all the same: HTTP 200, `accepted: false`.
         Read `done`, not `code`, to learn what took effect. With two operations:
 
@@ -629,6 +630,9 @@ paths:
       operationId: getJournal
       tags: [reports]
       summary: What happened on the ledger, as far as you may see it (docs/JOURNAL.md)
+      description: |
+        Without `asset` or `reference`, a page also ends after the blocks that hold 100,000 rows, whoever may see them. It can
+        then be short or empty, so follow `next_cursor` until it is absent.
       security: [{challenge: []}, {certificate: []}]
       parameters:
         - {$ref: "#/components/parameters/From"}
@@ -1132,6 +1136,36 @@ paths:
         "401": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
+  /v1/market/listings/{id}/purchase:
+    get:
+      operationId: getOwnPurchase
+      tags: [market]
+      summary: The reference under which the caller buys this listing's asset without paying twice
+      description: |
+        It names the order to continue, or an unused reference that is the same for every listing of the asset.
+        A caller with more than 10,000 orders gets MISSING_FIELD, and must choose its own references.
+      parameters: [{name: id, in: path, required: true, schema: {type: string}}]
+      responses:
+        "200":
+          description: What the caller has for the asset
+          content:
+            application/json:
+              schema:
+                title: OwnPurchase
+                type: object
+                required: [already_bought, reference, order, listing, grant, stamp]
+                properties:
+                  already_bought: {type: boolean, description: "Do not go on: this open order or running licence is another purchase"}
+                  reference: {type: string}
+                  order: {type: string, description: "Empty for a new order, and for a licence that came without one"}
+                  listing: {type: string, description: "Of that order"}
+                  grant: {type: string}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
   /v1/market/orders:
     get:
       operationId: listOrders
@@ -1684,13 +1718,14 @@ paths:
       tags: [ledger]
       summary: The records that each block wrote or deleted
       description: |
-        For auditors and the informatisation authority. Applying the blocks in order from 0 (genesis) gives the state at every
+        For auditors and the informatisation authority, or with `own` for any member. Applying the blocks in order from 0 (genesis) gives the state at every
         height. A page holds whole blocks without a gap, and may be shorter than `limit`. Continue with the height after its
         last block. The page is empty when the node has not reached `from`. A node that lacks the block answers HISTORY_PRUNED.
       security: [{challenge: []}, {certificate: []}]
       parameters:
         - {name: from, in: query, schema: {type: integer, minimum: 0, default: 0}}
         - {name: types, in: query, description: First words of the keys; all by default, schema: {type: string, examples: ["asset,balance"]}}
+        - {name: own, in: query, description: "Only public records, catalogue entries, keys that name the caller, and its orders and grants", schema: {type: string, enum: ["true"]}}
         - {$ref: "#/components/parameters/Limit"}
       responses:
         "200":
@@ -1898,6 +1933,9 @@ paths:
         the block to resume at; ask another one, or resume at the height that /v1/status tells.
         A request with `Accept: text/event-stream` and no cursor first gets an `id` without an event, so that it can resume
         even before its first block.
+        A ledger that was restored from an older backup uses heights again. To notice that, keep the last block's `position`
+        and send `Accept: text/event-stream; positions=1`. A `position` event then names the block at your cursor, or the
+        node's newest one while it lags. Your block is lost if that one has your height and another digest, or a later time.
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
         - {name: after, in: query, schema: {$ref: "#/components/schemas/Number64"}}
@@ -1909,6 +1947,7 @@ paths:
           x-events:
             block: {$ref: "#/components/schemas/BlockEvent"}
             alarm: {$ref: "#/components/schemas/AlarmEvent"}
+            position: {type: object, required: [position], properties: {position: {type: string}}}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
@@ -2413,6 +2452,7 @@ components:
         height: {$ref: "#/components/schemas/Number64"}
         time_ms: {$ref: "#/components/schemas/Number64"}
         view: {$ref: "#/components/schemas/Number64"}
+        position: {type: string, description: "Height, time_ms and header digest, joined by hyphens"}
         transactions: {type: array, items: {$ref: "#/components/schemas/ReceiptSummary"}}
     AlarmEvent:
       type: object
@@ -2587,13 +2627,14 @@ components:
     ListingAbout:
       description: What a buyer reads beside the terms
       type: object
-      required: [title, description, seller_name, media_type, content, has_service]
+      required: [title, description, seller_name, media_type, content, download, has_service]
       properties:
         title: {$ref: "#/components/schemas/Text"}
         description: {$ref: "#/components/schemas/Text"}
         seller_name: {$ref: "#/components/schemas/Text"}
         media_type: {type: string}
         content: {$ref: "#/components/schemas/Hex", description: "The registered fingerprint; empty if there is none"}
+        download: {type: string, description: "OK, or the code with which /v1/access would refuse every buyer"}
         has_service: {type: boolean, description: "The seller has published a service to download from"}
     AssetEntry:
       type: object

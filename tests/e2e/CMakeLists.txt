@@ -1,15 +1,16 @@
 # Real processes; each case makes its own networks on free loopback ports. Two processors: one case at a time.
-foreach(case agree kill_loop restart_all late_audit quorum_lost abstaining idle snapshot walk catalogue_search rules_upgrade overdue_complaints open_business missing_protections guarantees policy alerts
+foreach(case sheets_as_seen agree kill_loop restart_all late_audit quorum_lost abstaining idle snapshot walk catalogue_search rules_upgrade overdue_complaints open_business missing_protections guarantees policy alerts
              usage bad_config bad_keys bad_directory wrong_network torn_and_flipped altered_state queries console cover_sheet
-             disk_full disk_faults read_only clock_skew clocks_corrected split_in_half split_off_one import_trades import_catalogue journal books desk statement_views policy_guide guides reports mirror mirror_limits
+             disk_full disk_faults read_only clock_skew clocks_corrected split_in_half split_off_one trade_doubts trade_oddities import_trades import_catalogue import_inventory journal books desk statement_views policy_guide guides reports mirror mirror_limits
              clocks_step_back slow_clock power_cut common_pause early_transaction http_standards second_address
              plan_on_one_machine plan_on_several_machines member_keeps_its_key node_keys_rotate machine_lost reloading
-             whole_trade buy_choices licence_kinds cheating_seller killed_trade
+             whole_trade buy_choices bought_once licence_kinds cheating_seller killed_trade
              backup_restore snapshot_after_epochs all_validators_lost
+             restored_ledger restored_while_following waits_are_named mirror_upgrade member_mirror
              serve_delivers serve_licences serve_changed_files serve_without_ledger serve_limits serve_on_a_server serve_faulty_store
              quorum_margin old_vote_key key_used_twice clock_majority monitoring bench
              approve approve_faults approve_many approve_every_proposal
-             sell sell_variations sell_many
+             sell sell_variations sell_many busy_node
              hostile_peers hostile_clients api_contract printed_examples notation start_script four_organisations fifth_validator quick_start validators_change lost_logs init_asks_peers)
   add_test(NAME e2e_${case}
            COMMAND ${CMAKE_COMMAND} -E env PYTHONDONTWRITEBYTECODE=1 python3
@@ -21,11 +22,12 @@ foreach(case agree kill_loop restart_all late_audit quorum_lost abstaining idle 
   endif()
 endforeach()
 # These mostly wait for one command after another, so two can run side by side.
-foreach(case whole_trade buy_choices licence_kinds cheating_seller guarantees alerts queries import_trades import_catalogue journal desk statement_views policy_guide guides reports mirror mirror_limits notation console cover_sheet
+foreach(case whole_trade buy_choices bought_once licence_kinds cheating_seller guarantees alerts queries trade_doubts trade_oddities import_trades import_catalogue import_inventory journal desk statement_views policy_guide guides reports mirror mirror_limits notation console cover_sheet
              usage bad_config bad_keys bad_directory printed_examples quick_start catalogue_search
              quorum_margin old_vote_key key_used_twice clock_majority monitoring bench
              approve approve_faults approve_many approve_every_proposal
              sell sell_variations sell_many
+             restored_ledger restored_while_following waits_are_named mirror_upgrade member_mirror
              slow_clock early_transaction http_standards second_address)
   set_tests_properties(e2e_${case} PROPERTIES PROCESSORS 1)
 endforeach()
@@ -37,9 +39,9 @@ if(SANQUAN_LONG OR DEFINED ENV{SANQUAN_LONG})
 endif()
 
 # ./check takes one real path through every feature. The other cases are mostly faults, and wait for ./check --all.
-set(everyday sell whole_trade approve serve_delivers agree walk quick_start usage queries api_contract guides policy_guide desk journal books reports alerts statement_views console
-             catalogue_search import_catalogue import_trades mirror monitoring plan_on_one_machine backup_restore snapshot
-             restart_all validators_change node_keys_rotate rules_upgrade)
+set(everyday sheets_as_seen sell whole_trade approve serve_delivers agree walk quick_start usage queries api_contract guides policy_guide desk journal books reports alerts statement_views console
+             catalogue_search import_catalogue import_inventory trade_doubts import_trades mirror monitoring plan_on_one_machine backup_restore snapshot
+             restored_ledger busy_node restart_all validators_change node_keys_rotate rules_upgrade)
 list(TRANSFORM everyday PREPEND e2e_)
 sanquan_thorough_except(${everyday})
 

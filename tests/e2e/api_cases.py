@@ -207,6 +207,7 @@ def read_everything(api, market):
             f"/v1/rights?asset={asset}&holder={cast.PLATFORM}", "/v1/market/listings",
             f"/v1/market/listings?sector={cast.SECTOR}&status=LISTED", "/v1/market/orders",
             f"/v1/market/orders?asset={asset}&status=SETTLED", f"/v1/market/orders/{market.order}",
+            f"/v1/market/listings/{market.listing}/purchase",
             f"/v1/market/listings/{market.listing}", "/v1/nodes", "/v1/epochs", "/v1/drafts", "/v1/records?key=network",
             f"/v1/records?key=order/{market.order}", "/v1/records?key=parameter/", "/v1/organisations",
             "/v1/organisations?limit=2", f"/v1/organisations/{cast.BANK}",
@@ -216,7 +217,7 @@ def read_everything(api, market):
             f"/v1/proofs/state?key=right/{asset}/X-STRANGER&at={height - 1}", "/v1/proofs/checkpoint",
             f"/v1/proofs/checkpoint?at={height - 1}", "/v1/proofs/trust", f"/v1/proofs/consistency?from=1&to={height}",
             "/v1/journal", "/v1/journal?format=csv", f"/v1/statement?party={cast.BUYER}", "/v1/time/2026-01-01",
-            "/v1/changes?limit=3", f"/v1/changes?from={height}&types=asset,balance",
+            "/v1/changes?limit=3", "/v1/changes?own=true", f"/v1/changes?from={height}&types=asset,balance",
             "/v1/reports/alerts", "/v1/alerts",
             "/v1/status", "/v1/checkpoints", "/v1/genesis", "/v1/genesis?format=binary", "/healthz", "/metrics",
             "/readyz", "/v1/evidence"):

@@ -29,15 +29,18 @@ import desk_cases
 import disk_cases
 import epoch_cases
 import fault_cases
+import follower_cases
 import guarantee
 import health_cases
 import hostile_cases
 import http_cases
 import import_cases
+import inventory_cases
 import journal_cases
 import key_cases
 import notation_cases
 import mirror_cases
+import outcome_cases
 import parts_cases
 import plan_cases
 import policy_walk
@@ -50,13 +53,16 @@ import search_cases
 import sell_cases
 import serve_cases
 import service_cases
+import sheet_cases
 import statement_cases
+import trade_doubt_cases
 import upgrade_cases
 from network import Failure
 
-CASES = [*process_cases.CASES, *refusal_cases.CASES, *fault_cases.CASES, *hostile_cases.CASES, *api_cases.CASES, *mirror_cases.CASES,
+CASES = [*process_cases.CASES, *refusal_cases.CASES, *outcome_cases.CASES, *fault_cases.CASES, *hostile_cases.CASES, *api_cases.CASES, *mirror_cases.CASES,
+         *follower_cases.CASES,
          *notation_cases.CASES, *journal_cases.CASES, *books_cases.CASES, *alert_cases.CASES, *approve_cases.CASES, *report_cases.CASES, *desk_cases.CASES,
-         *import_cases.CASES, *catalogue_import_cases.CASES, *search_cases.CASES, *statement_cases.CASES, *console_cases.CASES, *health_cases.CASES,
+         *import_cases.CASES, *sheet_cases.CASES, *trade_doubt_cases.CASES, *catalogue_import_cases.CASES, *inventory_cases.CASES, *search_cases.CASES, *statement_cases.CASES, *console_cases.CASES, *health_cases.CASES,
          *plan_cases.CASES, *key_cases.CASES, *service_cases.CASES, *sell_cases.CASES, *serve_cases.CASES, *s3_cases.CASES,
          *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES, *query_cases.CASES, guarantee.guarantees,
          *backup_cases.CASES, *buy_cases.CASES, *buy_fault_cases.CASES, *bench_cases.CASES,

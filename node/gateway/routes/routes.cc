@@ -7,6 +7,8 @@
 #include "ledger/base/number.h"
 #include "ledger/state/read_meter.h"
 #include "node/gateway/http/problem.h"
+#include "node/gateway/views/readable_records.h"
+#include "node/index/index_walk.h"
 
 namespace sanquan::node {
 namespace {
@@ -45,6 +47,7 @@ Answer answer_and_charge(const RouteContext& context, const Call& call, const Ma
     const bool may_look_far = asks_far && far_look.try_lock();
     const std::uint64_t far_steps = is_whole ? kWholeStateStepsMax : kMemberStepsMax;
     const ReadAllowance allowance(may_look_far ? far_steps : kAnonymousStepsMax);
+    const WalkDeadline deadline(call.stopping, AdmissionGate::Clock::now() + kHiddenWorkTimeMax);
     auto answer = handler(call, viewer);
     if (asks_far && !may_look_far && !answer && answer.error().code == Code::kTooLong) {
         answer = fail(Code::kRateLimited, "another history query is running; retry shortly");
@@ -78,22 +81,23 @@ PublicHandler for_members(std::function<Result<Answer>(const Call&, const Viewer
 }  // namespace
 
 std::function<Answer(const Call&)> public_read(const RouteContextPtr& context,
-                                               PublicHandler handler, Reach reach) {
-    return [context, reach, handler = std::move(handler)](const Call& call) {
+                                               PublicHandler handler) {
+    return [context, handler = std::move(handler)](const Call& call) {
         const auto viewer = admit_reader(*context, call);
-        return viewer ? answer_and_charge(*context, call, *viewer, handler, reach)
+        return viewer ? answer_and_charge(*context, call, *viewer, handler, Reach::kRecords)
                       : problem(viewer.error(), call.language);
     };
 }
 
 std::function<Answer(const Call&)> member_read(
     const RouteContextPtr& context,
-    std::function<Result<Answer>(const Call&, const Viewer&)> handler, Reach reach) {
-    return public_read(context, for_members(std::move(handler)), reach);
+    std::function<Result<Answer>(const Call&, const Viewer&)> handler) {
+    return public_read(context, for_members(std::move(handler)));
 }
 
-Handler public_list(Router& router, const RouteContextPtr& context, PublicHandler handler) {
-    return [threads = &router.list_threads(), context, handler = std::move(handler)](
+Handler public_list(Router& router, const RouteContextPtr& context, PublicHandler handler,
+                    Reach reach) {
+    return [threads = &router.list_threads(), context, reach, handler = std::move(handler)](
                Call call, const Reply& reply) {
         const Language language = call.language;
         const auto viewer = admit_reader(*context, call);
@@ -103,10 +107,10 @@ Handler public_list(Router& router, const RouteContextPtr& context, PublicHandle
         }
         ListThreads::Caller caller{*viewer ? (*viewer)->account() : call.remote,
                                    viewer->has_value()};
-        auto work = [context, handler, reply, reader = *viewer,
+        auto work = [context, handler, reach, reply, reader = *viewer,
                      call = std::move(call)](const std::stop_token& stop) mutable {
             call.stopping = stop;
-            reply(answer_and_charge(*context, call, reader, handler, Reach::kRecords));
+            reply(answer_and_charge(*context, call, reader, handler, reach));
         };
         if (!threads->post(std::move(caller), std::move(work))) {
             reply(problem(Error{Code::kRateLimited, "too many lists are waiting; retry shortly"},
@@ -116,8 +120,9 @@ Handler public_list(Router& router, const RouteContextPtr& context, PublicHandle
 }
 
 Handler member_list(Router& router, const RouteContextPtr& context,
-                    std::function<Result<Answer>(const Call&, const Viewer&)> handler) {
-    return public_list(router, context, for_members(std::move(handler)));
+                    std::function<Result<Answer>(const Call&, const Viewer&)> handler,
+                    Reach reach) {
+    return public_list(router, context, for_members(std::move(handler)), reach);
 }
 
 Result<Height> parse_height(const std::string& text) {

@@ -59,21 +59,22 @@ enum class Reach : std::uint8_t { kRecords, kWholeState };
 // blocks and log entries) is charged to the address or to the organisation.
 std::function<Answer(const Call&)> public_read(
     const RouteContextPtr& context,
-    std::function<Result<Answer>(const Call&, const MaybeViewer&)> handler,
-    Reach reach = Reach::kRecords);
+    std::function<Result<Answer>(const Call&, const MaybeViewer&)> handler);
 
 // Wraps a handler that only a known organisation may use.
 std::function<Answer(const Call&)> member_read(
     const RouteContextPtr& context,
-    std::function<Result<Answer>(const Call&, const Viewer&)> handler,
-    Reach reach = Reach::kRecords);
+    std::function<Result<Answer>(const Call&, const Viewer&)> handler);
 
-// As public_read, for a handler that passes over records that the caller may not see. It runs on the router's ListThreads.
+// As public_read, for a handler that walks the journal, or passes over records that the caller may not see. It runs on
+// the router's ListThreads.
 Handler public_list(Router& router, const RouteContextPtr& context,
-                    std::function<Result<Answer>(const Call&, const MaybeViewer&)> handler);
+                    std::function<Result<Answer>(const Call&, const MaybeViewer&)> handler,
+                    Reach reach = Reach::kRecords);
 // The same for a list that only a known organisation may use.
 Handler member_list(Router& router, const RouteContextPtr& context,
-                    std::function<Result<Answer>(const Call&, const Viewer&)> handler);
+                    std::function<Result<Answer>(const Call&, const Viewer&)> handler,
+                    Reach reach = Reach::kRecords);
 
 // A height given as decimal digits; kBadRequest.
 Result<Height> parse_height(const std::string& text);

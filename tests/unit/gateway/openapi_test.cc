@@ -149,6 +149,8 @@ Asked target_of(const std::string& path, const std::string& id) {
         {"/v1/rights", {"/v1/rights?at=1&asset=" + asset, "/v1/rights?at=2&asset=" + asset}},
         {"/v1/market/listings/{id}",
          {"/v1/market/listings/listing-1", "/v1/market/listings/listing-2"}},
+        {"/v1/market/listings/{id}/purchase",
+         {"/v1/market/listings/listing-1/purchase", "/v1/market/listings/listing-2/purchase"}},
         {"/v1/drafts/{id}", {"/v1/drafts/draft-1", "/v1/drafts/draft-2"}},
         {"/v1/rules/{table}", {"/v1/rules/form", "/v1/rules/none"}},
         {"/v1/statements/{id}",
