@@ -53,7 +53,9 @@ endforeach()
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_VERBATIM_VARIABLES ON)
-set(CPACK_PACKAGE_CONTACT "Sanquan maintainers")
+# Debian requires an address. This one receives no mail, so set your own if you publish packages.
+set(CPACK_PACKAGE_CONTACT "Sanquan maintainers <maintainers@sanquan.invalid>"
+    CACHE STRING "The packages' maintainer, as NAME <ADDRESS>")
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "ledger for data rights")
 set(CPACK_PACKAGE_CHECKSUM SHA256)
 set(CPACK_PACKAGE_DIRECTORY ${PROJECT_BINARY_DIR}/packages)
