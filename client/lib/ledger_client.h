@@ -73,8 +73,8 @@ class LedgerClient {
     // The rules version in force, for TransactionBuilder::rules(). kRulesUnknown when no node answers within seconds.
     RulesVersion rules();
 
-    // Hands every event after height `after` (nothing: from now on) to `on_event` until it answers
-    // false; reconnects to the next node and resumes. kUnreachable when no node can be reached.
+    // Hands every event after height `after` (nothing: from now on) to `on_event` until it answers false; reconnects and
+    // resumes. kUnreachable when no node can be reached, kHistoryChanged when the ledger has lost a block that was handed out.
     Status follow(std::optional<std::uint64_t> after,
                   const std::function<bool(const LedgerEvent&)>& on_event);
 

@@ -103,8 +103,8 @@ std::string example_footer(const Context& context, const std::string& lines);
 // Runs `body` when the subcommand is chosen and reports what it refuses.
 void on_call(Subcommand* app, Context& context, std::function<Status()> body);
 
-// A line that is rewritten while something lasts longer than two seconds; silent with --json or
-// without a terminal.
+// A line that is rewritten while something lasts longer than two seconds; silent with --json.
+// Without a terminal it prints one line, after five seconds.
 class Progress {
   public:
     Progress(const Context& context, std::string what);
