@@ -5,6 +5,7 @@ import subprocess
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
+from pathlib import Path
 from typing import Any
 
 from network import Network, expect, wait_for
@@ -48,6 +49,13 @@ class Market:
 
     def sell(self, *arguments: str, who: str = OWNER, code: int = 0) -> Json:
         return self.answer("sell", *arguments, "--as", who, code=code)
+
+    def refused(self, code: str, remedy: str, *arguments: str, who: str = OWNER) -> None:
+        told = self.run("sell", *arguments, "--as", who, code=3)
+        expect(f"{arguments} is refused with {code} and {remedy}: {told}", code in told and remedy in told)
+
+    def sign_draft(self, draft: str) -> None:
+        self.run("draft", "sign", "--draft", draft, "--content", self.get(f"/v1/drafts/{draft}")["draft"]["content"], "--as", PARTNER)
 
     def start_selling(self, *arguments: str) -> "subprocess.Popen[str]":
         program = [str(self.network.bin_dir / "sanquan"), "--profile", str(self.network.root), "--json"]
@@ -164,29 +172,116 @@ def other_parties(market: Market) -> None:
     shared = market.file("snow.csv")
     draft = market.sell(shared, *TERMS, "--owner", f"{OWNER}:7000", "--owner", f"{PARTNER}:3000")["draft"]
     expect("a repeat makes no second draft", market.sell(shared)["draft"] == draft)
-    market.run("draft", "sign", "--draft", draft, "--content", market.get(f"/v1/drafts/{draft}")["draft"]["content"], "--as", PARTNER)
+    market.refused("TERMS_FIXED", "draft cancel", shared, "--title", "Another")
+    market.sign_draft(draft)
     market.decide("secrecy-authority", "sector-authority")
     told = market.run("sell", path, "--as", OWNER)
     expect(f"the owner learns the operator's command: {told}", f"--asset {asset} --as platform-company" in told)
     operated = market.sell(path, "--asset", asset, "--price", "500.00:CNY", "--term", "90d", who="platform-company")
     expect("the owner gets its share", market.split(operated["listing"]) == [
         ("OPERATOR", "X-PLATFORM-COMPANY", 4000), ("OWNER", OWNER, 6000)])
+    co_owners(market, shared)
+    operators_terms(market, path, asset)
+
+
+def co_owners(market: Market, shared: str) -> None:
+    shown = market.run("sell", shared, "--fee", "250", "--dry-run", "--as", OWNER)
+    expect(f"the shares are right before anybody signs: {shown}", "29.25%" in shown and "68.25%" in shown)
+    told = market.run("waiting", "--as", PARTNER)
+    expect(f"the co-owner is not taken for the seller: {told}", f"--as {PARTNER}" not in told)
     together = market.sell(shared, "--also", PARTNER)
     expect("co-owners share alike", market.split(together["listing"]) == [("OWNER", PARTNER, 3000), ("OWNER", OWNER, 7000)])
     market.decide("data-exchange")
+    cheaper = market.sell(shared, "--price", "100.01:CNY", "--fee", "250")
+    expect(f"a lower price waits for the co-owner: {cheaper}", cheaper["signed"] == ["draft"] and cheaper["listing"] == together["listing"])
+    expect("who sees it", "100.01" in market.run("draft", "show", cheaper["draft"], "--as", PARTNER))
+    market.sign_draft(cheaper["draft"])
+    expect("and then it is listed", market.split(market.sell(shared)["listing"])[1:] == [("OWNER", PARTNER, 2925), ("OWNER", OWNER, 6825)])
+    shown = market.run("approve", "--as", "data-exchange")
+    expect(f"the exchange is not promised a rounding: {shown}", "about CNY 29.2" in shown)
+    expect("a higher price needs no consent", market.sell(shared, "--price", "200.00:CNY")["signed"] == ["withdraw", "offer"])
+    market.decide("data-exchange")
+
+
+def operators_terms(market: Market, path: str, asset: str) -> None:
+    expect("the same terms pass", market.sell(path, *TERMS, "--owners-share", "6000")["signed"] == [])
+    market.refused("TERMS_FIXED", "right revoke", path, "--price", "900.00:CNY")
+    market.refused("TERMS_FIXED", "right revoke", path, "--owners-share", "8000", "--dry-run")
+    for option in (("--term", "30d"), ("--uses", "3"), ("--purpose", "research"), ("--fee", "100"), ("--until", "+9d")):
+        market.refused("TERMS_FIXED", f"--asset {asset}", path, *option)
+    market.refused("TERMS_FIXED", "ask the owners", path, "--term", "2000d", who="platform-company")
+    market.run("right", "revoke", "--grant", market.way(asset)["grant"], "--reason", "new terms", "--as", OWNER)
+    expect("the remedy works", market.sell(path, "--price", "900.00:CNY", "--owners-share", "8000")["signed"] == ["grant"])
+    relisted = market.sell(path, "--price", "900.00:CNY", who="platform-company")
+    expect("with the new share", market.split(relisted["listing"])[-1] == ("OWNER", OWNER, 8000))
+    market.decide("data-exchange")
+
+
+def later_options(market: Market) -> None:
+    path, sale = listed(market, "hail.csv", "--title", "Hail", "--description", "Daily", "--salt", "cd" * 32)
+    expect("the first line can be repeated", market.sell(path, *TERMS, "--title", "Hail", "--description", "Daily")["signed"] == [])
+    for remedy, *option in (("asset revise", "--title", "Ice"), ("asset revise", "--title-zh", "冰雹"),
+                            ("asset revise", "--description", "Hourly"), ("asset revise", "--access", "members"),
+                            ("--source-class PERSONAL_DATA", "--source", "personal"), ("asset grade", "--level", "important"),
+                            ("trade shares", "--owner", f"{PARTNER}:10000"),
+                            ("--identifier", "--asset", sale["asset"], "--identifier", "ice")):
+        market.refused("NOT_AS_REGISTERED", remedy, path, *option)
+    expect("a share needs an operator", "--operator" in market.run("sell", path, "--owners-share", "8000", "--as", OWNER, code=2))
+    market.refused("TERM_WIDENED", "shorter --term", path, "--term", "3650d")
+    market.refused("TERM_WIDENED", "earlier --until", path, "--until", "+2000d")
+    expect("a new end takes effect once", [market.sell(path, "--until", "+30d")["signed"] for _ in range(2)] == [["withdraw", "offer"], []])
+    expect("so does a longer term", market.sell(path, "--term", "1000d")["signed"] == ["grant", "withdraw", "offer"])
+    market.decide("data-exchange")
+    moved = str(Path(path).rename(Path(path).with_name("hail-2.csv")))
+    expect("a renamed file stays the same asset", market.sell(moved, *TERMS)["asset"] == sale["asset"])
+    expect("and is served", moved in (market.network.root / "serve" / OWNER / "files.toml").read_text(encoding="utf-8"))
+    market.run("serve", "prepare", str(market.network.directory / "server"), "--address", "127.0.0.1:27099", "--as", OWNER)
+    expect("a server's list must follow", "your server 127.0.0.1:27099" in market.run("sell", moved, "--as", OWNER))
+
+
+def sold_asset(market: Market) -> None:
+    path, sale = listed(market, "dew.csv")
+    market.run("org", "issue-money", "--to", PARTNER, "--money", "9.00:CNY", "--reference", "dew", "--as", "settlement-bank")
+    market.run("trade", "ownership", "--asset", sale["asset"], "--seller", OWNER, "--buyer", PARTNER, "--price", "9.00:CNY",
+               "--reference", "dew", "--as", OWNER, "--also", PARTNER)
+    market.refused("ASSET_SOLD", PARTNER, path)
+
+
+def raw_public_data(market: Market) -> None:
+    path = market.file("lanes.csv")
+    asset = market.sell(path, *TERMS, "--source", "public", code=3)["asset"]
+    market.decide("secrecy-authority", "sector-authority")
+    market.refused("ACCESS_RAW_PUBLIC_DATA", "CHANNEL_OPEN", path)
+    market.refused("ACCESS_RAW_PUBLIC_DATA", "process_asset", path, "--wait")
+    way = market.way(asset)
+    expect(f"it is ready for either way out, and not listed: {way}", states(way)["offer"] == "ready" and "listing" not in way)
+
+
+def faulty_files(market: Market) -> None:
+    market.file("folder/a.csv")
+    market.file("folder/子/b.csv")
+    told = market.run("sell", str(market.network.directory / "folder"), *TERMS, "--dry-run", "--as", OWNER)
+    expect(f"a subfolder is named: {told}", "子 is left out" in told)
+    for price, advice in (('"1,200"', "1200.00:CNY"), ("0", "above zero")):
+        table = market.file("prices.csv", f"file,price\nfolder/a.csv,{price}\n")
+        told = market.run("sell", "--table", table, *TERMS, "--as", OWNER, code=2)
+        expect(f"the advice fits `sell`: {told}", advice in told and "--decimal" not in told)
 
 
 def requirements(market: Market) -> None:
-    def needed(name: str, *choices: str) -> tuple[Json, set[str]]:
-        sale = market.sell(market.file(name), *TERMS, *choices)
+    def needed(name: str, *choices: str, code: int = 0) -> tuple[Json, set[str]]:
+        sale = market.sell(market.file(name), *TERMS, *choices, code=code)
         return sale, {step["command"].split()[2] for step in sale["steps"] if step["step"] == "statement"}
 
     sale, forms = needed("people.csv", "--source", "personal")
     expect(f"personal data needs consent and desensitising: {sale}",
            forms == {"consent"} and states(sale)["desensitise"] == states(sale)["secrecy-review"] == "later")
     expect("its salt is kept", market.sell(market.file("people.csv"))["asset"] == sale["asset"])
-    sale, forms = needed("roads.csv", "--source", "public")
+    sale, forms = needed("roads.csv", "--source", "public", code=3)
     expect(f"all that public data needs is named at once: {forms}", forms == {"fee-ceiling", "public-disclosure"})
+    market.decide("secrecy-authority", "sector-authority")
+    told = market.run("sell", market.file("roads.csv"), "--as", OWNER, code=3)
+    expect(f"and only once: {told}", told.count("attest fee-ceiling") == 1)
     sale, forms = needed("dams.csv", "--level", "important")
     expect(f"so is all for important data: {sale}", forms == {"risk-assessment", "security-test"} and "security-review" in states(sale))
     market.run("asset", "object", "--asset", sale["asset"], "--reason", "ours", "--evidence", EVIDENCE, "--as", PARTNER)
@@ -195,6 +290,8 @@ def requirements(market: Market) -> None:
                "--until", "+1d", "--evidence", EVIDENCE, "--as", "secrecy-authority")
     blocked = market.sell(market.file("maps.csv"), "--wait", code=3)
     expect(f"waiting ends at a negative review: {blocked}", blocked["steps"][0]["refusal"]["code"] == "REVIEW_NEGATIVE")
+    told = market.run("sell", market.file("maps.csv"), "--as", OWNER, code=3)
+    expect(f"only the reason is left to look up: {told}", "asset history" in told and "sanquan sell" not in told)
 
 
 def unpayable_product(market: Market) -> None:
@@ -219,8 +316,9 @@ def unpayable_product(market: Market) -> None:
 
 def private_affairs(market: Market) -> None:
     path = market.file("tides.csv")
-    sale = market.sell(path, "--sector", "Tourism", "--price", "5.00:CNY", "--term", "9000d", code=3)
-    expect(f"a term that can never be granted is named at once: {sale}", states(sale)["offer"] == "blocked")
+    for term in ("9000d", "3650d"):
+        market.refused("TERM_WIDENED", "shorter --term", path, "--sector", "Tourism", "--price", "5.00:CNY", "--term", term)
+    sale = market.sell(path, "--term", "3649d")
     target = f"/v1/assets/{sale['asset']}/steps?price=200000000:CNY&seller="
     expect("a seller learns that it needs insurance", "liability-cover" in json.dumps(market.get(target + OWNER)))
     expect("but cannot probe another's", "liability-cover" not in json.dumps(market.get(target + PARTNER)))
@@ -262,9 +360,14 @@ def sell_variations(bin_dir: str) -> None:
         second_thoughts(market)
         waiting_and_freeze(market)
         other_parties(market)
+        later_options(market)
+        sold_asset(market)
+        faulty_files(market)
         unpayable_product(market)
         requirements(market)
         private_affairs(market)
+    with open_market(bin_dir, "--strict") as market:
+        raw_public_data(market)
     with open_market(bin_dir, "--rules", "2") as market:
         unsellable_listing(market)
 
@@ -279,9 +382,11 @@ def sell_many(bin_dir: str) -> None:
         arguments = ("--table", table, "--sector", "Tourism", "--term", "30d")
 
         def kill_and_race() -> None:
-            for pause in (0.02, 0.05, 0.1, 0.15, 0.2):
+            for _ in range(3):
+                before = market.network.height()
                 with market.start_selling(*arguments) as run:
-                    time.sleep(pause)
+                    wait_for("the run signs or ends",
+                             lambda run=run, before=before: run.poll() is not None or market.network.height() > before)
                     run.kill()
             for run in [market.start_selling(*arguments) for _ in range(2)]:
                 output = run.communicate(timeout=120)[0]

@@ -98,14 +98,19 @@ void add_split_lines(const Context& context, const wire::CreateListing& terms,
     for (const wire::SplitShare& share : terms.split()) {
         shares.push_back(share.basis_points());
     }
-    const auto parts =
-        split_by_basis_points(Amount::decode(terms.price().amount()).value_or(Amount()), shares);
+    const Amount price = Amount::decode(terms.price().amount()).value_or(Amount());
+    const auto parts = split_by_basis_points(price, shares);
     std::size_t i = 0;
     for (const wire::SplitShare& share : terms.split()) {
         std::string part = per_cent(share.basis_points());
         if (parts && terms.has_price()) {
+            // The settlement decides who gets a minor unit that cannot be divided.
+            const bool is_exact =
+                price.share_rounded_up(share.basis_points())
+                    .plus(price.share_rounded_up(kBasisPointsWhole - share.basis_points())) ==
+                price;
             part = fmt::format(
-                "{0} ({1})",
+                "{0}{1} ({2})", is_exact ? "" : context.say("about ", "约 "),
                 context.directory().money(parts->at(i).to_string(), terms.price().currency()),
                 part);
         }

@@ -89,6 +89,10 @@ Result<std::vector<json::object>> load_cases(const Context& context, client::Led
 
 }  // namespace
 
+bool stops_sale(const json::object& step) {
+    return member_text(step, "state") == "blocked" && member_text(step, "step") != "serve";
+}
+
 std::vector<json::object> open_steps(const json::object& way) {
     auto steps = member_objects(way, "steps");
     std::erase_if(steps, [](const auto& step) { return member_text(step, "state") == "done"; });
@@ -111,7 +115,19 @@ std::string steps_text(Context& context, const json::object& way) {
     std::string text;
     std::string later;
     std::string command;
-    for (const json::object& step : open_steps(way)) {
+    std::string reason;
+    auto steps = open_steps(way);
+    // Nothing else is worth doing while the sale itself is blocked.
+    if (const auto blocked = std::ranges::find_if(steps, stops_sale); blocked != steps.end()) {
+        const bool has_reason =
+            member_text(member_object(*blocked, "refusal"), "code") == "REVIEW_NEGATIVE";
+        reason = has_reason ? context.say("    The reason: sanquan asset history {0}\n",
+                                          "    理由见：sanquan asset history {0}\n",
+                                          visible(member_text(way, "code")))
+                            : "";
+        std::erase_if(steps, [](const auto& step) { return !stops_sale(step); });
+    }
+    for (const json::object& step : steps) {
         if (member_text(step, "state") == "later" && member_text(step, "step") != "statement") {
             later +=
                 (later.empty() ? "" : context.say(", ", "、")) + step_words(context, step, "title");
@@ -122,7 +138,7 @@ std::string steps_text(Context& context, const json::object& way) {
             command = next;
         }
     }
-    text += command;
+    text += command + reason;
     return later.empty() ? text : text + context.say("  later: {0}\n", "  此后：{0}\n", later);
 }
 

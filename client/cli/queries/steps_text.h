@@ -13,6 +13,9 @@ namespace sanquan::cli {
 // The steps of the answer that are not done.
 std::vector<boost::json::object> open_steps(const boost::json::object& way);
 
+// Whether the step is blocked, and is not merely the delivery, which the owners can make possible.
+bool stops_sale(const boost::json::object& step);
+
 // Who must act now or from when, with the command, and then the names of the later steps.
 std::string steps_text(Context& context, const boost::json::object& way);
 

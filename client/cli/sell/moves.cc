@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "client/cli/queries/steps_text.h"
 #include "client/cli/shell/record_json.h"
 #include "ledger/base/amount.h"
 #include "ledger/codec/json_format.h"
@@ -25,21 +26,41 @@ std::string state_of_step(const Sale& sale, std::string_view name) {
     return "done";
 }
 
-std::uint64_t way_time_ms(const Sale& sale) {
-    return member_number(member_object(sale.way, "stamp"), "time_ms");
+bool is_co_owned(const Sale& sale) {
+    const OwnerShares owners = owners_of(sale);
+    return owners.size() > 1 && owners.contains(sale.terms.seller);
 }
 
-std::set<std::string> owners_of(const Sale& sale) {
-    std::set<std::string> owners;
-    for (const auto& share : member_objects(member_object(sale.way, "asset"), "owners")) {
-        owners.insert(member_text(share, "organisation"));
+// Whether the co-owners have agreed to new terms since the listing was made.
+bool has_newer_grant(const Sale& sale) {
+    return sale.listed && is_co_owned(sale) && sale.way.contains("grant") &&
+           member_text(sale.way, "grant") != sale.listed->grant();
+}
+
+// What an earlier run chose must not undo what the seller has changed by other commands since.
+bool is_chosen(const Sale& sale, const char* option) {
+    return sale.listed && !has_newer_grant(sale) ? sale.stated.contains(option)
+                                                 : sale.choices.contains(option);
+}
+
+std::uint32_t co_owners_share(const SaleTerms& terms) {
+    return kBasisPointsWhole - terms.fee - terms.tax.basis_points();
+}
+
+// A lower price, or another fee or tax, changes what the co-owners agreed to.
+bool needs_co_owners_again(const Sale& sale) {
+    if (!sale.granted || !is_co_owned(sale)) {
+        return false;
     }
-    if (sale.way.empty()) {
-        for (const wire::OwnershipShare& share : sale.registration.owners()) {
-            owners.insert(share.organisation());
-        }
-    }
-    return owners;
+    const wire::Money& least = sale.granted->price_min();
+    const wire::Money& price = sale.terms.price;
+    const auto amount = [](const wire::Money& money) {
+        return Amount::decode(money.amount()).value_or(Amount());
+    };
+    return (is_chosen(sale, "price") && sale.granted->has_price_min() &&
+            (price.currency() != least.currency() || amount(price) < amount(least))) ||
+           ((is_chosen(sale, "fee") || is_chosen(sale, "tax")) &&
+            co_owners_share(sale.terms) != sale.granted->owners_basis_points());
 }
 
 wire::Operation& add_move(SaleMoves& moves, const std::string& step) {
@@ -47,8 +68,11 @@ wire::Operation& add_move(SaleMoves& moves, const std::string& step) {
     return moves.operations.emplace_back();
 }
 
-Status require_price_and_term(const Context& context, const Sale& sale) {
-    if (sale.listed || (sale.choices.contains("price") && sale.terms.term_ms != 0)) {
+Status require_price_and_term(const Context& context, const Sale& sale, const SaleMoves& moves) {
+    const bool sets_least_price = std::ranges::any_of(
+        moves.operations, [](const auto& move) { return move.grant_right().has_price_min(); });
+    if ((sale.listed && !sets_least_price) ||
+        (sale.choices.contains("price") && sale.terms.term_ms != 0)) {
         return {};
     }
     return fail(Code::kBadRequest,
@@ -75,13 +99,10 @@ void add_grant(const SellingParty& party, const Sale& sale, SaleMoves& moves) {
     grant.set_valid_from_ms(now_ms);
     grant.set_valid_until_ms(std::min(latest_ms - std::min(latest_ms - now_ms, kSaleDayMs) / 100,
                                       offer_ends_ms + std::min(term_ms, latest_ms) + kSettlingMs));
-    if (terms.seller != party.id) {
-        grant.set_owners_basis_points(terms.owners_share);
-        if (sale.choices.contains("price")) {
-            *grant.mutable_price_min() = terms.price;
-        }
-    } else if (owners_of(sale).size() > 1) {
-        grant.set_owners_basis_points(kBasisPointsWhole - terms.fee - terms.tax.basis_points());
+    if (terms.seller != party.id || is_co_owned(sale)) {
+        grant.set_owners_basis_points(terms.seller == party.id ? co_owners_share(terms)
+                                                               : terms.owners_share);
+        *grant.mutable_price_min() = terms.price;
     }
 }
 
@@ -118,9 +139,20 @@ void set_split(const Sale& sale, wire::CreateListing& listing) {
     };
     pay(wire::TAX, terms.tax.organisation(), terms.tax.basis_points());
     pay(wire::EXCHANGE_FEE, listing.exchange(), terms.fee);
-    const json::object& dues = member_object(sale.way, "dues");
-    for (const auto& due : dues) {
-        pay(wire::OWNER, std::string(due.key()), member_number(dues, due.key()));
+    OwnerShares dues;
+    const json::object& known = member_object(sale.way, "dues");
+    for (const auto& due : known) {
+        dues[std::string(due.key())] = member_number(known, due.key());
+    }
+    // The node cannot know the share in a grant that is still to be signed.
+    if (is_co_owned(sale) && (!sale.way.contains("grant") || needs_co_owners_again(sale))) {
+        for (const auto& [owner, share] : owners_of(sale)) {
+            dues[owner] = share * co_owners_share(terms) / kBasisPointsWhole;
+        }
+        dues.erase(terms.seller);
+    }
+    for (const auto& [owner, due] : dues) {
+        pay(wire::OWNER, owner, due);
     }
     pay(owners_of(sale).contains(terms.seller) ? wire::OWNER : wire::OPERATOR, terms.seller, rest);
     std::stable_sort(listing.mutable_split()->begin(), listing.mutable_split()->end(),
@@ -227,7 +259,7 @@ void add_owners_moves(const SellingParty& party, const Sale& sale, SaleMoves& mo
         amendment.set_content(lacks_content ? sale.fingerprint : Bytes());
         amendment.set_responsible_officer(lacks_officer ? party.id : "");
     }
-    if (state_of_step(sale, "grant") == "ready" &&
+    if ((state_of_step(sale, "grant") == "ready" || needs_co_owners_again(sale)) &&
         std::ranges::count(sale.signed_steps, "grant") == 0) {
         add_grant(party, sale, moves);
     }
@@ -235,35 +267,62 @@ void add_owners_moves(const SellingParty& party, const Sale& sale, SaleMoves& mo
 
 }  // namespace
 
+OwnerShares named_owners(const Sale& sale) {
+    OwnerShares owners;
+    for (const wire::OwnershipShare& share : sale.registration.owners()) {
+        owners[share.organisation()] = share.basis_points();
+    }
+    return owners;
+}
+
+OwnerShares owners_of(const Sale& sale) {
+    OwnerShares owners;
+    for (const auto& share : member_objects(member_object(sale.way, "asset"), "owners")) {
+        owners[member_text(share, "organisation")] = member_number(share, "basis_points");
+    }
+    return sale.way.empty() ? named_owners(sale) : owners;
+}
+
+std::uint64_t way_time_ms(const Sale& sale) {
+    return member_number(member_object(sale.way, "stamp"), "time_ms");
+}
+
+std::string binding_grant(const SellingParty& party, const Sale& sale) {
+    if (sale.terms.seller != party.id) {
+        return sale.listed ? sale.listed->grant() : member_text(sale.way, "grant");
+    }
+    return is_co_owned(sale) ? member_text(sale.way, "grant") : "";
+}
+
 Result<wire::CreateListing> planned_listing(const Context& context, const Sale& sale) {
     const SaleTerms& terms = sale.terms;
     wire::CreateListing listing = sale.listed.value_or(wire::CreateListing());
-    // What an earlier run chose must not undo what the seller has changed by other commands since.
-    const auto is_chosen = [&](const char* option) {
-        return sale.listed ? sale.stated.contains(option) : sale.choices.contains(option);
-    };
     if (!sale.listed) {
         listing.set_asset(sale.file.asset);
         listing.set_mode(wire::TRADE_MODE);
         listing.add_actions(wire::USE);
     }
-    if (is_chosen("price")) {
+    if (is_chosen(sale, "price")) {
         *listing.mutable_price() = terms.price;
     }
-    if (is_chosen("term")) {
+    if (is_chosen(sale, "term")) {
         listing.set_licence_term_ms(terms.term_ms);
     }
-    if (is_chosen("purpose")) {
+    if (is_chosen(sale, "until")) {
+        listing.set_valid_until_ms(terms.until_ms);
+    }
+    if (is_chosen(sale, "purpose")) {
         listing.mutable_purposes()->Assign(terms.purposes.begin(), terms.purposes.end());
     }
-    if (is_chosen("uses")) {
+    if (is_chosen(sale, "uses")) {
         set_uses(terms.uses, listing);
     }
-    if (is_chosen("exchange")) {
+    if (is_chosen(sale, "exchange")) {
         listing.set_exchange(terms.exchange);
     }
     SANQUAN_TRY(choose_exchange(context, sale, listing));
-    if (!sale.listed || is_chosen("fee") || is_chosen("tax") || is_chosen("exchange")) {
+    if (!sale.listed || is_chosen(sale, "fee") || is_chosen(sale, "tax") ||
+        is_chosen(sale, "exchange")) {
         set_split(sale, listing);
     }
     return listing;
@@ -278,23 +337,26 @@ bool is_blocked(const Sale& sale) {
 Result<SaleMoves> next_moves(const Context& context, const SellingParty& party, const Sale& sale) {
     SaleMoves moves;
     // Grants and stages cannot be taken back, so none is signed on a way that leads nowhere.
-    if (is_blocked(sale)) {
+    // Data that cannot be delivered needs them all the same, before it is opened or processed.
+    if (std::ranges::any_of(member_objects(sale.way, "steps"), stops_sale)) {
         return moves;
     }
-    const std::set<std::string> owners = owners_of(sale);
+    const OwnerShares owners = owners_of(sale);
     if (sale.file.asset.empty()) {
         *add_move(moves, "register").mutable_register_asset() = sale.registration;
     } else if (owners.contains(party.id)) {
         add_owners_moves(party, sale, moves);
     }
     if (!moves.steps.empty()) {
-        moves.co_owners = owners;
+        for (const auto& owner : owners) {
+            moves.co_owners.insert(owner.first);
+        }
         moves.co_owners.erase(party.id);
     }
     if (sale.file.asset.empty()) {
         return moves;
     }
-    SANQUAN_TRY(require_price_and_term(context, sale));
+    SANQUAN_TRY(require_price_and_term(context, sale, moves));
     if (sale.terms.seller != party.id) {
         return moves;
     }
@@ -306,7 +368,7 @@ Result<SaleMoves> next_moves(const Context& context, const SellingParty& party, 
         add_stages(sale, moves);
     }
     // A listing names its grant, whose id is known only once the grant's transaction is.
-    if (moves.steps.empty() && has_grant) {
+    if (moves.steps.empty() && has_grant && !is_blocked(sale)) {
         SANQUAN_TRY(add_listing_moves(context, party, sale, moves));
     }
     return moves;

@@ -3,6 +3,7 @@
 // SECURITY: the node only names the steps. Every operation is built here, from the user's own choices.
 #pragma once
 
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -17,6 +18,17 @@ struct SaleMoves {
     std::vector<wire::Operation> operations;
     std::set<std::string> co_owners;  // they must sign too
 };
+
+// Basis points by organisation.
+using OwnerShares = std::map<std::string, std::uint64_t>;
+// Those that the user named, and those that the ledger names once the file is registered.
+OwnerShares named_owners(const Sale& sale);
+OwnerShares owners_of(const Sale& sale);
+
+std::uint64_t way_time_ms(const Sale& sale);
+
+// The grant whose least price and share bind an operator or protect co-owners; empty if there is none.
+std::string binding_grant(const SellingParty& party, const Sale& sale);
 
 // Whether the ledger would refuse one of its steps even after the earlier ones.
 bool is_blocked(const Sale& sale);

@@ -46,21 +46,49 @@ Result<boost::json::object> load_sale_note(const std::filesystem::path& path) {
     return parsed->get_object();
 }
 
-Status recall_choices(const Context& context, const SellingParty& party, Sale& sale) {
+std::string size_text(const std::filesystem::path& file) {
+    std::error_code absent;
+    return std::to_string(std::filesystem::file_size(file, absent));
+}
+
+// A file that was renamed or moved is still the same asset.
+Result<boost::json::object> note_of_moved_file(const Context& context, const SellingParty& party,
+                                               const LostFiles& lost, Sale& sale) {
+    const auto [first, last] = lost.equal_range(size_text(sale.file.path));
+    for (auto entry = first; entry != last; ++entry) {
+        const boost::json::object& note = entry->second;
+        const Bytes salt = from_hex(member_text(note, "salt")).value_or(Bytes());
+        SANQUAN_TRY_ASSIGN(const auto content,
+                           load_file_fingerprint(context, party.folder, sale.file.path, salt));
+        if (content == member_text(note, "content")) {
+            sale.moved_from = member_text(note, "path");
+            std::cerr << context.say("{0} was {1} before.\n", "{0} 即原来的 {1}。\n",
+                                     visible(sale.name), visible(sale.moved_from.string()));
+            return note;
+        }
+    }
+    return boost::json::object();
+}
+
+Status recall_choices(const Context& context, const SellingParty& party, const LostFiles& lost,
+                      Sale& sale) {
     SANQUAN_TRY_ASSIGN(auto note, load_sale_note(note_path(party, sale.file)));
+    if (note.empty() && !sale.stated.contains("identifier") && !sale.stated.contains("asset")) {
+        SANQUAN_TRY_ASSIGN(note, note_of_moved_file(context, party, lost, sale));
+    }
+    const auto is_new = [&](const char* option) {
+        return sale.stated.contains(option) && sale.choice(option) != member_text(note, option);
+    };
     // Another identifier makes the file another dataset.
-    if (sale.stated.contains("identifier") &&
-        sale.choice("identifier") != member_text(note, "identifier")) {
+    if (is_new("identifier")) {
         note.erase("asset");
     }
-    for (const char* option : {"title", "title-zh", "description", "description-zh", "owner"}) {
-        if (note.contains("asset") && !party.again && sale.stated.contains(option) &&
-            sale.choice(option) != member_text(note, option)) {
-            std::cerr << context.say(
-                "{0}: --{1} does not change a registered asset; see `sanquan {2} --help`\n",
-                "{0}：--{1} 不会变更已登记的资产；见 `sanquan {2} --help`\n", visible(sale.name),
-                option, std::string_view(option) == "owner" ? "trade shares" : "asset revise");
-        }
+    if (is_new("until")) {
+        note.erase("until_ms");
+    }
+    // The identifier marks a file that the party registered, and --asset may name anybody's.
+    if (sale.stated.contains("asset")) {
+        note.erase("identifier");
     }
     for (const auto& entry : note) {
         sale.choices.emplace(entry.key(), member_text(note, entry.key()));
@@ -105,6 +133,10 @@ std::optional<wire::OwnershipShare> share_in(const client::Profile& profile,
 
 Status read_split(Context& context, const client::Profile& profile, Sale& sale) {
     SaleTerms& terms = sale.terms;
+    if (sale.stated.contains("owners-share") && !sale.choices.contains("operator")) {
+        return fail(Code::kBadRequest, context.say("--owners-share needs --operator",
+                                                   "--owners-share 须与 --operator 同时使用"));
+    }
     terms.owners_share = kUsualOwnersShare;
     for (const auto& [option, points] :
          {std::pair{"fee", &terms.fee}, std::pair{"owners-share", &terms.owners_share}}) {
@@ -141,7 +173,11 @@ Status read_terms(Context& context, const SellingParty& party, Sale& sale) {
         SANQUAN_TRY_ASSIGN(const auto price, context.directory().parse_money(sale.choice("price")));
         SANQUAN_TRY(context.directory().exponent(price.currency));
         if (price.amount.is_zero()) {
-            return tl::unexpected(bad_choice(context, sale, "price", "500.00:CNY"));
+            return fail(
+                Code::kBadRequest,
+                context.say("the price must be above zero; to give data away, see "
+                            "`sanquan asset channel --help`",
+                            "价格须大于零；如需免费提供，见 `sanquan asset channel --help`"));
         }
         SANQUAN_TRY(from_json(
             boost::json::object{{"currency", price.currency}, {"amount", price.amount.to_string()}},
@@ -155,8 +191,11 @@ Status read_terms(Context& context, const SellingParty& party, Sale& sale) {
     if (sale.choices.contains("uses") && terms.uses == 0 && sale.choice("uses") != "0") {
         return tl::unexpected(bad_choice(context, sale, "uses", "100"));
     }
-    if (sale.choices.contains("until")) {
+    // A repeated "+30d" means the same moment until that has passed, or every run would list anew.
+    terms.until_ms = parse_whole<std::uint64_t>(sale.choice("until_ms")).value_or(0);
+    if (sale.choices.contains("until") && terms.until_ms <= context.ledger_time().value) {
         SANQUAN_TRY_ASSIGN(terms.until_ms, parse_time_ms(context, sale.choice("until")));
+        sale.choices["until_ms"] = std::to_string(terms.until_ms);
     }
     terms.purposes = comma_list(sale.choice("purpose"));
     terms.seller = sale.choices.contains("operator")
@@ -310,16 +349,33 @@ Status describe_sale(Context& context, const SellingParty& party, Sale& sale) {
     return name_owners(context, party, sale);
 }
 
-Status prepare_sale(Context& context, const SellingParty& party, Sale& sale) {
+LostFiles load_lost_files(const SellingParty& party) {
+    LostFiles lost;
+    std::error_code failed;
+    for (std::filesystem::directory_iterator entry(party.folder / "sales", failed);
+         !failed && entry != std::filesystem::directory_iterator(); entry.increment(failed)) {
+        const auto note = load_sale_note(entry->path()).value_or(boost::json::object());
+        const std::string path = member_text(note, "path");
+        if (std::error_code unknown;
+            !path.empty() && !std::filesystem::exists(path, unknown) && !unknown) {
+            lost.emplace(member_text(note, "size"), note);
+        }
+    }
+    return lost;
+}
+
+Status prepare_sale(Context& context, const SellingParty& party, const LostFiles& lost,
+                    Sale& sale) {
     for (const auto& [option, text] : sale.choices) {
         sale.stated.insert(option);
     }
-    SANQUAN_TRY(recall_choices(context, party, sale));
+    SANQUAN_TRY(recall_choices(context, party, lost, sale));
     sale.file.asset = sale.choice("asset");
     SANQUAN_TRY(settle_words(context, sale));
     SANQUAN_TRY(read_terms(context, party, sale));
     // Hashing may take minutes, so every choice is checked first.
-    SANQUAN_TRY(sale.file.asset.empty() ? describe_sale(context, party, sale) : Status());
+    SANQUAN_TRY(sale.file.asset.empty() ? describe_sale(context, party, sale)
+                                        : name_owners(context, party, sale));
     SANQUAN_TRY(take_fingerprint(context, party, sale));
     sale.registration.set_content(sale.fingerprint);
     return {};
@@ -334,6 +390,9 @@ Status save_sale(const SellingParty& party, const Sale& sale) {
     if (!sale.file.asset.empty()) {
         note["asset"] = sale.file.asset;
     }
+    note["path"] = sale.file.path.string();
+    note["size"] = size_text(sale.file.path);
+    note["content"] = to_hex(sale.fingerprint);
     const auto path = note_path(party, sale.file);
     // SECURITY: a note may hold a salt, so only its owner may enter the folder.
     SANQUAN_TRY(make_private_folder(party.folder));
@@ -345,6 +404,9 @@ Status save_sale(const SellingParty& party, const Sale& sale) {
         return fail(Code::kIo, sale.name + ": another run has just salted it; run this again");
     }
     SANQUAN_TRY(replace_file(path, boost::json::serialize(note) + '\n'));
+    if (std::error_code ignored; !sale.moved_from.empty()) {
+        std::filesystem::remove(note_path(party, {.asset = {}, .path = sale.moved_from}), ignored);
+    }
     const bool is_served_here = !sale.file.asset.empty() && sale.terms.seller == party.id;
     return is_served_here ? add_served_files(party.folder, {sale.file}) : Status();
 }

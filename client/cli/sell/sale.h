@@ -11,6 +11,7 @@
 
 #include "client/cli/serve/served_files.h"
 #include "client/cli/shell/command.h"
+#include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/transaction.pb.h"
 
 namespace sanquan::cli {
@@ -25,6 +26,7 @@ struct SellingParty {
     std::set<std::string> also;    // co-owners whose keys are here
     boost::json::object record;    // its entry in the register
     std::filesystem::path folder;  // of its delivery service
+    std::string server;            // its published service, if that runs from another folder
     bool again = false;
 };
 
@@ -49,10 +51,12 @@ struct Sale {
     std::set<std::string> stated = {};  // the choices of this run; the others are remembered
     Bytes fingerprint = {};
     SaleTerms terms = {};
-    wire::RegisterAsset registration = {};  // only for a file that may be new
+    wire::RegisterAsset registration = {};  // only the owners, unless the file may be new
+    std::filesystem::path moved_from = {};
 
     boost::json::object way = {};  // the node's answer about its steps
     std::optional<wire::CreateListing> listed = {};
+    std::optional<wire::RevenueTermsRecord> granted = {};  // of a grant that binds other parties
     std::string same_content_as = {};
     std::string draft = {};  // waits for the other owners
     std::vector<std::string> signed_steps = {};
@@ -65,8 +69,12 @@ struct Sale {
     }
 };
 
+// The notes about files that are no longer where they were, by their size in bytes.
+using LostFiles = std::multimap<std::string, boost::json::object>;
+LostFiles load_lost_files(const SellingParty& party);
+
 // Adds what earlier runs noted about the file, and then its fingerprint, terms and registration.
-Status prepare_sale(Context& context, const SellingParty& party, Sale& sale);
+Status prepare_sale(Context& context, const SellingParty& party, const LostFiles& lost, Sale& sale);
 
 // The registration alone, for a file whose earlier asset has ended.
 Status describe_sale(Context& context, const SellingParty& party, Sale& sale);

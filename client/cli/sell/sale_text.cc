@@ -46,9 +46,8 @@ void add_declarations(const Context& context, const Sale& sale, PreviewLines& li
     const char* source = context.say("the company's own data, without personal information",
                                      "企业数据，不含个人信息");
     if (asset.source_class() == wire::PUBLIC_DATA) {
-        source = context.say(
-            "public data; `sanquan serve` never delivers it unprocessed, unless it is open",
-            "公共数据；未经处理加工且未开放的，`sanquan serve` 不予交付");
+        source = context.say("public data, which is not listed until it has been processed",
+                             "公共数据，经处理加工后方可挂牌");
     } else if (asset.source_class() == wire::PERSONAL_DATA) {
         source = context.say("personal data; its fingerprint is salted", "个人数据；指纹已加盐");
     }
@@ -77,8 +76,10 @@ void add_declarations(const Context& context, const Sale& sale, PreviewLines& li
     lines.emplace_back(context.say("security by", "安全责任单位"),
                        directory.organisation(asset.responsible_officer()));
     if (!sale.same_content_as.empty()) {
-        lines.emplace_back(context.say("same data as", "内容相同的资产"),
-                           paint(context, 'y', directory.asset(sale.same_content_as)));
+        lines.emplace_back(
+            context.say("same data as", "内容相同的资产"),
+            paint(context, 'y', directory.asset(sale.same_content_as)) +
+                context.say("; to sell that one, add --asset", "；如需出售该资产，请加 --asset"));
     }
 }
 
@@ -126,9 +127,6 @@ void add_offer_lines(const Context& context, const SellingParty& party, const Sa
                                                : directory.organisation(share.organisation())) +
                  ' ' + percent_text(share.basis_points());
     }
-    if (sale.registration.owners_size() > 1) {
-        split += context.say(", divided among the owners", "，由所有权人按份额分配");
-    }
     lines.emplace_back(context.say("paid to", "收益分配"), split);
     const std::string stage = member_text(member_object(sale.way, "asset"), "stage");
     if (stage != "PROCESSED" && stage != "TRADED" && stage != "APPLIED" &&
@@ -158,12 +156,8 @@ json::object with_own_commands(const SellingParty& party, const Sale& sale) {
         if (member_text(step, "command").starts_with("sanquan sell ")) {
             const bool is_own =
                 sale.terms.seller == party.id || member_text(step, "role") == "owner";
-            std::string command = "sanquan sell " + shell_word(sale.name);
-            for (const std::string option :
-                 {"price", "term", "purpose", "uses", "fee", "tax", "exchange", "until", "salt"}) {
-                command += is_own ? "" : flag_with(option, sale.choice(option));
-            }
-            step["command"] = command + (is_own ? "" : flag_with("asset", sale.file.asset));
+            step["command"] =
+                is_own ? "sanquan sell " + shell_word(sale.name) : operators_command(sale);
         }
         steps.push_back(std::move(step));
     }
@@ -191,7 +185,7 @@ std::string sale_heading(const Context& context, const Sale& sale) {
     if (const std::string listing = visible(member_text(sale.way, "listing")); !listing.empty()) {
         text += context.say(", listing {0}", "，挂牌 {0}", listing);
     }
-    if (!sale.failure && is_on_sale(sale)) {
+    if (!is_stuck(sale) && is_on_sale(sale)) {
         text += paint(context, 'g', context.say(", on sale", "，在售"));
     }
     return text + '\n';
@@ -212,10 +206,26 @@ std::string what_follows(Context& context, const SellingParty& party, const Sale
     if (is_one_of_many) {
         shown.name = "FILE";
     }
-    return steps_text(context, with_own_commands(party, shown));
+    std::string text = steps_text(context, with_own_commands(party, shown));
+    if (!party.server.empty() && sale.listed && sale.terms.seller == party.id) {
+        text += context.say(
+            "  Nobody can buy it until your server {0} has the file, and its entry from {1}.\n",
+            "  须先将该文件及其在 {1} 中的条目复制到服务器 {0}，买方才能购买。\n",
+            visible(party.server), visible((party.folder / kFileListName).string()));
+    }
+    return text;
 }
 
 }  // namespace
+
+std::string operators_command(const Sale& sale) {
+    std::string command = "sanquan sell " + shell_word(sale.name);
+    for (const std::string option :
+         {"price", "term", "purpose", "uses", "fee", "tax", "exchange", "until", "salt"}) {
+        command += flag_with(option, sale.choice(option));
+    }
+    return command + flag_with("asset", sale.file.asset);
+}
 
 bool is_on_sale(const Sale& sale) {
     const json::value* on_sale = sale.way.if_contains("on_sale");

@@ -19,6 +19,9 @@ std::string sales_report(Context& context, const SellingParty& party,
 
 boost::json::object sales_json(const std::vector<Sale>& sales);
 
+// What the operator runs to list the file on the owner's terms, without --as.
+std::string operators_command(const Sale& sale);
+
 bool is_on_sale(const Sale& sale);
 // Whether it failed, or waiting cannot help it.
 bool is_stuck(const Sale& sale);

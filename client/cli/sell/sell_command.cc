@@ -9,6 +9,7 @@
 #include "client/cli/sell/sale_files.h"
 #include "client/cli/sell/sale_text.h"
 #include "client/cli/sell/selling.h"
+#include "client/cli/serve/service_keys.h"
 #include "client/cli/shell/confirm.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
@@ -96,6 +97,13 @@ Result<SellingParty> load_party(Context& context, const SellFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto found, entry);
     party.record = member_object(found, "organisation");
     SANQUAN_TRY_ASSIGN(party.folder, service_folder(context, party.id));
+    std::error_code absent;
+    // Older rules know no service, so a failure here is no reason to stop.
+    if (const auto service = load_published_service(context, flags.as);
+        service && !std::filesystem::exists(
+                       party.folder / "keys" / ("tls-" + service->tls_pin + ".pem"), absent)) {
+        party.server = service->address;
+    }
     return party;
 }
 
@@ -129,8 +137,9 @@ Result<std::vector<Sale>> load_sales(Context& context, const SellingParty& party
                                        ? sales_of_files(context, flags.files, choices)
                                        : sales_of_table(context, flags.table, flags.encoding,
                                                         flags.sheet, choices));
+    const LostFiles lost = load_lost_files(party);
     for (Sale& sale : sales) {
-        if (const Status prepared = prepare_sale(context, party, sale); !prepared) {
+        if (const Status prepared = prepare_sale(context, party, lost, sale); !prepared) {
             return fail(prepared.error().code, sale.name + ": " + prepared.error().context);
         }
     }
@@ -180,12 +189,16 @@ class SellRun {
     }
 
     bool is_agreed() {
-        const bool will_sign = std::ranges::any_of(sales_, [&](const Sale& sale) {
+        bool will_sign = false;
+        for (Sale& sale : sales_) {
             const auto moves =
                 sale.failure ? Result<SaleMoves>() : next_moves(context_, party_, sale);
-            return moves && !sale.failure &&
-                   (!moves->operations.empty() || (flags_.wait && !sale.listed));
-        });
+            if (!moves && flags_.dry_run) {
+                sale.failure = moves.error();
+            }
+            will_sign |= moves && !sale.failure &&
+                         (!moves->operations.empty() || (flags_.wait && !sale.listed));
+        }
         if ((will_sign || flags_.dry_run) && !context_.json) {
             std::cerr << sales_preview(context_, party_, sales_) << '\n';
         }
@@ -215,9 +228,13 @@ class SellRun {
         // From here on, what others decide or change stands.
         party_.again = false;
         for (Sale& sale : sales_) {
-            sale.stated.clear();
+            if (sale.draft.empty()) {
+                sale.stated.clear();
+            }
         }
-        const auto is_over = [](const Sale& sale) { return is_stuck(sale) || is_on_sale(sale); };
+        const auto is_over = [](const Sale& sale) {
+            return is_stuck(sale) || (is_on_sale(sale) && sale.draft.empty());
+        };
         const auto start = std::chrono::steady_clock::now();
         std::string told;
         Status status;
@@ -308,12 +325,13 @@ void add_sell_command(Subcommand& app, Context& context) {
     add_sell_switches(*command, context, *flags);
     command->footer(
         context.say(
-            "A new file needs --sector, --price and --term. Later runs remember them, and new "
-            "terms "
-            "replace the listing.\nA table has the column file, and may have title, title_zh, "
+            "A new file needs --sector, --price and --term. Later runs remember them. New terms "
+            "replace your listing;\nwhat cannot change is refused.\nA table has the column file, "
+            "and may have title, title_zh, "
             "description, description_zh, sector, price,\ncurrency, term, purpose, uses, source, "
             "level, access, identifier and asset. Its prices are in whole units.\n",
-            "首次出售须指定 --sector、--price 与 --term，此后无须重复；给出新条件即重新挂牌。\n"
+            "首次出售须指定 --sector、--price 与 "
+            "--term，此后无须重复；给出新条件即重新挂牌，无法变更的将予拒绝。\n"
             "表格须有“文件”列，可有名称、描述、行业、价格、币种、期限、用途、次数、数据类别、级别、"
             "标识、资产编码等列；价格以元为单位。\n") +
         example_footer(context,

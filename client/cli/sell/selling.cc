@@ -5,13 +5,14 @@
 
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/queries/pages.h"
+#include "client/cli/sell/later_choices.h"
 #include "client/cli/shell/patience.h"
 #include "client/cli/shell/receipt_text.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/shell_word.h"
+#include "client/cli/shell/wait_notice.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/crypto/digest.h"
-#include "ledger/model/asset_code.h"
 
 namespace sanquan::cli {
 namespace {
@@ -66,39 +67,6 @@ bool has_asset_ended(const Sale& sale) {
     return status == "ASSET_REFUSED" || status == "ASSET_CANCELLED";
 }
 
-Status check_as_registered(const Context& context, const Sale& sale) {
-    const json::object& asset = member_object(sale.way, "asset");
-    const std::string& code = sale.file.asset;
-    const auto differs = [&](const char* option, const std::string& registered) {
-        return sale.stated.contains(option) && sale.choice(option) != registered;
-    };
-    // An authority may have raised the level, but a seller who now declares a higher one must not be ignored.
-    const bool is_higher = differs("level", "GENERAL") && member_text(asset, "level") == "GENERAL";
-    if (differs("source", member_text(asset, "source_class")) || is_higher ||
-        differs("access", member_text(asset, "access")) ||
-        differs("sector", std::string(sector_of(code)))) {
-        return fail(Code::kNotAsRegistered,
-                    context.say("{0} was registered with another --source, --level, --access or "
-                                "--sector; see `sanquan asset show {0}`",
-                                "{0} 登记时的 --source、--level、--access 或 --sector "
-                                "与此不同；见 `sanquan asset show {0}`",
-                                code));
-    }
-    const std::string content = member_text(asset, "content");
-    if (content.empty() || content == to_hex(sale.fingerprint)) {
-        return {};
-    }
-    return fail(
-        Code::kNotAsRegistered,
-        context.say("the file is not the one that was registered as {0}, so it is not delivered.\n"
-                    "  Restore it, or sell it as a new dataset: add --identifier NEW-NAME.\n"
-                    "  For a processed or salted file, add --asset {0} or --salt HEX.",
-                    "该文件与登记为 {0} 的文件不同，不会交付。\n"
-                    "  请恢复原文件；或加 --identifier 新标识，作为新数据集出售。\n"
-                    "  文件经过处理或加盐的，请加 --asset {0} 或 --salt 盐值。",
-                    code));
-}
-
 }  // namespace
 
 // Trouble with the network or the disk ends the whole run, because the next sale would meet it too.
@@ -132,6 +100,8 @@ Status Selling::find_asset(Sale& sale) {
 }
 
 Status Selling::read_way(Sale& sale) {
+    const Wait wait("waiting for the node to show your last transaction",
+                    "正在等待节点同步到贵方最近一次提交");
     for (int answers = 0;; ++answers) {
         auto way = get_page(ledger_, steps_target(sale));
         if (way && member_number(member_object(*way, "stamp"), "height") >= height_) {
@@ -151,6 +121,11 @@ Status Selling::read_way(Sale& sale) {
         const json::object& listing = member_object(answer, "listing");
         SANQUAN_TRY(from_json(member_object(listing, "terms"), sale.listed.emplace()));
     }
+    sale.granted.reset();
+    if (const std::string grant = binding_grant(party_, sale); !grant.empty()) {
+        SANQUAN_TRY_ASSIGN(const auto record, record_at("revenue/" + grant));
+        SANQUAN_TRY(record.empty() ? Status() : from_json(record, sale.granted.emplace()));
+    }
     return {};
 }
 
@@ -161,7 +136,7 @@ Status Selling::look_at(Sale& sale) {
     }
     SANQUAN_TRY(read_way(sale));
     if (!has_asset_ended(sale)) {
-        return check_as_registered(context_, sale);
+        return check_later_choices(context_, party_, ledger_, sale);
     }
     if (!party_.again) {
         return fail(Code::kSaleEnded,
@@ -196,8 +171,8 @@ Result<json::object> Selling::record_at(const std::string& key) {
 
 // Wraps the moves into a draft that the other owners sign on their own machines, or drops them if one is open.
 Status Selling::ask_co_owners(Sale& sale, SaleMoves& moves) {
-    const Bytes matter = sale.file.asset + '\n' + sale.choice("identifier") + '\n' +
-                         moves.steps.front() + '\n' + sale.fingerprint;
+    const Bytes matter = (sale.file.asset.empty() ? sale.choice("identifier") : sale.file.asset) +
+                         '\n' + moves.steps.front() + '\n' + sale.fingerprint;
     const std::string stem =
         "sell/" + hash(HashAlgorithm::kSha256, {matter}).hex().substr(0, kDraftReferenceDigits);
     const std::uint64_t now_ms = context_.ledger_time().value;
@@ -216,6 +191,7 @@ Status Selling::ask_co_owners(Sale& sale, SaleMoves& moves) {
         const std::string status = member_text(record, "status");
         if (status == "DRAFT_OPEN" &&
             now_ms < member_number(record, "submitted_ms") + kSaleDraftMs) {
+            SANQUAN_TRY(check_open_draft(context_, party_, id, record, moves.operations.front()));
             sale.draft = id;
             moves = {};
             return {};

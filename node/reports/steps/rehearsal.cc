@@ -130,7 +130,13 @@ void Rehearsal::note_requirement(const wire::RuleRow& row, const contracts::Refu
             step.detail = attest_command(*form, subject, "");
         }
     }
-    steps.push_back(std::move(step));
+    // The listing and an order may each have a row for the same statement.
+    const auto asks_the_same = [&](const Step& other) {
+        return other.kind == Kind::kStatement && other.detail == step.detail;
+    };
+    if (step.kind != Kind::kStatement || std::ranges::none_of(steps, asks_the_same)) {
+        steps.push_back(std::move(step));
+    }
 }
 
 // The rules name one unmet requirement at a time. Setting each aside in turn finds them all.

@@ -68,6 +68,10 @@ std::string likeliest_seller(const Rehearsal& rehearsal) {
         return franchise->record.platform();
     }
     const wire::AssetRecord asset = contracts::load_asset(question.state, question.asset);
+    // `sanquan sell` makes the co-owner who registers a file its officer.
+    if (contracts::share_of(asset, asset.responsible_officer()) > 0) {
+        return asset.responsible_officer();
+    }
     return contracts::share_of(asset, question.reader) > 0
                ? question.reader
                : std::ranges::max(asset.owners(), {}, &wire::OwnershipShare::basis_points)

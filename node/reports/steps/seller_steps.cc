@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "contracts/access.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
@@ -26,6 +27,7 @@ namespace {
 constexpr std::uint64_t kUsualTermMs = 86'400'000;
 constexpr std::uint64_t kUsualPrice = 10'000;  // fen
 constexpr std::uint64_t kRehearsedOfferMs = 1'000;
+constexpr std::uint64_t kGrantSpareMs = 3'600'000;
 constexpr RulesVersion kFirstServiceRules = 3;
 
 class SellerSteps {
@@ -161,9 +163,24 @@ class SellerSteps {
         Step step{.kind = Kind::kGrant, .by = owners_};
         step.detail =
             contracts::share_of(asset_, way_.seller) > 0 ? "" : " --operator " + way_.seller;
+        // A grant that barely outlasts the term would be too short by the time it is used.
+        const std::uint64_t left_ms =
+            way_.grant_until_ms - std::min(way_.grant_until_ms, rehearsal_.time_ms());
+        if (term_ms() >= left_ms - std::min(left_ms / 2, kGrantSpareMs)) {
+            step.state = State::kBlocked;
+            step.refusal =
+                contracts::refuse(Code::kTermWidened, {},
+                                  {contracts::fact("not_after", TimeMs{way_.grant_until_ms})})
+                    .refusal();
+            rehearsal_.halt(std::move(step));
+            return;
+        }
         step.operation = new_grant();
         const wire::Operation move = step.operation;
         grant_ = rehearsal_.play(std::move(step), move);
+        // The co-owner who sells has the file, so it asks the others.
+        auto& signers = rehearsal_.steps.back().by;
+        std::ranges::stable_partition(signers, [&](const auto& one) { return one == way_.seller; });
     }
 
     [[nodiscard]] wire::Operation new_grant() const {
@@ -337,6 +354,22 @@ class SellerSteps {
 
     void take_service() {
         if (question_.block.rules < kFirstServiceRules) {
+            return;
+        }
+        wire::CreateListing offered;
+        offered.set_asset(code_);
+        if (!is_outsider() &&
+            contracts::decide_listed_file(question_.state, question_.block, offered) ==
+                Code::kAccessRawPublicData) {
+            const auto ways_out = contracts::refuse(
+                Code::kAccessRawPublicData, {},
+                {contracts::fact("command", "sanquan asset channel --asset " + code_ +
+                                                " --channel CHANNEL_OPEN"),
+                 contracts::fact("operation", "process_asset")});
+            rehearsal_.steps.push_back({.kind = Kind::kServe,
+                                        .state = State::kBlocked,
+                                        .by = {way_.seller},
+                                        .refusal = ways_out.refusal()});
             return;
         }
         const auto service =

@@ -129,6 +129,9 @@ class Seller:
     async def _advance(self, sale: Sale) -> Sale:
         """Signs each of our steps at most once, whatever the node says."""
         unsigned = set(_OWN_STEPS)
+        # A listing of a file that cannot be delivered would take buyers' money for nothing.
+        if any(one.state == "blocked" for one in sale.steps):
+            unsigned.remove("offer")
         while step := next((one.name for one in sale.steps if one.state == "ready" and one.name in unsigned), None):
             unsigned.remove(step)
             try:

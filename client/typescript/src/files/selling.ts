@@ -171,8 +171,9 @@ export class Seller {
   /** Signs each of our steps at most once, whatever the node says. */
   private async advance(sale: Sale, unsigned = OWN_STEPS): Promise<Sale> {
     const step = sale.steps.find(({ name, state }) => state === "ready" && unsigned.includes(name))?.name;
-    if (!step) {
-      const blocked = sale.steps.find(({ state }) => state === "blocked");
+    const blocked = sale.steps.find(({ state }) => state === "blocked");
+    // A listing of a file that cannot be delivered would take buyers' money for nothing.
+    if (!step || (blocked && step === "offer")) {
       if (!blocked) return sale;
       const message = `${blocked.sentence} See assets.steps("${sale.asset}").`;
       throw new SanquanError(blocked.refusal ?? "REFUSED_BY_LEDGER", message);
