@@ -14,7 +14,7 @@ namespace {
 // A ledger on which X-DUO has the delivery key "server".
 struct DuoServer {
     DuoServer() {
-        const SigningKey key = testing::key_of("server");
+        const SigningKey key = sanquan::testing::key_of("server");
         wire::Operation add;
         auto& registration = *add.mutable_add_delivery_key()->mutable_key();
         *registration.mutable_key() = to_wire(key.public_key());
@@ -27,18 +27,19 @@ struct DuoServer {
         return {genesis.chain, Height{1}, TimeMs{genesis.message.time_ms() + 1}, kNewestRules};
     }
     [[nodiscard]] wire::TransactionBody body(const std::vector<wire::Operation>& operations) const {
-        return testing::body_of(genesis, "X-DUO", operations);
+        return sanquan::testing::body_of(genesis, "X-DUO", operations);
     }
     [[nodiscard]] Transaction by_owners(const wire::Operation& operation) const {
-        return testing::signed_transaction(genesis, body({operation}), {"X-DUO", "X-DUO-2"});
+        return sanquan::testing::signed_transaction(genesis, body({operation}),
+                                                    {"X-DUO", "X-DUO-2"});
     }
     [[nodiscard]] Code admit(const wire::TransactionBody& signed_body,
                              const std::vector<std::string>& key_names = {"server"}) const {
-        const Status admitted =
-            check_admission(testing::signed_transaction(genesis, signed_body, key_names), block(),
-                            state, [](const PublicKey& key, ByteView message, ByteView signature) {
-                                return verify(key, message, signature).has_value();
-                            });
+        const Status admitted = check_admission(
+            sanquan::testing::signed_transaction(genesis, signed_body, key_names), block(), state,
+            [](const PublicKey& key, ByteView message, ByteView signature) {
+                return verify(key, message, signature).has_value();
+            });
         return admitted ? Code::kOk : admitted.error().code;
     }
     std::vector<Code> run(const std::vector<Transaction>& transactions) {
@@ -58,8 +59,8 @@ struct DuoServer {
         return codes;
     }
 
-    Genesis genesis = testing::decoded_sample();
-    testing::MapView state{*genesis_state(genesis)};
+    Genesis genesis = sanquan::testing::decoded_sample();
+    sanquan::testing::MapView state{*genesis_state(genesis)};
 };
 
 wire::Operation some_delivery() {
@@ -80,9 +81,9 @@ TEST_CASE("a delivery key signs no other operation", "[contracts][delivery_key]"
             *other.mutable_submit_draft()->add_operations() = some_delivery();
         }
         CAPTURE(kinds.field(i)->name());
-        const auto key =
-            find_signing_key(duo.body({some_delivery(), other}),
-                             testing::key_of("server").id().view(), 1, duo.block().time, duo.state);
+        const auto key = find_signing_key(duo.body({some_delivery(), other}),
+                                          sanquan::testing::key_of("server").id().view(), 1,
+                                          duo.block().time, duo.state);
         CHECK((key ? Code::kOk : key.error().code) ==
               (other.has_deliver() ? Code::kOk : Code::kDeliveryKeyOnly));
     }
@@ -90,7 +91,7 @@ TEST_CASE("a delivery key signs no other operation", "[contracts][delivery_key]"
 
 TEST_CASE("a delivery key signs alone, and for its own organisation", "[contracts][delivery_key]") {
     const DuoServer duo;
-    const wire::Operation issue = testing::issue("X-OW", 5, "a");
+    const wire::Operation issue = sanquan::testing::issue("X-OW", 5, "a");
     CHECK(duo.admit(duo.body({issue})) == Code::kDeliveryKeyOnly);
     CHECK(duo.admit(duo.body({issue}), {"X-DUO", "server"}) == Code::kDeliveryKeyOnly);
     CHECK(duo.admit(duo.body({some_delivery()}), {"X-DUO", "server"}) == Code::kDeliveryKeyOnly);
@@ -100,7 +101,7 @@ TEST_CASE("a delivery key signs alone, and for its own organisation", "[contract
     CHECK(duo.admit(cosigned) == Code::kDeliveryKeyOnly);
     CHECK(duo.admit(cosigned, {"X-OW", "server"}) == Code::kDeliveryKeyOnly);
 
-    auto foreign = testing::body_of(duo.genesis, "X-OW", {some_delivery()});
+    auto foreign = sanquan::testing::body_of(duo.genesis, "X-OW", {some_delivery()});
     CHECK(duo.admit(foreign) == Code::kDeliveryKeyOnly);
     foreign.add_cosigners("X-DUO");
     CHECK(duo.admit(foreign, {"X-OW", "server"}) == Code::kDeliveryKeyOnly);
@@ -110,10 +111,10 @@ TEST_CASE("a revoked delivery key signs nothing more, even in the same block",
           "[contracts][delivery_key]") {
     DuoServer duo;
     wire::Operation revoke;
-    revoke.mutable_revoke_key()->set_key_id(testing::key_of("server").id().bytes());
+    revoke.mutable_revoke_key()->set_key_id(sanquan::testing::key_of("server").id().bytes());
     revoke.mutable_revoke_key()->set_reason("broken into");
     const Transaction delivery =
-        testing::signed_transaction(duo.genesis, duo.body({some_delivery()}), {"server"});
+        sanquan::testing::signed_transaction(duo.genesis, duo.body({some_delivery()}), {"server"});
     CHECK(duo.run({delivery, duo.by_owners(revoke), delivery}) ==
           std::vector{Code::kOrderUnknown, Code::kOk, Code::kKeyRevoked});
     CHECK(duo.admit(delivery.body) == Code::kKeyRevoked);
