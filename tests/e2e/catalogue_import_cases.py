@@ -173,6 +173,40 @@ def renumbered_rows(steward):
     run("Spelt Oats Hops Flax", "--update", "--refresh", revised=2)
 
 
+def damaged_identifiers(steward):
+    def run(name, rows, *flags, **counts):
+        steward.file.write_text("id,title,publisher\n" + "".join(f"{row},{name}\n" for row in rows.split()))
+        steward.run(None, "--update", *flags, **counts)
+
+    whole = "530100202600000123,Buses 3-1,Parks 007,Wells 640100202600000456,Trams 1.10,Dams 750100202600000789,Piers 4-2,Locks"
+    damaged = "5.301E+17,Buses 3月1日,Parks 7,Wells 640100202600000000,Trams 1.1,Dams 7.5E+17,Piers 2-Apr,Locks"
+    for name, first, second in (("Forth", whole, damaged), ("Back", damaged, whole)):
+        run(name, first, assets_registered=7)
+        expect(steward.said, ("(A2)" in steward.said) == (first == damaged))
+        run(name, second, new=0, gone=0)
+        renamed = second.replace("Buses", "Coaches")
+        run(name, renamed, code=3, assets_registered=0, marked_gone=0)
+        expect(steward.said, "(A2)" in steward.said and "format the column as text" in steward.said)
+        run(name, renamed, "--refresh", new=0, gone=0, revised=1)
+    run("Alike", "530100202600000123,Buses 530100202600000124,Taxis 3-1,Parks", assets_registered=3)
+    run("Alike", "5.301E+17,Buses 5.301E+17,Taxis 3-1,Parks", "--refresh", code=3, marked_gone=0)
+    run("Alike", "530100202600000123,Buses 530100202600000125,Bikes 1-3,Ponds 3-1-2,Lawns", assets_registered=3, marked_gone=2)
+    run("Merged", "5.301E+17,Buses 5.301E+17,Taxis", assets_registered=1, left_out=1)
+    run("Merged", "5.301E+17,Taxis 5.301E+17,Buses", "--catalogue", steward.answer["catalogue"], code=3, revised=0)
+    run("Merged", "530100202600000124,Taxis 530100202600000123,Buses", assets_registered=1, gone=0)
+
+
+def totals_and_dittos(steward):
+    """An earlier release took the total for a dataset, and the marks for publishers."""
+    rows = [("学校", "教育局"), ("幼儿园", "同上"), ("托儿所", "〃"), ("合计", "3")]
+    before = steward.run([dataset(f"{publisher}/{title}", title, publisher) for title, publisher in rows], "--catalogue", "marks")
+    steward.file.write_text("名称,提供单位\n" + "".join(f"{title},{publisher}\n" for title, publisher in rows))
+    after = steward.run(None, "--catalogue", "marks", "--update", "--strict", new=0, revised=3, marked_gone=1)
+    expect("the assets stay", [row["asset"] for row in after] == [row["asset"] for row in before])
+    expect(steward.said, "not datasets: 5" in steward.said and "B3, B4" in steward.said)
+    steward.run(None, "--catalogue", "marks", "--update", same=3, gone=0)
+
+
 def moved_portal(steward):
     for address, new in (("http://www.bay.example/data.json", 1), ("https://bay.example/data.json", 0)):
         steward.file.write_text(json.dumps({"@id": address, "dataset": [dataset("q", "Quays")]}))
@@ -200,7 +234,7 @@ def import_catalogue(bin_dir):
     with Network(bin_dir, validators=1, kind="demo") as network:
         network.start()
         for part in (updates, owners, released_import, merged_owner, refused_revision, closed_stays_closed, protections_by_hand,
-                     stated_access, renumbered_rows, moved_portal, released_dry_run, own_export):
+                     stated_access, renumbered_rows, damaged_identifiers, totals_and_dittos, moved_portal, released_dry_run, own_export):
             part(Steward(network))
     with Network(bin_dir, validators=1, kind="demo", flags=("--rules", "1")) as network:
         network.start()

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "client/cli/catalogue/catalogue.h"
+#include "client/cli/catalogue/damaged_identifiers.h"
 #include "client/cli/catalogue/normalise.h"
 #include "client/cli/catalogue/pairing.h"
 #include "client/cli/shell/record_json.h"
@@ -99,6 +100,9 @@ Result<std::vector<Overlap>> find_overlaps(const CatalogueImport& job) {
     SANQUAN_TRY_ASSIGN(const auto by_aliases,
                        pair_by_aliases(job, pairs, std::bind_front(is_credible, job)));
     pairs.insert(pairs.end(), by_aliases.begin(), by_aliases.end());
+    SANQUAN_TRY_ASSIGN(const auto by_damage,
+                       pair_by_damage(job, pairs, std::bind_front(is_credible, job)));
+    pairs.insert(pairs.end(), by_damage.begin(), by_damage.end());
     std::map<std::string, Overlap> by_name;
     for (const Pairing& pair : pairs) {
         // The very same row names the very same publisher, whatever an earlier import made of it.
@@ -374,7 +378,7 @@ Status identify_catalogue(const CatalogueImport& job) {
     for (const Overlap& overlap : overlaps) {
         warn_of_copies(job, overlap);
     }
-    return {};
+    return settle_damage(job, std::bind_front(is_credible, job));
 }
 
 }  // namespace sanquan::cli

@@ -44,6 +44,7 @@ struct RowAliases {
     std::vector<std::string> identifiers;
     std::string with_address;      // the identifier that it has while it has a namesake
     std::string digest;            // hexadecimal; set only if its cells were read differently
+    std::string cell;              // of its identifier, such as A4; empty if it has none
     bool names_publisher = false;  // by itself, without --publisher
 };
 

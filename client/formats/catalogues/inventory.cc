@@ -1,13 +1,16 @@
 // Inventories whose headings say what each value is: CSV, Excel, and a bare JSON list.
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <set>
+#include <tuple>
 #include <utility>
 #include <vector>
 
 #include "client/formats/catalogues/canonical_json.h"
 #include "client/formats/catalogues/describe.h"
 #include "client/formats/catalogues/forms.h"
+#include "client/formats/catalogues/inventory_marks.h"
 #include "client/formats/catalogues/row_terms.h"
 #include "client/formats/sheets/cell_faults.h"
 #include "client/formats/sheets/column_match.h"
@@ -148,9 +151,7 @@ class InventoryRows {
             }
         }
         for (const SheetRow& row : table_.rows) {
-            if (!repeats_header(row)) {
-                SANQUAN_TRY(read_row(row));
-            }
+            SANQUAN_TRY(read_row(row));
         }
         warn_of_rows();
         return {};
@@ -161,12 +162,28 @@ class InventoryRows {
         return row.separators > table_.header.separators;
     }
 
-    [[nodiscard]] bool repeats_header(const SheetRow& row) const {
-        const SheetRow& top = table_.header;
-        return table_.header_rows > 1
-                   ? table_.cell(row, "title").text == table_.cell(top, "title").text
-                   : std::ranges::equal(row.cells, top.cells, {}, &SheetCell::text,
-                                        &SheetCell::text);
+    // Earlier imports made identifiers of the cells as they read them, ditto marks included.
+    void add_earlier_aliases(const SheetRow& row, RowAliases& aliases) const {
+        const json::value earlier = cells_of(earlier_row(row), earlier_headings_);
+        aliases.digest = hash(HashAlgorithm::kSha256, {canonical_json(earlier)}).hex();
+        aliases.identifiers.push_back(table_.cell(row, "identifier").earlier_text());
+        if (std::ranges::any_of(
+                row.cells, [](const SheetCell& cell) { return is_ditto(cell.earlier_text()); })) {
+            HarvestedDataset before;
+            std::ignore = terms_.translate(cells_of(earlier_row(row), headings_), before);
+            aliases.identifiers.push_back(before.aliases.with_address);
+            std::ranges::move(before.aliases.identifiers, std::back_inserter(aliases.identifiers));
+        }
+    }
+
+    [[nodiscard]] Status check_used_cell(const SheetRow& row, std::size_t column) const {
+        if (column < row.cells.size() && is_ditto(row.cells[column].text)) {
+            return fail(Code::kBadText,
+                        cell_address(column, row.number) +
+                            reading_.say(": the ditto mark has no value above it; write the value",
+                                         "：“同上”的上方没有可取的值；请直接填写"));
+        }
+        return check_cell(row, column, reading_.say);
     }
 
     Status read_row(const SheetRow& row) {
@@ -185,9 +202,10 @@ class InventoryRows {
             }
         }
         if (was_read_differently(row) || earlier_headings_ != headings_) {
-            const json::value earlier = cells_of(earlier_row(row), earlier_headings_);
-            record.aliases.digest = hash(HashAlgorithm::kSha256, {canonical_json(earlier)}).hex();
-            record.aliases.identifiers.push_back(table_.cell(row, "identifier").earlier_text());
+            add_earlier_aliases(row, record.aliases);
+        }
+        if (const auto column = table_.columns.find("identifier"); column != table_.columns.end()) {
+            record.aliases.cell = cell_address(column->second, row.number);
         }
         drop_faults(row, terms, record);
         // A comma too many shifts the cells after it, and could give the dataset another owner.
@@ -201,7 +219,7 @@ class InventoryRows {
     // A cell whose value is lost costs its field, or its row if the field says whose data it is or who may use it.
     void drop_faults(const SheetRow& row, json::value& terms, HarvestedDataset& record) {
         for (const auto& [field, column] : table_.columns) {
-            const Status cell = check_cell(row, column, reading_.say);
+            const Status cell = check_used_cell(row, column);
             if (cell) {
                 continue;
             }
@@ -279,12 +297,15 @@ Status read_inventory(Reading& reading, std::vector<Sheet> sheets) {
     if (std::ranges::all_of(sheets, [](const Sheet& sheet) { return sheet.rows.empty(); })) {
         return reading.refuse_form(reading.say("an empty table", "空表格"));
     }
-    const auto table =
+    auto table =
         find_table(std::move(sheets), reading.options.sheet, fields, reading.say, kInventoryRules);
     if (!table) {
         return reading.refuse(0, table.error().context);
     }
     show_columns(reading, *table);
+    for (const std::string& warning : settle_marks(*table, reading.say)) {
+        reading.harvest.warnings.push_back(reading.place(0) + ": " + warning);
+    }
     return InventoryRows(reading, *table).read();
 }
 

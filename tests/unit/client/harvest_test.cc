@@ -87,6 +87,39 @@ TEST_CASE("what the ledger does not keep is noted", "[harvest]") {
     CHECK(is_noted(record, "time of day left out"));
 }
 
+TEST_CASE("totals and notes are not datasets", "[harvest]") {
+    const std::string top = "序号,名称,提供单位,开放属性\n1,学校,教育局,无条件开放\n";
+    for (const char* row :
+         {",合计,3,", "合計,3,2,", ",总 计：3项,,", ",共3条,,", ",教育局小计,教育局,",
+          ",Total: 3 datasets,,", "注：截至十月,,,", ",注1：截至十月,,", "备注,截至十月,,",
+          "填表人：张三,审核人：李四,电话：1,", ",本表每季度更新。,,", ",Source: the city,,"}) {
+        INFO(row);
+        const auto read = harvested(top + row);
+        CHECK(read.records.size() == 1);
+        CHECK(read.whole.value().warnings.at(0).ends_with("not datasets: 3"));
+        CHECK(read.whole.value().is_complete);
+    }
+    for (const char* row : {"2,Total,教育局,无条件开放", "2,Total rainfall,气象局,",
+                            "2,注册企业,市场局,", ",Fuel prices,Total,", ",联系人,民政局,"}) {
+        INFO(row);
+        CHECK(harvested(top + row).records.at(1).left_out.empty());
+    }
+    CHECK(harvested("publisher,title\nTotal,Fuel prices\n").records.size() == 1);
+}
+
+TEST_CASE("a ditto mark means the value above", "[harvest]") {
+    const auto read = harvested(
+        "名称,提供单位,开放属性\n甲,同上,\n乙,教育局,无条件开放\n丙,同上,〃\n小计,3,\n丁,Ditto,"
+        "同上\n");
+    REQUIRE(read.records.size() == 4);
+    CHECK(read.records[0].left_out == "unreadable cell");
+    CHECK(read.records[3].dataset.identifier() == "教育局/丁");
+    CHECK(read.records[3].dataset.access() == read.records[1].dataset.access());
+    CHECK(std::ranges::count(read.records[2].aliases.identifiers, "同上/丙") == 1);
+    CHECK(read.whole.value().warnings.at(1).ends_with("C4, B4, C6, B6"));
+    CHECK(read.whole.value().warnings.at(2).starts_with("-: B2: the ditto mark has no value"));
+}
+
 TEST_CASE("every form yields the same dataset", "[harvest]") {
     for (const auto& [form, text] : kTidesInEveryForm) {
         const auto read = harvested(text);
