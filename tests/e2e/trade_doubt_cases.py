@@ -98,7 +98,7 @@ def trade_doubts(bin_dir: str) -> None:
 
 def odd_files(desk: Desk) -> None:
     sale, other = f"@0,{A},{B}", f"@1,{A},{B}"
-    desk.warns("", f"{HEADER},数量,单价,状态,备注", f"{sale},250,100,2.5,已完成,所有权转让", "合计,,,250")
+    desk.warns("", f"{HEADER},数量,单价,状态,备注,手续费", f"{sale},250,100,2.5,已完成,所有权转让,3", "合计,,,250")
     desk.warns("", "asset,seller,buyer,成交价(万元),数量,单价(元/条)", f"{sale},1.25,100,125")
     desk.warns("", HEADER, f"{sale},1", "小计,,,1", f"{other},2", "小计,,,2", "總計,,,3")
     desk.warns("total", HEADER, f"{sale},1", f"{other},2", "Total,,,3.01")
@@ -110,9 +110,17 @@ def odd_files(desk: Desk) -> None:
     desk.warns("quantity", f"{HEADER},Qty,Unit Price", f"{sale},125,100,125")
     desk.warns("unit_price", f"{HEADER},数量", f"{sale},125,100")
     desk.warns("unit_price", "asset,seller,buyer,单价,总价", f"{sale},125,12500", flags=("--columns", "price=单价"))
-    desk.warns("other_currency", f"{HEADER},x", f"{sale},1,美元")
+    desk.warns("other_currency", f"{HEADER},x", f"{sale},1,美元", flags=("--currency", "CNY"))
     desk.warns("other_seller", "asset,buyer,price,x", f"@0,{B},1,甲公司")
     desk.warns("unknown_status", f"{HEADER},状态", f"{sale},1,3")
+    desk.warns("other_status", f"{HEADER},交易状态,发票状态", f"{sale},1,交易成功,待处理")
+    desk.run("ready", "--dry-run")
+    desk.warns("other_status", f"{HEADER},status,note", f"{sale},1,Closed,pending", flags=("--where", "status=Closed"))
+    desk.run("ready", "--dry-run", "--where", "status=Closed")
+    desk.write(f"{HEADER},total", f"{sale},1,5")
+    advice = desk.screen("--dry-run")
+    expect(f"rival prices end in a ready option: {advice}", "--columns 'price=total'" in advice)
+    expect("the named price is booked", desk.run("ready", "--dry-run", "--columns", "price=total")["totals"] == {"CNY": "500"})
     desk.warns("no_rows", f"{HEADER},x", f"{sale},1,a", flags=("--where", "x=b"))
     for reference in ("1-Mar", "202612011234567000", "102"):
         desk.warns("damaged_reference", f"{HEADER},reference", f"{sale},1,000101", f"{other},1,{reference}")

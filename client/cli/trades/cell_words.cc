@@ -62,6 +62,13 @@ bool has_letters(std::string_view text) {
         text, [](char c) { return is_english_letter(c) || static_cast<unsigned char>(c) >= 0x80; });
 }
 
+bool is_remark_heading(std::string_view heading) {
+    return mentions(heading,
+                    "备注|附注|附言|留言|摘要|原因|note|notes|remark|remarks|comment|comments|memo|"
+                    "reason") ||
+           is_one_of(heading, "注|说明|情况说明|交易说明");
+}
+
 bool says_nothing(std::string_view text) {
     return text.find_first_not_of("0.,-/ ") == std::string_view::npos ||
            is_one_of(text, "no|n|false|none|null|n/a|na|否|无|不是|没有|—|——|×");

@@ -18,6 +18,9 @@ std::string without_words(std::string text, std::string_view list);
 // Whether the text has an English letter or any character outside ASCII.
 bool has_letters(std::string_view text);
 
+// Whether the heading is that of free remarks on a row.
+bool is_remark_heading(std::string_view heading);
+
 // Whether the text is empty, or says no, none or zero.
 bool says_nothing(std::string_view text);
 

@@ -46,7 +46,8 @@ auto judge_of_column(const TradeReview& review, std::size_t column, Judge judge)
 }
 
 bool speaks_of_use(const std::string& text) {
-    return has_letters(text) && mentions(text, kUseWords) && !mentions(text, kOwnershipWords);
+    return has_letters(text) && mentions(without_words(text, "手续费"), kUseWords) &&
+           !mentions(text, kOwnershipWords);
 }
 
 void warn_of_lesser_rights(TradeReview& review, std::size_t column) {

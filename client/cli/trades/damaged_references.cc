@@ -10,6 +10,7 @@
 
 #include "client/cli/trades/cell_words.h"
 #include "client/formats/sheets/cell_values.h"
+#include "client/formats/sheets/heading_parts.h"
 #include "ledger/base/limits.h"
 #include "ledger/base/number.h"
 #include "ledger/crypto/digest.h"
@@ -145,7 +146,12 @@ std::string ledger_reference(const std::string& text) {
 }
 
 ReferenceForms reference_forms(const std::string& reference) {
-    ReferenceForms forms{ledger_reference(reference), {}};
+    // The ledger may hold only the digest of a reference, so its usual spellings are tried.
+    ReferenceForms forms{simplified_cell(ledger_reference(reference)), {}};
+    if (ledger_reference(reference) != reference) {
+        forms.damaged = {ledger_reference(upper_cell(reference)),
+                         ledger_reference(simplified_cell(reference))};
+    }
     if (reference.size() > limits::kReferenceBytesMax) {
         return forms;
     }

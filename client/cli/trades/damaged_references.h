@@ -16,7 +16,8 @@ std::string reference_digest(const std::string& content);
 
 // One reference may be a damaged form of another if its `value` is the other's, or is among the other's `damaged`.
 struct ReferenceForms {
-    std::string value;  // the same for all spellings of one number or date
+    std::string
+        value;  // the same for all spellings of one number or date, and for either letter case
     std::vector<std::string> damaged;
 };
 

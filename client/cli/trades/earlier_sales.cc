@@ -170,8 +170,9 @@ void hold_repeats(const Context& context, const BookedSales& booked, const Sheet
             damaged.empty()
                 ? context.say("that import had other reference or date columns, or other rows",
                               "当时导入所用的编号列、日期列或各行与本次不同")
-                : context.say("a spreadsheet may have turned one of {0} and {1} into the other",
-                              "{0} 与 {1} 可能是被表格软件改动过的同一编号", reference, cell);
+                : context.say(
+                      "a spreadsheet or retyping may have turned one of {0} and {1} into the other",
+                      "{0} 与 {1} 可能是被表格软件或重新录入改动过的同一编号", reference, cell);
         trade.hold(
             TradeDoubt::kRepeat,
             context.say("the same sale was booked on {0} under the reference {1}, and {2}; "

@@ -29,8 +29,9 @@ std::string filter_for(const SheetTable& table, std::size_t column,
     if (!values.contains(SaleStatus::kUnfinished)) {
         return {};
     }
-    const bool lists_good =
-        values.contains(SaleStatus::kCompleted) && !values.contains(SaleStatus::kUnstated);
+    const bool lists_good = values.contains(SaleStatus::kCompleted) &&
+                            !values.contains(SaleStatus::kUnstated) &&
+                            !values.contains(SaleStatus::kAside);
     std::string options;
     for (const auto& value :
          values[lists_good ? SaleStatus::kCompleted : SaleStatus::kUnfinished]) {
@@ -41,12 +42,20 @@ std::string filter_for(const SheetTable& table, std::size_t column,
 
 }  // namespace
 
+bool chooses_status(const SheetTable& table, const RowFilter& filter) {
+    return std::ranges::any_of(filter.columns(), [&](std::size_t column) {
+        return filter.names_values_of(column) &&
+               is_sale_status_heading(table.header.cells[column].text);
+    });
+}
+
 std::string find_unfinished(const SheetTable& table, const RowFilter& filter,
                             std::vector<TradeRow>& trades) {
     std::string options;
+    const bool is_believed = chooses_status(table, filter);
     for (const std::size_t column : other_columns(table)) {
         const auto statuses = read_sale_statuses(table, column);
-        const bool is_chosen = filter.names_values_of(column);
+        const bool is_chosen = is_believed || filter.names_values_of(column);
         for (std::size_t i = 0; i < trades.size(); ++i) {
             if (statuses[i] == SaleStatus::kUnfinished && trades[i].unfinished.empty() &&
                 (!is_chosen || trades[i].status == TradeStatus::kSkipped)) {
@@ -65,8 +74,8 @@ void hold_unfinished(const Context& context, std::vector<TradeRow>& trades) {
         if (!trade.unfinished.empty() &&
             (trade.is_unchecked() || trade.status == TradeStatus::kInvalid)) {
             trade.hold(TradeDoubt::kUnfinished,
-                       context.say("{0} says that this is not a completed sale",
-                                   "“{0}”表明这不是已完成的交易", trade.unfinished));
+                       context.say("{0} suggests that this is not a completed sale",
+                                   "“{0}”表明这可能不是已完成的交易", trade.unfinished));
         }
     }
 }

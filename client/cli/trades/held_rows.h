@@ -9,10 +9,13 @@
 
 namespace sanquan::cli {
 
-// Sets `unfinished` in each row that says it is not a completed sale, unless --where asks for that very value.
+// Sets `unfinished` in each row that says it is not a completed sale, unless --where asks for that very value or for its status.
 // Returns the --where options that would leave those rows out.
 std::string find_unfinished(const SheetTable& table, const RowFilter& filter,
                             std::vector<TradeRow>& trades);
+
+// Whether --where names the wanted values of the sale's own status, which then outranks the other columns.
+bool chooses_status(const SheetTable& table, const RowFilter& filter);
 
 void hold_unfinished(const Context& context, std::vector<TradeRow>& trades);
 

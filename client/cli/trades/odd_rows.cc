@@ -5,10 +5,10 @@
 
 #include "client/cli/shell/directory.h"
 #include "client/cli/trades/damaged_references.h"
+#include "client/cli/trades/held_rows.h"
 #include "client/cli/trades/sale_status.h"
 #include "client/cli/trades/trade_table.h"
 #include "client/cli/trades/trade_warnings.h"
-#include "client/formats/sheets/heading_parts.h"
 
 namespace sanquan::cli {
 namespace {
@@ -102,6 +102,7 @@ class RunningTotals {
 void warn_of_totals(TradeReview& review) {
     const SheetTable& table = review.table;
     std::vector<bool> is_total;
+    is_total.reserve(table.rows.size());
     for (const SheetRow& row : table.rows) {
         is_total.push_back(is_total_row(table, row));
     }
@@ -174,12 +175,26 @@ void warn_of_references(TradeReview& review) {
 }
 
 void warn_of_statuses(TradeReview& review) {
+    const bool is_believed = chooses_status(review.table, review.rules.filter);
     for (const std::size_t column : other_columns(review.table)) {
-        if (review.rules.filter.names_values_of(column) ||
-            !heading_means(review.heading(column), "status")) {
+        if (review.rules.filter.names_values_of(column)) {
             continue;
         }
         const auto statuses = read_sale_statuses(review.table, column);
+        const auto is_passed_over = [&](std::size_t i) {
+            return statuses[i] == SaleStatus::kAside ||
+                   (is_believed && statuses[i] == SaleStatus::kUnfinished);
+        };
+        review.warn("other_status", is_passed_over, [&](std::size_t i) {
+            return review.context.say(
+                "{0}={1} is not taken for the status of the sale, which counts as completed; leave "
+                "such rows out with --where",
+                "“{0}={1}”未被当作交易本身的状态，该行将视为已完成的交易；可用 --where 排除这些行",
+                review.heading(column), review.cell(i, column));
+        });
+        if (!is_sale_status_heading(review.heading(column))) {
+            continue;
+        }
         review.warn(
             "unknown_status", [&](std::size_t i) { return statuses[i] == SaleStatus::kUnstated; },
             [&](std::size_t i) {

@@ -1,82 +1,33 @@
 #include "client/cli/trades/price_column.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <charconv>
 #include <cmath>
 #include <optional>
-#include <set>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "client/cli/trades/cell_words.h"
+#include "client/cli/trades/earlier_units.h"
+#include "client/cli/trades/trade_table.h"
 #include "client/formats/sheets/cell_values.h"
+#include "client/formats/sheets/heading_parts.h"
 
 namespace sanquan::cli {
 namespace {
 
-struct UnitWord {
-    std::string_view word;
-    std::string_view currencies;  // those that it can mean; empty for any
-    std::optional<int> power;     // of ten
-};
-
-// A word stands before those that it contains.
-constexpr UnitWord kUnitWords[] = {
-    {"亿", "", 8},        {"千万", "", 7},       {"百万", "", 6},
-    {"万", "", 4},        {"千", "", 3},         {"分", "CNY", -2},
-    {"FEN", "CNY", -2},   {"人民币", "CNY", {}}, {"RMB", "CNY", {}},
-    {"YUAN", "CNY", 0},   {"美元", "USD", 0},    {"US$", "USD", {}},
-    {"港元", "HKD", 0},   {"港币", "HKD", {}},   {"HK$", "HKD", {}},
-    {"欧元", "EUR", 0},   {"€", "EUR", {}},      {"英镑", "GBP", 0},
-    {"£", "GBP", {}},     {"日元", "JPY", 0},    {"元", "", 0},
-    {"¥", "CNY JPY", {}}, {"￥", "CNY JPY", {}}, {"$", "USD HKD SGD AUD CAD NZD TWD", {}},
-    {"不含税", "", {}},   {"含税", "", {}}};
-
-// What all the words around a number say together.
-struct PriceUnit {
-    std::vector<std::string> currencies;
-    std::optional<int> power;
-
-    // False if a word is unknown or contradicts an earlier one.
-    bool add(std::string text) {
-        std::erase_if(text, [](char c) { return c == ' ' || c == ','; });
-        std::optional<int> stated;
-        for (const UnitWord& unit : kUnitWords) {
-            if (const auto at = text.find(unit.word); at != std::string::npos) {
-                text.erase(at, unit.word.size());
-                if (unit.power) {
-                    stated = stated.value_or(0) + *unit.power;
-                }
-                if (!unit.currencies.empty()) {
-                    currencies.emplace_back(unit.currencies);
-                }
-            }
-        }
-        if (!text.empty()) {
-            currencies.push_back(text);
-        }
-        power = power ? power : stated;
-        return (!stated || stated == power) &&
-               std::all_of(text.begin(), text.end(), [](char c) { return c >= 'A' && c <= 'Z'; });
-    }
-
-    // The currency that fits every word; empty if there is none.
-    [[nodiscard]] std::string currency(std::string chosen) const {
-        for (const std::string& names : currencies) {
-            if (names.find(' ') == std::string::npos) {
-                chosen = names;
-            }
-        }
-        const auto fits = [&](const std::string& names) {
-            return (names + ' ').find(chosen + ' ') != std::string::npos;
-        };
-        return std::all_of(currencies.begin(), currencies.end(), fits) ? chosen : "";
-    }
-};
+constexpr int kPricePowerMax = 12;
+// BOUND: each price is compared with each different note, and with the short cells of its row.
+constexpr std::size_t kUnitNotesMax = 100;
+constexpr std::size_t kUnitCellBytesMax = 40;
+constexpr std::size_t kQuotedNoteBytesMax = 300;
 
 // The number of "¥ 12,500.00元", and the words around it.
 std::pair<std::string, std::string> split_price(const SheetCell& cell) {
-    const std::string text = upper_cell(cell.text);
+    const std::string text = unit_text(cell.text);
     const std::size_t last = text.find_last_of(kCellDigits);
     if (last == std::string::npos || text.starts_with('#')) {  // such as #DIV/0!
         return {"", text};
@@ -90,11 +41,12 @@ std::pair<std::string, std::string> split_price(const SheetCell& cell) {
 // The unit in "成交价(万元)", "成交价/万元" or "price_usd".
 std::string heading_unit(std::string heading, const PriceRules& rules) {
     std::size_t start = heading.find_first_of("([/");
-    for (const char* word : {"亿", "千", "百万", "万", "美元", "港元", "欧元", "日元", "FEN",
+    for (const char* word : {"亿", "千", "百", "十", "万", "美元", "港元", "欧元", "日元", "FEN",
                              "CENT", "MINOR", "THOUSAND", "MILLION"}) {
         start = std::min(start, heading.find(word));
     }
     if (const auto last_word = heading.find_last_of(" _") + 1;
+        is_one_of(heading.substr(last_word), "K|M|MM|MN|BN|W|000") ||
         rules.exponent_of(heading.substr(last_word))) {
         start = std::min(start, last_word);
     }
@@ -103,59 +55,6 @@ std::string heading_unit(std::string heading, const PriceRules& rules) {
         return std::string_view("()[]/*").find(c) != std::string_view::npos;
     });
     return heading.erase(0, heading.find(':') + 1);
-}
-
-// Sets the words of a title apart, and turns every label that announces a unit into IN.
-std::string separate_labels(std::string title) {
-    const auto replace = [&](std::string_view old_text, std::string_view new_text) {
-        std::string replaced;
-        std::size_t from = 0;
-        for (auto at = title.find(old_text); at != std::string::npos;
-             at = title.find(old_text, from)) {
-            replaced.append(title, from, at - from).append(new_text);
-            from = at + old_text.size();
-        }
-        title = replaced.append(title, from);
-    };
-    if (title.find("为单位") != std::string::npos) {
-        replace("以", ":");
-    }
-    for (const char* sign : {"为单位", "、", "。", "【", "】"}) {
-        replace(sign, ":");
-    }
-    for (const char* label : {"单位均为", "单位为", "单位是", "单位", "币种为", "币种", "CURRENCY",
-                              "UNITS:", "UNIT:"}) {
-        replace(label, ":IN:");
-    }
-    return title;
-}
-
-// The units that stand as words of their own, as in "单位:人民币 万元" or "成交明细(万元)", but not in "合计 35 万元".
-std::set<std::string> stated_units(const SheetCell& cell, const PriceRules& rules) {
-    const std::string title = separate_labels(upper_cell(cell.text));
-    std::set<std::string> units;
-    bool follows_number = false;
-    bool follows_label = false;
-    for (std::size_t at = 0, end = 0; at < title.size(); at = end + 1) {
-        end = std::min(title.find_first_of(" :()[],.;/", at), title.size());
-        const std::string word = title.substr(at, end - at);
-        if (word.empty()) {
-            continue;
-        }
-        const bool is_chinese = static_cast<unsigned char>(word.back()) >= 0x80;
-        const bool is_scale =
-            word.starts_with("THOUSAND") || word.starts_with("MILLION") || word == "CENTS";
-        const bool is_unit =
-            !follows_number && PriceUnit().add(word) &&
-            (is_chinese ||
-             (follows_label && (is_scale || word == "RMB" || rules.exponent_of(word))));
-        if (is_unit) {
-            units.insert(word);
-        }
-        follows_label = is_unit || word == "IN";
-        follows_number = title[end] == ' ' && word.back() >= '0' && word.back() <= '9';
-    }
-    return units;
 }
 
 PriceUnit price_unit_of(const std::string& words) {
@@ -173,59 +72,77 @@ bool are_unit_words(const std::string& words) {
            });
 }
 
-// The heading's scale overrides that of the titles, which may still name the currency.
-std::string column_unit(const SheetTable& table, const PriceRules& rules) {
-    std::string heading = upper_cell(table.cell(table.header, "price").text);
+// With the unit that a second line of the header holds.
+std::string price_heading(const SheetTable& table, const PriceRules& rules) {
+    std::string heading = table.cell(table.header, "price").text;
     if (!table.rows.empty() && is_unit_row(table, table.rows.front())) {
-        heading.append("/").append(upper_cell(table.cell(table.rows.front(), "price").text));
+        heading.append("/").append(table.cell(table.rows.front(), "price").text);
     }
-    std::string words = heading_unit(heading, rules);
-    const PriceUnit own = price_unit_of(words);
-    std::set<std::string> units;
-    for (const SheetRow& title : table.titles) {
-        for (const SheetCell& cell : title.cells) {
-            units.merge(stated_units(cell, rules));
-        }
-    }
-    units.erase(words);
-    for (const std::string& word : units) {
-        const PriceUnit unit = price_unit_of(word);
-        if (!own.power ||
-            (own.currencies.empty() && !unit.currencies.empty() && unit.power.value_or(0) == 0)) {
-            words += word;
-        }
-    }
-    return words;
+    return rules.reads_as_before ? upper_cell(heading) : unit_text(heading);
 }
 
-// A note below the header may cover some rows or all, so a scale that differs from the column's is never applied.
-std::string scale_only_in_notes(const SheetTable& table, const PriceRules& rules,
-                                const std::string& column) {
-    const int power = price_unit_of(column).power.value_or(0);
-    for (const SheetRow& row : table.rows) {
-        if (row.cells.size() != 1) {
-            continue;
-        }
-        for (const std::string& word : stated_units(row.cells.front(), rules)) {
-            if (price_unit_of(word).power.value_or(power) != power) {
-                return word;
-            }
-        }
+std::vector<UnitMention> units_in(const SheetCell& cell, const PriceRules& rules) {
+    if (!rules.reads_as_before) {
+        return unit_mentions(cell.text);
     }
-    return {};
+    std::string words;
+    for (const std::string& word : earlier_units(cell, rules)) {
+        words += word;
+    }
+    return {{price_unit_of(words), true}};
 }
 
-std::vector<std::size_t> unit_columns_of(const SheetRow& header) {
+std::vector<std::size_t> unit_columns_of(const SheetRow& header, const PriceRules& rules) {
     std::vector<std::size_t> columns;
     for (std::size_t i = 0; i < header.cells.size(); ++i) {
-        for (const char* heading :
-             {"单位", "金额单位", "价格单位", "计价单位", "货币单位", "UNIT"}) {
-            if (upper_cell(header.cells[i].text) == heading) {
-                columns.push_back(i);
-            }
+        const std::string text = simplified_cell(header.cells[i].text);
+        const std::string rest = without_words(
+            text,
+            "单位|金额|价格|计价|计量|货币|成交价|成交|units|unit|of|measure|amount|currency");
+        const bool is_of_price = mentions(text, "单位|unit|units") && !has_letters(rest);
+        if (rules.reads_as_before ? is_one_of(upper_cell(header.cells[i].text),
+                                              "单位|金额单位|价格单位|计价单位|货币单位|UNIT")
+                                  : is_of_price || is_one_of(text, "price unit|price_unit")) {
+            columns.push_back(i);
         }
     }
     return columns;
+}
+
+// The cells of a title or note as one text, since a label and its value may stand side by side.
+std::string note_text(const SheetRow& row, const std::vector<std::size_t>& left_out) {
+    std::string text;
+    for (std::size_t i = 0; i < row.cells.size(); ++i) {
+        if (!row.cells[i].text.empty() &&
+            (row.cells.size() == 1 || std::ranges::count(left_out, i) == 0)) {
+            text.append(text.empty() ? "" : ":").append(plain_cell(row.cells[i].text));
+        }
+    }
+    return text;
+}
+
+bool is_note_row(const SheetTable& table, const SheetRow& row) {
+    const std::string& asset = table.cell(row, "asset").text;
+    return asset != table.cell(table.header, "asset").text &&
+           (asset.empty() || table.cell(row, "buyer").text.empty());
+}
+
+std::vector<std::size_t> columns_beside_price(const SheetTable& table) {
+    std::vector<std::size_t> columns = other_columns(table);
+    for (const auto& [field, column] : table.columns) {
+        if (field.starts_with("unit")) {
+            columns.push_back(column);
+        }
+    }
+    return columns;
+}
+
+// Whether a price in `used` goes against `named` in a respect on which `settled` is silent.
+bool goes_against(const PriceUnit& named, const PriceUnit& used, const PriceUnit& settled) {
+    const int power = used.power.value_or(0);
+    return (!settled.power && named.power.value_or(power) != power) ||
+           (settled.currencies.empty() &&
+            named.currency(used.currencies.back()) != used.currencies.back());
 }
 
 Result<Amount> minor_units_of(const CellNumber& number, int places, SheetLanguage say) {
@@ -250,10 +167,10 @@ bool is_unit_row(const SheetTable& table, const SheetRow& row) {
 }
 
 std::vector<std::size_t> unit_columns_in_use(const SheetTable& table, const PriceRules& rules) {
-    std::vector<std::size_t> columns = unit_columns_of(table.header);
+    std::vector<std::size_t> columns = unit_columns_of(table.header, rules);
     std::erase_if(columns, [&](std::size_t column) {
         return std::ranges::all_of(table.rows, [&](const SheetRow& row) {
-            return column >= row.cells.size() || stated_units(row.cells[column], rules).empty();
+            return column >= row.cells.size() || unit_mentions(row.cells[column].text).empty();
         });
     });
     return columns;
@@ -261,7 +178,7 @@ std::vector<std::size_t> unit_columns_in_use(const SheetTable& table, const Pric
 
 std::string currency_named(const std::string& cell, const PriceRules& rules) {
     PriceUnit unit;
-    if (!unit.add(upper_cell(cell)) || unit.currencies.empty()) {
+    if (!unit.add(unit_text(cell)) || unit.currencies.empty()) {
         return {};
     }
     std::string currency = unit.currency("CNY");
@@ -277,9 +194,11 @@ PriceColumn::PriceColumn(const SheetTable& table, PriceRules rules, SheetLanguag
     : table_(table),
       rules_(std::move(rules)),
       say_(say),
-      unit_(column_unit(table, rules_)),
-      noted_scale_(scale_only_in_notes(table, rules_, unit_)),
-      unit_columns_(unit_columns_of(table.header)) {
+      unit_columns_(unit_columns_of(table.header, rules_)) {
+    read_heading_and_titles();
+    if (!rules_.reads_as_before) {
+        read_notes();
+    }
     int lead_of_points = 0;
     for (const SheetRow& row : table.rows) {
         const SheetCell& cell = table.cell(row, "price");
@@ -293,18 +212,111 @@ PriceColumn::PriceColumn(const SheetTable& table, PriceRules rules, SheetLanguag
     }
 }
 
-Result<RowPrice> PriceColumn::read(const SheetRow& row) const {
-    if (!noted_scale_.empty()) {
-        return fail(Code::kBadAmount,
-                    say_("a note names another unit; move it into the heading, or remove it: ",
-                         "备注中的单位与表头不同；请将其写入表头或删除：") +
-                        noted_scale_);
+// The heading's scale overrides that of the titles, which may still name the currency.
+void PriceColumn::read_heading_and_titles() {
+    const std::string heading = price_heading(table_, rules_);
+    unit_words_ = heading_unit(heading, rules_);
+    is_unit_clear_ = heading_.add(unit_words_);
+    if (!rules_.reads_as_before) {
+        for (const UnitMention& mention : unit_mentions(heading)) {
+            is_unit_clear_ &=
+                mention.unit.power.value_or(0) <= kPricePowerMax && heading_.add(mention.unit);
+        }
     }
+    unit_ = heading_;
+    for (const SheetRow& title : table_.titles) {
+        const SheetCell text{note_text(title, {})};
+        for (UnitMention mention : units_in(text, rules_)) {
+            if (!mention.is_certain) {
+                notes_.try_emplace(mention, text.text);
+                continue;
+            }
+            if (heading_.power) {
+                mention.unit.power.reset();
+            }
+            if (!heading_.power || heading_.currencies.empty()) {
+                is_unit_clear_ &= unit_.add(mention.unit);
+                unit_words_ += mention.unit == PriceUnit() ? "" : " " + text.text;
+            }
+        }
+    }
+}
+
+// A note below the header may cover some rows or all, so its unit is never applied.
+void PriceColumn::read_notes() {
+    std::vector<std::size_t> left_out = unit_columns_;  // a total has its own unit there
+    if (const auto currency = table_.columns.find("currency"); currency != table_.columns.end()) {
+        left_out.push_back(currency->second);
+    }
+    const auto note = [&](const std::string& text) {
+        for (const UnitMention& mention : unit_mentions(text)) {
+            notes_.try_emplace(mention, text);
+        }
+    };
+    for (const SheetRow& row : table_.rows) {
+        if (is_note_row(table_, row) && notes_.size() < kUnitNotesMax) {
+            note(note_text(row, left_out));
+        }
+    }
+    for (const std::size_t column : columns_beside_price(table_)) {
+        const std::string heading = simplified_cell(table_.header.cells[column].text);
+        if (heading.find(':') < heading.find('(') && mentions(heading, "单位|币种|unit|currency")) {
+            note(heading);
+        }
+        remarks_.emplace_back(column, is_remark_heading(heading));
+    }
+}
+
+Status PriceColumn::check_notes(const SheetRow& row, const PriceUnit& used, PriceUnit own) const {
+    const auto refusal = [&](const std::string& text) {
+        return fail(
+            Code::kBadAmount,
+            fmt::format(
+                fmt::runtime(
+                    say_("\"{0}\" names another unit or currency, or an unknown one; write the "
+                         "right one into "
+                         "the price's heading, like price (USD) or 成交价(人民币万元), and remove "
+                         "that text",
+                         "“{0}”中的单位或币种与价格不符或无法识别；请将正确的单位写入价格列的表头，"
+                         "如 成交价(人民币万元)，并删除该文字")),
+                text.size() > kQuotedNoteBytesMax ? "…" : text));
+    };
+    const PriceUnit own_currency{own.currencies, {}};
+    if (!rules_.currency.empty()) {
+        own.currencies.push_back(rules_.currency);
+    }
+    for (const auto& [mention, text] : notes_) {
+        if (goes_against(mention.unit, used, mention.is_certain ? own_currency : own)) {
+            return refusal(text);
+        }
+    }
+    for (const auto& [column, is_remark] : remarks_) {
+        const std::string text = plain_cell_at(row, column);
+        const bool is_unit = std::ranges::count(unit_columns_, column) > 0;
+        if (text.find_first_not_of("0123456789.,-/: ") == std::string::npos ||
+            (!is_remark && text.size() > kUnitCellBytesMax)) {
+            continue;
+        }
+        for (const UnitMention& mention : unit_mentions(is_unit ? "单位:" + text : text)) {
+            // 万 or 万千 may be a clerk's name.
+            const bool counts =
+                is_remark || is_unit ||
+                (mention.is_certain && has_letters(without_words(text, "万|千|百|十|分")));
+            if (counts && goes_against(mention.unit, used, own)) {
+                return refusal(plain_cell_at(table_.header, column) + "=" + text);
+            }
+        }
+    }
+    return {};
+}
+
+Result<RowPrice> PriceColumn::read(const SheetRow& row) const {
     const SheetCell& cell = table_.cell(row, "price");
     const auto [digits, words] = split_price(cell);
     char sign = rules_.decimal_sign;
     for (const char* chinese : {"¥", "￥", "元", "万"}) {  // Chinese has no decimal comma
-        if (cell.is_number || (sign == 0 && (words + unit_).find(chinese) != std::string::npos)) {
+        if (cell.is_number ||
+            (sign == 0 && (words + unit_words_).find(chinese) != std::string::npos)) {
             sign = '.';
         }
     }
@@ -319,21 +331,25 @@ Result<RowPrice> PriceColumn::read(const SheetRow& row) const {
                          "price, like 1,250.50",
                          "数字前后只能写单位或币种；请填写确切的价格，如 1,250.50"));
     }
-    const std::string named = upper_cell(table_.cell(row, "currency").text);
-    std::string beside;  // a column 单位 may also hold a company or a measure, which state no unit
-    for (const std::size_t column : unit_columns_) {
-        if (column < row.cells.size()) {
-            for (const std::string& word : stated_units(row.cells[column], rules_)) {
-                beside += word;
-            }
+    const std::string named = unit_text(table_.cell(row, "currency").text);
+    std::string all_words = words + " " + named;
+    PriceUnit own;
+    bool is_clear = is_unit_clear_ && own.add(words) && own.add(named);
+    for (const std::size_t column : unit_columns_) {  // 单位 may also hold a company or a measure
+        const SheetCell beside{plain_cell_at(row, column)};
+        for (const UnitMention& mention : units_in(beside, rules_)) {
+            is_clear = is_clear && (!mention.is_certain || own.add(mention.unit));
+            all_words += " " + beside.text;
         }
     }
-    const std::string all_words = plain_cell(words + " " + named + " " + beside + " " + unit_);
-    PriceUnit unit;
-    if (!unit.add(unit_) || !unit.add(words) || !unit.add(named) || !unit.add(beside)) {
-        return fail(Code::kBadAmount, say_("unknown or conflicting units in cell and heading: ",
-                                           "单元格与表头中的单位无法识别或相互矛盾：") +
-                                          all_words);
+    PriceUnit unit = unit_;
+    if (!is_clear || !unit.add(own)) {
+        return fail(
+            Code::kBadAmount,
+            say_("unknown or conflicting units in cell, heading and title; keep one, like 万元 or "
+                 "USD: ",
+                 "单元格、表头与标题中的单位无法识别或相互矛盾；请只保留一种，如 万元 或 USD：") +
+                plain_cell(all_words + " " + unit_words_));
     }
     const std::string currency =
         unit.currency(rules_.currency.empty() ? "CNY" : upper_cell(rules_.currency));
@@ -344,6 +360,8 @@ Result<RowPrice> PriceColumn::read(const SheetRow& row) const {
                     say_("the currency is unclear; name one in the row, or give --currency",
                          "币种不明确；请在该行写明一种币种，或指定 --currency"));
     }
+    own.add(heading_);
+    SANQUAN_TRY(check_notes(row, {{currency}, unit.power}, std::move(own)));
     SANQUAN_TRY_ASSIGN(const unsigned exponent, rules_.exponent_of(currency));
     SANQUAN_TRY_ASSIGN(
         const Amount amount,
@@ -353,13 +371,12 @@ Result<RowPrice> PriceColumn::read(const SheetRow& row) const {
 
 double PriceColumn::scale_of(std::size_t column) const {
     const auto own_power = [&](std::size_t of) {
-        std::string heading = upper_cell(table_.header.cells[of].text);
+        std::string heading = unit_text(table_.header.cells[of].text);
         heading = heading.substr(0, heading.find('/', heading.find('(')));  // 单价(元/万条)
         return price_unit_of(heading_unit(heading, rules_)).power;
     };
     const std::size_t price = table_.columns.at("price");
-    const int shared =
-        column == price || !own_power(price) ? price_unit_of(unit_).power.value_or(0) : 0;
+    const int shared = column == price || !own_power(price) ? unit_.power.value_or(0) : 0;
     return std::pow(10.0, own_power(column).value_or(shared));
 }
 

@@ -15,6 +15,7 @@
 #include "client/cli/trades/held_rows.h"
 #include "client/cli/trades/import_results.h"
 #include "client/cli/trades/party_names.h"
+#include "client/cli/trades/rival_prices.h"
 #include "client/cli/trades/trade_batches.h"
 #include "client/cli/trades/trade_table.h"
 #include "client/formats/sheets/column_report.h"
@@ -104,6 +105,7 @@ class TradeImport {
                 flags_.date_order == "dmy" ? DateOrder::kDayFirst : DateOrder::kMonthFirst;
         }
         settle_trade_columns(table_, rules_, say_);
+        SANQUAN_TRY(check_rival_prices(table_, rules_, say_));
         SANQUAN_TRY_ASSIGN(trades_, read_trades(table_, rules_, say_));
         filter_advice_ = find_unfinished(table_, rules_.filter, trades_);
         return {};

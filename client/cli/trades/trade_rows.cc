@@ -7,11 +7,10 @@
 #include <map>
 #include <optional>
 
-#include "client/cli/trades/cell_words.h"
 #include "client/cli/trades/damaged_references.h"
 #include "client/formats/sheets/cell_faults.h"
 #include "client/formats/sheets/date_column.h"
-#include "client/formats/sheets/heading_parts.h"
+#include "client/formats/sheets/total_cell.h"
 #include "ledger/model/asset_code.h"
 
 namespace sanquan::cli {
@@ -202,11 +201,7 @@ const char* doubt_word(TradeDoubt doubt) {
 
 bool is_total_row(const SheetTable& table, const SheetRow& row) {
     return !has_asset_code(table, row) && std::ranges::any_of(row.cells, [](const SheetCell& cell) {
-        std::string word = simplified_cell(cell.text);
-        std::erase_if(word, [](char c) { return c == ' ' || c == ':'; });
-        return is_one_of(
-            word.substr(0, word.find('(')),
-            "合计|总计|小计|共计|本页合计|本月合计|total|totals|sum|subtotal|grandtotal");
+        return says_total(cell.text);
     });
 }
 
@@ -249,7 +244,9 @@ Result<std::vector<TradeRow>> read_trades_as_before(const SheetTable& table,
             earlier.columns.erase(field.name);
         }
     }
-    return TradeReader(earlier, rules, TradeReading::kAsBefore, say).read_all();
+    TradeRules earlier_rules = rules;
+    earlier_rules.prices.reads_as_before = true;
+    return TradeReader(earlier, earlier_rules, TradeReading::kAsBefore, say).read_all();
 }
 
 }  // namespace sanquan::cli

@@ -60,6 +60,7 @@ TEST_CASE("a value calls a sale off under any heading", "[trades]") {
                               "Cancelled by the buyer's lawyer",
                               "Payment failed",
                               "unpaid",
+                              "买方违约，合同已解除",
                               "（已退款）"}) {
         CAPTURE(value);
         CHECK(is_called_off("x", value));
@@ -76,6 +77,15 @@ TEST_CASE("a heading can make a value call a sale off", "[trades]") {
                                                   {"退款状态", "成功"},
                                                   {"cancelled_at", "2026-12-01"},
                                                   {"是否成交", "否"},
+                                                  {"是否付款", "否"},
+                                                  {"款項是否到賬", "N"},
+                                                  {"是否有效", "无效"},
+                                                  {"是否删除", "是"},
+                                                  {"is_deleted", "1"},
+                                                  {"未付款", "是"},
+                                                  {"Not refunded", "no"},
+                                                  {"备注", "因质量问题退款"},
+                                                  {"Remarks", "buyer asked for a refund"},
                                                   {"Paid?", "FALSE"}}) {
         CAPTURE(heading, value);
         CHECK(is_called_off(heading, value));
@@ -90,6 +100,17 @@ TEST_CASE("harmless words stop no import", "[trades]") {
                                                   {"Refund status", "Not refunded"},
                                                   {"退款金额", "0.00"},
                                                   {"是否退款", "否"},
+                                                  {"是否删除", "否"},
+                                                  {"未付款", "否"},
+                                                  {"未退款", "是"},
+                                                  {"是否分期付款", "否"},
+                                                  {"发票状态", "待处理"},
+                                                  {"invoice", "pending"},
+                                                  {"挂牌状态", "已关闭"},
+                                                  {"保证金状态", "已退还"},
+                                                  {"退还保证金", "2000"},
+                                                  {"备注", "保证金已退还"},
+                                                  {"备注", "如有质量问题可申请退款"},
                                                   {"退款期限", "7"},
                                                   {"备注", "不可退款"},
                                                   {"备注", "合同含退款条款"},
@@ -106,9 +127,25 @@ TEST_CASE("harmless words stop no import", "[trades]") {
     }
 }
 
+TEST_CASE("the sale's own status decides, and an odd one among completed ones is held",
+          "[trades]") {
+    using enum SaleStatus;
+    SheetTable table;
+    table.header.cells = {{"交易状态"}, {"回访状态"}};
+    table.rows = {{2, {{"交易成功"}, {"待处理"}}},
+                  {3, {{"未成"}, {"已退款"}}},
+                  {4, {{"已成交(不可撤销)"}}},
+                  {5, {{"交易已完成"}}}};
+    CHECK(read_sale_statuses(table, 0) ==
+          std::vector{kCompleted, kUnfinished, kCompleted, kCompleted});
+    CHECK(read_sale_statuses(table, 1) == std::vector{kAside, kUnfinished, kUnstated, kUnstated});
+}
+
 TEST_CASE("a damaged reference and its original find each other", "[trades]") {
     for (const auto& [damaged, original] : TextPairs{{"101", "000101"},
                                                      {"0", "000"},
+                                                     {"ht-001", "HT-001"},
+                                                     {"合同ht-1", "合同HT-1"},
                                                      {"1.1", "1.10"},
                                                      {"12000", "12E3"},
                                                      {"1.2E-05", "0.000012"},

@@ -5,6 +5,7 @@
 #include <random>
 
 #include "client/cli/operations/line_order.h"
+#include "client/cli/trades/rival_prices.h"
 #include "client/cli/trades/trade_rows.h"
 #include "client/formats/sheets/number_format.h"
 #include "ledger/display/csv_writer.h"
@@ -13,7 +14,7 @@ namespace sanquan::cli {
 namespace {
 
 // An @ stands for an asset code.
-Result<std::vector<TradeRow>> trades_in(std::string csv) {
+Result<std::vector<TradeRow>> trades_in(std::string csv, bool is_earlier = false) {
     for (auto at = csv.find('@'); at != std::string::npos; at = csv.find('@')) {
         csv.replace(at, 1, "530000S0100000001S");
     }
@@ -25,7 +26,8 @@ Result<std::vector<TradeRow>> trades_in(std::string csv) {
     };
     SANQUAN_TRY_ASSIGN(const auto sheets, read_sheets(csv, "", {}));
     SANQUAN_TRY_ASSIGN(const auto found, find_table(sheets, "", trade_fields(), {}));
-    return read_trades(found, rules, {});
+    SANQUAN_TRY(check_rival_prices(found, rules, {}));
+    return is_earlier ? read_trades_as_before(found, rules, {}) : read_trades(found, rules, {});
 }
 
 std::string last_price_in(const std::string& csv) {
@@ -99,7 +101,43 @@ TEST_CASE("a unit outside the price column is applied or refused", "[trades]") {
                    {"Currency: USD" + sale, "USD 150"},
                    {"万元以上交易" + sale, "CNY 150"},
                    {"Thousand Lakes in December" + sale, "CNY 150"},
-                   {"Amounts in thousands" + sale, "BAD_AMOUNT"},
+                   {"Amounts in thousands" + sale, "CNY 150000"},
+                   {"單位：萬元" + sale, "CNY 1500000"},
+                   {"本表金额均按万元计" + sale, "CNY 1500000"},
+                   {"Sales (CNY '000)" + sale, "CNY 150000"},
+                   {"Amounts in RMB'000" + sale, "CNY 150000"},
+                   {"金额单位：百元" + sale, "CNY 15000"},
+                   {"单位：十万元" + sale, "CNY 15000000"},
+                   {"单位：新台币元" + sale, "TWD 150"},
+                   {"All amounts in US dollars" + sale, "USD 150"},
+                   {"单位,万元" + sale, "CNY 1500000"},
+                   {"单位：万元 2026年12月" + sale, "CNY 1500000"},
+                   {"Amounts in $m" + sale, "BAD_AMOUNT"},
+                   {"Amounts in zloty" + sale, "BAD_AMOUNT"},
+                   {"Price unit: 10k CNY" + sale, "BAD_AMOUNT"},
+                   {"资产编码,买方,成交价,经办人\n@,X-B,1.5,万千", "CNY 150"},
+                   {"单位：万韩元" + sale, "BAD_AMOUNT"},
+                   {"币种：比索" + sale, "BAD_AMOUNT"},
+                   {"美元交易明细" + sale, "BAD_AMOUNT"},
+                   {"保证金单位：万元" + sale, "BAD_AMOUNT"},
+                   {"十二月百货分公司元旦成交明细" + sale, "CNY 150"},
+                   {"填报单位：万达集团" + sale, "CNY 150"},
+                   {"数量单位：万条" + sale, "CNY 150"},
+                   {sale + "注：以上金额均为万元。", "BAD_AMOUNT"},
+                   {sale + "註：金額以萬元為單位", "BAD_AMOUNT"},
+                   {sale + "制表人：张三,,单位：万元", "BAD_AMOUNT"},
+                   {sale + "All prices are in euros.", "BAD_AMOUNT"},
+                   {sale + "合计人民币壹万元整", "CNY 150"},
+                   {sale + "单位：人民币元", "CNY 150"},
+                   {"资产编码,买方,成交價（萬元）\n@,X-B,1.5", "CNY 1500000"},
+                   {"资产编码,买方,price (USD thousands)\n@,X-B,1.5", "USD 150000"},
+                   {"资产编码,买方,成交价,计量单位\n@,X-B,1.5,萬元", "CNY 1500000"},
+                   {"资产编码,买方,成交价,单位\n@,X-B,1.5,韩元", "BAD_AMOUNT"},
+                   {"资产编码,买方,成交价,备注\n@,X-B,1.5,单位：万元", "BAD_AMOUNT"},
+                   {"资产编码,买方,成交价,备注\n@,X-B,1.5,本笔按美元报价", "BAD_AMOUNT"},
+                   {"资产编码,买方,成交价,x\n@,X-B,1.5,美元", "BAD_AMOUNT"},
+                   {"资产编码,买方,成交价,备注\n@,X-B,1.5,另付保证金2万元", "CNY 150"},
+                   {"资产编码,买方,成交价,名称\n@,X-B,1.5,美元汇率", "CNY 150"},
                    {"单位：元,单位：万元" + sale, "BAD_AMOUNT"},
                    {sale + "注：金额单位为万元", "BAD_AMOUNT"},
                    {"单位：万元" + sale + "单位：万元", "CNY 1500000"},
@@ -112,6 +150,51 @@ TEST_CASE("a unit outside the price column is applied or refused", "[trades]") {
                    ? trade.code
                    : trade.price.currency + " " + trade.price.amount.to_string()) == expected);
     }
+}
+
+TEST_CASE("a sale that was booked without its unit is still found", "[trades]") {
+    const auto reference = [](const std::string& title, bool is_earlier) {
+        return trades_in(title + "\n资产编码,买方,成交价\n@,X-B,12", is_earlier)
+            .value()
+            .at(0)
+            .reference;
+    };
+    for (const char* title : {"单位：萬元", "单位：百元", "All amounts in US dollars"}) {
+        CHECK(reference(title, true) == reference("", false));
+    }
+    for (const char* title : {"单位：百万元", "币种：美元 单位：万元"}) {
+        CHECK(reference(title, true) == reference(title, false));
+    }
+}
+
+TEST_CASE("columns that could be the price must agree", "[trades]") {
+    for (const auto& [columns, advice] :
+         CellCases{{"价格,成交总价\n@,X-B,500,100", "price=成交总价"},
+                   {"金额,优惠,实付金额\n@,X-B,500,400,100", "price=实付金额"},
+                   {"total,price\n@,X-B,500,100", "price=total"},
+                   {"成交價,結算金額\n@,X-B,500,100", "price=結算金額"},
+                   {"价格,成交总价\n@,X-B,100,100.00", ""},
+                   {"成交价(万元),实付金额(元)\n@,X-B,1.5,15000", ""},
+                   {"成交价,挂牌价格,保证金金额,单价\n@,X-B,100,500,20,1", ""},
+                   {"price,paid\n@,X-B,100,1", ""}}) {
+        CAPTURE(columns);
+        const auto trades = trades_in("asset,buyer," + columns);
+        REQUIRE(trades.has_value() == advice.empty());
+        if (!trades) {
+            CHECK_THAT(trades.error().context,
+                       Catch::Contains("--columns") && Catch::Contains(advice));
+        }
+    }
+}
+
+TEST_CASE("an agent is no party, and an asking price is no price", "[trades]") {
+    const auto trade =
+        trades_in(
+            "资产编码,卖方,卖方,买方,买方,成交价\n,名称,代理,代理,名称,\n@,X-A,X-C,X-C,X-B,12")
+            .value()
+            .at(0);
+    CHECK(trade.seller + trade.buyer == "X-AX-B");
+    CHECK(last_price_in("资产编码,买方,挂牌价格,实付\n@,X-B,500,100") == "CNY 10000.");
 }
 
 TEST_CASE("dates are read in every usual form, and never guessed", "[trades]") {
