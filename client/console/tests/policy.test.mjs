@@ -27,10 +27,11 @@ test('forms lift a refusal and answer a finding', async (context) => {
   const { page } = seller;
   const visit = (address) => page.goto(stage.url + address);
   await visit(`#/register/${asset}`);
+  await page.getByRole('link', { name: 'Open the form: Yearly disclosure' }).waitFor();
   await seller.click('Create a listing');
   await assert.rejects(seller.submit({ Price: '100' }), /STATEMENT_MISSING/);
   await stage.shot(page, 'policy-refusal');
-  await page.getByRole('link', { name: 'Open the form: Yearly disclosure' }).click();
+  await page.getByRole('dialog').getByRole('link', { name: 'Open the form: Yearly disclosure' }).click();
   await seller.fill({ Year: '27', Revenue: '1,250.50', Costs: '80 USD', Evidence });
   await seller.click('Continue');
   await seller.form.getByRole('alert').getByText('from 2000 to 9999').waitFor();

@@ -14,6 +14,7 @@ export { transact } from './signing/transact';
 export { default as AssetName } from './components/AssetName.vue';
 export { default as FieldList } from './components/FieldList.vue';
 export { default as FileDrop } from './components/FileDrop.vue';
+export { default as FormLinks } from './components/FormLinks.vue';
 export { default as LoadState } from './components/LoadState.vue';
 export { default as NoticeBar } from './components/NoticeBar.vue';
 export { default as OperationList } from './components/OperationList.vue';

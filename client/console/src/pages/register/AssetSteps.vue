@@ -1,7 +1,7 @@
 <!-- How far one asset has come towards a sale, and whose turn it is. -->
 <script setup lang="ts">
 import { computed } from 'vue';
-import { AssetName, dateTime, explain, link, LoadState, NoticeBar, t, text, useLoad } from '../../frame';
+import { AssetName, dateTime, explain, FormLinks, link, LoadState, NoticeBar, t, text, useLoad } from '../../frame';
 import CopyNotice from '../asset/CopyNotice.vue';
 import OfficerNotice from '../asset/OfficerNotice.vue';
 import StopList from '../asset/StopList.vue';
@@ -52,10 +52,11 @@ const obstacle = computed(() => steps.value.find((step) => step.state === 'block
               t(`自 ${dateTime(step.not_before_ms)} 起`, `From ${dateTime(step.not_before_ms)}`)
             }}</span>
           </div>
-          <template v-if="step.state !== 'done' && step.state !== 'later'">
+          <template v-if="step.actions.length || (step.state !== 'done' && step.state !== 'later')">
             <p>{{ text(step.sentence) }}</p>
             <ActionButtons v-if="step.actions.length" :actions="step.actions" />
-            <code v-else-if="isMyTurn(step) || step.step === 'statement'">{{ step.command }}</code>
+            <FormLinks v-else-if="step.step === 'statement'" :would-pass="step.refusal?.would_pass ?? []" />
+            <code v-else-if="isMyTurn(step)">{{ step.command }}</code>
           </template>
         </li>
       </ol>

@@ -19,7 +19,7 @@ export interface Step {
   command?: string;
   not_before_ms?: string;
   operation?: decoded.Operation;
-  refusal?: { code: string };
+  refusal?: { code: string; would_pass?: { name: string; value: string }[] };
 }
 
 /** The answer of /v1/assets/{code}/steps. */
@@ -54,13 +54,19 @@ type Progress = Awaited<ReturnType<typeof loadProgress>>;
 
 export const listActions = ({ entry, grant, leastShare }: Progress) => (grant ? [list(entry, grant, leastShare)] : []);
 
+/** A seller may draw up its listing while only statements are missing. The dry run then leads to their forms. */
+function lacksOnlyStatements({ way }: Progress, step: Step) {
+  const open = way.steps.slice(0, way.steps.indexOf(step)).filter(({ state }) => state !== 'done');
+  return step.step === 'offer' && step.state === 'later' && open.every((one) => one.step === 'statement');
+}
+
 export const isMyTurn = (step: Step) => step.state === 'ready' && step.by.includes(myId());
 
 /** Empty for a step that only the command line can sign. */
 export function stepActions(progress: Progress, step: Step): Action[] {
   const { entry, grant } = progress;
   const { record_review: reviewed, change_listing: change } = step.operation ?? {};
-  if (!isMyTurn(step)) return [];
+  if (!isMyTurn(step) && !lacksOnlyStatements(progress, step)) return [];
   if (reviewed) return [review(entry.code, reviewed.kind, reviewed.sector)];
   switch (step.step) {
     case 'grade':
