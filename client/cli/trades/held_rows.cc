@@ -42,20 +42,12 @@ std::string filter_for(const SheetTable& table, std::size_t column,
 
 }  // namespace
 
-bool chooses_status(const SheetTable& table, const RowFilter& filter) {
-    return std::ranges::any_of(filter.columns(), [&](std::size_t column) {
-        return filter.names_values_of(column) &&
-               is_sale_status_heading(table.header.cells[column].text);
-    });
-}
-
 std::string find_unfinished(const SheetTable& table, const RowFilter& filter,
                             std::vector<TradeRow>& trades) {
     std::string options;
-    const bool is_believed = chooses_status(table, filter);
     for (const std::size_t column : other_columns(table)) {
         const auto statuses = read_sale_statuses(table, column);
-        const bool is_chosen = is_believed || filter.names_values_of(column);
+        const bool is_chosen = filter.names_values_of(column);
         for (std::size_t i = 0; i < trades.size(); ++i) {
             if (statuses[i] == SaleStatus::kUnfinished && trades[i].unfinished.empty() &&
                 (!is_chosen || trades[i].status == TradeStatus::kSkipped)) {

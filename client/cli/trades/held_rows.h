@@ -14,9 +14,6 @@ namespace sanquan::cli {
 std::string find_unfinished(const SheetTable& table, const RowFilter& filter,
                             std::vector<TradeRow>& trades);
 
-// Whether --where names the wanted values of the sale's own status, which then outranks the other columns.
-bool chooses_status(const SheetTable& table, const RowFilter& filter);
-
 void hold_unfinished(const Context& context, std::vector<TradeRow>& trades);
 
 void hold_zero_prices(const Context& context, std::vector<TradeRow>& trades);

@@ -5,7 +5,6 @@
 
 #include "client/cli/shell/directory.h"
 #include "client/cli/trades/damaged_references.h"
-#include "client/cli/trades/held_rows.h"
 #include "client/cli/trades/sale_status.h"
 #include "client/cli/trades/trade_table.h"
 #include "client/cli/trades/trade_warnings.h"
@@ -175,15 +174,13 @@ void warn_of_references(TradeReview& review) {
 }
 
 void warn_of_statuses(TradeReview& review) {
-    const bool is_believed = chooses_status(review.table, review.rules.filter);
     for (const std::size_t column : other_columns(review.table)) {
         if (review.rules.filter.names_values_of(column)) {
             continue;
         }
         const auto statuses = read_sale_statuses(review.table, column);
         const auto is_passed_over = [&](std::size_t i) {
-            return statuses[i] == SaleStatus::kAside ||
-                   (is_believed && statuses[i] == SaleStatus::kUnfinished);
+            return statuses[i] == SaleStatus::kAside;
         };
         review.warn("other_status", is_passed_over, [&](std::size_t i) {
             return review.context.say(
