@@ -136,7 +136,7 @@ Result<Sent> Buyer::send(const std::vector<wire::Operation>& operations) {
         sent.refusal = find_code(member_text(refused == results.end() ? receipt : *refused, "code"))
                            .value_or(Code::kBadAnswer);
     }
-    sent.answer = std::move(answer.body);
+    sent.answer = answer.body;
     return sent;
 }
 

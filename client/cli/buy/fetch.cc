@@ -198,7 +198,7 @@ Status receive_by(Buyer& buyer, const FetchFlags& flags, IncomingFile& file, Acc
     if (access.needs_use()) {
         SANQUAN_TRY(spend_use(buyer, flags, file, access));
     }
-    const Status received = receive_file(buyer, flags, file, access.what, access.content);
+    Status received = receive_file(buyer, flags, file, access.what, access.content);
     if (received || access.what.use.empty()) {
         return received;
     }

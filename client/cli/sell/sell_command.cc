@@ -219,7 +219,7 @@ class SellRun {
     Status sign() {
         // ORDER: the note comes first, because a fingerprint whose salt was lost could never be delivered.
         SANQUAN_TRY(save());
-        const Status advanced = selling_.advance(sales_);
+        Status advanced = selling_.advance(sales_);
         SANQUAN_TRY(save());
         return advanced;
     }
