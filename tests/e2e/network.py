@@ -302,6 +302,12 @@ def heights_of(answers):
     return [int(answer["height"]) for answer in answers if answer.get("accepted")]
 
 
+def executed(node, transaction):
+    """A node that lags may still hold the transaction in its pool, and then it names no height."""
+    found = node.get(f"/v1/transactions/{transaction}")
+    return found if found and "height" in found else None
+
+
 def on_ledger(network, answers):
     """Every transaction that a client saw as final is found at its height on every running node."""
     for node in network.nodes:
@@ -310,7 +316,6 @@ def on_ledger(network, answers):
         for answer in answers:
             if not answer.get("accepted"):
                 continue
-            found = wait_for(f"{node.name} knows {answer['id']}",
-                             lambda node=node, answer=answer: node.get(f"/v1/transactions/{answer['id']}"))
+            found = wait_for(f"{node.name} has executed {answer['id']}", lambda node=node, answer=answer: executed(node, answer["id"]))
             expect(f"{answer['id']} has height {answer['height']} on {node.name}: {found}",
                    int(found["height"]) == int(answer["height"]))

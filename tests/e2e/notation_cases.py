@@ -55,7 +55,7 @@ def grant(network):
     screen(network, line, "without --price-min", f"Air quality 2024 ({FIRST_ASSET})", "2090-01-01 00:00:00 +08:00",
            "2090-01-31 23:59:59 +08:00")
     screen(network, f"{line} --price-min 1.00:CNY --constraint payAmount:eq:5.00:CNY --constraint dateTime:lteq:2090-01-15",
-           "payAmount eq CNY 5.00", without=["warning"])
+           "payment per use is CNY 5.00", without=["warning"])
     screen(network, f"cosign {file} --json", '["500"]', '["2090-01-15T23:59:59.999+08:00"]')
     screen(network, f"cosign {file} --zone UTC --lang zh", "有效期至: 2090-01-31 15:59:59 +00:00", "权利: 经营管理权")
     screen(network, f"submit {file}", "right.grant", without=["CONSTRAINT_MALFORMED"])
