@@ -1,12 +1,11 @@
 #include "node/gateway/routes/routes.h"
 
-#include "node/gateway/routes/step_routes.h"
-
 #include <algorithm>
 
 #include "ledger/base/number.h"
 #include "ledger/state/read_meter.h"
 #include "node/gateway/http/problem.h"
+#include "node/gateway/routes/step_routes.h"
 #include "node/gateway/views/readable_records.h"
 #include "node/index/index_walk.h"
 
@@ -31,8 +30,7 @@ Result<MaybeViewer> admit_reader(const RouteContext& context, const Call& call) 
         return fail(Code::kRateLimited, "too many anonymous reads from " + call.remote);
     }
     // What an answer costs is known when it is made; it is charged then, and the next one waits for it.
-    if (viewer &&
-        !context.gate.member_can_spend(viewer->account(), AdmissionGate::Clock::now())) {
+    if (viewer && !context.gate.member_can_spend(viewer->account(), AdmissionGate::Clock::now())) {
         return fail(Code::kRateLimited, "too many reads by " + viewer->organisation);
     }
     return viewer;

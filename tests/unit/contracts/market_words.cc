@@ -1,8 +1,8 @@
 // The words of the market's table.
 #include "contracts/core/records.h"
 #include "contracts/market/sale_terms.h"
-#include "contracts/rights/as_seen.h"
 #include "contracts/money/balances.h"
+#include "contracts/rights/as_seen.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
