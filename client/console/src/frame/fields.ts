@@ -1,7 +1,7 @@
 // Decides how a field of a record, an operation or a receipt is shown. Unknown fields appear as they are.
 import type { InjectionKey } from 'vue';
 import { dateTime, duration, money, percent } from './format';
-import { t, visible, word, type Text } from './language';
+import { t, text, visible, word, type Text } from './language';
 import type { Fact } from './signing/transact';
 
 /** Where this is provided, names come from it alone, by state key, and the node is never asked. */
@@ -11,20 +11,49 @@ export const ASSET_CODE = /^\d{6}[A-Z]\d{10}[0-9A-Z]$/;
 const PARTY_FIELD =
   /^(organisation|buyer|seller|sender|holder|grantor|grantee|owners?|exchange|consumer|provider|objector|operator|responsible_officer|(co)?signers?|signed|submitter|proposer|reviewer|members|payee|payer|addressees|asker|counterparty|accused|to|from|\w+_by)$/;
 const ENUM_FIELD =
-  /(^|_)(status|state|stage|mode|part|actions?|right|level|class|access|kind|change|message|roles?|review|before|operator)$|^left_operand$/;
+  /(^|_)(status|state|stage|mode|part|actions?|right|level|class|access|kind|change|message|roles?|review|before|operator|hash|profile|channel)$/;
 
 export const isParty = (name: string, value: unknown) =>
   PARTY_FIELD.test(name) && /^(X-[\w.-]+|[0-9A-Z]{18,20})$/.test(String(value));
 export const isAsset = (name: string, value: unknown) =>
   /^(asset|source|subject|code)$/.test(name) && ASSET_CODE.test(String(value));
 
+const hasOnly = (value: object, ...names: string[]) => Object.keys(value).every((key) => names.includes(key));
+export const isText = (value: unknown): value is Text => value instanceof Object && hasOnly(value, 'zh', 'en');
+
+/** Whether a field holds what a user wrote. */
+export const isWritten = (name: string) =>
+  /(^|_)(reason|reference|resolution|purposes?|identifier|catalogue|publisher|keywords|license|name|tool)$/.test(name);
+
+/** Whether a value consists of digests or keys, which tell a person nothing. */
+export const isDigest = (name: string, value: unknown): boolean =>
+  Array.isArray(value)
+    ? value.every((item) => isDigest(name, item))
+    : typeof value === 'string' && !/amount|price|total/.test(name) && /^(?:\w+[-/:])?[0-9a-f]{32,}$/.test(value);
+
+interface Constraint {
+  left_operand: string;
+  operator?: string;
+  right_operand?: string[];
+  unit?: string;
+}
+
+function constraintText({ left_operand, operator, right_operand = [], unit }: Constraint): string {
+  const limits = right_operand.map((limit) => {
+    if (unit) return /^\d+$/.test(limit) ? money(limit, unit) : `${limit} ${unit}`;
+    return left_operand === 'dateTime' && Date.parse(limit) ? dateTime(Date.parse(limit)) : limit;
+  });
+  return visible(`${word(left_operand)}${t('：', ': ')}${word(operator)} ${limits.join(t('、', ', '))}`);
+}
+
 /** The text of a value, or undefined when it has parts to list. `currency` is that of bare amounts. */
 export function fieldText(name: string, value: unknown, currency?: string): string | undefined {
   if (typeof value === 'boolean') return value ? t('是', 'Yes') : t('否', 'No');
   if (typeof value === 'object' && value) {
-    const hasOnly = (...names: string[]) => Object.keys(value).every((key) => names.includes(key));
-    if ('currency' in value && hasOnly('currency', 'amount')) return money(value as { currency: string });
-    return hasOnly('zh', 'en') ? visible(Object.values(value).filter(Boolean).join(' / ')) : undefined;
+    if ('currency' in value && hasOnly(value, 'currency', 'amount')) return money(value as { currency: string });
+    if ('left_operand' in value && hasOnly(value, 'left_operand', 'operator', 'right_operand', 'unit'))
+      return constraintText(value as Constraint);
+    return isText(value) ? text(value) : undefined;
   }
   const written = String(value ?? '');
   if (written === '0' && /^(acceptance_ms_max|owners_basis_points)$/.test(name))
@@ -34,7 +63,7 @@ export function fieldText(name: string, value: unknown, currency?: string): stri
     if (/term_ms(_max)?$|^notice_ms$|^acceptance_ms|^earlier_ms/.test(name)) return duration(written);
     if (name.endsWith('_ms')) return dateTime(written);
     if (name.endsWith('basis_points')) return percent(written);
-    if (currency && /^(amount|balance|escrow|issued|paid|price|refund|total|at_least|right_operand)/.test(name))
+    if (currency && /^(amount|balance|escrow|issued|paid|price|refund|total|at_least)/.test(name))
       return money(written, currency);
   }
   return ENUM_FIELD.test(name) && /^\w+$/.test(written) ? word(written) : visible(written);
@@ -54,3 +83,10 @@ export function factFields(facts: Fact[] = []): Record<string, unknown> {
   }
   return Object.fromEntries([...fields].map(([name, items]) => [name, items.length > 1 ? items : items[0]]));
 }
+
+/** A form's field that the ledger counts in basis points. People read and enter per cent. */
+export const isShare = ({ name, type }: { name: string; type?: string }) =>
+  type === 'FIELD_NUMBER' && name.endsWith('basis_points');
+
+export const fieldTitle = ({ name, title }: { name: string; title?: Text }) =>
+  text(title).replace(/ in basis points|（万分比）/, '') || visible(name);

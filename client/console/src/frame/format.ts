@@ -1,7 +1,7 @@
 // Money, numbers and times for people. Amounts never pass through floating point.
-import { exponents } from 'virtual:vocabulary';
+import { exponents, mediaTypes } from 'virtual:vocabulary';
 import { computed } from 'vue';
-import { locale, t } from './language';
+import { locale, t, visible } from './language';
 import { setting } from './setting';
 import { genesis } from './state';
 
@@ -83,4 +83,10 @@ export function relative(ms: Whole, now = Date.now()): string {
   const ahead = Number(ms) - now;
   const [size, , unit] = UNITS.find(([size]) => Math.abs(ahead) >= 2 * size) ?? UNITS[3];
   return new Intl.RelativeTimeFormat(locale()).format(Math.trunc(ahead / size), unit);
+}
+
+/** A media type as people know it, such as CSV. */
+export function formatName(mediaType = ''): string {
+  if (mediaType === 'application/octet-stream') return t('其他格式', 'Other format');
+  return mediaTypes.get(mediaType)?.[0].toUpperCase() ?? visible(mediaType);
 }

@@ -1,6 +1,7 @@
 // Chinese and English. Both texts stand side by side at each use, so neither can be forgotten.
 import { codes, words } from 'virtual:vocabulary';
 import { watchEffect } from 'vue';
+import { forPeople, PLAIN_SENTENCES } from './prose';
 import { setting } from './setting';
 
 export interface Text {
@@ -28,6 +29,9 @@ const ENGLISH = new Map(
     gteq: 'at least',
     lt: 'less than',
     lteq: 'at most',
+    isAnyOf: 'only',
+    isNoneOf: 'not',
+    threshold: 'Signatures needed',
     basis_points: 'Share',
     owners_basis_points: "Owners' share",
     acceptance_ms_max: 'Longest time to accept',
@@ -55,8 +59,11 @@ export function word(name = ''): string {
   return ENGLISH.get(name) ?? spaced.charAt(0).toUpperCase() + spaced.slice(1);
 }
 
-/** The sentence of docs/CODES.md for a code. */
-export const explain = (code: string) => text(codes.get(code)) || code;
+/** The sentence of docs/CODES.md for a code, without its advice for the command line. */
+export function explain(code: string): string {
+  const plain = PLAIN_SENTENCES[code];
+  return plain ? t(...plain) : forPeople(text(codes.get(code))) || code;
+}
 
 /** What to tell the reader about anything thrown. */
 export function errorText(error: unknown): string {

@@ -14,6 +14,8 @@ export class Problem extends Error {
     readonly status: number,
     readonly code: string,
     message: string,
+    /** The node's own words, which are English and meant for programmers. */
+    readonly detail = '',
   ) {
     super(message);
   }
@@ -48,7 +50,7 @@ async function request(
     await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
     return request(method, target, body, deadline);
   }
-  throw new Problem(answer.status, code, explain(code) + (detail ? ` (${detail})` : ''));
+  throw new Problem(answer.status, code, explain(code), detail);
 }
 
 export const getResponse = (path: string, query?: Query) => request('GET', path + queryText(query));

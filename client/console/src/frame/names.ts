@@ -1,6 +1,6 @@
 // Names for ids. Each function answers with the id at first, and updates its callers when the name arrives.
 import { shallowReactive, watch } from 'vue';
-import { text, type Text } from './language';
+import { text, word, type Text } from './language';
 import { get } from './ledger';
 import { genesis, me, revision } from './state';
 
@@ -18,8 +18,8 @@ function forget(paths: string[]) {
 watch(me, () => forget([...asked])); // Not every title is public.
 watch(revision, () => forget([...asked].filter((path) => !known.get(path))));
 
-function lookUp<T>(list: string, id: string, pick: (answer: T) => Text): string {
-  const path = `/v1/${list}/${encodeURIComponent(id)}`;
+function lookUp<T>(prefix: string, id: string, pick: (answer: T) => Text): string {
+  const path = prefix + encodeURIComponent(id);
   if (id && !asked.has(path)) {
     const lane = asked.add(path).size % LANES;
     lanes[lane] = lanes[lane].then(async () => {
@@ -34,8 +34,22 @@ function lookUp<T>(list: string, id: string, pick: (answer: T) => Text): string 
 }
 
 export const partyName = (id = '') =>
-  lookUp<{ organisation: { name: Text } }>('organisations', id, (found) => found.organisation.name);
+  lookUp<{ organisation: { name: Text } }>('/v1/organisations/', id, (found) => found.organisation.name);
 export const assetTitle = (code = '') =>
-  lookUp<{ dataset: { dataset: { title: Text } } }>('assets', code, (found) => found.dataset.dataset.title);
-export const sectorName = (code = '') =>
-  text(genesis.value?.sectors.find((sector) => sector.code === code)?.name) || code;
+  lookUp<{ dataset: { dataset: { title: Text } } }>('/v1/assets/', code, (found) => found.dataset.dataset.title);
+
+/** Pilot sectors are approved after genesis, so their names come from their records. */
+export function sectorName(code = ''): string {
+  type Found = { records: { record: { name: Text } }[] };
+  const founding = genesis.value?.sectors.find((sector) => sector.code === code);
+  if (founding || !genesis.value) return text(founding?.name) || code;
+  return lookUp<Found>('/v1/records?key=sector%2F', code, ({ records }) => records[0].record.name);
+}
+
+/** A role as the node writes it, such as sector-authority/S01. */
+export const roleName = (role: string) =>
+  role
+    .split('/')
+    .filter(Boolean)
+    .map((part) => (/^[A-Z]\d\d$/.test(part) ? sectorName(part) : word(part)))
+    .join(' · ');

@@ -15,7 +15,7 @@ function current() {
   const [, page, id = '', query] = /^#\/([^/?]*)\/?([^?]*)(.*)$/.exec(location.hash) ?? [];
   // Unlike decodeURIComponent, URLSearchParams accepts a truncated escape.
   return {
-    page: page || 'market',
+    page: page || 'shop',
     id: new URLSearchParams(`id=${id}`).get('id') ?? '',
     query: Object.fromEntries(new URLSearchParams(query)),
   };
@@ -29,4 +29,37 @@ export const link = (page: string, id?: string, query?: Query) =>
 
 export function go(page: string, id?: string, query?: Query): void {
   location.hash = link(page, id, query);
+}
+
+const REAL_PAGES = new Map(
+  Object.entries({ asset: 'asset', listing: 'product', order: 'order', dispute: 'dispute', proposal: 'proposal' }),
+);
+
+/** The best page for a state key such as `order/O-…`: its real page, or else its record. */
+export function recordLink(key: string): string {
+  const [kind, id, ...rest] = key.split('/');
+  const page = REAL_PAGES.get(kind);
+  return page && id && rest.length === 0 ? link(page, id) : link('record', key);
+}
+
+const TABLES: Record<string, string | undefined> = {
+  A: 'application',
+  AG: 'agreement',
+  D: 'draft',
+  F: 'franchise',
+  G: 'grant',
+  GP: 'proposal',
+  L: 'listing',
+  M: 'mandate',
+  N: 'negotiation',
+  O: 'order',
+  ST: 'statement',
+  T: 'tender',
+  V: 'voucher',
+};
+
+/** The state key of an id such as O-…, whose prefix tells its table. */
+export function keyOfId(id: string): string | undefined {
+  const [, prefix = '', digits] = /^([A-Z]+)-([0-9A-F]{24})$/.exec(id.toUpperCase()) ?? [];
+  return TABLES[prefix] && `${TABLES[prefix]}/${prefix}-${digits.toLowerCase()}`;
 }

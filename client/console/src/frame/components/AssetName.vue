@@ -11,8 +11,8 @@ const proven = inject(PROVEN_NAMES, undefined);
 </script>
 
 <template>
-  <bdi v-if="proven" :title="code">{{ text(proven(`dataset/${code}`)) || code }}</bdi>
+  <bdi v-if="proven" translate="no" :title="code">{{ text(proven(`dataset/${code}`)) || code }}</bdi>
   <a v-else-if="code" :href="link('asset', code)" :title="code"
-    ><bdi>{{ assetTitle(code) }}</bdi></a
+    ><bdi translate="no">{{ assetTitle(code) }}</bdi></a
   >
 </template>

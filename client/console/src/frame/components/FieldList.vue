@@ -1,7 +1,7 @@
-<!-- Any record in words. It hides no field that has a value, because people sign what it shows. -->
+<!-- Any record in words. Inside <details> it hides no field that has a value, because people sign what it shows there. -->
 <script setup lang="ts">
 import { computed, inject } from 'vue';
-import { PROVEN_NAMES } from '../fields';
+import { isDigest, PROVEN_NAMES } from '../fields';
 import { word } from '../language';
 import FieldValue from './FieldValue.vue';
 import StatementValues from './StatementValues.vue';
@@ -11,14 +11,14 @@ const rows = computed(() => Object.entries(props.fields ?? {}).filter(([, value]
 const proven = inject(PROVEN_NAMES, undefined);
 const form = computed(() => !proven && rows.value.find(([name]) => name === 'form')?.[1]);
 const unit = computed(() => {
-  const own: { price?: { currency?: string }; currency?: string; unit?: string } = props.fields ?? {};
-  return 'left_operand' in own ? own.unit : (own.price?.currency ?? own.currency ?? props.currency);
+  const own: { price?: { currency?: string }; currency?: string } = props.fields ?? {};
+  return own.price?.currency ?? own.currency ?? props.currency;
 });
 </script>
 
 <template>
   <dl class="field-list">
-    <div v-for="[name, value] in rows" :key="name">
+    <div v-for="[name, value] in rows" :key="name" :class="{ expert: !proven && isDigest(name, value) }">
       <dt>{{ word(name) }}</dt>
       <dd v-if="name === 'values' && typeof form === 'string' && Array.isArray(value)">
         <StatementValues :form="form" :values="value" />

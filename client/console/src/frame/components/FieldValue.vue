@@ -1,7 +1,12 @@
-<!-- One value of a FieldList. Names need not be unique, so the id stands beside each. -->
+<!-- One value of a FieldList. Names need not be unique, so an expert finds the id beside each. -->
 <script setup lang="ts">
 import { computed, inject } from 'vue';
-import { fieldText, isAsset, isParty, PROVEN_NAMES } from '../fields';
+import { fieldText, isAsset, isParty, isText, isWritten, PROVEN_NAMES } from '../fields';
+import { formatName } from '../format';
+import { text, visible } from '../language';
+import { sectorName } from '../names';
+import { regionName } from '../regions';
+import { keyOfId } from '../route';
 import { findRow, rowTitle } from '../rules';
 import AssetName from './AssetName.vue';
 import FieldList from './FieldList.vue';
@@ -11,8 +16,25 @@ import SubjectName from './SubjectName.vue';
 const props = defineProps<{ name: string; value: unknown; currency?: string }>();
 const proven = inject(PROVEN_NAMES, undefined);
 const shown = computed(() => fieldText(props.name, props.value, props.currency));
-const isRow = () => !proven && /^(form|requirement)$/.test(props.name) && findRow(props.name, String(props.value));
 const named = (table: string) => !proven || proven(`${table}/${props.value}`);
+const idClass = proven ? 'code muted' : 'expert';
+
+/** What the node calls a code. */
+const title = computed(() => {
+  const code = String(props.value);
+  if (proven) return undefined;
+  if (/^(form|requirement)$/.test(props.name)) return findRow(props.name, code) && rowTitle(props.name, code);
+  if (/sectors?$|^franchise$/.test(props.name) && /^[A-Z]\d\d$/.test(code)) return sectorName(code);
+  if (props.name === 'media_type') return formatName(code);
+  return props.name === 'region' ? regionName(code) : undefined;
+});
+const record = computed(() => {
+  if (proven || isWritten(props.name) || shown.value === undefined) return undefined;
+  return props.name === 'subject' && /^[a-z]+\/|^network$/.test(shown.value) ? shown.value : keyOfId(shown.value);
+});
+const otherLanguage = computed(() =>
+  isText(props.value) ? Object.values(props.value).find((one) => one && visible(one) !== shown.value) : undefined,
+);
 </script>
 
 <template>
@@ -23,18 +45,22 @@ const named = (table: string) => !proven || proven(`${table}/${props.value}`);
   </template>
   <FieldList v-else-if="shown === undefined" :fields="value as object" :currency="currency" />
   <span v-else-if="isParty(name, value) && named('organisation')"
-    ><PartyName :id="String(value)" /> <small class="muted">{{ value }}</small></span
+    ><PartyName :id="String(value)" /> <small :class="idClass">{{ value }}</small></span
   >
   <span v-else-if="isAsset(name, value) && named('dataset')"
-    ><AssetName :code="String(value)" /> <small class="muted">{{ value }}</small></span
+    ><AssetName :code="String(value)" /> <small :class="idClass">{{ value }}</small></span
   >
-  <span v-else-if="isRow()"
-    >{{ rowTitle(name, String(value)) }} <small class="muted">{{ value }}</small></span
+  <span v-else-if="title"
+    >{{ title }} <small class="expert">{{ value }}</small></span
   >
-  <SubjectName v-else-if="!proven && name === 'subject' && /^[a-z]+\//.test(shown)" :subject="shown" />
-  <SubjectName
-    v-else-if="!proven && /^(statement|answers?|successor|decision)$/.test(name) && shown.startsWith('ST-')"
-    :subject="`statement/${shown}`"
-  />
-  <bdi v-else :class="{ mono: /^[0-9a-f]{24,}$/.test(shown) }">{{ shown }}</bdi>
+  <SubjectName v-else-if="record" :subject="record" />
+  <span v-else-if="isText(value)" translate="no"
+    ><bdi>{{ text(value) }}</bdi
+    ><span v-if="otherLanguage" :class="{ expert: !proven }">
+      / <bdi>{{ visible(otherLanguage) }}</bdi></span
+    ></span
+  >
+  <bdi v-else :class="{ mono: /^[0-9a-f]{24,}$/.test(shown) }" :translate="isWritten(name) ? 'no' : undefined">{{
+    shown
+  }}</bdi>
 </template>

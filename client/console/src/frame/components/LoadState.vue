@@ -14,7 +14,7 @@ defineProps<{ of: Load<unknown> }>();
   <SignInPrompt v-if="!me && of.error instanceof Problem && of.error.status === 401" />
   <NoticeBar v-else-if="of.error" kind="bad">
     <div class="page-head">
-      <span>{{ errorText(of.error) }}</span>
+      <span :title="of.error instanceof Problem ? of.error.detail : undefined">{{ errorText(of.error) }}</span>
       <button class="button" type="button" :disabled="of.loading" @click="of.reload()">
         {{ t('重试', 'Try again') }}
       </button>

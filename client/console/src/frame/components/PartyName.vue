@@ -11,8 +11,8 @@ const proven = inject(PROVEN_NAMES, undefined);
 </script>
 
 <template>
-  <bdi v-if="proven" :title="id">{{ text(proven(`organisation/${id}`)) || id }}</bdi>
+  <bdi v-if="proven" translate="no" :title="id">{{ text(proven(`organisation/${id}`)) || id }}</bdi>
   <a v-else-if="id" :href="link('record', `organisation/${id}`)" :title="id"
-    ><bdi>{{ partyName(id) }}</bdi></a
+    ><bdi translate="no">{{ partyName(id) }}</bdi></a
   >
 </template>

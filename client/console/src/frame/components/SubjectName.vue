@@ -3,7 +3,7 @@
 import { computed } from 'vue';
 import { t, visible, word } from '../language';
 import { sectorName } from '../names';
-import { link } from '../route';
+import { recordLink } from '../route';
 import FieldValue from './FieldValue.vue';
 
 const { subject } = defineProps<{ subject: string }>();
@@ -14,7 +14,8 @@ const id = computed(() => subject.slice(kind.value.length + 1));
 <template>
   <FieldValue v-if="kind === 'asset' || kind === 'organisation'" :name="kind" :value="id" />
   <span v-else-if="subject === 'network'">{{ t('全网', 'The whole network') }}</span>
-  <a v-else :href="link('record', subject)"
-    ><bdi>{{ visible(`${kind === 'sector' ? sectorName(id) : word(kind)} ${id}`) }}</bdi></a
-  >
+  <span v-else>
+    <a :href="recordLink(subject)" :title="id">{{ kind === 'sector' ? sectorName(id) : visible(word(kind)) }}</a>
+    {{ ' ' }}<bdi :class="{ expert: kind !== 'node' }" translate="no">{{ visible(id) }}</bdi>
+  </span>
 </template>

@@ -19,15 +19,3 @@ const words = ref('');
     />
   </form>
 </template>
-
-<style scoped>
-form {
-  flex: 0 1 380px;
-}
-@media (max-width: 700px) {
-  form {
-    order: 1;
-    flex-basis: 100%;
-  }
-}
-</style>

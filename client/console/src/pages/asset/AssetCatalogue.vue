@@ -1,18 +1,22 @@
 <script setup lang="ts">
 // The assets that the reader may see, found by words and narrowed by filters with counts.
 import { computed, ref, watchEffect } from 'vue';
-import { count, go, link, me, partyName, route, sectorName, t, visible, word } from '../../frame';
+import { count, formatName, go, link, me, partyName, route, sectorName, t, visible, word } from '../../frame';
+import { isParty } from '../../frame/fields';
 import AssetList from './AssetList.vue';
 
 const VALUES_SHOWN = 6;
+// A seller's own catalogue bears its id.
+const catalogueName = (name: string) => (isParty('owner', name) ? partyName(name) : visible(name));
 const FILTERS: Record<string, [zh: string, en: string, show: (value: string) => string]> = {
+  for_sale: ['在售', 'For sale', () => t('在售', 'For sale')],
   sector: ['行业', 'Sector', sectorName],
   owner: ['所有权人', 'Owner', partyName],
   publisher: ['发布单位', 'Publisher', visible],
   access: ['开放程度', 'Access', word],
   license: ['许可协议', 'Licence', visible],
-  format: ['数据格式', 'Format', visible],
-  catalogue: ['所属目录', 'Catalogue', visible],
+  format: ['数据格式', 'Format', formatName],
+  catalogue: ['所属目录', 'Catalogue', catalogueName],
 };
 
 const filter = computed(() =>
@@ -49,6 +53,7 @@ watchEffect(() => (words.value = route.query.q ?? ''));
           v-for="(value, name) in filter"
           :key="name"
           class="badge"
+          translate="no"
           :href="narrowed(String(name), '')"
           :title="t('取消此条件', 'Remove this filter')"
         >
@@ -61,6 +66,7 @@ watchEffect(() => (words.value = route.query.q ?? ''));
       <AssetList ref="list" :filter="{ ...filter, facets: true }" />
     </section>
     <aside v-if="counts?.total" class="card stack" :aria-label="t('筛选', 'Filters')">
+      <a v-if="!filter.for_sale" :href="narrowed('for_sale', 'true')">{{ t('只看在售数据', 'Only data for sale') }}</a>
       <template v-for="([zh, en, show], name) in FILTERS" :key="name">
         <section v-if="valuesOf(name).length">
           <h3>{{ t(zh, en) }}</h3>
@@ -69,7 +75,8 @@ watchEffect(() => (words.value = route.query.q ?? ''));
             :key="one.value"
             :href="narrowed(name, one.value)"
           >
-            <span>{{ show(one.value) }}</span> <span class="num muted">{{ count(one.count) }}</span>
+            <span :translate="name === 'sector' || name === 'access' ? undefined : 'no'">{{ show(one.value) }}</span>
+            <span class="num muted">{{ count(one.count) }}</span>
           </a>
           <button
             v-if="unfolded !== name && valuesOf(name).length > VALUES_SHOWN"

@@ -3,6 +3,8 @@
 import { type Query, link, t, text, word } from '../../frame';
 import PagedList from '../market/PagedList.vue';
 import { usePages } from '../market/pages';
+import OfferLink from '../shop/OfferLink.vue';
+import { useOffers } from '../shop/offers';
 import OwnerList from './OwnerList.vue';
 import type { AssetsPage } from './answers';
 import { toneOf } from './tone';
@@ -14,6 +16,7 @@ const assets = usePages(
   (answer: AssetsPage) => answer.assets,
   20,
 );
+const offersOf = useOffers(() => assets.items.map(({ code }) => code));
 defineExpose({ load: assets.load });
 </script>
 
@@ -31,8 +34,8 @@ defineExpose({ load: assets.load });
         <tbody>
           <tr v-for="{ code, title, asset, effective_status, gone } in assets.items" :key="code">
             <td>
-              <a :href="link('asset', code)">{{ text(title) || code }}</a>
-              <div class="mono muted">{{ code }}</div>
+              <a :href="link('asset', code)" :title="code" translate="no">{{ text(title) || code }}</a>
+              <OfferLink :offers="offersOf(code)">{{ t('在售：', 'For sale:') }}</OfferLink>
             </td>
             <td><OwnerList :owners="asset.owners" /></td>
             <td>

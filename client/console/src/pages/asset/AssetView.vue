@@ -18,7 +18,11 @@ import {
   useLoad,
   word,
 } from '../../frame';
+import SaleButton from '../money/SaleButton.vue';
+import AssetAlerts from '../alert/AssetAlerts.vue';
 import StatementList from '../policy/StatementList.vue';
+import OfferLink from '../shop/OfferLink.vue';
+import { useOffers } from '../shop/offers';
 import CopyNotice from './CopyNotice.vue';
 import FreezeButton from './FreezeButton.vue';
 import OfficerNotice from './OfficerNotice.vue';
@@ -37,8 +41,9 @@ const path = `/v1/assets/${encodeURIComponent(props.code)}`;
 const loaded = useLoad(() => get<Asset>(path), { live: true });
 const provenance = useLoad(() => get<Provenance>(`${path}/provenance`));
 const shown = computed(() => loaded.data);
+const offersOf = useOffers(() => [props.code]);
 const licence = computed(() => shown.value?.details?.license_name || shown.value?.dataset.dataset?.license);
-const title = computed(() => text(shown.value?.dataset.dataset?.title ?? {}) || props.code);
+const title = computed(() => text(shown.value?.dataset.dataset?.title ?? {}));
 
 // Only the state is read at every block. When it changes, the other parts must not contradict it.
 watch(
@@ -49,7 +54,10 @@ watch(
 
 <template>
   <div class="page-head">
-    <h1>{{ title }}</h1>
+    <div>
+      <p class="eyebrow">{{ t('数据资产', 'Data asset') }}</p>
+      <h1 translate="no">{{ title || (loaded.error ? code : '…') }}</h1>
+    </div>
     <div v-if="shown" class="no-print">
       <VoucherButton :record="`asset/${code}`">{{ t('下载权属凭证', 'Ownership voucher') }}</VoucherButton>
       <FreezeButton :shown="shown" />
@@ -58,6 +66,7 @@ watch(
   <LoadState :of="loaded">
     <div v-if="shown" class="stack">
       <StopNotice :shown="shown" />
+      <AssetAlerts :code="code" />
       <CopyNotice :code="code" :copy="shown.copy" />
       <OfficerNotice :code="code" :officer="shown.officer_must_sign" />
       <NoticeBar v-if="shown.gone" kind="warn">{{
@@ -67,7 +76,9 @@ watch(
         )
       }}</NoticeBar>
       <section class="card">
-        <p v-if="text(shown.details?.description)" class="description">{{ text(shown.details?.description) }}</p>
+        <p v-if="text(shown.details?.description)" class="description" translate="no" tabindex="0">
+          {{ text(shown.details?.description) }}
+        </p>
         <dl class="summary">
           <div>
             <dt>{{ t('当前状态', 'State now') }}</dt>
@@ -81,7 +92,7 @@ watch(
           </div>
           <div>
             <dt>{{ t('资产编码', 'Asset code') }}</dt>
-            <dd>{{ code }}</dd>
+            <dd class="code">{{ code }}</dd>
           </div>
           <div>
             <dt>{{ t('行业', 'Sector') }}</dt>
@@ -97,7 +108,7 @@ watch(
           </div>
           <div v-if="licence">
             <dt>{{ t('许可协议', 'Licence') }}</dt>
-            <dd>{{ licence }}</dd>
+            <dd translate="no">{{ licence }}</dd>
           </div>
           <div v-if="shown.channel">
             <dt>{{ t('流通渠道', 'Channel') }}</dt>
@@ -109,12 +120,15 @@ watch(
           </div>
         </dl>
         <p class="row no-print">
-          <a v-if="toneOf(shown.effective_status) === 'good'" :href="link('desk', 'buy', { asset: code })">{{
-            t('购买许可', 'Buy a licence')
-          }}</a>
+          <OfferLink :offers="offersOf(code)">{{ t('购买许可：', 'Buy a licence:') }}</OfferLink>
           <a :href="link('market', '', { day: 'all', asset: code })">{{ t('全部交易', 'All trades') }}</a>
           <a v-if="me" :href="link('register', code)">{{ t('挂牌进度', 'Steps to a listing') }}</a>
         </p>
+        <SaleButton
+          v-if="me && toneOf(shown.effective_status) !== 'bad'"
+          :code="code"
+          :owners="shown.asset.owners.map((one) => one.organisation)"
+        />
         <details>
           <summary>{{ t('完整登记信息', 'Full registration') }}</summary>
           <FieldList :fields="{ ...shown.dataset.dataset, ...shown.asset }" />
@@ -151,6 +165,9 @@ watch(
   margin: 0 0 16px;
   overflow-y: auto;
   white-space: pre-line;
+}
+details {
+  margin-top: 10px;
 }
 dt {
   color: var(--muted);

@@ -151,7 +151,7 @@ onMounted(reset);
           @click="chosenId = box.id"
         >
           <small>{{ caption }}</small>
-          <strong>{{ name }}</strong>
+          <strong translate="no">{{ name }}</strong>
           <span v-if="box.role !== 'subject'" class="label">{{ label }}</span>
         </button>
       </div>

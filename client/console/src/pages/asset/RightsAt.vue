@@ -65,7 +65,7 @@ const grants = computed(() => rights.value?.grants.map((held) => ({ ...held, ...
     <LoadState :of="answer">
       <template v-if="rights">
         <NoticeBar v-if="rights.state !== 'OK'" kind="warn" :title="explain(rights.state)" />
-        <div class="scroll">
+        <div class="scroll" tabindex="0">
           <table class="table">
             <thead>
               <tr>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The stops on an asset or a listing: what each is, who made it and why, when it ends, and how its appeal stands.
-import { PartyName, dateTime, link, rowTitle, t, visible, word } from '../../frame';
+import { PartyName, dateTime, recordLink, rowTitle, t, visible, word } from '../../frame';
 import type { Stop } from './answers';
 
 defineProps<{ stops?: Stop[] }>();
@@ -21,9 +21,9 @@ function deadlineOf(decideBy: string): string {
 <template>
   <ul v-if="stops?.length" :aria-label="t('停止措施', 'Stops')">
     <li v-for="(stop, index) in stops" :key="index">
-      <div class="facts">
+      <div class="terms">
         <b>{{ word(stop.kind) }}</b>
-        <a v-if="stop.form && stop.by" :href="link('record', stop.stop)">{{ rowTitle('form', stop.form) }}</a>
+        <a v-if="stop.form && stop.by" :href="recordLink(stop.stop)">{{ rowTitle('form', stop.form) }}</a>
         <span v-else-if="stop.form">{{ rowTitle('form', stop.form) }}</span>
         <span v-else-if="stop.kind === 'NEGATIVE_REVIEW'">{{ word(stop.stop.split('/')[2]) }}</span>
         <span v-else-if="stop.stop.startsWith('organisation/')"
@@ -34,19 +34,19 @@ function deadlineOf(decideBy: string): string {
         <span v-if="stop.due_ms">{{ t('答复截止', 'Answer by') }} {{ dateTime(stop.due_ms) }}</span>
       </div>
       <div v-if="stop.reason">
-        {{ t('理由：', 'Reason: ') }}<bdi>{{ visible(stop.reason) }}</bdi>
+        {{ t('理由：', 'Reason: ') }}<bdi translate="no">{{ visible(stop.reason) }}</bdi>
       </div>
       <div v-if="stop.appeal">
         <span class="badge warn">{{ t('申诉中', 'Under appeal') }}</span>
         {{ deadlineOf(stop.appeal.decide_by_ms) }}
         <div v-if="stop.appeal.by">
           <PartyName :id="stop.appeal.by" />{{ t('的申诉理由：', ' appealed: ')
-          }}<bdi>{{ visible(stop.appeal.reason ?? '') }}</bdi>
+          }}<bdi translate="no">{{ visible(stop.appeal.reason ?? '') }}</bdi>
         </div>
       </div>
       <div v-else-if="stop.decision">
         <PartyName :id="stop.decision.by" />{{ t('裁定维持：', ' upheld it: ')
-        }}<bdi>{{ visible(stop.decision.reason ?? '') }}</bdi>
+        }}<bdi translate="no">{{ visible(stop.decision.reason ?? '') }}</bdi>
       </div>
     </li>
   </ul>
@@ -65,7 +65,7 @@ li {
   padding-left: 12px;
   border-left: 2px solid var(--bad);
 }
-.facts {
+.terms {
   display: flex;
   flex-wrap: wrap;
   gap: 0 18px;

@@ -25,7 +25,7 @@ defineProps<{ shown: Asset }>();
           : t('领导小组尚未追认。', 'The leading group has not ratified this yet.')
       }}
       <div v-if="!shown.stops">
-        {{ t('理由：', 'Reason: ') }}<bdi>{{ shown.freeze.reason }}</bdi>
+        {{ t('理由：', 'Reason: ') }}<bdi translate="no">{{ shown.freeze.reason }}</bdi>
       </div>
     </template>
     <StopList :stops="shown.stops" />

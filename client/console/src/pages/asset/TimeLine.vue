@@ -44,11 +44,12 @@ const events = computed(() =>
           <div class="what">
             <template v-for="(part, index) in sentence" :key="index">
               <bdi v-if="typeof part === 'string'">{{ part }}</bdi>
+              <bdi v-else-if="'written' in part" translate="no">{{ part.written }}</bdi>
               <PartyName v-else :id="part.party" />
             </template>
             <div v-if="entry.code !== 'OK'" class="muted">{{ explain(entry.code) }}</div>
             <div v-else-if="reason" class="muted">
-              {{ t('理由：', 'Reason: ') }}<bdi>{{ reason }}</bdi>
+              {{ t('理由：', 'Reason: ') }}<bdi translate="no">{{ reason }}</bdi>
             </div>
           </div>
         </li>

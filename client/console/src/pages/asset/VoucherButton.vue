@@ -2,6 +2,7 @@
 // Saves the voucher of a trade, of a transaction, or of a record now or at a height.
 import { ElButton } from 'element-plus';
 import { downloadProof, get, useAttempt } from '../../frame';
+import { saveTradeVoucher } from '../order/voucher';
 
 const props = defineProps<{ trade?: string; transaction?: string; record?: string; at?: string; link?: boolean }>();
 const { busy, failure, attempt } = useAttempt();
@@ -9,7 +10,7 @@ const { busy, failure, attempt } = useAttempt();
 async function save(): Promise<void> {
   const { trade, transaction, record = '', at } = props;
   try {
-    if (trade) return await downloadProof(`${trade}.voucher`, '/v1/proofs/trade', { id: trade });
+    if (trade) return await saveTradeVoucher(trade);
   } catch (error) {
     // A sale under older rules has only its transaction's voucher.
     if ((error as { code?: string }).code !== 'UNSUPPORTED') throw error;

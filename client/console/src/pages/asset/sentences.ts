@@ -89,12 +89,12 @@ const SENTENCES: Record<string, [string, string]> = {
 };
 const PARTIES = ['holder', 'buyer', 'seller', 'objector', 'owner'];
 
-/** Plain text, or an organisation that the page shows by name. */
-export type Part = string | { party: string };
+/** Plain text, a user's text, or an organisation that the page shows by name. */
+export type Part = string | { written: string } | { party: string };
 
 function partOf(name: string, value: unknown): Part | undefined {
   if (!value || (name === 'until_ms' && value === '0')) return undefined;
-  if (name === 'title') return text(value as Text);
+  if (name === 'title') return { written: text(value as Text) };
   if (typeof value !== 'string') return (value as Money).currency ? money(value as Money) : undefined;
   if (PARTIES.includes(name)) return { party: value };
   return name.endsWith('_ms') ? date(value) : word(value).toLowerCase();

@@ -49,16 +49,16 @@ const stalled = computed(
     <NoticeBar v-if="stalled" kind="bad" :title="t('账本未按时出块', 'Blocks are overdue')">
       {{
         t(
-          '请先核对本机时钟，再请运维人员运行 sanquan doctor。',
-          'Check this device’s clock, then ask an operator to run sanquan doctor.',
+          '请先核对本机时钟，再请运维人员检查节点。',
+          'Check this device’s clock, then ask an operator to examine the nodes.',
         )
       }}
     </NoticeBar>
     <NoticeBar v-if="margin === undefined" :title="t('此处只能看到部分节点', 'Only some nodes can be seen from here')">
       {{
         t(
-          '如需比对所有节点，请用列有全部节点的配置运行 sanquan console。',
-          'To compare them all, run sanquan console with a profile that lists every node.',
+          '如需比对所有节点，请向运维人员索取连接全部节点的控制台地址。',
+          'To compare them all, ask an operator for a console that is connected to every node.',
         )
       }}
     </NoticeBar>
@@ -91,14 +91,18 @@ const stalled = computed(
     >
       {{
         t(
-          `请保全 ${witnesses} 日志中的 evidence 事件，并交给领导小组。`,
-          `Preserve the “evidence” events in the logs of ${witnesses}, and give them to the leading group.`,
+          `请保全 ${witnesses} 日志中的作恶证据，并交给领导小组。`,
+          `Preserve the evidence in the logs of ${witnesses}, and give them to the leading group.`,
         )
       }}
     </NoticeBar>
     <NoticeBar v-for="row in troubled" :key="row.name" :kind="row.tone" :title="`${row.name} · ${row.label}`">
       {{ row.advice }}
-      <div class="mono">{{ row.status?.halted || row.status?.divergence || row.status?.abstaining }}</div>
+      <details>
+        <summary>{{ t('供运维人员参考', 'For its operator') }}</summary>
+        <p class="code">{{ row.forOperators }}</p>
+        <p class="code">{{ row.status?.halted || row.status?.divergence || row.status?.abstaining }}</p>
+      </details>
     </NoticeBar>
     <div class="stats">
       <div class="stat">
@@ -129,21 +133,19 @@ const stalled = computed(
               <th>{{ t('运营机构', 'Run by') }}</th>
               <th>{{ t('角色', 'Role') }}</th>
               <th class="num">{{ t('高度', 'Height') }}</th>
-              <th>{{ t('状态根', 'State root') }}</th>
               <th class="num">{{ t('已连节点', 'Peers') }}</th>
               <th class="num">{{ t('所见作恶证据', 'Evidence seen') }}</th>
             </tr>
           </thead>
           <tbody>
             <tr v-for="row in rows" :key="row.name">
-              <td :title="row.status?.build">{{ row.name }}</td>
+              <td :title="row.status?.build" translate="no">{{ row.name }}</td>
               <td>
-                <span class="badge" :class="row.tone">{{ row.label }}</span>
+                <span class="badge" :class="row.tone" :title="row.status?.state_root">{{ row.label }}</span>
               </td>
               <td><PartyName :id="row.node.organisation" /></td>
               <td>{{ row.validator_now ? t('验证节点', 'Validator') : t('审计节点', 'Audit node') }}</td>
               <td class="num">{{ count(row.status?.height ?? '–') }}</td>
-              <td class="mono" :title="row.status?.state_root">{{ row.status?.state_root.slice(0, 12) ?? '–' }}</td>
               <td class="num">{{ row.status?.peers_connected ?? '–' }}</td>
               <td class="num">{{ evidence.get(row.name) ?? '–' }}</td>
             </tr>
@@ -162,19 +164,23 @@ const stalled = computed(
             )
           }}</b>
           ·
-          <a v-if="epoch.decided_by" :href="link('search', epoch.decided_by)">{{ epoch.decided_by }}</a>
+          <a v-if="epoch.decided_by" :href="link('search', epoch.decided_by)">{{
+            t('查看决定', 'see the decision')
+          }}</a>
           <span v-else>{{ t('创世时确定', 'set at genesis') }}</span>
-          <p class="muted">{{ epoch.validators.map(({ name }) => name).join(', ') }}</p>
+          <p class="muted" translate="no">{{ epoch.validators.map(({ name }) => name).join(', ') }}</p>
         </div>
       </section>
       <section v-if="status" class="card">
-        <h2>{{ t('创世摘要', 'Genesis digest') }}</h2>
-        <p class="mono">{{ status.chain_id }}</p>
+        <h2>
+          {{ t('创世摘要', 'Genesis digest') }} · <bdi translate="no">{{ genesis?.network }}</bdi>
+        </h2>
+        <p class="code">{{ status.chain_id }}</p>
         <p class="muted">
           {{
             t(
-              `网络“${genesis?.network}”创建于 ${dateTime(genesis?.time_ms)}。任何人凭此摘要即可验证其凭证。`,
-              `The network “${genesis?.network}” began at ${dateTime(genesis?.time_ms)}. This digest is all that anyone needs to verify its vouchers.`,
+              `本网络创建于 ${dateTime(genesis?.time_ms)}。任何人凭此摘要即可验证其凭证。`,
+              `The network began at ${dateTime(genesis?.time_ms)}. This digest is all that anyone needs to verify its vouchers.`,
             )
           }}
         </p>

@@ -37,7 +37,12 @@ export function conditionOf(report?: { verdict: Verdict; status?: NodeStatus }):
   return report?.verdict === 'agrees' && report.status?.abstaining ? 'abstaining' : (report?.verdict ?? 'unseen');
 }
 
-export function describe(condition: Condition): { label: string; tone?: 'good' | 'bad' | 'warn'; advice?: string } {
+export function describe(condition: Condition): {
+  label: string;
+  tone?: 'good' | 'bad' | 'warn';
+  advice?: string;
+  forOperators?: string;
+} {
   switch (condition) {
     case 'agrees':
       return { label: t('一致', 'Agrees'), tone: 'good' };
@@ -48,45 +53,44 @@ export function describe(condition: Condition): { label: string; tone?: 'good' |
         label: t('落后', 'Behind'),
         tone: 'warn',
         advice: t(
-          '节点会自行追赶。如果高度不再增长，请其运维人员运行 sanquan doctor。',
-          'It catches up by itself. If its height stops rising, ask its operator to run sanquan doctor.',
+          '节点会自行追赶。如果高度不再增长，请其运维人员检查。',
+          'It catches up by itself. If its height stops rising, ask its operator to examine it.',
         ),
+        forOperators: 'sanquan doctor',
       };
     case 'silent':
       return {
         label: t('无应答', 'No answer'),
         tone: 'warn',
-        advice: t(
-          '请联系其运维人员启动节点，并运行 sanquan doctor。',
-          'Ask its operator to start it and to run sanquan doctor.',
-        ),
+        advice: t('请联系其运维人员启动并检查节点。', 'Ask its operator to start it and examine it.'),
+        forOperators: 'sanquan doctor',
       };
     case 'abstaining':
       return {
         label: t('暂停投票', 'Not voting'),
         tone: 'warn',
-        advice: t(
-          '请其运维人员按 docs/operating/recover.md 处理。',
-          'Ask its operator to follow docs/operating/recover.md.',
-        ),
+        advice: t('请其运维人员按运维手册恢复节点。', 'Ask its operator to recover it as the manual describes.'),
+        forOperators: 'docs/operating/recover.md',
       };
     case 'disagrees':
       return {
         label: t('不一致', 'Disagrees'),
         tone: 'bad',
         advice: t(
-          '请保全其数据和日志，运行 sanquan audit status，并报告领导小组。查明之前，请勿采信有争议的区块。',
-          'Preserve its data and log, run sanquan audit status, and tell the leading group. Do not rely on the disputed blocks until the cause is known.',
+          '请保全其数据和日志，并报告领导小组。查明之前，请勿采信有争议的区块。',
+          'Preserve its data and log, and tell the leading group. Do not rely on the disputed blocks until the cause is known.',
         ),
+        forOperators: 'sanquan audit status',
       };
     case 'halted':
       return {
         label: t('已停机', 'Halted'),
         tone: 'bad',
         advice: t(
-          '它已证实故障验证节点过多。请暂停交易，由领导小组按 docs/operating/recover.md 处理。',
-          'It has proof that too many validators are faulty. Stop trading, and have the leading group follow docs/operating/recover.md.',
+          '它已证实故障验证节点过多。请暂停交易，由领导小组按运维手册重启账本。',
+          'It has proof that too many validators are faulty. Stop trading, and have the leading group restart the ledger as the manual describes.',
         ),
+        forOperators: 'docs/operating/recover.md',
       };
   }
 }

@@ -18,7 +18,7 @@ import {
 } from '../../frame';
 import ActionForm from '../desk/forms/ActionForm.vue';
 import { makeReference } from '../desk/forms/form';
-import { isReview, isSubject, loadForm, loadQuestions, signersText } from './statement';
+import { descriptionOf, isReview, isSubject, loadForm, loadQuestions, signersText } from './statement';
 import StatementList from './StatementList.vue';
 
 const { name } = defineProps<{ name: string }>();
@@ -43,13 +43,13 @@ function finish(outcome: typeof sent.value) {
 <template>
   <div class="form-view">
     <div class="page-head">
-      <h1>{{ text(row?.title) || name }}</h1>
+      <h1>{{ text(row?.title) || t('表单', 'Form') }}</h1>
       <a :href="link('policy')">{{ t('全部表单', 'All forms') }}</a>
     </div>
     <LoadState :of="loaded">
       <template v-if="row">
         <section class="card">
-          <p>{{ text(row.form.description) }}</p>
+          <p>{{ descriptionOf(row.form) }}</p>
           <dl class="field-list">
             <div v-if="row.of">
               <dt>{{ t('对象', 'About') }}</dt>
@@ -99,9 +99,8 @@ function finish(outcome: typeof sent.value) {
               }}
               <a
                 v-if="!isReview(row.form)"
-                class="mono"
                 :href="link('record', `${sent.isDraft ? 'draft' : 'statement'}/${sent.subject}`)"
-                >{{ sent.subject }}</a
+                >{{ t('查看', 'See it') }}</a
               >
             </span>
             <button class="button" @click="sent = undefined">{{ t('再填一份', 'Make another') }}</button>

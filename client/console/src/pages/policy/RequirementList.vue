@@ -22,13 +22,10 @@ const formsIn = (needs = '') =>
 <template>
   <LoadState :of="rules">
     <NoticeBar v-if="rules.data?.some(({ status }) => status === 'off')" kind="info">
-      {{
-        t(
-          '本网络尚未启用政策的默认要求。领导小组可提案启用：',
-          'The policy’s requirements are switched off here. The leading group can propose them with',
-        )
-      }}
-      <code>sanquan govern policy yunnan</code>
+      {{ t('本网络尚未启用政策的默认要求。', 'The policy’s requirements are switched off here.') }}
+      <a :href="link('proposal', '', { new: 'policy' })">{{
+        t('领导小组可提案启用。', 'The leading group can propose them.')
+      }}</a>
     </NoticeBar>
     <section class="card scroll">
       <table class="table">

@@ -65,7 +65,8 @@ const actions = computed(() => {
       >
       <span v-if="Number(terms.due_ms)">{{ t('答复截止', 'Answer by') }} {{ dateTime(terms.due_ms) }}</span>
       <span v-if="item.statement.end_reason"
-        >{{ t('终止理由：', 'Ended because: ') }}{{ visible(item.statement.end_reason) }}</span
+        >{{ t('终止理由：', 'Ended because: ')
+        }}<bdi translate="no">{{ visible(item.statement.end_reason) }}</bdi></span
       >
     </p>
     <StatementValues :form="terms.form" :values="terms.values" />

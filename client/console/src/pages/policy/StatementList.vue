@@ -43,8 +43,8 @@ const loaded = useLoad(async () => {
         <StatementCard :item="item" :forms="loaded.data.forms" :with-subject="!subject" />
       </ItemList>
     </LoadState>
-    <ActionDialog />
   </section>
+  <ActionDialog />
 </template>
 
 <style scoped>

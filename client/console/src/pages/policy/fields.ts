@@ -1,7 +1,8 @@
 // Turns a field of a form's definition into a question, and its answer into the ledger's notation.
 import type { decoded } from '@sanquan/client';
-import { actorsText, loadRowsInForce, parseMoney, t, text } from '../../frame';
-import type { Field } from '../desk/forms/form';
+import { actorsText, keyOfId, loadRowsInForce, parseMoney, t, text } from '../../frame';
+import { ASSET_CODE, fieldTitle, isShare } from '../../frame/fields';
+import { basisPoints, type Field } from '../desk/forms/form';
 import { loadRecords, type Text } from '../desk/records';
 
 /** Genesis holds most codes of these lists, so their rows alone are not the choices. */
@@ -11,6 +12,8 @@ function readMoney(answer: string) {
   const [, amount = '', currency = 'CNY'] = /^(.*?)\s*([A-Z]{3})?$/.exec(answer) ?? [];
   return parseMoney(amount, currency);
 }
+
+const recordKey = (answer: string) => keyOfId(answer) ?? (ASSET_CODE.test(answer) ? `asset/${answer}` : answer);
 
 export async function loadChoices(list: string): Promise<Field['choices']> {
   if (TYPED_LISTS.includes(list)) return undefined;
@@ -39,6 +42,11 @@ async function loadInput(field: decoded.FormField): Promise<Partial<Field>> {
     hint,
     check: (answer: string) => !isValid(answer) && hint,
   });
+  if (isShare(field))
+    return checked(
+      (answer) => basisPoints(answer) <= 10_000,
+      t('请输入 0 至 100 的百分数。', 'Enter per cent, from 0 to 100.'),
+    );
   switch (field.type) {
     case 'FIELD_NUMBER':
       return numberInput(field);
@@ -61,20 +69,12 @@ async function loadInput(field: decoded.FormField): Promise<Partial<Field>> {
     case 'FIELD_DIGEST':
       return checked(
         (answer) => /^[0-9a-f]{64}$/i.test(answer),
-        t(
-          '请输入 64 位十六进制指纹，可用 sanquan commitment make 生成。',
-          'Enter 64 hexadecimal digits, as from “sanquan commitment make”.',
-        ),
+        t('请粘贴贵方为其保存的 64 位指纹。', 'Paste the fingerprint of 64 characters that you keep for it.'),
       );
     case 'FIELD_ORGANISATION':
       return { kind: 'party', hint: actorsText(field.actors) };
-    case 'FIELD_RECORD': {
-      const example = `${field.kinds[0] ?? 'statement'}/…`;
-      return checked(
-        (answer) => answer.includes('/'),
-        t(`请输入记录的类别和编号，如 ${example}`, `Enter the record’s kind and id, such as ${example}`),
-      );
-    }
+    case 'FIELD_RECORD':
+      return checked((answer) => recordKey(answer).includes('/'), t('请粘贴该记录的编号。', 'Paste the record’s id.'));
     default:
       return {};
   }
@@ -86,16 +86,18 @@ export const inputName = ({ name }: decoded.FormField) => `value.${name}`;
 export async function loadField(field: decoded.FormField): Promise<Field> {
   return {
     name: inputName(field),
-    label: text(field.title) || field.name,
+    label: fieldTitle(field) + (isShare(field) ? t('（%）', ' (%)') : ''),
     optional: field.optional,
     many: field.many,
     ...(await loadInput(field)),
   };
 }
 
-export function ledgerValue({ type }: decoded.FormField, answer: string): string {
+export function ledgerValue({ name, type }: decoded.FormField, answer: string): string {
   const money = type === 'FIELD_MONEY' && readMoney(answer);
   if (money) return `${money.amount} ${money.currency}`;
+  if (isShare({ name, type })) return String(basisPoints(answer));
+  if (type === 'FIELD_RECORD') return recordKey(answer);
   if (type === 'FIELD_NUMBER') return String(BigInt(answer));
   return type === 'FIELD_DIGEST' ? answer.toLowerCase() : answer;
 }

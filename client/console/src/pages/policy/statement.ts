@@ -1,6 +1,7 @@
 // Builds the questions of any form from its definition, and the statement from the answers.
 import type { decoded, wire } from '@sanquan/client';
 import { actorsText, duration, get, loadRowsInForce, rowTitle, t, text, word } from '../../frame';
+import { forPeople } from '../../frame/prose';
 import { reviewForm } from '../desk/actions/decisions';
 import {
   answersTo,
@@ -36,8 +37,19 @@ export const loadStatement = (id: string) => get<Statement>(`/v1/statements/${en
 export const isSubject = (of = '') => of === 'network' || of.includes('/');
 /** record_review makes these forms, instead of make_statement. */
 export const isReview = (form: decoded.Form) => !form.review.endsWith('UNSPECIFIED');
-export const signersText = ({ signers }: decoded.Form) =>
-  actorsText(signers) || t('应作出答复的一方', 'whoever must answer');
+export const descriptionOf = ({ description }: decoded.Form) => forPeople(text(description));
+
+const AUTHORITIES = ['sector-authority', 'informatisation-authority', 'secrecy-authority', 'cyber-security-authority'];
+
+/** Leaves out qualifications that would bury the answer, since the ledger checks them before anybody signs. */
+export function signersText({ signers, answers }: decoded.Form): string {
+  const earlier = answers.map((name) => `“${rowTitle('form', name)}”`).join(t('或', ' or '));
+  if (signers.length === 0) return t(`应答复${earlier}的一方`, `whoever must answer ${earlier}`);
+  if (signers.every((actor) => actor.split('+').includes('asker')))
+    return t(`${earlier}的签署方`, `whoever signed ${earlier}`);
+  const isAnyAuthority = signers.length === AUTHORITIES.length && AUTHORITIES.every((one) => signers.includes(one));
+  return isAnyAuthority ? t('各有关主管部门', 'any competent authority') : actorsText(signers);
+}
 
 export async function loadForm(name: string): Promise<FormRow> {
   const found = (await loadForms()).find(({ key }) => key === name);
@@ -53,9 +65,7 @@ export async function loadForm(name: string): Promise<FormRow> {
 
 async function loadSubjectFields(form: decoded.Form, { of = '', answers }: Occasion): Promise<Field[]> {
   if (form.answers.length)
-    return answers
-      ? []
-      : [{ name: 'answers', label: t('所答复声明的编号', 'Id of the statement answered'), hint: 'ST-…' }];
+    return answers ? [] : [{ name: 'answers', label: t('所答复声明的编号', 'Id of the statement answered') }];
   if (isSubject(of)) return [];
   const field = { name: 'subject', label: word(of) };
   if (of === 'organisation')
@@ -152,5 +162,5 @@ export const attest = (name: string, occasion: Occasion) =>
       ? (await loadStatement(occasion.answers)).statement
       : { signer: undefined, terms: undefined };
     const record = { form: terms?.form, signer, subject: terms?.subject ?? occasion.of, values: terms?.values };
-    return { note: text(row.form.description), record, ...(await loadQuestions(row, occasion)) };
+    return { note: descriptionOf(row.form), record, ...(await loadQuestions(row, occasion)) };
   });

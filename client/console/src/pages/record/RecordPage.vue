@@ -1,15 +1,14 @@
-<!-- Any record of the state, a transaction or a block, with its voucher. -->
+<!-- Any record of the state, a transaction or a block, with its voucher. A record that has a real page leads there. -->
 <script setup lang="ts">
 import { subjects } from 'virtual:vocabulary';
+import { ref } from 'vue';
 import {
   downloadProof,
-  FieldList,
-  get,
   link,
   LoadState,
   NoticeBar,
-  OperationList,
   partyName,
+  recordLink,
   route,
   sectorName,
   t,
@@ -17,61 +16,29 @@ import {
   useLoad,
   word,
 } from '../../frame';
-import ResultList from '../../frame/components/ResultList.vue';
-import type { Receipt } from '../../frame/signing/transact';
-import { loadListing } from '../desk/records';
 import StatementList from '../policy/StatementList.vue';
-import RecordStanding from './RecordStanding.vue';
+import PartyStops from './PartyStops.vue';
+import { loadContent } from './content';
+import RecordContent from './RecordContent.vue';
 
 const key = route.id;
 const [table, ...rest] = key.split('/');
 const id = rest.join('/');
-const escaped = encodeURIComponent(id);
+const leaves = !route.query.raw && recordLink(key) !== link('record', key);
+if (leaves) location.replace(recordLink(key));
 
-const record = useLoad<{ fields?: object; receipt?: Receipt; operations?: object[] }>(async () => {
-  if (table === 'transaction') {
-    type Outcome = { height?: string; receipt?: Receipt; transaction?: { sender?: string; operations?: object[] } };
-    const { height, receipt, transaction } = await get<Outcome>(`/v1/transactions/${escaped}`);
-    return {
-      fields: { height: height ?? t('尚未入账', 'Not in a block yet'), sender: transaction?.sender },
-      receipt,
-      operations: transaction?.operations,
-    };
-  }
-  if (table === 'block') return { fields: (await get<{ header: object }>(`/v1/headers/${escaped}`)).header };
-  if (table === 'listing') {
-    // A buyer may not read the record itself, whose status also says nothing of a stop.
-    const { seller, effective_status, terms, sector, created_ms } = await loadListing(escaped);
-    return { fields: { seller, status: effective_status, terms, sector, created_ms } };
-  }
-  if (table === 'organisation') {
-    const { organisation, roles } = await get<{ organisation: object; roles: { role: string }[] }>(
-      `/v1/organisations/${escaped}`,
-    );
-    return {
-      fields: {
-        ...organisation,
-        roles: roles.map(({ role }) =>
-          role
-            .split('/')
-            .filter(Boolean)
-            .map((part) => sectorName(word(part)))
-            .join(' · '),
-        ),
-      },
-    };
-  }
-  const found = (await get<{ records: { key: string; record: object }[] }>('/v1/records', { key })).records.find(
-    (one) => one.key === key,
-  );
-  if (!found) throw new Error(t('账本中没有这条记录。', 'The ledger has no such record.'));
-  return { fields: found.record };
-});
-
+const record = useLoad(async () => (leaves ? undefined : loadContent(table, id)));
+const unfolded = ref(false);
 const { busy, failure, attempt } = useAttempt();
+
+function title(): string {
+  if (table === 'sector') return sectorName(id);
+  return table === 'block' ? t(`区块 ${id}`, `Block ${id}`) : word(table);
+}
+
 function prove() {
   const name = `${key.replaceAll('/', '-')}.sanquan`;
-  if (table === 'transaction') return downloadProof(name, `/v1/proofs/receipt/${escaped}`);
+  if (table === 'transaction') return downloadProof(name, `/v1/proofs/receipt/${encodeURIComponent(id)}`);
   return table === 'block'
     ? downloadProof(name, '/v1/proofs/checkpoint', { at: id })
     : downloadProof(name, '/v1/proofs/state', { key });
@@ -81,8 +48,9 @@ function prove() {
 <template>
   <div class="page-head">
     <div>
-      <h1>{{ table === 'organisation' ? partyName(id) : table === 'block' ? t('区块', 'Block') : word(table) }}</h1>
-      <span class="mono muted">{{ id }}</span>
+      <p class="eyebrow">{{ table === 'organisation' ? word(table) : t('账本记录', 'On the ledger') }}</p>
+      <h1 v-if="table === 'organisation'" translate="no">{{ partyName(id) }}</h1>
+      <h1 v-else>{{ title() }}</h1>
     </div>
     <div v-if="record.data" class="row no-print">
       <template v-if="table === 'organisation'">
@@ -96,11 +64,16 @@ function prove() {
   </div>
   <NoticeBar v-if="failure" kind="bad">{{ failure }}</NoticeBar>
   <LoadState :of="record">
-    <RecordStanding :id="id" :table="table" />
+    <PartyStops v-if="table === 'organisation'" :id="id" />
     <section v-if="record.data" class="card stack">
-      <FieldList :fields="record.data.fields" />
-      <OperationList v-if="record.data.operations" :operations="record.data.operations" />
-      <ResultList v-if="record.data.receipt" :receipt="record.data.receipt" />
+      <RecordContent :content="record.data" />
+      <details @toggle="unfolded = true">
+        <summary class="muted">{{ t('编号与指纹', 'Ids and fingerprints') }}</summary>
+        <div v-if="unfolded" class="stack">
+          <p class="code">{{ id }}</p>
+          <RecordContent :content="record.data" />
+        </div>
+      </details>
     </section>
     <StatementList v-if="subjects.has(table)" :subject="key" />
   </LoadState>

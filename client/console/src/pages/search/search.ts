@@ -1,5 +1,5 @@
 // Finds an id by its shape, an asset through the node's search, and other names by reading their registers.
-import { get, link, Problem, type Text } from '../../frame';
+import { get, keyOfId, link, Problem, recordLink, type Text } from '../../frame';
 import { ASSET_CODE } from '../../frame/fields';
 
 export interface Hit {
@@ -16,29 +16,14 @@ interface Page {
   next_cursor?: string;
 }
 
-const TABLES: Record<string, string> = {
-  A: 'application',
-  AG: 'agreement',
-  D: 'draft',
-  F: 'franchise',
-  G: 'grant',
-  GP: 'proposal',
-  L: 'listing',
-  M: 'mandate',
-  N: 'negotiation',
-  O: 'order',
-  ST: 'statement',
-  T: 'tender',
-  V: 'voucher',
-};
 const PAGES_PER_STEP = 20;
 const HITS_PER_STEP = 50;
 
 /** The page of the one thing that the words can name. */
 export async function addressOf(words: string): Promise<string | undefined> {
   const [upper, lower] = [words.toUpperCase(), words.toLowerCase()];
-  const [, prefix = '', digits] = /^([A-Z]+)-([0-9A-F]{24})$/.exec(upper) ?? [];
-  if (TABLES[prefix]) return link('record', `${TABLES[prefix]}/${prefix}-${digits.toLowerCase()}`);
+  const key = keyOfId(words);
+  if (key) return recordLink(key);
   const exists = (path: string) =>
     get(path).then(
       () => true,

@@ -1,0 +1,43 @@
+<!-- Whether the nodes agree. Good news waits below the page, and bad news stands above it. -->
+<script setup lang="ts">
+import { computed } from 'vue';
+import { link, NoticeBar, t } from '..';
+import { forwarded, lost, nodes } from '../pulse';
+
+defineProps<{ when: 'well' | 'troubled' }>();
+const agreeing = computed(() => nodes.value.filter(({ verdict }) => verdict === 'agrees').length);
+const well = computed(() => agreeing.value === nodes.value.length);
+const agreement = computed(() => {
+  const all = nodes.value.length;
+  if (forwarded.value) return t(`${agreeing.value}/${all} 个节点一致`, `${agreeing.value} of ${all} nodes agree`);
+  return well.value
+    ? t('本节点与法定多数一致', 'This node agrees with the quorum')
+    : t('本节点异常', 'This node has a problem');
+});
+</script>
+
+<template>
+  <template v-if="when === 'well'">
+    <a v-if="well && nodes.length" class="badge good" :href="link('network')">✓ {{ agreement }}</a>
+  </template>
+  <aside v-else-if="lost || !well" class="column" :aria-label="t('节点异常', 'Trouble with nodes')">
+    <NoticeBar v-if="lost" kind="bad" :title="t('没有节点应答', 'No node answers')">
+      {{
+        t(
+          '页面内容可能已过时。连接恢复后将自动更新。',
+          'What you see may be out of date. The page updates itself when a node returns.',
+        )
+      }}
+    </NoticeBar>
+    <a v-else class="badge bad" :href="link('network')">! {{ agreement }}</a>
+  </aside>
+</template>
+
+<style scoped>
+aside {
+  padding-top: 12px;
+}
+a {
+  text-decoration: none;
+}
+</style>

@@ -1,0 +1,139 @@
+<!-- The brand, the search, the reader's account and the menu. A phone shows one line, and the rest behind a button. -->
+<script setup lang="ts">
+import { ref, watch } from 'vue';
+import { askSignIn, language, link, me, PartyName, route, status, t } from '..';
+import { signOut } from '../session';
+import { openDialogue } from '../signing/transact';
+import { ownPages, PUBLIC_PAGES, titles } from './menu';
+import SearchBox from './SearchBox.vue';
+
+const open = ref(false);
+watch([route, me], () => (open.value = false));
+</script>
+
+<template>
+  <header class="masthead no-print" :class="{ open }">
+    <div class="column top">
+      <a class="brand" :href="link('shop')"
+        ><img src="/icon.svg" alt="" width="30" height="30" />{{ t('三权', 'Sanquan') }}</a
+      >
+      <span v-if="status?.profile === 'demo'" class="badge warn">{{ t('演示', 'Demo') }}</span>
+      <SearchBox :key="me?.id" class="folds search" />
+      <button class="quiet language" :lang="t('en', 'zh-CN')" @click="language = language === 'zh' ? 'en' : 'zh'">
+        {{ t('English', '中文') }}
+      </button>
+      <div v-if="me" class="row folds account">
+        <PartyName :id="me.id" />
+        <button class="quiet" @click="openDialogue()">{{ t('签署文件', 'Sign a file') }}</button>
+        <button class="button" @click="signOut">{{ t('退出', 'Sign out') }}</button>
+      </div>
+      <button v-else class="button" data-test="sign-in" @click="askSignIn">{{ t('登录', 'Sign in') }}</button>
+      <button class="quiet toggle" :aria-label="t('菜单', 'Menu')" :aria-expanded="open" @click="open = !open">
+        <svg width="20" height="20" aria-hidden="true">
+          <path :d="open ? 'M3 3l14 14M17 3L3 17' : 'M1 4h18M1 10h18M1 16h18'" />
+        </svg>
+      </button>
+    </div>
+    <nav class="column folds" :aria-label="t('页面', 'Pages')">
+      <div v-for="(pages, index) in [ownPages, PUBLIC_PAGES]" :key="index" @click="open = false">
+        <a
+          v-for="name in pages"
+          :key="name"
+          :href="link(name)"
+          :aria-current="name === route.page ? 'page' : undefined"
+          >{{ titles[name] }}</a
+        >
+      </div>
+    </nav>
+  </header>
+</template>
+
+<style scoped>
+.top,
+nav,
+nav > div {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 0 26px;
+}
+.top {
+  gap: 10px 12px;
+}
+.search {
+  flex: 0 1 340px;
+  margin-left: auto;
+}
+.quiet {
+  min-height: 34px;
+  border: 0;
+  background: none;
+  color: inherit;
+  font-size: 14px;
+  cursor: pointer;
+}
+.account > a {
+  font-weight: 600;
+  text-decoration: none;
+}
+.toggle {
+  display: none;
+}
+path {
+  stroke: currentcolor;
+  stroke-width: 2;
+}
+nav {
+  justify-content: space-between;
+  margin-block: 6px -12px;
+}
+nav > div + div {
+  color: #c6d3e4;
+  font-size: 14px;
+}
+nav a {
+  padding: 8px 0;
+  border-bottom: 3px solid transparent;
+  text-decoration: none;
+}
+nav a:hover {
+  border-color: #7f97b5;
+}
+nav a[aria-current] {
+  border-color: #f2c063;
+  color: #fff;
+  font-weight: 700;
+}
+@media (max-width: 700px) {
+  .masthead:not(.open) .folds {
+    display: none;
+  }
+  .top {
+    gap: 12px 6px;
+  }
+  .toggle {
+    display: flex;
+    align-items: center;
+  }
+  .language {
+    margin-left: auto;
+  }
+  .search,
+  .account {
+    order: 1;
+    flex-basis: 100%;
+  }
+  .account > a {
+    margin-right: auto;
+  }
+  nav {
+    align-items: start;
+    margin-bottom: 0;
+  }
+  nav > div {
+    flex: 1;
+    flex-direction: column;
+    align-items: start;
+  }
+}
+</style>
