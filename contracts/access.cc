@@ -12,6 +12,7 @@
 #include "contracts/market/market_rules.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/parties/key_records.h"
+#include "contracts/policy/statements.h"
 #include "contracts/registry.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -230,6 +231,51 @@ Verdict check_open_file(const ReadView& view, const Context& now, const AccessTe
     return terms.fingerprint.empty() ? refuse(Code::kAccessNoContent) : kPass;
 }
 
+// The digest that every present owner has consented to, or nothing.
+Bytes consented_sample(const ReadView& view, const Context& now, const std::string& code,
+                       const wire::AssetRecord& asset) {
+    const Bytes subject = keys::asset(code);
+    const auto consents = live_statements(view, now.time, {"sample-consent", subject});
+    std::set<Bytes> digests;
+    for (const wire::OwnershipShare& owner : asset.owners()) {
+        const auto mark =
+            std::ranges::find(consents, owner.organisation(), &wire::StatementMark::signer);
+        const auto consent =
+            mark == consents.end() ? std::nullopt : find_statement(view, mark->id());
+        digests.insert(consent ? consent->terms().evidence() : Bytes());
+    }
+    return digests.size() == 1 ? *digests.begin() : Bytes();
+}
+
+bool may_have_sample(const ReadView& view, const Context& now, const std::string& code,
+                     const wire::AssetRecord& asset) {
+    return asset.access() == wire::PUBLIC &&
+           (asset.source_class() == wire::ENTERPRISE_DATA ||
+            asset.source_class() == wire::PUBLIC_DATA) &&
+           with_all_verdicts(view, now, code, asset).level() == wire::GENERAL;
+}
+
+// Anybody gets a sample, so it needs all that a file in the open channel needs.
+Verdict judge_sample(const ReadView& view, const Context& now, const AccessQuestion& question,
+                     Access& access) {
+    const auto asset = load<wire::AssetRecord>(view, keys::asset(question.asset));
+    const Bytes digest = asset && may_have_sample(view, now, question.asset, *asset)
+                             ? consented_sample(view, now, question.asset, *asset)
+                             : Bytes();
+    // SECURITY: one code for all reasons, so that a hidden asset looks like one that does not exist.
+    if (digest.empty()) {
+        return refuse(Code::kSampleNotAllowed);
+    }
+    AccessTerms terms = terms_of_open_channel(view, question.asset);
+    SANQUAN_TRY_PASS(check_open_file(view, now, terms, question.asker));
+    SANQUAN_TRY_PASS(require_servable(view, now, terms));
+    SANQUAN_TRY_PASS(digest_not_banned(view, now, digest));
+    terms.basis = AccessBasis::kSample;
+    terms.fingerprint = digest;
+    access.terms = std::move(terms);
+    return kPass;
+}
+
 bool may_ask_about(const AccessQuestion& question, const AccessTerms& terms) {
     const bool is_party = question.asker == terms.seller ||
                           (question.asker == terms.holder && !question.only_delivers);
@@ -238,6 +284,9 @@ bool may_ask_about(const AccessQuestion& question, const AccessTerms& terms) {
 
 Verdict judge_access(const ReadView& view, const Context& now, const AccessQuestion& question,
                      Access& access) {
+    if (question.is_sample) {
+        return judge_sample(view, now, question, access);
+    }
     if (question.order.empty() && question.grant.empty()) {
         if (!is_in_open_channel(view, question.asset)) {
             return refuse(Code::kAccessNotOpen);

@@ -25,9 +25,10 @@ struct AccessQuestion {
     std::string grant;
     std::string use;           // the reference of the use that pays for this download
     std::optional<Bytes> key;  // the id of the key that signed the request
+    bool is_sample = false;    // asks about the asset's sample instead of its file
 };
 
-enum class AccessBasis : std::uint8_t { kOrder, kGrant, kOpen };
+enum class AccessBasis : std::uint8_t { kOrder, kGrant, kOpen, kSample };
 
 struct AccessTerms {
     AccessBasis basis = AccessBasis::kOpen;

@@ -4,11 +4,13 @@ import json
 import subprocess
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
+from http.client import HTTPSConnection
 from pathlib import Path
 from typing import Any
 
-from network import Network, expect, wait_for
+from network import TLS, Network, expect, wait_for
+from serving import Service
 
 Json = dict[str, Any]
 OWNER, PARTNER = "X-WEATHER", "X-PARTNER"
@@ -129,6 +131,28 @@ def sell(bin_dir: str) -> None:
         expect(f"`serve` knows the file: {served}", served.count(asset) == 1 and rain in served)
         for stranger in (PARTNER, ""):
             expect("a stranger learns no grant", "G-" not in json.dumps(market.way(asset, stranger)))
+        publicity(market, rain, last)
+
+
+def publicity(market: Market, rain: str, sale: Json) -> None:
+    head = market.file("head.csv", "day,rain\nMonday,1\n")
+    market.refused("SAMPLE_NOT_ALLOWED", "--sample", market.file("people.csv"), *TERMS, "--source", "personal", "--sample", head)
+    expect("the file is not its own sample", "whole file" in market.run("sell", rain, "--sample", rain, "--as", OWNER, code=2))
+    for signed in (["sample", "public"], []):
+        expect("each is signed once", market.sell(rain, "--sample", head, "--public")["signed"] == signed)
+    expect("visitors see the offer", market.get(f"/v1/market/listings/{sale['listing']}", "")["about"]["public"])
+    with Service(market.network.bin_dir / "sanquan", market.network.root, OWNER) as service:
+        def sample(asset: str = sale["asset"]) -> str:
+            with closing(HTTPSConnection(service.address, context=TLS, timeout=30)) as connection:
+                connection.request("GET", f"/v1/samples/{asset}")
+                return connection.getresponse().read().decode()
+
+        expect("anybody gets the sample", sample() == Path(head).read_text(encoding="utf-8"))
+        expect("a path is not a code", "BAD_REQUEST" in sample("../keys"))
+        [consent] = market.get(f"/v1/statements?subject=asset/{sale['asset']}&form=sample-consent")["statements"]
+        market.run("statements", "end", "--statement", consent["id"], "--reason", "second thoughts", "--as", OWNER)
+        expect("a later run does not consent again", market.sell(rain)["signed"] == [])
+        expect("the withdrawal counts at once", "SAMPLE_NOT_ALLOWED" in sample())
 
 
 def listed(market: Market, name: str, *terms: str) -> tuple[str, Json]:

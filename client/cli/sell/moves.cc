@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "client/cli/queries/steps_text.h"
+#include "client/cli/sell/publicity.h"
 #include "client/cli/shell/record_json.h"
 #include "ledger/base/amount.h"
 #include "ledger/codec/json_format.h"
@@ -201,6 +202,9 @@ Status add_offer(const Context& context, const Sale& sale, SaleMoves& moves) {
     listing.set_reference("sell/" + sale.file.asset + '/' +
                           member_text(member_object(sale.way, "last_listing"), "id"));
     *add_move(moves, "offer").mutable_create_listing() = std::move(listing);
+    if (is_chosen(sale, "public")) {
+        add_move(moves, "public") = public_listing(sale);
+    }
     return {};
 }
 
@@ -228,6 +232,10 @@ Status add_listing_moves(const Context& context, const SellingParty& party, cons
     if (sale.listed) {
         SANQUAN_TRY_ASSIGN(const auto planned, planned_listing(context, sale));
         if (planned.SerializeAsString() == sale.listed->SerializeAsString()) {
+            if (sale.stated.contains("public") && !sale.is_public &&
+                std::ranges::count(sale.signed_steps, "public") == 0) {
+                add_move(moves, "public") = public_listing(sale);
+            }
             return {};
         }
         add_withdrawal(member_text(sale.way, "listing"), moves);
@@ -339,6 +347,12 @@ Result<SaleMoves> next_moves(const Context& context, const SellingParty& party, 
     // Grants and stages cannot be taken back, so none is signed on a way that leads nowhere.
     // Data that cannot be delivered needs them all the same, before it is opened or processed.
     if (std::ranges::any_of(member_objects(sale.way, "steps"), stops_sale)) {
+        return moves;
+    }
+    SANQUAN_TRY(check_publicity(context, sale));
+    // Each owner consents for itself, so this never joins the moves that the co-owners must sign.
+    if (auto consent = missing_consent(party, sale)) {
+        add_move(moves, "sample") = *std::move(consent);
         return moves;
     }
     const OwnerShares owners = owners_of(sale);

@@ -7,8 +7,10 @@
 
 #include "client/cli/operations/file_digest.h"
 #include "client/cli/operations/operation_fields.h"
+#include "client/cli/sell/publicity.h"
 #include "client/cli/serve/fingerprints.h"
 #include "client/cli/serve/open_file.h"
+#include "client/cli/serve/samples.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
@@ -373,6 +375,7 @@ Status prepare_sale(Context& context, const SellingParty& party, const LostFiles
     sale.file.asset = sale.choice("asset");
     SANQUAN_TRY(settle_words(context, sale));
     SANQUAN_TRY(read_terms(context, party, sale));
+    SANQUAN_TRY(read_sample(context, sale));
     // Hashing may take minutes, so every choice is checked first.
     SANQUAN_TRY(sale.file.asset.empty() ? describe_sale(context, party, sale)
                                         : name_owners(context, party, sale));
@@ -387,6 +390,8 @@ Status save_sale(const SellingParty& party, const Sale& sale) {
         note[option] = text;
     }
     note.erase("asset");
+    // A later run must not renew a consent that was withdrawn.
+    note.erase("sample");
     if (!sale.file.asset.empty()) {
         note["asset"] = sale.file.asset;
     }
@@ -408,6 +413,9 @@ Status save_sale(const SellingParty& party, const Sale& sale) {
         std::filesystem::remove(note_path(party, {.asset = {}, .path = sale.moved_from}), ignored);
     }
     const bool is_served_here = !sale.file.asset.empty() && sale.terms.seller == party.id;
+    if (is_served_here && !sale.sample.empty()) {
+        SANQUAN_TRY(save_sample(party.folder, sale.file.asset, sale.sample));
+    }
     return is_served_here ? add_served_files(party.folder, {sale.file}) : Status();
 }
 

@@ -50,6 +50,7 @@ struct Sale {
     SaleChoices choices;
     std::set<std::string> stated = {};  // the choices of this run; the others are remembered
     Bytes fingerprint = {};
+    Bytes sample = {};
     SaleTerms terms = {};
     wire::RegisterAsset registration = {};  // only the owners, unless the file may be new
     std::filesystem::path moved_from = {};
@@ -57,6 +58,8 @@ struct Sale {
     boost::json::object way = {};  // the node's answer about its steps
     std::optional<wire::CreateListing> listed = {};
     std::optional<wire::RevenueTermsRecord> granted = {};  // of a grant that binds other parties
+    bool is_public = false;                                // visitors see its listing
+    std::set<std::string> consenting = {};  // the owners who have consented to the sample
     std::string same_content_as = {};
     std::string draft = {};  // waits for the other owners
     std::vector<std::string> signed_steps = {};

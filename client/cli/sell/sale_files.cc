@@ -73,6 +73,10 @@ Status check_sales(const Context& context, const std::vector<Sale>& sales) {
                     context.say("there are {0} files; give 1 to {1}",
                                 "共有 {0} 个文件；请提供 1 至 {1} 个", sales.size(), kSalesMax));
     }
+    if (sales.size() > 1 && sales.front().choices.contains("sample")) {
+        return fail(Code::kBadRequest,
+                    context.say("--sample goes with one file", "--sample 只能用于单个文件"));
+    }
     std::set<std::string> seen;
     for (const Sale& sale : sales) {
         std::string identifier = sale.choice("asset") + sale.choice("identifier");

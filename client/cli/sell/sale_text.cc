@@ -5,6 +5,7 @@
 
 #include "client/cli/queries/steps_text.h"
 #include "client/cli/sell/moves.h"
+#include "client/cli/sell/publicity.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/money_text.h"
 #include "client/cli/shell/record_json.h"
@@ -136,6 +137,19 @@ void add_offer_lines(const Context& context, const SellingParty& party, const Sa
     }
 }
 
+void add_publicity_lines(const Context& context, const Sale& sale, PreviewLines& lines) {
+    if (!sale.sample.empty()) {
+        lines.emplace_back(context.say("sample", "样例"),
+                           context.say("anybody may read {0}", "任何人均可查看 {0}",
+                                       visible(sale.choice("sample"))));
+    }
+    if (sale.choices.contains("public") && (!sale.listed || sale.stated.contains("public"))) {
+        lines.emplace_back(context.say("shop", "商城"),
+                           context.say("visitors see the offer, without its split or customers",
+                                       "访客可见挂牌，不含收益分配和客户"));
+    }
+}
+
 std::string lines_text(const PreviewLines& lines) {
     std::string text;
     for (const auto& [label, value] : lines) {
@@ -224,7 +238,8 @@ std::string operators_command(const Sale& sale) {
          {"price", "term", "purpose", "uses", "fee", "tax", "exchange", "until", "salt"}) {
         command += flag_with(option, sale.choice(option));
     }
-    return command + flag_with("asset", sale.file.asset);
+    return command + flag_with("asset", sale.file.asset) +
+           (sale.choices.contains("public") ? " --public" : "");
 }
 
 bool is_on_sale(const Sale& sale) {
@@ -249,6 +264,7 @@ std::string sales_preview(Context& context, const SellingParty& party,
             lines.emplace_back(context.say("asset", "资产"), visible(sale.file.asset));
         }
         add_offer_lines(context, party, sale, lines);
+        add_publicity_lines(context, sale, lines);
         PreviewLines news = lines;
         std::erase_if(news, [&](const auto& line) { return std::ranges::count(above, line) > 0; });
         text += paint(context, 'b', visible(sale.name)) +
@@ -263,7 +279,8 @@ std::string sales_report(Context& context, const SellingParty& party,
                          const std::vector<Sale>& sales) {
     std::vector<std::pair<std::string, std::string>> groups;  // what follows, and for which files
     for (const Sale& sale : sales) {
-        const std::string next = what_follows(context, party, sale, sales.size() > 1);
+        const std::string next = what_follows(context, party, sale, sales.size() > 1) +
+                                 (sale.failure ? "" : sample_advice(context, party, sale));
         auto group =
             std::ranges::find_if(groups, [&](const auto& one) { return one.first == next; });
         if (group == groups.end()) {

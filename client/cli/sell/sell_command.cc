@@ -37,6 +37,7 @@ struct SellFlags {
     bool yes = false;
     bool dry_run = false;
     bool again = false;
+    bool is_public = false;
 };
 
 struct SellOption {
@@ -75,6 +76,8 @@ constexpr auto kSellOptions = std::to_array<SellOption>({
      "在本方目录中的标识（默认为文件名）"},
     {"asset", "Continue with this registered asset, as its operator does",
      "继续办理该已登记的资产（如经营方接手时）"},
+    {"sample", "A table of at most 64 KiB that anybody may see, once all owners consent",
+     "样例表格（至多 64 KiB），全体所有权人同意后向任何人展示"},
     {"salt", "Salt of the fingerprint, hexadecimal; personal data gets a random one",
      "指纹的盐值，十六进制；个人数据自动生成"},
 });
@@ -131,6 +134,9 @@ Result<std::vector<Sale>> load_sales(Context& context, const SellingParty& party
         for (const std::string& value : values) {
             choices[option] += (choices[option].empty() ? "" : ",") + value;
         }
+    }
+    if (flags.is_public) {
+        choices["public"] = "yes";
     }
     SANQUAN_TRY(check_named_parties(context, choices));
     SANQUAN_TRY_ASSIGN(auto sales, flags.table.empty()
@@ -291,6 +297,9 @@ void add_sell_switches(Subcommand& command, const Context& context, SellFlags& f
                     context.say("A co-owner whose key is here; the others get a draft to sign",
                                 "密钥在本机的共有人；其他共有人将收到待签文件"))
         ->allow_extra_args(false);
+    command.add_flag(
+        "--public", flags.is_public,
+        context.say("Show the offer to visitors of the shop", "向商城的访客展示此挂牌"));
     command.add_flag("--wait", flags.wait,
                      context.say("Go on until the listing is open", "持续办理，直至挂牌生效"));
     command.add_flag(

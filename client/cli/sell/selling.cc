@@ -6,6 +6,7 @@
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/queries/pages.h"
 #include "client/cli/sell/later_choices.h"
+#include "client/cli/sell/publicity.h"
 #include "client/cli/shell/patience.h"
 #include "client/cli/shell/receipt_text.h"
 #include "client/cli/shell/record_json.h"
@@ -120,13 +121,15 @@ Status Selling::read_way(Sale& sale) {
                            get_page(ledger_, "/v1/market/listings/" + client::percent_encode(id)));
         const json::object& listing = member_object(answer, "listing");
         SANQUAN_TRY(from_json(member_object(listing, "terms"), sale.listed.emplace()));
+        const json::value* is_public = member_object(answer, "about").if_contains("public");
+        sale.is_public = is_public != nullptr && *is_public == true;
     }
     sale.granted.reset();
     if (const std::string grant = binding_grant(party_, sale); !grant.empty()) {
         SANQUAN_TRY_ASSIGN(const auto record, record_at("revenue/" + grant));
         SANQUAN_TRY(record.empty() ? Status() : from_json(record, sale.granted.emplace()));
     }
-    return {};
+    return read_consents(ledger_, sale);
 }
 
 Status Selling::look_at(Sale& sale) {

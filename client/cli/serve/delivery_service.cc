@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "client/cli/serve/samples.h"
 #include "client/cli/shell/problem_document.h"
 
 namespace sanquan::cli {
@@ -74,6 +75,9 @@ ServerResponse DeliveryService::answer(const ServerRequest& request) {
         return delivery_problem(request, {Code::kMethodNotAllowed, "use GET"});
     }
     const std::string path = request.target.substr(0, request.target.find('?'));
+    if (path.starts_with(kSamplesPath)) {
+        return answer_sample(request, path.substr(kSamplesPath.size()));
+    }
     if (!path.starts_with(client::kFilesPath)) {
         auto response = answer_operator(request, path);
         return response ? *std::move(response) : delivery_problem(request, response.error());
@@ -137,6 +141,35 @@ Status DeliveryService::check_offered(std::string_view query) {
     const std::string content(query.substr(std::min(end + kContent.size(), query.size())));
     SANQUAN_TRY(shelf_.open(download.asset, content));
     return {};
+}
+
+Result<Bytes> DeliveryService::permitted_sample(const LoggedRequest& asked) {
+    SANQUAN_TRY(limits_.take_request(asked.peer, nullptr, asked.received));
+    if (!is_plain_code(asked.download.asset)) {
+        return fail(Code::kBadRequest, "write /v1/samples/ASSET");
+    }
+    SANQUAN_TRY_ASSIGN(const auto access,
+                       ledger_.ask({asked.download, std::nullopt, /*is_sample=*/true}));
+    // SECURITY: a visitor is not told why, because the reason may be a freeze or a review.
+    if (access.code != Code::kOk) {
+        return fail(Code::kSampleNotAllowed);
+    }
+    return load_sample(settings_.folder, asked.download.asset, access.fingerprint);
+}
+
+ServerResponse DeliveryService::answer_sample(const ServerRequest& request,
+                                              const std::string& asset) {
+    LoggedRequest logged{std::chrono::steady_clock::now(), request.peer};
+    logged.download.asset = asset;
+    const auto sample = permitted_sample(logged);
+    ServerResponse response =
+        sample ? ServerResponse{200, {{"Content-Type", "application/octet-stream"}}, *sample}
+               : delivery_problem(request, sample.error());
+    logged.status = response.status;
+    logged.outcome = sample ? Error{Code::kOk, "sample"} : sample.error();
+    logged.bytes = sample ? sample->size() : 0;
+    log_.record(logged);
+    return response;
 }
 
 Status DeliveryService::identify(Attempt& attempt) {

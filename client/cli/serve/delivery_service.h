@@ -37,6 +37,9 @@ class DeliveryService {
     Status check_ready();
     Status check_offered(std::string_view query);
 
+    ServerResponse answer_sample(const ServerRequest& request, const std::string& asset);
+    Result<Bytes> permitted_sample(const LoggedRequest& asked);
+
     Result<ServerResponse> answer_download(Attempt& attempt);
     Status identify(Attempt& attempt);
     Result<ServerResponse> prepare_file(Attempt& attempt, const AccessAnswer& access);

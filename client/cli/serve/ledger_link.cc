@@ -23,6 +23,7 @@ std::string access_target(const AccessQuestion& question) {
     for (const auto& [name, value] : {std::pair("order", download.order),
                                       {"grant", download.grant},
                                       {"use", download.use},
+                                      {"sample", question.is_sample ? "true" : ""},
                                       {"key", question.key ? question.key->hex() : ""}}) {
         if (!value.empty()) {
             target += fmt::format("&{}={}", name, client::encode_segment(value));

@@ -23,6 +23,7 @@ namespace sanquan::cli {
 struct AccessQuestion {
     client::Download download;
     std::optional<KeyId> key;  // that signed the request
+    bool is_sample = false;
 };
 
 // The answer of /v1/access.

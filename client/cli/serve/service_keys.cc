@@ -27,6 +27,18 @@ fs::path tls_key_file(const fs::path& folder, const std::string& pin) {
     return folder / "keys" / ("tls-" + pin + ".pem");
 }
 
+// The file of a delivery key that the ledger lists; empty unless the folder has the published TLS key too.
+fs::path published_key_file(const fs::path& folder, const PublishedService& service) {
+    std::error_code ignored;
+    const auto id = std::ranges::find_if(service.delivery_keys, [&](const std::string& one) {
+        return fs::exists(delivery_key_file(folder, one), ignored);
+    });
+    return id != service.delivery_keys.end() &&
+                   fs::exists(tls_key_file(folder, service.tls_pin), ignored)
+               ? delivery_key_file(folder, *id)
+               : fs::path();
+}
+
 Status save_service_key(const fs::path& folder, const fs::path& file, const SigningKey& key) {
     SANQUAN_TRY(make_private_folder(folder));
     SANQUAN_TRY(make_private_folder(file.parent_path()));
@@ -110,44 +122,50 @@ Result<PublishedService> load_published_service(Context& context, const std::str
 
 Result<std::optional<ServiceKeys>> load_service_keys(const fs::path& folder,
                                                      const PublishedService& service) {
-    std::error_code ignored;
-    const auto id = std::ranges::find_if(service.delivery_keys, [&](const std::string& one) {
-        return fs::exists(delivery_key_file(folder, one), ignored);
-    });
-    const fs::path tls_file = tls_key_file(folder, service.tls_pin);
-    if (id == service.delivery_keys.end() || !fs::exists(tls_file, ignored)) {
+    const fs::path delivery_file = published_key_file(folder, service);
+    if (delivery_file.empty()) {
         return std::optional<ServiceKeys>();
     }
     SANQUAN_TRY_ASSIGN(const auto passphrase, load_passphrase((folder / "passphrase").string()));
-    SANQUAN_TRY_ASSIGN(auto delivery,
-                       load_key(delivery_key_file(folder, *id).string(), passphrase));
-    SANQUAN_TRY_ASSIGN(auto tls, load_key(tls_file.string(), passphrase));
+    SANQUAN_TRY_ASSIGN(auto delivery, load_key(delivery_file.string(), passphrase));
+    SANQUAN_TRY_ASSIGN(auto tls,
+                       load_key(tls_key_file(folder, service.tls_pin).string(), passphrase));
     return std::optional(ServiceKeys{std::move(delivery), std::move(tls)});
+}
+
+bool has_service_keys(const fs::path& folder, const PublishedService& service) {
+    return !published_key_file(folder, service).empty();
+}
+
+Result<NewServiceKeys> make_service_keys(Context& context, const fs::path& folder,
+                                         const std::string& seller, KeyAlgorithm algorithm) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    const auto delivery = SigningKey::generate(algorithm);
+    const auto tls = SigningKey::generate(KeyAlgorithm::kEcdsaP256);
+    SANQUAN_TRY_ASSIGN(const auto pin, spki_hash(tls));
+    NewServiceKeys made{{}, delivery.id().hex(), pin.hex()};
+    SANQUAN_TRY(save_service_key(folder, delivery_key_file(folder, made.key_id), delivery));
+    SANQUAN_TRY(save_service_key(folder, tls_key_file(folder, made.tls_pin), tls));
+    *made.registration.mutable_key() = to_wire(delivery.public_key());
+    made.registration.set_possession(
+        delivery.sign(possession_message(profile->chain, seller, delivery.public_key())));
+    return made;
 }
 
 Status replace_service_keys(Context& context, const fs::path& folder,
                             const PublishedService& service, const std::string& address,
                             const fs::path& out) {
-    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(const auto ordinary, signing_keys(context)(service.seller));
-    // The chain may allow only some algorithms, and it allows that of the seller's own key.
-    const auto delivery = SigningKey::generate(ordinary.front()->public_key().algorithm);
-    const auto tls = SigningKey::generate(KeyAlgorithm::kEcdsaP256);
-    SANQUAN_TRY_ASSIGN(const auto pin, spki_hash(tls));
-    const fs::path delivery_file = delivery_key_file(folder, delivery.id().hex());
-    const fs::path tls_file = tls_key_file(folder, pin.hex());
-    SANQUAN_TRY(save_service_key(folder, delivery_file, delivery));
-    SANQUAN_TRY(save_service_key(folder, tls_file, tls));
-
+    SANQUAN_TRY_ASSIGN(const auto made,
+                       make_service_keys(context, folder, service.seller,
+                                         ordinary.front()->public_key().algorithm));
     auto operations = delivery_key_revocations(service, "replaced");
-    auto& registration = *operations.emplace_back().mutable_add_delivery_key()->mutable_key();
-    *registration.mutable_key() = to_wire(delivery.public_key());
-    registration.set_possession(
-        delivery.sign(possession_message(profile->chain, service.seller, delivery.public_key())));
-    operations.push_back(service_publication(address, pin.hex()));
+    *operations.emplace_back().mutable_add_delivery_key()->mutable_key() = made.registration;
+    operations.push_back(service_publication(address, made.tls_pin));
     SANQUAN_TRY(send_service_change(context, service.seller, std::move(operations), out));
     if (out.empty()) {
-        remove_other_keys(delivery_file, tls_file);
+        remove_other_keys(delivery_key_file(folder, made.key_id),
+                          tls_key_file(folder, made.tls_pin));
     }
     return {};
 }

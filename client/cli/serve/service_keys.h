@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "client/cli/shell/command.h"
+#include "ledger/codec/transaction.pb.h"
 #include "ledger/crypto/signing_key.h"
 
 namespace sanquan::cli {
@@ -27,12 +28,26 @@ struct ServiceKeys {
     SigningKey tls;
 };
 
+// Keys that are saved in the folder, and not published yet.
+struct NewServiceKeys {
+    wire::KeyRegistration registration;
+    std::string key_id;
+    std::string tls_pin;
+};
+
 // `as` is an alias or an id.
 Result<PublishedService> load_published_service(Context& context, const std::string& as);
 
 // The folder's keys, if the ledger lists both of them.
 Result<std::optional<ServiceKeys>> load_service_keys(const std::filesystem::path& folder,
                                                      const PublishedService& service);
+
+// The same question, without opening them.
+bool has_service_keys(const std::filesystem::path& folder, const PublishedService& service);
+
+// Pass the algorithm of the seller's own key, because the chain may allow no other.
+Result<NewServiceKeys> make_service_keys(Context& context, const std::filesystem::path& folder,
+                                         const std::string& seller, KeyAlgorithm algorithm);
 
 // The next three sign with the seller's ordinary keys. With a file `out`, they write the transaction for other signers.
 

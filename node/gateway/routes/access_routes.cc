@@ -34,6 +34,12 @@ Result<contracts::AccessQuestion> read_access_question(const Call& call, const V
     if (question.order.empty() && question.grant.empty() && question.asset.empty()) {
         return fail(Code::kBadRequest, "give order or grant, or the asset for the open channel");
     }
+    if (const auto sample = call.parameter("sample")) {
+        if (*sample != "true" || !question.order.empty() || !question.grant.empty()) {
+            return fail(Code::kBadRequest, "give sample=true with the asset alone");
+        }
+        question.is_sample = true;
+    }
     if (const auto text = call.parameter("key")) {
         const auto id = KeyId::parse(*text);
         if (!id) {
@@ -47,6 +53,9 @@ Result<contracts::AccessQuestion> read_access_question(const Call& call, const V
 std::string_view basis_name(contracts::AccessBasis basis) {
     if (basis == contracts::AccessBasis::kOpen) {
         return "OPEN";
+    }
+    if (basis == contracts::AccessBasis::kSample) {
+        return "SAMPLE";
     }
     return basis == contracts::AccessBasis::kOrder ? "ORDER" : "GRANT";
 }
@@ -126,7 +135,7 @@ Result<Answer> show_service(const RouteContext& context, const Call& call) {
 }  // namespace
 
 void add_access_routes(Router& router, const RouteContextPtr& context) {
-    router.add("GET", "/v1/access", {"asset", "order", "grant", "use", "key"},
+    router.add("GET", "/v1/access", {"asset", "order", "grant", "use", "key", "sample"},
                member_read(context, [context](const Call& call, const Viewer& viewer) {
                    return show_access(*context, call, viewer);
                }));

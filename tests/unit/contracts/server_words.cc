@@ -18,6 +18,7 @@ Access ask_access(const World& world, const std::vector<std::string>& arguments)
     AccessQuestion question{arguments.at(0), /*only_delivers=*/false, named["asset"],
                             named["order"],  named["grant"],          named["use"],
                             std::nullopt};
+    question.is_sample = named.contains("sample");
     if (named.contains("key")) {
         question.key = sanquan::testing::key_of(named["key"]).id().bytes();
     }
@@ -27,7 +28,8 @@ Access ask_access(const World& world, const std::vector<std::string>& arguments)
 std::string access_terms_text(const AccessTerms& terms) {
     const std::map<AccessBasis, std::string> bases = {{AccessBasis::kOrder, "ORDER"},
                                                       {AccessBasis::kGrant, "GRANT"},
-                                                      {AccessBasis::kOpen, "OPEN"}};
+                                                      {AccessBasis::kOpen, "OPEN"},
+                                                      {AccessBasis::kSample, "SAMPLE"}};
     return bases.at(terms.basis) + ":" + terms.fingerprint.substr(0, 1) +
            (terms.must_deliver ? ":deliver" : "") + (terms.is_metered ? ":metered" : "") +
            (terms.is_paid_by_use ? ":paid" : "") +
