@@ -1,6 +1,8 @@
 // Goal: the parts of `sanquan serve` keep their promises at the edges. Method: chosen times and sizes, and a fixed vector.
 #include <fstream>
+#include <sstream>
 
+#include "client/cli/console/local_user.h"
 #include "client/cli/serve/buyer_limits.h"
 #include "client/cli/serve/fingerprints.h"
 #include "client/cli/serve/replay_guard.h"
@@ -15,6 +17,20 @@ namespace {
 template <typename Value>
 Code outcome_of(const Result<Value>& result) {
     return result ? Code::kOk : result.error().code;
+}
+
+TEST_CASE("The console takes files only from its own user's open connection", "[serve]") {
+    const auto is_own = [](const std::string& state, const std::string& user, std::uint16_t port) {
+        std::istringstream table(
+            "   0: 0100007F:1CD4 0100007F:C000 01 00000000:00000000 00:00000000 00000000  0 0 7\n"
+            "   1: 0100007F:C000 0100007F:1CD4 " +
+            state + " 00000000:00000000 00:00000000 00000000 " + user + " 0 8\n");
+        return cli::is_held_by(table, {{0x7F000001, port}, {0x7F000001, 7380}}, 0);
+    };
+    CHECK(is_own("01", "0", 0xC000));
+    CHECK_FALSE(is_own("01", "1000", 0xC000));
+    CHECK_FALSE(is_own("06", "0", 0xC000));
+    CHECK_FALSE(is_own("01", "0", 0xC001));
 }
 
 TEST_CASE("the documented download request verifies, and only as it was signed", "[serve]") {

@@ -1,0 +1,146 @@
+#include "client/cli/console/local_delivery.h"
+
+#include <fcntl.h>
+
+#include <boost/json/serialize.hpp>
+#include <iostream>
+#include <sstream>
+#include <vector>
+
+#include "client/cli/console/uploads.h"
+#include "client/cli/processes/free_ports.h"
+#include "client/cli/serve/open_file.h"
+#include "client/cli/serve/samples.h"
+#include "client/cli/serve/served_files.h"
+#include "client/cli/serve/service_keys.h"
+#include "client/cli/shell/record_json.h"
+#include "client/lib/host_port.h"
+#include "ledger/base/number.h"
+#include "ledger/codec/json_format.h"
+
+namespace sanquan::cli {
+namespace {
+
+// Marks the folder of a service that a browser has set up. Only those start with the console.
+constexpr std::string_view kConsoleMark = "run-by-console";
+
+std::vector<std::string> delivery_words(const BrowserRequest& request) {
+    std::vector<std::string> words;
+    std::istringstream path(request.path().substr(kDeliveryPath.size()));
+    for (std::string word; std::getline(path, word, '/');) {
+        words.push_back(word);
+    }
+    return words;
+}
+
+// SECURITY: these requests write to the disk and open a port. Host and Origin, which the caller has checked, keep other
+// web pages out. A browser sends Origin with every POST, so we insist on it. Other users' programs could forge both.
+bool is_from_own_browser(const BrowserRequest& request, const BrowserConnection& browser) {
+    return request.method == "POST" && !request.header("origin").empty() && browser.is_own_user();
+}
+
+}  // namespace
+
+void LocalDelivery::resume() {
+    const auto any = service_folder(context_, "SELLER");
+    std::error_code failed;
+    for (std::filesystem::directory_iterator entry(any.value_or("").parent_path(), failed);
+         !failed && entry != std::filesystem::directory_iterator(); entry.increment(failed)) {
+        const std::string seller = entry->path().filename().string();
+        if (std::error_code absent;
+            !std::filesystem::exists(entry->path() / kConsoleMark, absent)) {
+            continue;
+        }
+        if (const auto started = start(seller); !started) {
+            std::cerr << context_.say("The files of {0} are not delivered: {1}\n",
+                                      "{0} 的文件目前无法交付：{1}\n", visible(seller),
+                                      visible(started.error().context));
+        } else if (*started && !context_.json) {
+            std::cerr << context_.say("Delivering the files of {0} while the console runs.\n",
+                                      "控制台运行期间，将交付 {0} 的文件。\n", visible(seller));
+        }
+    }
+}
+
+void LocalDelivery::answer(const BrowserRequest& request, BrowserConnection& browser) {
+    if (!is_from_own_browser(request, browser)) {
+        browser.refuse(403,
+                       {Code::kForbidden,
+                        "only the browser of the user who runs `sanquan console` may do this"});
+    } else if (const auto done = perform(request)) {
+        browser.answer(200, {{"Content-Type", "application/json"}}, boost::json::serialize(*done));
+    } else {
+        const bool is_operating = info(done.error().code).group == CodeGroup::kOperating;
+        browser.refuse(is_operating ? 503 : 400, done.error());
+    }
+}
+
+Result<boost::json::object> LocalDelivery::perform(const BrowserRequest& request) {
+    const auto words = delivery_words(request);
+    const auto is = [&](const char* verb, std::size_t count) {
+        return words.size() == count && is_plain_code(words[0]) && words[1] == verb;
+    };
+    if (is("start", 2)) {
+        SANQUAN_TRY_ASSIGN(const bool is_here, start(words[0]));
+        return boost::json::object{{"here", is_here}};
+    }
+    if (is("keys", 3)) {
+        return make_keys(words[0], words[2]);
+    }
+    if (!is("samples", 3) && !is("files", 6)) {
+        return fail(Code::kBadRequest, "a seller has start, keys, files and samples");
+    }
+    SANQUAN_TRY_ASSIGN(const auto folder, service_folder(context_, words[0]));
+    if (words[1] == "samples") {
+        SANQUAN_TRY(save_sample(folder, words[2], request.body));
+        return boost::json::object();
+    }
+    const auto size = parse_whole<std::uint64_t>(words[4]);
+    const auto offset = parse_whole<std::uint64_t>(words[5]);
+    if (!size || !offset) {
+        return fail(Code::kBadRequest, "size and offset are numbers of bytes");
+    }
+    SANQUAN_TRY(save_upload_piece(folder, {words[2], words[3], *size, *offset, request.body}));
+    return boost::json::object();
+}
+
+Result<boost::json::object> LocalDelivery::make_keys(const std::string& seller,
+                                                     const std::string& algorithm) {
+    wire::KeyAlgorithm named = wire::KEY_ALGORITHM_UNSPECIFIED;
+    if (!wire::KeyAlgorithm_Parse(algorithm, &named) || named == wire::KEY_ALGORITHM_UNSPECIFIED) {
+        return fail(Code::kBadRequest, "name the algorithm of the seller's own key");
+    }
+    const std::scoped_lock lock(mutex_);
+    SANQUAN_TRY_ASSIGN(const auto service, load_published_service(context_, seller));
+    // A trial on the seller's laptop must not take over from its real server.
+    if (!service.address.empty()) {
+        return fail(Code::kServiceElsewhere, service.address);
+    }
+    SANQUAN_TRY_ASSIGN(const auto folder, service_folder(context_, service.seller));
+    SANQUAN_TRY_ASSIGN(const auto ports, free_ports("127.0.0.1", 1));
+    SANQUAN_TRY_ASSIGN(const auto made, make_service_keys(context_, folder, service.seller,
+                                                          static_cast<KeyAlgorithm>(named)));
+    SANQUAN_TRY(OpenFile::open(folder / kConsoleMark, O_WRONLY | O_CREAT));
+    return boost::json::object{
+        {"key", to_json(made.registration)},
+        {"tls_key", made.tls_pin},
+        {"address", client::host_port("127.0.0.1", std::to_string(ports.front()))}};
+}
+
+Result<bool> LocalDelivery::start(const std::string& seller) {
+    const std::scoped_lock lock(mutex_);
+    SANQUAN_TRY_ASSIGN(const auto service, load_published_service(context_, seller));
+    SANQUAN_TRY_ASSIGN(const auto folder, service_folder(context_, service.seller));
+    // SECURITY: without published keys, `serve` would sign their publication with any key that the profile holds.
+    if (!has_service_keys(folder, service)) {
+        return false;
+    }
+    // A service that was set up in a terminal may need options, such as --listen, so its operator starts it.
+    if (std::error_code absent; std::filesystem::exists(folder / kConsoleMark, absent)) {
+        SANQUAN_TRY(services_[service.seller].run(context_.profile_dir, folder,
+                                                  service.address + ' ' + service.tls_pin));
+    }
+    return true;
+}
+
+}  // namespace sanquan::cli

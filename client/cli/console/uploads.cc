@@ -1,0 +1,70 @@
+#include "client/cli/console/uploads.h"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <fstream>
+
+#include "client/cli/serve/fingerprints.h"
+#include "client/cli/serve/open_file.h"
+#include "client/cli/serve/samples.h"
+#include "ledger/base/ids.h"
+
+namespace sanquan::cli {
+namespace {
+
+Status append_upload(const std::filesystem::path& part, const UploadPiece& piece) {
+    std::error_code error;
+    if (piece.offset == 0) {
+        std::filesystem::remove(part, error);
+        if (std::filesystem::space(part.parent_path(), error).available < piece.size) {
+            return fail(Code::kIo, "the disk has no room for the file");
+        }
+    } else if (std::filesystem::file_size(part, error) != piece.offset) {
+        return fail(Code::kBadRequest, "this piece does not follow the last one");
+    }
+    std::ofstream stream(part, std::ios::binary | std::ios::app);
+    stream << piece.bytes << std::flush;
+    return stream ? Status() : fail(Code::kIo, "cannot write the file: " + last_system_error());
+}
+
+Status check_upload(const std::filesystem::path& folder, const std::filesystem::path& part,
+                    const std::string& content) {
+    SANQUAN_TRY_ASSIGN(const auto source, open_local_source(part));
+    SANQUAN_TRY_ASSIGN(const auto found,
+                       load_fingerprint(folder, *source, {}, [](std::uint64_t) { return true; }));
+    if (found != content) {
+        return fail(Code::kWrongContent, "the file changed while it was read");
+    }
+    SANQUAN_TRY_ASSIGN(const auto file, OpenFile::open(part, O_RDONLY));
+    return ::fsync(file.descriptor()) == 0 ? Status() : fail(Code::kIo, last_system_error());
+}
+
+}  // namespace
+
+Status save_upload_piece(const std::filesystem::path& folder, const UploadPiece& piece) {
+    if (!is_plain_code(piece.asset) ||
+        from_hex(piece.content).value_or(Bytes()).size() != kDigestBytes || piece.bytes.empty() ||
+        piece.offset > piece.size || piece.bytes.size() > piece.size - piece.offset) {
+        return fail(Code::kBadRequest, "give an asset, its content, and a piece within its size");
+    }
+    const auto uploads = folder / "uploads";
+    SANQUAN_TRY(make_private_folder(folder));
+    SANQUAN_TRY(make_private_folder(uploads));
+    SANQUAN_TRY_ASSIGN(const auto lock, lock_file(uploads / "lock", /*wait=*/true));
+    const auto part = uploads / (piece.content + ".part");
+    SANQUAN_TRY(append_upload(part, piece));
+    if (piece.offset + piece.bytes.size() < piece.size) {
+        return {};
+    }
+    std::error_code error;
+    if (Status checked = check_upload(folder, part, piece.content); !checked) {
+        std::filesystem::remove(part, error);
+        return checked;
+    }
+    std::filesystem::rename(part, uploads / piece.content, error);
+    return error ? fail(Code::kIo, error.message())
+                 : add_served_files(folder, {{piece.asset, uploads / piece.content}});
+}
+
+}  // namespace sanquan::cli
