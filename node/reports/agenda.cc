@@ -1,12 +1,16 @@
 #include "node/reports/agenda.h"
 
+#include <algorithm>
 #include <iterator>
 #include <string_view>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
+#include "ledger/codec/state_asset.pb.h"
 #include "ledger/crypto/digest.h"
+#include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
+#include "node/reports/tasks.h"
 
 namespace sanquan::reports {
 namespace {
@@ -55,30 +59,76 @@ std::string item_id(Duty duty, const std::string& party, const Item& item) {
     return hash(HashAlgorithm::kSha256, {facts}).hex().substr(0, kItemIdDigits);
 }
 
+bool has_word(std::string_view text, std::string_view word) {
+    const auto small = [](char letter) {
+        return letter >= 'A' && letter <= 'Z' ? letter - 'A' + 'a' : letter;
+    };
+    return !std::ranges::search(text, word, {}, small, small).empty();
+}
+
+// Every member may read a catalogue entry, so a search in it reveals nothing.
+std::string searched_text(const ReadView& state, const Item& item) {
+    const auto entry = contracts::load<wire::DatasetRecord>(state, keys::dataset(item.asset))
+                           .value_or(wire::DatasetRecord());
+    const wire::Dataset& dataset = entry.dataset();
+    std::string text;
+    for (const std::string* part :
+         {&item.subject, &item.asset, &item.title.text, &item.title.zh, &item.about.text,
+          &item.about.zh, &dataset.title().en(), &dataset.title().zh(), &dataset.publisher()}) {
+        text.append(*part).push_back(' ');
+    }
+    return text;
+}
+
 }  // namespace
 
-Agenda::Agenda(const Source& from, const Options& options)
+bool is_task_kind(std::string_view word) {
+    return std::ranges::any_of(kWordings, [&](const Wording& one) { return one.word == word; });
+}
+
+Agenda::Agenda(const Source& from, const Options& options, const TaskQuery* query)
     : source(from),
       state(from.state),
       now_ms(from.context.time.value),
       governance(contracts::load_existing<wire::GovernanceRecord>(state, keys::governance())),
+      query_(query),
       party_(options.party),
       horizon_ms_(now_ms + options.within_days.value_or(kSoonDays) * kDayMs),
-      rows_max_(options.top.value_or(kItemsShown)) {}
+      // One row more than a page shows whether another page follows.
+      rows_max_(query == nullptr ? options.top.value_or(kItemsShown) : query->limit + 1) {}
+
+bool Agenda::fits(const Item& item) const {
+    if (query_ == nullptr) {
+        return true;
+    }
+    if ((query_->only_late && !is_late(item)) ||
+        (!query_->sector.empty() &&
+         (item.asset.empty() || sector_of(item.asset) != query_->sector))) {
+        return false;
+    }
+    const std::string text = query_->words.empty() ? "" : searched_text(state, item);
+    return std::ranges::all_of(query_->words,
+                               [&](const std::string& word) { return has_word(text, word); });
+}
 
 void Agenda::add(Duty duty, const std::string& party, const Item& item) {
     if (!asks_about(party) ||
-        !(source.reader.sees_everything || source.reader.may_read(item.key))) {
+        !(source.reader.sees_everything || source.reader.may_read(item.key)) || !fits(item)) {
         return;
     }
-    const bool is_late = item.deadline_ms != 0 && item.deadline_ms < now_ms;
     const Wording& wording = wording_of(duty);
     const std::string id = item_id(duty, party, item);
     const std::string& currency = item.price.currency();
     Pile& pile = piles_[duty];
     ++pile.items;
-    pile.late += is_late ? 1U : 0U;
-    const Rows::key_type place{item.deadline_ms == 0 ? UINT64_MAX : item.deadline_ms, id};
+    pile.late += is_late(item) ? 1U : 0U;
+    TaskPlace place{item.deadline_ms == 0 ? UINT64_MAX : item.deadline_ms, id};
+    if (query_ != nullptr) {
+        place.first = query_->latest_first ? UINT64_MAX - place.first : place.first;
+        if (place <= query_->after || !(query_->kind.empty() || query_->kind == wording.word)) {
+            return;
+        }
+    }
     if (pile.earliest.size() == rows_max_ &&
         pile.earliest.upper_bound(place) == pile.earliest.end()) {
         return;
@@ -90,15 +140,35 @@ void Agenda::add(Duty duty, const std::string& party, const Item& item) {
         item.subject,
         item.asset,
         TimeMs{item.deadline_ms},
-        yes_or_no(is_late),
+        yes_or_no(is_late(item)),
         currency,
         currency.empty() ? Cell() : Cell(contracts::amount_of(item.price)),
         Cell(fill_in(wording.english, item), fill_in(wording.chinese, item, true)),
         fill_in(wording.command, item),
         item.about};
+    if (query_ != nullptr) {
+        pile.earliest[place].push_back(item.title);
+    }
     if (pile.earliest.size() > rows_max_) {
         pile.earliest.erase(std::prev(pile.earliest.end()));
     }
+}
+
+std::optional<TaskPlace> Agenda::cut_page() {
+    std::set<TaskPlace> places;
+    for (const auto& [duty, pile] : piles_) {
+        for (const auto& row : pile.earliest) {
+            places.insert(row.first);
+        }
+    }
+    if (query_ == nullptr || places.size() <= query_->limit) {
+        return std::nullopt;
+    }
+    TaskPlace last = *std::next(places.begin(), static_cast<std::ptrdiff_t>(query_->limit) - 1);
+    for (auto& [duty, pile] : piles_) {
+        pile.earliest.erase(pile.earliest.upper_bound(last), pile.earliest.end());
+    }
+    return last;
 }
 
 Tables Agenda::tables(std::string name, std::string zh) const {
@@ -129,6 +199,9 @@ Tables Agenda::tables(std::string name, std::string zh) const {
                  {"sentence", "事项"},
                  {"command", "命令"},
                  {"about", "内容", kText, /*is_field_only=*/true}}};
+    if (query_ != nullptr) {
+        items.columns.push_back({"title", "名称", kText, /*is_field_only=*/true});
+    }
     for (auto& row : rows) {
         items.rows.push_back(std::move(row.second));
     }

@@ -3,14 +3,17 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
 #include "node/reports/figures.h"
 #include "node/reports/reports.h"
+#include "node/reports/task_query.h"
 
 namespace sanquan::reports {
 
@@ -33,10 +36,15 @@ struct Item {
 
 class Agenda {
   public:
-    Agenda(const Source& from, const Options& options);
+    // With a query, which must outlive it, the agenda keeps one page of the items that fit.
+    Agenda(const Source& from, const Options& options, const TaskQuery* query = nullptr);
 
     // Does nothing when the question is about another party.
     void add(Duty duty, const std::string& party, const Item& item);
+    // Whether the item has the query's words and sector, and is as late as it asks.
+    [[nodiscard]] bool fits(const Item& item) const;
+    // Drops the items beyond the query's limit. If there were any, returns the place of the last one kept.
+    std::optional<TaskPlace> cut_page();
     // The items, earliest deadline first, and their counts.
     [[nodiscard]] Tables tables(std::string name, std::string zh) const;
 
@@ -62,14 +70,18 @@ class Agenda {
     const wire::GovernanceRecord governance;
 
   private:
-    using Rows =
-        std::map<std::pair<std::uint64_t, std::string>, std::vector<Cell>>;  // by deadline and id
+    using Rows = std::map<TaskPlace, std::vector<Cell>>;
     struct Pile {
         std::uint64_t items = 0;
         std::uint64_t late = 0;
         Rows earliest;
     };
 
+    [[nodiscard]] bool is_late(const Item& item) const {
+        return item.deadline_ms != 0 && item.deadline_ms < now_ms;
+    }
+
+    const TaskQuery* query_;
     std::string party_;
     std::uint64_t horizon_ms_;
     std::uint64_t rows_max_;  // per duty, so that a large import cannot bury an order
@@ -87,6 +99,12 @@ Status add_party_duties(Agenda& agenda);
 Status add_statement_duties(Agenda& agenda);
 // Appeals against stops, and answers that await an office.
 Status add_stop_duties(Agenda& agenda);
+// All of the above, which are the rows of `due` and of a plain `waiting`.
+Status add_released_duties(Agenda& agenda);
+// An owner's or operator's own turn in the steps to a listing. Needs one party and the present state.
+Status add_step_duties(Agenda& agenda);
+
+bool is_on_offer(const Agenda& agenda, const wire::ListingRecord& listing);
 
 // Calls `add(agenda, id, record)` for each record under `prefix`.
 template <typename Record>

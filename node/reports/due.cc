@@ -7,15 +7,19 @@ namespace {
 Result<Tables> list_duties(const Source& source, const Options& options, const char* name,
                            const char* zh) {
     Agenda agenda(source, options);
-    SANQUAN_TRY(add_party_duties(agenda));
-    SANQUAN_TRY(add_market_duties(agenda));
-    SANQUAN_TRY(add_asset_duties(agenda));
-    SANQUAN_TRY(add_statement_duties(agenda));
-    SANQUAN_TRY(add_stop_duties(agenda));
+    SANQUAN_TRY(add_released_duties(agenda));
     return agenda.tables(name, zh);
 }
 
 }  // namespace
+
+Status add_released_duties(Agenda& agenda) {
+    SANQUAN_TRY(add_party_duties(agenda));
+    SANQUAN_TRY(add_market_duties(agenda));
+    SANQUAN_TRY(add_asset_duties(agenda));
+    SANQUAN_TRY(add_statement_duties(agenda));
+    return add_stop_duties(agenda);
+}
 
 Result<Tables> due(const Source& source, const Options& options) {
     return list_duties(source, options, "due", "到期与逾期事项");

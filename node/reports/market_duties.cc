@@ -21,11 +21,6 @@
 namespace sanquan::reports {
 namespace {
 
-bool is_on_offer(const Agenda& agenda, const wire::ListingRecord& listing) {
-    return listing.status() != wire::DELISTED && listing.status() != wire::LISTING_REVOKED &&
-           agenda.now_ms < listing.terms().valid_until_ms();
-}
-
 void add_listing(Agenda& agenda, const std::string& id, const wire::ListingRecord& listing) {
     if (!is_on_offer(agenda, listing)) {
         return;
@@ -195,6 +190,11 @@ void add_agreement(Agenda& agenda, const std::string& id, const wire::AgreementR
 }
 
 }  // namespace
+
+bool is_on_offer(const Agenda& agenda, const wire::ListingRecord& listing) {
+    return listing.status() != wire::DELISTED && listing.status() != wire::LISTING_REVOKED &&
+           agenda.now_ms < listing.terms().valid_until_ms();
+}
 
 Status add_market_duties(Agenda& agenda) {
     SANQUAN_TRY(add_each(agenda, "listing/", add_listing));

@@ -5,7 +5,7 @@ import re
 
 from api_cases import Api
 from guarantees.play import AUDITOR, BANK, DAY, EX, KA, LEADERS, SA, Play, cny, digest, later
-from network import Network, expect
+from network import Network, expect, wait_for
 from openapi import Document
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -91,8 +91,46 @@ def reports(bin_dir):
         [total] = table(api, AUDITOR, "/v1/reports/market-day", "totals")
         expect(f"one trade: {total}", (total["trades"], total["value"]) == ("1", "10000"))
         strangers_learn_nothing(api, stranger, asset, height)
+        pages_lose_no_task(play, api)
+        own_steps_wait(play, api)
         lost_rights_stay_lost(play, api, height)
         expect("\n".join(api.problems), not api.problems)
+
+
+def pages_lose_no_task(play, api):
+    owner = play.member("bureau")
+    for name in ("Rain-1", "Rain-2", "Rain-3", "雨量"):
+        play.do(owner, "register_asset", **play.registration(owner, name))
+
+    def ids(query, cursor=""):
+        page = api.good("GET", f"/v1/waiting?{query}&cursor={cursor}", who=SA).json()
+        return [row["id"] for row in page["tables"][0]["rows"]] + (ids(query, page["next_cursor"]) if "next_cursor" in page else [])
+    wait_for("the notices end", lambda: len(ids("kind=certify")) == 4)
+    whole = [row["id"] for row in table(api, SA, "/v1/waiting", "waiting")]
+    expect("pages of any size hold the plain list", len(whole) == 8 and ids("limit=3") == ids("limit=4") == whole)
+    expect("and so do those that begin at the end", sorted(ids("limit=3&order=desc")) == sorted(whole))
+    for query, found in (("q=rain", 6), ("q=RAIN%20-2", 2), ("q=%E9%9B%A8", 2), ("q=snow", 0), ("kind=grade&limit=1", 4),
+                         ("sector=S01", 8), ("sector=S02", 0)):
+        expect(f"{query} finds {found} tasks", len(ids(query)) == found)
+    counts = table(api, SA, "/v1/waiting?q=rain&kind=grade&limit=1", "counts")
+    expect(f"the counts follow the search alone: {counts}",
+           [(row["kind"], row["items"], row["shown"]) for row in counts] == [("certify", "3", "0"), ("grade", "3", "1")])
+    for query in ("limit=0", "cursor=x", "kind=nap", "late=yes", "order=up", "limit=1&at=1", "q=" + "a%20" * 9):
+        api.refused(400, "BAD_REQUEST", "GET", f"/v1/waiting?{query}", who=SA)
+
+
+def own_steps_wait(play, api):
+    owner, operator = play.member("owner"), play.member("operator")
+
+    def turns():
+        return [[row.get("title") for row in table(api, who, "/v1/waiting?kind=step", "waiting")] for who in (owner, operator)]
+    asset = play.asset(owner)
+    expect(f"the owner appoints an operator: {turns()}", turns() == [["Right to operate"], []])
+    expect("the released rows stay as they were", not table(api, owner, "/v1/waiting", "waiting"))
+    grant = play.operate(owner, asset, operator)
+    expect(f"the operator lists: {turns()}", turns() == [[], ["Listing"]])
+    play.listing(owner, asset, operator, grant)
+    expect(f"and starts its service: {turns()}", turns() == [[], ["Delivery service"]])
 
 
 def lost_rights_stay_lost(play, api, height):

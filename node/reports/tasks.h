@@ -1,0 +1,26 @@
+// One page of what waits for the reader, for a desk with any number of tasks. Called by the gateway; pure.
+#pragma once
+
+#include <optional>
+#include <string_view>
+
+#include "ledger/codec/state_market.pb.h"
+#include "node/reports/reports.h"
+#include "node/reports/task_query.h"
+
+namespace sanquan::reports {
+
+struct TaskPage {
+    journal::Tables tables;         // as those of `waiting`, with further kinds and fields
+    std::optional<TaskPlace> last;  // set when more tasks follow
+};
+
+// The source must be the present state. Passes on its errors.
+Result<TaskPage> tasks(const Source& source, const Options& options, const TaskQuery& query);
+
+bool is_task_kind(std::string_view word);
+
+// Whether an open complaint falls to the leading group: on appeal, or when the supervisor is a party.
+bool leading_group_hears(const ReadView& state, const wire::OrderRecord& order);
+
+}  // namespace sanquan::reports
