@@ -64,7 +64,19 @@ Result<Height> AlertIndex::reach(Height wanted) {
 
 Status AlertIndex::walk(const alerts::AlertId& after, Height to,
                         const std::function<bool(alerts::Alert&)>& visit) const {
-    KvRange range{"a", alert_key(after), kAlertsPerScan};
+    return scan({"a", alert_key(after), kAlertsPerScan}, to, visit);
+}
+
+Status AlertIndex::walk_back(const alerts::AlertId& before,
+                             const std::function<bool(alerts::Alert&)>& visit) const {
+    const Height height = before.place.height;
+    const bool is_between_blocks = height.value > 0 && before == alerts::AlertId{{height}};
+    return scan({"a", alert_key(before), kAlertsPerScan, /*backward=*/true},
+                is_between_blocks ? Height{height.value - 1} : height, visit);
+}
+
+Status AlertIndex::scan(KvRange range, Height to,
+                        const std::function<bool(alerts::Alert&)>& visit) const {
     while (true) {
         std::unique_lock lock(mutex_);
         if (complete_ < to) {

@@ -29,10 +29,14 @@ class AlertIndex final : public Follower::Index {
     // damaged alerts are rebuilt.
     Status walk(const alerts::AlertId& after, Height to,
                 const std::function<bool(alerts::Alert&)>& visit) const;
+    // The same for the alerts before `before`, newest first.
+    Status walk_back(const alerts::AlertId& before,
+                     const std::function<bool(alerts::Alert&)>& visit) const;
 
     Follower::Clock::duration take_turn() override;
 
   private:
+    Status scan(KvRange range, Height to, const std::function<bool(alerts::Alert&)>& visit) const;
     Status start_over();  // needs the mutex
     Result<Height> advance(Height from, Height to);
     Status inspect(const journal::Row& row);

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "node/reports/figures.h"
+#include "node/reports/price_cells.h"
 #include "node/reports/reports.h"
 
 namespace sanquan::reports {
@@ -31,27 +31,6 @@ struct Market {
         buyers[row.buyer].add(price);
     }
 };
-
-Table with_price_columns(Table table) {
-    table.columns.insert(table.columns.end(), {{"value", "成交额", kMoney},
-                                               {"lowest", "最低价", kMoney},
-                                               {"median", "中位价", kMoney},
-                                               {"highest", "最高价", kMoney}});
-    return table;
-}
-
-// Reorders `prices`, which are not empty. The median is the lower middle one, so it is a price that was paid.
-std::vector<Cell> with_prices(std::vector<Cell> row, std::vector<Amount>& prices) {
-    Total value;
-    for (const Amount price : prices) {
-        value.add(price);
-    }
-    const auto middle = prices.begin() + (std::ssize(prices) - 1) / 2;
-    std::nth_element(prices.begin(), middle, prices.end());
-    const auto [lowest, highest] = std::minmax_element(prices.begin(), prices.end());
-    row.insert(row.end(), {value.to_string(), *lowest, *middle, *highest});
-    return row;
-}
 
 void rank_traders(Table& table, const std::string& currency, const Traders& traders,
                   std::uint64_t top) {

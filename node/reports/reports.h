@@ -16,10 +16,14 @@ struct Options {
     std::string party = {};
     std::optional<std::uint64_t> top = {};  // rows of a ranking or list; each report has a default
     std::optional<std::uint64_t> within_days = {};  // what "ends soon" means
+    std::string currency = {};
+    std::int32_t zone_minutes = 0;  // east of UTC
 };
 
 // Volume, value, prices, top traders and refusals.
 Result<journal::Tables> market_day(const Source& source, const Options& options);
+// Volume, value and prices of one currency over time, in a step that suits the span of its trades.
+Result<journal::Tables> market_trend(const Source& source, const Options& options);
 // Active datasets and their real-time share, against the policy's targets.
 Result<journal::Tables> catalogue(const Source& source, const Options& options);
 // Franchised platforms, against the policy's target.

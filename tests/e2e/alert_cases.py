@@ -13,12 +13,14 @@ import socketserver
 import subprocess
 import threading
 
-from guarantees.play import AUDITOR, BANK, IA, LEADERS, Play, cny, later
+from guarantees.play import AUDITOR, BANK, IA, KA, LEADERS, Play, cny, digest, later
 from network import Network, expect, wait_for
 
 MAIL_SCRIPT = pathlib.Path(__file__).resolve().parents[2] / "scripts/mail_event.py"
 SECRET = b"a secret of the test"
 REPORT = "/v1/reports/alerts"
+CASES_PATH = "/v1/alert-cases"
+CYBER = "X-CYBER-SECURITY-AUTHORITY"
 
 
 class Webhook(http.server.BaseHTTPRequestHandler):
@@ -102,7 +104,50 @@ def check_report(play):
         play.enact(grant_role={"organisation": "X-BUREAU", "role": "SECTOR_AUTHORITY", "sector": sector})
         play.network.agreed()
         expect(f"an authority sees its own sectors: {sector}", rows(play.get(REPORT, "X-BUREAU")) == visible)
+    check_cases(play, alerts, first)
     return [f"alert/{alert['id']}" for alert in alerts]
+
+
+def check_cases(play, alerts, suspect):
+    """Only a signer who sees an alert can close it or hand it over, and no suspect learns of either."""
+    newest = [alert["id"] for alert in reversed(alerts)]
+
+    def listed(query="", reader=AUDITOR):
+        return [case["id"] for case in rows(play.get(f"{CASES_PATH}?{query}", reader))]
+
+    def refusal(path, reader):
+        return "".join(getattr(play.cli("get", path, "--as", reader, check=False), name) for name in ("stdout", "stderr"))
+
+    def decide(signer, alert, *addressees):
+        values = [{"name": "alert", "value": alert}, {"name": "reason", "value": "looked into"}]
+        made = play.do(signer, "make_statement", form="alert-referral" if addressees else "alert-closure",
+                       subject="network", values=values, addressees=addressees)
+        play.network.agreed()
+        return made
+
+    page = play.get(f"{CASES_PATH}?limit=2")
+    expect("newest first, in pages", listed("limit=2") + listed(f"cursor={page['next_cursor']}") == newest)
+    expect("a first page counts all", sum(int(row["alerts"]) for row in page["tables"][1]["rows"]) == len(newest))
+    expect("filters select", listed("rule=price-jump&currency=CNY") == newest[:1] and not listed("currency=XTS"))
+
+    decide(KA, newest[0], CYBER)
+    decide(CYBER, newest[0])
+    expect("a signer who may not see it changes nothing", listed("status=open") == newest and not listed("", CYBER))
+    expect("a hidden case looks like none", "NOT_FOUND" in refusal(f"{CASES_PATH}/{newest[0]}", CYBER))
+    referral = decide(AUDITOR, newest[0], CYBER)
+    expect("the receiver sees that case alone", listed("", CYBER) == listed("handed=me", CYBER) == newest[:1])
+    trades = play.get(f"{CASES_PATH}/{newest[0]}", CYBER)["tables"][2]["rows"]
+    expect(f"and its trades: {trades}", [trade["amount"] for trade in trades] == ["1000", "10000"])
+    marks = f"statements/alert-referral/network/{digest(newest[0])}"
+    for path in (CASES_PATH, f"/v1/statements/{referral}", f"/v1/records?key={marks}", f"/v1/proofs/state?key={marks}"):
+        expect(f"a suspect cannot read {path}", "FORBIDDEN" in refusal(path, suspect))
+    expect("nor find it in the journal", not rows(play.get("/v1/journal?kind=attestation", suspect)))
+    closure = decide(CYBER, newest[0])
+    expect("the receiver closes it", listed("status=closed") == newest[:1] and not listed("handed=me", CYBER))
+    for signer, statement in ((CYBER, closure), (AUDITOR, referral)):
+        play.do(signer, "end_statement", statement=statement, reason="a mistake")
+    play.network.agreed()
+    expect("ended statements reopen it", listed("status=open") == newest and not listed("", CYBER))
 
 
 def check_webhook(network, ids):

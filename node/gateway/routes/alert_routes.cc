@@ -2,8 +2,9 @@
 #include <algorithm>
 #include <set>
 
-#include "ledger/model/state_keys.h"
+#include "node/gateway/routes/alert_case_routes.h"
 #include "node/gateway/routes/routes.h"
+#include "node/gateway/views/alert_access.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/table_answer.h"
 
@@ -17,7 +18,6 @@ using alerts::AlertId;
 constexpr std::size_t kAlertsPerPageMax = 1'000;
 constexpr std::size_t kCitedBytesPerPageMax = 256U << 10U;
 constexpr std::size_t kAlertsReadMax = 50'000;
-constexpr std::size_t kSupervisedSectorsMax = 1'000;
 constexpr double kAlertsPerToken = 1'000;
 
 struct AlertQuery {
@@ -50,15 +50,7 @@ struct AlertPage {
 // SECURITY: an alert reveals other parties' prices, and would warn its suspects.
 Result<std::set<std::string>> supervised_sectors(const LedgerService& ledger,
                                                  const Viewer& viewer) {
-    const Bytes prefix = keys::role(viewer.organisation, wire::SECTOR_AUTHORITY) + '/';
-    const StateRange roles = read_range(ledger, prefix, {}, kSupervisedSectorsMax);
-    std::set<std::string> sectors;
-    for (const auto& role : roles.records) {
-        const std::string sector = role.first.substr(prefix.size());
-        if (has_role(roles.state, viewer.organisation, wire::SECTOR_AUTHORITY, sector)) {
-            sectors.insert(sector);
-        }
-    }
+    auto sectors = authority_sectors(ledger, viewer.organisation);
     if (sectors.empty()) {
         return fail(
             Code::kForbidden,
@@ -141,15 +133,6 @@ Answer alert_answer(const LedgerService& ledger, const Call& call, const Period&
     return answer;
 }
 
-Status require_alerts(AlertIndex& index, Height height) {
-    SANQUAN_TRY_ASSIGN(const Height reached, index.reach(height));
-    if (reached < height) {
-        return fail(Code::kTimeout, "alerts have reached block " + std::to_string(reached.value) +
-                                        " of " + std::to_string(height.value) + "; retry shortly");
-    }
-    return {};
-}
-
 // The cursor is "HEIGHT_ID", so that all pages come from one height.
 Result<Answer> alert_report(const LedgerService& ledger, AlertIndex& index, const Call& call,
                             const Viewer& viewer) {
@@ -206,6 +189,7 @@ void add_alert_routes(Router& router, const RouteContextPtr& context) {
                 "/v1/alerts",
                 {"from", "zone", "lang", "rule", "sector", "party", "asset", "limit", "cursor"},
                 handler(alert_feed)});
+    add_alert_case_routes(router, context);
 }
 
 }  // namespace sanquan::node

@@ -8,6 +8,7 @@
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/report_source.h"
 #include "node/gateway/views/table_answer.h"
+#include "node/gateway/views/task_answer.h"
 #include "node/gateway/views/visible_journal.h"
 #include "node/reports/reports.h"
 
@@ -46,6 +47,11 @@ Result<reports::Options> report_options(const Call& call, const ReadView& state)
         return fail(Code::kNotFound,
                     "organisation " + options.party + "; `sanquan org list` lists them");
     }
+    options.currency = call.parameter("currency").value_or("CNY");
+    if (call.parameter("currency") && !contracts::exists(state, keys::currency(options.currency))) {
+        return fail(Code::kNotFound, "currency " + options.currency);
+    }
+    SANQUAN_TRY_ASSIGN(options.zone_minutes, zone_of(call));
     SANQUAN_TRY_ASSIGN(options.top, read_bounded(call, "top", kReportRowsMax));
     SANQUAN_TRY_ASSIGN(options.within_days, read_bounded(call, "within", kWithinDaysMax));
     return options;
@@ -103,6 +109,7 @@ void add_report_routes(Router& router, const RouteContextPtr& context) {
                     member_list(router, context, show, Reach::kWholeState)});
     };
     route("/v1/reports/market-day", reports::market_day, {"sector", "top"});
+    route("/v1/reports/market-trend", reports::market_trend, {"sector", "currency"});
     route("/v1/reports/catalogue", reports::catalogue, {});
     route("/v1/reports/platforms", reports::platforms, {});
     route("/v1/reports/targets", reports::targets, {});
@@ -113,7 +120,18 @@ void add_report_routes(Router& router, const RouteContextPtr& context) {
     route("/v1/reports/due", reports::due, {"party", "within", "top"});
     route("/v1/reports/descendants", reports::descendants, {"asset", "top"});
     route("/v1/reports/money", reports::money, {});
-    route("/v1/waiting", reports::waiting, {"within", "top"});
+    const auto show_waiting = [context](const Call& call, const Viewer& viewer) -> Result<Answer> {
+        if (!asks_for_task_page(call)) {
+            return show_report(*context, call, viewer, reports::waiting);
+        }
+        SANQUAN_TRY_ASSIGN(const auto options, report_options(call, *context->ledger.state().view));
+        return task_answer(context->ledger, context->indexes->history(), call, viewer, options);
+    };
+    router.add({"GET",
+                "/v1/waiting",
+                {"within", "top", "from", "to", "day", "at", "zone", "format", "lang", "limit",
+                 "cursor", "q", "kind", "sector", "late", "order"},
+                member_list(router, context, show_waiting, Reach::kWholeState)});
 }
 
 }  // namespace sanquan::node

@@ -58,21 +58,30 @@ std::vector<std::string_view> items_in(std::string_view cell) {
     return items;
 }
 
+bool is_csv(const Call& call) {
+    const auto format = call.parameter("format");
+    return format ? format == "csv" || format == "words"
+                  : call.accept.find("text/csv") < call.accept.find("application/json");
+}
+
 Answer table_answer(const Call& call, const ReadView& state, const Sheet& sheet) {
-    const bool accepts_csv = call.accept.find("text/csv") < call.accept.find("application/json");
-    const std::string format = call.parameter("format").value_or(accepts_csv ? "csv" : "json");
+    const std::string format = call.parameter("format").value_or("json");
     const auto lang = call.parameter("lang");
-    if ((format != "csv" && format != "json") || (lang && lang != "zh" && lang != "en")) {
-        return problem({Code::kBadRequest, "format must be json or csv, and lang must be en or zh"},
-                       call.language);
+    if ((!is_csv(call) && format != "json") || (lang && lang != "zh" && lang != "en")) {
+        return problem(
+            {Code::kBadRequest, "format must be json, csv or words, and lang must be en or zh"},
+            call.language);
     }
     const Language language = lang ? preferred_language(*lang) : call.language;
     const Legend legend = legend_of(sheet, state);
     Answer answer;
-    if (format == "csv") {
+    if (is_csv(call)) {
         answer.content_type = "text/csv; charset=utf-8";
-        answer.body =
-            sheet_csv(sheet, legend, language, call.parameter("cursor").value_or("").empty());
+        const CsvParts parts{.is_first_page = call.parameter("cursor").value_or("").empty(),
+                             .stamp_is_last = format == "words"};
+        answer.body = format == "words"
+                          ? sheet_csv(sheet_in_words(sheet, state), legend, language, parts)
+                          : sheet_csv(sheet, legend, language, parts);
     } else {
         answer.body = sheet_json(sheet, legend, language);
     }

@@ -15,7 +15,10 @@ struct Sheet {
     std::string next_cursor = {};
 };
 
-// CSV for `Accept: text/csv` or `format=csv`, otherwise JSON. `state` supplies names and currencies. A CSV page that was
+// Whether the call has `Accept: text/csv`, `format=csv`, or `format=words`, which is CSV for people.
+bool is_csv(const Call& call);
+
+// CSV or JSON, as the call asks. `state` supplies names and currencies. A CSV page that was
 // asked for with a cursor has rows only, so that the pages of a walk join into one file.
 Answer table_answer(const Call& call, const ReadView& state, const Sheet& sheet);
 

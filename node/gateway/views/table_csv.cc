@@ -33,12 +33,15 @@ class CsvSheet {
     CsvSheet(const Sheet& sheet, const Legend& legend, Language language)
         : sheet_(sheet), legend_(legend), is_chinese_(language == Language::kChinese) {}
 
-    std::string write(bool with_headings) && {
-        if (with_headings) {
+    std::string write(CsvParts parts) && {
+        if (parts.is_first_page) {
+            out_.append(kCsvByteOrderMark);
+        }
+        if (parts.is_first_page && !parts.stamp_is_last) {
             put_stamp();
         }
         for (const journal::Table& table : sheet_.tables) {
-            if (with_headings) {
+            if (parts.is_first_page) {
                 put_headings(table);
             }
             const auto currency = static_cast<std::size_t>(
@@ -54,6 +57,10 @@ class CsvSheet {
                 }
                 end_line();
             }
+        }
+        if (parts.stamp_is_last && sheet_.next_cursor.empty()) {
+            out_.append("\r\n");
+            put_stamp();
         }
         return std::move(out_);
     }
@@ -85,7 +92,6 @@ class CsvSheet {
             end_line();
         };
         const BlockStamp& stamp = sheet_.period.to;
-        out_.append(kCsvByteOrderMark);
         line("report", "报表", sheet_.name);
         line("from_height", "起始高度", std::to_string(sheet_.period.from.value));
         line("height", "截止高度", std::to_string(stamp.height.value));
@@ -95,7 +101,7 @@ class CsvSheet {
     }
 
     void put_headings(const journal::Table& table) {
-        out_.append("\r\n");
+        out_.append(out_ == kCsvByteOrderMark ? "" : "\r\n");
         if (sheet_.tables.size() > 1) {
             put_text(either(table.name, table.zh));
             end_line();
@@ -162,9 +168,8 @@ class CsvSheet {
 
 }  // namespace
 
-std::string sheet_csv(const Sheet& sheet, const Legend& legend, Language language,
-                      bool with_headings) {
-    return CsvSheet(sheet, legend, language).write(with_headings);
+std::string sheet_csv(const Sheet& sheet, const Legend& legend, Language language, CsvParts parts) {
+    return CsvSheet(sheet, legend, language).write(parts);
 }
 
 }  // namespace sanquan::node

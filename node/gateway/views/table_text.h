@@ -26,7 +26,16 @@ struct Legend {
 std::vector<std::string_view> items_in(std::string_view cell);
 
 std::string sheet_json(const Sheet& sheet, const Legend& legend, Language language);
-std::string sheet_csv(const Sheet& sheet, const Legend& legend, Language language,
-                      bool with_headings);
+
+// The first page of a file has the headings. The stamp, which names heights and root, opens a file for programs and
+// closes one for people.
+struct CsvParts {
+    bool is_first_page = true;
+    bool stamp_is_last = false;
+};
+std::string sheet_csv(const Sheet& sheet, const Legend& legend, Language language, CsvParts parts);
+
+// The same rows with names and titles first, and identifiers last.
+Sheet sheet_in_words(const Sheet& sheet, const ReadView& state);
 
 }  // namespace sanquan::node

@@ -142,6 +142,35 @@ TEST_CASE("The market report counts each completed trade of its period once", "[
                 {"value"}) == Words{"90"});
 }
 
+TEST_CASE("A trend takes its step from the span of its trades", "[reports]") {
+    constexpr std::uint64_t kNewYearMs = 1'767'196'800'000;  // Thursday, 1 January 2026, in Beijing
+    constexpr std::uint64_t kDaySeconds = 86'400;
+    const World world;
+    const auto trend = [&](const std::vector<std::uint64_t>& seconds, const Words& columns) {
+        std::vector<Row> rows;
+        for (const std::uint64_t second : seconds) {
+            rows.push_back(deal("A", std::to_string(10 * (rows.size() + 1)).c_str()));
+            rows.back().time = TimeMs{kNewYearMs + second * 1'000};
+        }
+        rows.push_back(deal("A", "7"));
+        rows.back().currency = "XTS";
+        return cells(
+            report_of(reports::market_trend, world, {.currency = "CNY", .zone_minutes = 480}, rows),
+            "trend", columns);
+    };
+    CHECK(trend({}, {"unit"}).empty());
+    CHECK(trend({0, 0, 0, 2}, {"unit", "trades", "value", "lowest", "median", "highest"}) ==
+          Words{"second:3:60:10:20:30", "second:0:0:::", "second:1:40:40:40:40"});
+    CHECK(trend({0, 300}, {"unit"}) == Words(21, "second"));
+    CHECK(trend({0, kDaySeconds - 1}, {"unit"}) == Words(24, "hour"));
+    CHECK(trend({0, 31 * kDaySeconds - 1}, {"unit"}) == Words(31, "day"));
+    CHECK(trend({0, 90 * kDaySeconds}, {"unit", "start"}).front() == "week:1766937600000");
+    const Words year = trend({0, 59 * kDaySeconds, 365 * kDaySeconds - 1}, {"unit", "trades"});
+    REQUIRE(year.size() == 12);
+    CHECK(Words(year.begin(), year.begin() + 3) == Words{"month:1", "month:0", "month:1"});
+    CHECK(trend({0, 3'650 * kDaySeconds}, {"unit"}) == Words(10, "year"));
+}
+
 TEST_CASE("Turnover stays exact beyond the largest amount", "[reports]") {
     const std::vector<Row> rows(10, deal("A", "170141183460469231731687303715884105727"));
     CHECK(cells(report_of(reports::market_day, World(), {}, rows), "totals", {"value"}) ==

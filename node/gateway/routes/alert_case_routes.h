@@ -1,0 +1,10 @@
+// Alerts as cases: newest first, counted, and with what the supervisors decided (docs/JOURNAL.md).
+#pragma once
+
+#include "node/gateway/routes/routes.h"
+
+namespace sanquan::node {
+
+void add_alert_case_routes(Router& router, const RouteContextPtr& context);
+
+}  // namespace sanquan::node
