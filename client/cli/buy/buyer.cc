@@ -91,8 +91,7 @@ Result<DownloadPlan> Buyer::plan_download(const client::Download& what) {
                                   context_->directory().organisation(what.seller)));
     }
     DownloadPlan plan;
-    plan.service = {what.seller, member_text(service, "address"),
-                    from_hex(member_text(service, "tls_key")).value_or(Bytes())};
+    plan.service = read_service(what.seller, service);
     plan.chain = chain_.id;
     plan.what = what;
     plan.key = key_;

@@ -10,6 +10,7 @@
 #include <memory>
 #include <utility>
 
+#include "client/cli/shell/record_json.h"
 #include "client/lib/host_port.h"
 #include "ledger/base/ids.h"
 
@@ -128,6 +129,11 @@ Error transfer_error(const Service& service, CURLcode code) {
 }
 
 }  // namespace
+
+Service read_service(const std::string& seller, const boost::json::object& published) {
+    return {seller, member_text(published, "address"),
+            from_hex(member_text(published, "tls_key")).value_or(Bytes())};
+}
 
 Result<client::HttpResponse> transfer(const Service& service, const client::HttpRequest& request,
                                       const TransferHooks& hooks) {

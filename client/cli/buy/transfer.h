@@ -3,6 +3,7 @@
 // It uses libcurl, whose loop over the bytes is optimised in every build. Blocks; any thread.
 #pragma once
 
+#include <boost/json/object.hpp>
 #include <functional>
 #include <optional>
 #include <string>
@@ -20,6 +21,9 @@ struct Service {
     std::string address;  // HOST:PORT
     Bytes tls_key;        // SHA-256 of the SubjectPublicKeyInfo
 };
+
+// `published` is the member `service` of /v1/services/SELLER.
+Service read_service(const std::string& seller, const boost::json::object& published);
 
 // The value of an answer's header, if it occurs exactly once.
 using HeaderOf = std::function<std::optional<std::string>(std::string_view name)>;

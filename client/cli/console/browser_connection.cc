@@ -14,6 +14,7 @@
 #include <thread>
 #include <vector>
 
+#include "client/cli/console/local_user.h"
 #include "client/cli/shell/problem_document.h"
 #include "ledger/base/limits.h"
 
@@ -98,6 +99,15 @@ class LoopbackConnection final : public BrowserConnection {
 
     bool write(std::string_view bytes) override {
         return !finish([&](auto done) { asio::async_write(socket_, asio::buffer(bytes), done); });
+    }
+
+    [[nodiscard]] bool is_own_user() const override {
+        const auto end_of = [](const tcp::endpoint& end) {
+            return SocketEnd{end.address().to_v4().to_uint(), end.port()};
+        };
+        SocketError closed;
+        return is_own_connection(
+            {end_of(socket_.remote_endpoint(closed)), end_of(socket_.local_endpoint(closed))});
     }
 
   private:

@@ -43,6 +43,8 @@ class BrowserConnection {
     virtual void refuse(unsigned status, const Error& error) = 0;
     // Sends bytes; false when the browser is gone.
     virtual bool write(std::string_view bytes) = 0;
+    // Whether the browser belongs to the user who runs this program.
+    [[nodiscard]] virtual bool is_own_user() const = 0;
 };
 
 // Listens on `port` (0 picks a free one), reports it, and then serves until the process ends; kAddressInUse.

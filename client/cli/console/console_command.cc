@@ -5,10 +5,14 @@
 #include <algorithm>
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>
+#include <csignal>
 #include <iostream>
+#include <tuple>
 
 #include "client/cli/console/browser_connection.h"
+#include "client/cli/console/local_delivery.h"
 #include "client/cli/console/node_forwarder.h"
+#include "client/cli/console/seller_forwarder.h"
 #include "client/cli/processes/node_process.h"
 #include "client/lib/host_port.h"
 #include "ledger/display/console_files.h"
@@ -35,18 +39,22 @@ bool is_from_console(const BrowserRequest& request, bool is_page) {
 }
 
 void answer_browser(const BrowserRequest& request, const ConsoleFiles& files, NodeForwarder& nodes,
-                    BrowserConnection& browser) {
+                    LocalDelivery& delivery, BrowserConnection& browser) {
     const std::string path = request.path();
     const auto file = files.find(path);
     const bool is_api =
         path.starts_with("/v1/") || path == "/healthz" || path == "/readyz" || path == "/metrics";
     if (!is_from_console(request, file != files.end())) {
         browser.refuse(403, {Code::kForbidden, "open the address that `sanquan console` printed"});
+    } else if (path.starts_with(kDeliveryPath)) {
+        delivery.answer(request, browser);
     } else if (request.method != "GET" && request.method != "HEAD" &&
                !(is_api && request.method == "POST")) {
         browser.refuse(400, {Code::kBadRequest, "this path does not take " + request.method});
     } else if (is_api) {
         nodes.forward(request, browser);
+    } else if (path.starts_with(kSellersPath)) {
+        forward_to_seller(request, nodes, browser);
     } else if (file != files.end()) {
         browser.answer(200,
                        {{"Content-Type", std::string(file->second.content_type)},
@@ -81,18 +89,22 @@ Status run_console(Context& context, const ConsoleFlags& flags) {
     SANQUAN_TRY_ASSIGN(
         const auto files,
         load_site(context, flags.files.empty() ? installed_console() : flags.files, nodes));
+    LocalDelivery delivery(context);
     const auto announce = [&](std::uint16_t port) {
         const std::string url = fmt::format("http://127.0.0.1:{}/", port);
         show(context, {{"url", url}},
              context.say("Open the console at {0}\nPress Ctrl-C to stop it.",
                          "请在浏览器中打开控制台：{0}\n按 Ctrl-C 停止。", url));
         std::cout.flush();
+        delivery.resume();
     };
+    // libcurl ignores this signal only for the length of a call, which does not suffice with several threads.
+    std::ignore = std::signal(SIGPIPE, SIG_IGN);
     std::atomic<std::size_t> preferred = 0;
     Status served = serve_browsers(flags.port, announce, [&](BrowserConnection& browser) {
         NodeForwarder forwarder(nodes, preferred);
         while (const auto request = browser.read()) {
-            answer_browser(*request, files, forwarder, browser);
+            answer_browser(*request, files, forwarder, delivery, browser);
         }
     });
     if (!served) {

@@ -7,6 +7,8 @@
 namespace sanquan::cli {
 namespace {
 
+constexpr std::chrono::seconds kQuickTimeout{4};
+
 client::HttpRequest make_forwarded(const BrowserRequest& request) {
     client::HttpRequest forwarded{
         request.method, request.target, request.header("content-type"), request.body, {}};
@@ -21,7 +23,7 @@ client::HttpRequest make_forwarded(const BrowserRequest& request) {
 std::chrono::seconds forwarding_timeout(const BrowserRequest& request) {
     // Pages poll the status, so its short timeout steers the other requests away from a node that hangs.
     if (request.path() == "/v1/status") {
-        return std::chrono::seconds(4);
+        return kQuickTimeout;
     }
     // A node holds a request for up to a minute while it waits for a block.
     return std::chrono::seconds(request.path().starts_with("/v1/transactions") ? 65 : 30);
@@ -61,6 +63,20 @@ std::vector<std::size_t> NodeForwarder::candidates(const std::string& name) cons
         }
     }
     return order;
+}
+
+Result<client::HttpResponse> NodeForwarder::get(const std::string& target) {
+    client::HttpRequest request;
+    request.target = target;
+    Result<client::HttpResponse> response = fail(Code::kUnreachable, "the profile names no node");
+    for (const std::size_t index : candidates("")) {
+        auto& node = clients_.try_emplace(index, nodes_[index]).first->second;
+        response = node.request(request, kQuickTimeout);
+        if (response && response->status != 503) {
+            break;
+        }
+    }
+    return response;
 }
 
 void NodeForwarder::forward(const BrowserRequest& request, BrowserConnection& browser) {

@@ -22,6 +22,8 @@ class NodeForwarder {
 
     // Answers from the node that X-Sanquan-Node names, otherwise from the first that can serve the request.
     void forward(const BrowserRequest& request, BrowserConnection& browser);
+    // An anonymous read for the console itself, from the first node that can serve it.
+    Result<client::HttpResponse> get(const std::string& target);
 
   private:
     [[nodiscard]] std::vector<std::size_t> candidates(const std::string& name) const;

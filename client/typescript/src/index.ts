@@ -1,11 +1,20 @@
 // Everything here runs in Node.js and in browsers. Profiles, files and TLS pinning are in "@sanquan/client/node".
+export { aliasFor, type Applicant, type Application, readApplication, signApplication } from "./application.js";
 export { fromHex, toHex } from "./bytes.js";
 export { Client, type ClientOptions, type EventOptions, type Identity } from "./client.js";
 export { decode, decodeRecord, encode } from "./codec.js";
 export { type Chain, digest, type HashName } from "./crypto/digest.js";
-export { openKeyFile } from "./crypto/key_file.js";
+export { createKeyFile, openKeyFile } from "./crypto/key_file.js";
 export { isAdmissible, type KeyAlgorithm, keyId, type PublicKey, verifySignature } from "./crypto/signature.js";
-export { authorization, generateKey, importKey, keyRegistration, type Signer, walletKey } from "./crypto/signer.js";
+export {
+  authorization,
+  downloadAuthorization,
+  generateKey,
+  importKey,
+  keyRegistration,
+  type Signer,
+  walletKey,
+} from "./crypto/signer.js";
 export { codeName, SanquanError, WrongContent } from "./error.js";
 export type * as decoded from "./generated/decoded.js";
 export type * as wire from "./generated/wire.js";
@@ -16,11 +25,12 @@ export { claimedGenesis, verifyFile } from "./proof/file.js";
 export { isTradeVoucher, type Trade, type TradeParty, type VerifiedTrade, verifyTrade } from "./proof/trade.js";
 export { type VerifiedTrust, verifyTrust } from "./proof/trust.js";
 export { type Trusted, type VerifiedVoucher, verifyVoucher } from "./proof/voucher.js";
-export type { Sale, Step } from "./trade/assets.js";
-export type { Approval, Case } from "./trade/cases.js";
+export type { RawSale, Sale, Step } from "./trade/assets.js";
+export { type Approval, assetAsSeen, type Case } from "./trade/cases.js";
 export type { Listing, ListingOptions, Share } from "./trade/listings.js";
 export { Money, type Price } from "./trade/money.js";
 export type { Order, OrderOptions, OrderStatus } from "./trade/orders.js";
 export type { Grant, GrantOptions } from "./trade/rights.js";
+export { grantOperation, offerOperation, stageOperation } from "./trade/sale_operations.js";
 export type { Duration } from "./trade/values.js";
 export { type BuildOptions, type Operation, Transaction } from "./transaction.js";

@@ -53,13 +53,17 @@ export async function walletKey(wallet: Signer, organisation: string): Promise<S
   return importKey("ED25519", digest("sha256", await wallet.sign(join(domain("wallet-key"), utf8(organisation)))));
 }
 
+export function possessionMessage(chain: Chain, organisation: string, key: PublicKey): Uint8Array {
+  return domainMessage("key-possession", chain, utf8(`${organisation}\0`), encodeKey(key));
+}
+
 /** A public key with its proof of possession, for `register_organisation`, `claim_organisation` and `add_key`. */
 export async function keyRegistration(
   chain: Chain,
   organisation: string,
   signer: Signer,
 ): Promise<wire.KeyRegistration> {
-  const message = domainMessage("key-possession", chain, utf8(`${organisation}\0`), encodeKey(signer.publicKey));
+  const message = possessionMessage(chain, organisation, signer.publicKey);
   return { key: signer.publicKey, possession: toHex(await signer.sign(message)) };
 }
 
@@ -75,4 +79,16 @@ export async function authorization(
   const text = [method, target, now, hexDigest("sha256", body ?? "")].join("\n");
   const signature = await signer.sign(domainMessage("api-request", chain, utf8(text)));
   return `Sanquan key=${signer.id}, ts=${now}, signature=${toHex(signature)}`;
+}
+
+/** The Authorization header of one request to a seller's service. `target` and `range` are exactly as sent. */
+export async function downloadAuthorization(
+  chain: Chain,
+  signer: Signer,
+  { seller, target, range, timeMs }: { seller: string; target: string; range: string; timeMs: number },
+): Promise<string> {
+  const nonce = toHex(randomBytes(16));
+  const text = ["GET", seller, target, range, timeMs, nonce].join("\n");
+  const signature = toHex(await signer.sign(domainMessage("download", chain, utf8(text))));
+  return `Sanquan-Download key=${encodeKey(signer.publicKey)}, ts=${timeMs}, nonce=${nonce}, signature=${signature}`;
 }

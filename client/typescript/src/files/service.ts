@@ -1,10 +1,7 @@
 // A seller's delivery service, as docs/DELIVERY.md defines it: only the published address, and only with the published TLS key.
-import { randomBytes } from "node:crypto";
 import { writeSync } from "node:fs";
 import type { FileHandle } from "node:fs/promises";
-import { toHex, utf8 } from "../bytes.js";
-import { domainMessage } from "../crypto/digest.js";
-import { encodeKey } from "../crypto/signature.js";
+import { downloadAuthorization } from "../crypto/signer.js";
 import { check, SanquanError } from "../error.js";
 import { backOff, type Call, Nodes } from "../http/nodes.js";
 import { pinnedFetch } from "../http/pinned_fetch.js";
@@ -144,13 +141,7 @@ export class Download {
     const plain = { "Accept-Language": client.language, ...(range && { Range: range }) };
     const signer = client.identity?.signers[0];
     if (!signer || !(this.source.order || this.source.grant)) return plain;
-    const [now, nonce] = [Date.now() + this.clockOffsetMs, toHex(randomBytes(16))];
-    const text = ["GET", this.source.seller, target, range, now, nonce].join("\n");
-    const signature = toHex(await signer.sign(domainMessage("download", client.chain, utf8(text))));
-    const key = encodeKey(signer.publicKey);
-    return {
-      ...plain,
-      Authorization: `Sanquan-Download key=${key}, ts=${now}, nonce=${nonce}, signature=${signature}`,
-    };
+    const request = { seller: this.source.seller, target, range, timeMs: Date.now() + this.clockOffsetMs };
+    return { ...plain, Authorization: await downloadAuthorization(client.chain, signer, request) };
   }
 }

@@ -17,7 +17,7 @@ const orders = useLoad(async () => {
       v-slot="{ item: order }"
       :items="orders.data ?? []"
       :loaded="orders.data?.length"
-      :empty="t('暂无订单。可在“选购”中下单。', 'You have no orders. Find a licence under Buy.')"
+      :empty="t('暂无订单。可在“数据商城”中选购。', 'You have no orders. Find data in the shop.')"
     >
       <OrderItem :key="order.id" :order="order" />
     </ItemList>

@@ -3,12 +3,11 @@
 import { computed } from 'vue';
 import FieldList from '../../frame/components/FieldList.vue';
 import NoticeBar from '../../frame/components/NoticeBar.vue';
-import PartyName from '../../frame/components/PartyName.vue';
 import ResultList from '../../frame/components/ResultList.vue';
 import { t, visible } from '../../frame/language';
 import { receiptOf, tradeOf, type Finding, type Records } from './check';
 import ProofBasis from './ProofBasis.vue';
-import { sentence, tradeMoney, tradeSentence } from './sentence';
+import { sentence, tradeRows, tradeSentence } from './sentence';
 
 const { finding, records } = defineProps<{ finding: Finding; records: Records }>();
 const proof = computed(() => finding.proofs.at(0));
@@ -39,7 +38,7 @@ const headline = computed(() => {
       :kind="proof ? 'good' : 'bad'"
       :title="proof ? t('验证通过', 'Verified') : t('验证未通过', 'Not verified')"
     >
-      <p class="sentence">{{ headline }}</p>
+      <p class="sentence" translate="no">{{ headline }}</p>
       <p v-if="finding.cover">
         {{
           t(
@@ -48,9 +47,13 @@ const headline = computed(() => {
           )
         }}
       </p>
-      <p class="mono muted">
-        {{ t('文件：', 'File: ') }}{{ [visible(finding.name), finding.error?.code].filter(Boolean).join(' · ') }}
+      <p class="muted">
+        {{ t('文件：', 'File: ') }}<bdi translate="no">{{ visible(finding.name) }}</bdi>
       </p>
+      <details v-if="finding.error?.code">
+        <summary>{{ t('技术原因', 'Technical reason') }}</summary>
+        <p class="code">{{ finding.error.code }}</p>
+      </details>
     </NoticeBar>
     <NoticeBar v-if="proof?.profile === 'demo'" kind="warn">{{
       t(
@@ -61,18 +64,14 @@ const headline = computed(() => {
     <div v-if="proof && 'fact' in proof" class="grid">
       <section v-if="trade" class="stack">
         <h2>{{ t('所证内容', 'What is proven') }}</h2>
-        <FieldList
-          :fields="{
-            id: trade.id,
-            asset: trade.asset,
-            seller: trade.seller?.id,
-            buyer: trade.buyer?.id,
-            grant: trade.grant,
-          }"
-        />
-        <p v-for="({ payee, money }, index) in trade.payments" :key="index">
-          {{ t('收款：', 'Received: ') }}{{ tradeMoney(trade, money) }} · <PartyName :id="payee.id" />
-        </p>
+        <dl class="facts">
+          <template v-for="({ label, name, id }, index) in tradeRows(trade)" :key="index">
+            <dt>{{ label }}</dt>
+            <dd>
+              <bdi translate="no">{{ name }}</bdi> <span class="code muted">{{ id }}</span>
+            </dd>
+          </template>
+        </dl>
       </section>
       <section v-else class="stack">
         <h2>{{ t('所证内容', 'What is proven') }}</h2>

@@ -22,7 +22,7 @@ const time = (ms: string) =>
             `You trust this anchor of the network “${voucher.network}”, dated ${time(basis.anchor_time_ms)}.`,
           )
         }}
-        <div class="mono muted">{{ basis.anchor.replace('genesis ', '') }}</div>
+        <div class="code muted">{{ basis.anchor.replace('genesis ', '') }}</div>
       </li>
       <li>
         {{
@@ -31,7 +31,7 @@ const time = (ms: string) =>
             `${basis.signers.length} of ${basis.validators} validators signed block ${basis.certified_height}, dated ${time(basis.certified_time_ms)}.`,
           )
         }}
-        <div class="mono muted">{{ basis.signers.join(', ') }}</div>
+        <div class="code muted">{{ basis.signers.join(', ') }}</div>
       </li>
       <li>
         {{
@@ -56,14 +56,14 @@ const time = (ms: string) =>
             'The holder of this key co-signed. Compare it with the registered key of the audit node.',
           )
         }}
-        <div class="mono muted">{{ audit.tls_pin }}</div>
+        <div class="code muted">{{ audit.tls_pin }}</div>
       </li>
     </ul>
     <p class="muted">
       {{
         t(
-          '凭证不反映此后的变化。名称和标题须有各自的凭证才会显示，凭证封面会一并附上。',
-          'A voucher says nothing about later changes. Names and titles appear only with vouchers of their own, which a cover sheet includes.',
+          '凭证不反映此后的变化。名称和标题只在凭证附有其证明时才会显示。',
+          'A voucher says nothing about later changes. Names and titles appear only if the file proves them too.',
         )
       }}
     </p>

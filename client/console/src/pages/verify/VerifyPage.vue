@@ -29,7 +29,7 @@ async function save() {
         )
       }}
     </p>
-    <p v-if="checksum" class="mono">SHA-256 {{ checksum }}</p>
+    <p v-if="checksum" class="code">SHA-256 {{ checksum }}</p>
     <NoticeBar v-if="failure" kind="bad">{{ failure }}</NoticeBar>
   </VoucherCheck>
 </template>

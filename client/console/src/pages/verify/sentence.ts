@@ -1,7 +1,7 @@
 // Says in one sentence what a voucher proves, and no more than that.
-import type { Trade, wire } from '@sanquan/client';
+import type { Trade, TradeParty, wire } from '@sanquan/client';
 import { ASSET_CODE } from '../../frame/fields';
-import { date, money } from '../../frame/format';
+import { date, dateTime, money, zone } from '../../frame/format';
 import { t, text, visible, word } from '../../frame/language';
 import { provenName, receiptOf, type Fact, type Records } from './check';
 
@@ -173,7 +173,24 @@ function receiptSentence(records: Records, fact: Fact): string {
 }
 
 /** The decimal places come from the voucher, because the offline page knows no network's currencies. */
-export const tradeMoney = ({ exponent }: Trade, sum?: wire.Money) => money(sum?.amount ?? 0, sum?.currency, exponent);
+const tradeMoney = ({ exponent }: Trade, sum?: wire.Money) => money(sum?.amount ?? 0, sum?.currency, exponent);
+
+/** The particulars of a trade. Names need not be unique, so an id stands beside each. */
+export function tradeRows(proven: Trade): { label: string; name?: string; id?: string }[] {
+  const side = (label: string, one?: TradeParty) => ({ label, name: text(one?.name), id: one?.id });
+  return [
+    side(t('买方', 'Buyer'), proven.buyer),
+    side(t('卖方', 'Seller'), proven.seller),
+    { label: t('数据', 'Data'), name: text(proven.title), id: proven.asset },
+    { label: t('价款', 'Price'), name: proven.price && tradeMoney(proven, proven.price) },
+    ...proven.payments.map(({ payee, money: sum }) =>
+      side(t(`收款 ${tradeMoney(proven, sum)}`, `${tradeMoney(proven, sum)} went to`), payee),
+    ),
+    { label: t('时间', 'Time'), name: `${dateTime(proven.time_ms)} (${zone.value})` },
+    { label: t('交易编号', 'Trade number'), id: proven.id },
+    { label: t('授权编号', 'Licence number'), id: proven.grant },
+  ].filter((row: { name?: string; id?: string }) => row.name || row.id);
+}
 
 export function tradeSentence(records: Records, proven: Trade): string {
   const [asset, day] = [title(records, proven.asset), date(proven.time_ms)];

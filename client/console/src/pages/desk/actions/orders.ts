@@ -1,6 +1,19 @@
 // The life of an order. These functions only choose which buttons to show; the ledger's rules decide.
-import { assetTitle, downloadProof, findRow, duration, money, t } from '../../../frame';
-import { attest } from '../../policy/statement';
+import { sha256 } from '@noble/hashes/sha2';
+import { toHex } from '@sanquan/client';
+import { assetTitle, duration, money, t } from '../../../frame';
+import { stageOf, WHOLE } from '../../dispute/dispute';
+import { recall } from '../../order/notes';
+import {
+  complaintDeadline,
+  deliveredAnother,
+  isPast,
+  loadContact,
+  loadOrderView,
+  type Contact,
+  type OrderView,
+} from '../../order/view';
+import { saveTradeVoucher } from '../../order/voucher';
 import {
   action,
   DAY_MS,
@@ -15,7 +28,7 @@ import {
   withReason,
 } from '../forms/form';
 import type { Action, Field, Form } from '../forms/form';
-import { loadOrder, myId, type Listing, type Money, type Negotiation, type Order, type PaymentTerms } from '../records';
+import { myId, type Listing, type Money, type Negotiation, type Order } from '../records';
 
 export const priceText = (price?: Money) => (price ? money(price) : t('免费', 'Free'));
 
@@ -73,61 +86,77 @@ export function orderForm({ id, terms, acceptance_ms_max }: Listing, negotiation
   };
 }
 
-export const deliver = (order: string) =>
-  primary(t('交付', 'Deliver'), async () => ({
-    record: { order, buyer: (await loadOrder(order)).buyer },
-    note: t(
-      '请通过双方约定的渠道发送文件，并在此选择同一份文件。',
-      'Send the file to the buyer as you agreed, and choose the same file here.',
-    ),
-    fields: [{ name: 'delivered', kind: 'file', label: t('交付的文件', 'The file that you sent') }],
-    operations: ({ delivered }) => [{ deliver: { order, delivered } }],
-  }));
+export const anotherFileText = () =>
+  t(
+    '卖方登记交付的文件与下单时登记的指纹不符，可能不是所订购的数据。',
+    'The file that the seller recorded as delivered differs from the registered fingerprint. It may not be the data that was ordered.',
+  );
 
-export const accept = (order: string) =>
-  primary(t('验收', 'Accept'), async () => {
-    const { delivered } = await loadOrder(order);
-    const check = (digest: string) =>
-      digest !== delivered &&
+function howToDeliver({ service }: Contact): string {
+  return service
+    ? t(
+        `买方从贵方的下载服务（${service}）取件时，交付会自动登记。仅在通过其他途径发送文件时才需填写本表。`,
+        `Your download service at ${service} records the delivery when the buyer fetches the file. Use this form only if you sent it in another way.`,
+      )
+    : t(
+        '贵方未开通下载服务，账本上也没有买方的地址。请通过交易中心联系买方，发送文件后在此选择同一份文件。',
+        'You have no download service, and the ledger holds no address of the buyer. Reach the buyer through the exchange, send the file, and choose the same file here.',
+      );
+}
+
+export const deliver = (order: string) =>
+  primary(t('交付', 'Deliver'), async () => {
+    const { order: record, ordered_content } = await loadOrderView(order);
+    const warn = (digest: string) =>
+      Boolean(ordered_content && digest !== ordered_content) &&
       t(
-        '此文件与卖方登记交付的不一致。请重新选择，或在期限内投诉。',
-        'This is not the file that the seller recorded. Choose another, or complain before the deadline.',
+        '此文件与该资产登记的指纹不符。买方会看到这一点，并可投诉。',
+        'This file differs from the asset’s registered fingerprint. The buyer will see that, and can complain.',
       );
     return {
-      note: t('验收后不能再投诉。', 'Once you accept, you can no longer complain.'),
-      fields: [{ name: 'received', kind: 'file', label: t('收到的文件', 'The file that you received'), check }],
-      operations: ({ received }) => [{ accept_delivery: { order, received } }],
+      record: { asset: record.asset, buyer: record.buyer },
+      note: howToDeliver(await loadContact(record)),
+      fields: [{ name: 'delivered', kind: 'file', label: t('交付的文件', 'The file that you sent'), warn }],
+      operations: ({ delivered }) => [{ deliver: { order, delivered } }],
     };
   });
 
-export const complain = (order: string) =>
+function receivedField(view: OrderView): Field {
+  const check = (digest: string) =>
+    digest !== view.order.delivered &&
+    t(
+      '此文件与卖方登记交付的不一致。请重新选择，或在期限内投诉。',
+      'This is not the file that the seller recorded. Choose another, or complain before the deadline.',
+    );
+  const warn = () => deliveredAnother(view) && anotherFileText();
+  return { name: 'received', kind: 'file', label: t('收到的文件', 'The file that you received'), check, warn };
+}
+
+/** With `pays`, the same signature settles the order. A file that this browser has checked need not be chosen again. */
+export const accept = (order: string, { pays = false } = {}) =>
+  primary(pays ? t('验收并付款', 'Accept and pay') : t('验收', 'Accept'), async () => {
+    const view = await loadOrderView(order);
+    const operations: Form['operations'] = ({ received = view.order.delivered }) => [
+      { accept_delivery: { order, received } },
+      ...(pays ? [{ settle_order: { order } }] : []),
+    ];
+    if (recall('checked', order) === view.order.delivered) return { operations };
+    const note = t('验收后不能再投诉。', 'Once you accept, you can no longer complain.');
+    return { note, fields: [receivedField(view)], operations };
+  });
+
+/** The ledger demands evidence. Without a file, the fingerprint of what arrived serves, or that of the reason. */
+export const complain = (order: string, arrived?: string) =>
   action(t('投诉', 'Complain'), () => ({
     note: t(
-      '请同时将理由和材料送交交易中心。处理期间，款项继续托管。',
-      'Also send your reason and evidence to the exchange. The money stays in escrow while it decides.',
+      '卖方、交易中心和评审组都会看到理由。处理期间，款项继续托管。',
+      'The seller, the exchange and any panel will read your reason. The money stays in escrow until they decide.',
     ),
-    fields: [reasonField(), evidenceField()],
-    operations: ({ reason, evidence }) => [{ complain: { order, reason, evidence } }],
+    fields: [reasonField(), { ...evidenceField(), optional: true }],
+    operations: ({ reason, evidence }) => [
+      { complain: { order, reason, evidence: evidence || arrived || toHex(sha256(reason)) } },
+    ],
   }));
-
-async function loadComplaint(order: string) {
-  const { asset, buyer, seller, price, complaint } = await loadOrder(order);
-  return { asset, buyer, seller, price, evidence: complaint };
-}
-
-export function decideComplaint(order: string): Action[] {
-  const decide = (label: string, refund: boolean) =>
-    action(label, async () => ({
-      record: await loadComplaint(order),
-      ...withReason((reason) => ({ resolve_complaint: { order, reason, refund } })),
-    }));
-  const panel = findRow('form', 'dispute-panel') ? [attest('dispute-panel', { of: `order/${order}` })] : [];
-  return [
-    decide(t('退款给买方', 'Refund the buyer'), true),
-    decide(t('驳回投诉', 'Dismiss the complaint'), false),
-    ...panel,
-  ];
-}
 
 export const settle = (order: string) => primary(t('结算', 'Settle'), () => just({ settle_order: { order } }));
 export const cancel = (order: string) =>
@@ -135,8 +164,7 @@ export const cancel = (order: string) =>
 const issueVoucher = (order: string) =>
   action(t('发放凭证', 'Issue the voucher'), () => just({ issue_voucher: { order } }));
 
-const saveVoucher = ({ id }: Order) =>
-  action(t('下载凭证', 'Download the voucher'), () => downloadProof(`${id}.voucher`, '/v1/proofs/trade', { id }));
+const saveVoucher = ({ id }: Order) => action(t('下载凭证', 'Download the voucher'), () => saveTradeVoucher(id));
 
 const recordApplication = (order: Order) =>
   action(t('登记应用成果', 'Record an application'), () => ({
@@ -165,10 +193,11 @@ const recordApplication = (order: Order) =>
     ],
   }));
 
-export function orderActions(order: Order, { complaint_deadline_ms, hold }: PaymentTerms = {}): Action[] {
+/** `verdicts` are the buyer's answers to a delivery. */
+export function orderActions(view: OrderView, verdicts = [accept(view.order.id), complain(view.order.id)]): Action[] {
+  const { order, hold, ruling } = view;
   const { id } = order;
   const [isBuyer, isSeller, isExchange] = [order.buyer, order.seller, order.exchange].map((party) => party === myId());
-  const isPast = (deadline: string) => Date.now() > Number(deadline);
   const settling = !hold && (isBuyer || isSeller || isExchange) ? [settle(id)] : [];
   const refund = isBuyer && hold && !hold.until_ms ? [cancel(id)] : [];
   switch (order.status) {
@@ -176,12 +205,14 @@ export function orderActions(order: Order, { complaint_deadline_ms, hold }: Paym
       if (isPast(order.delivery_deadline_ms)) return isBuyer || isSeller ? [cancel(id)] : [];
       return isSeller ? [deliver(id), cancel(id)] : [];
     case 'DELIVERED':
-      if (isPast(complaint_deadline_ms ?? order.acceptance_deadline_ms)) return [...settling, ...refund];
-      return isBuyer ? [accept(id), complain(id), ...refund] : [];
+      if (isPast(complaintDeadline(view))) return [...settling, ...refund];
+      return isBuyer ? [...verdicts, ...refund] : [];
     case 'DELIVERY_ACCEPTED':
       return [...settling, ...refund];
     case 'COMPLAINED':
-      return isExchange ? decideComplaint(id) : refund;
+      if (stageOf(view) !== 'FINAL') return refund;
+      if (ruling?.refund_basis_points === WHOLE) return isBuyer || isSeller || isExchange ? [cancel(id)] : [];
+      return [...settling, ...refund];
     case 'SETTLED': {
       const mayIssue = isExchange || ((isBuyer || isSeller) && isPast(order.acceptance_deadline_ms));
       return [

@@ -1,0 +1,124 @@
+<!-- One order: the buyer's file, the story so far with the reader's next step, and the money. -->
+<script setup lang="ts">
+import { computed, watch } from 'vue';
+import {
+  assetTitle,
+  link,
+  LoadState,
+  me,
+  NoticeBar,
+  route,
+  SignInPrompt,
+  StoryLine,
+  t,
+  useAttempt,
+  useLoad,
+} from '../../frame';
+import { accept, anotherFileText, complain, orderActions } from '../desk/actions/orders';
+import '../desk/desk.css';
+import ActionButtons from '../desk/forms/ActionButtons.vue';
+import ActionDialog from '../desk/forms/ActionDialog.vue';
+import type { Action } from '../desk/forms/form';
+import HoldNotice from '../desk/HoldNotice.vue';
+import { isClosed, type Order } from '../desk/records';
+import OrdersTab from '../desk/OrdersTab.vue';
+import DisputeSummary from '../dispute/DisputeSummary.vue';
+import { arrivals } from './arrival';
+import FileCard from './FileCard.vue';
+import MoneyCard from './MoneyCard.vue';
+import OrderBadge from './OrderBadge.vue';
+import OrderFacts from './OrderFacts.vue';
+import { loadTimes, story } from './story';
+import { deliveredAnother, isPast, loadContact, loadOrderView, wasDisputed } from './view';
+import { saveTradeVoucher } from './voucher';
+
+const { id } = route;
+const found = useLoad(async () => (id && me.value ? loadOrderView(id) : undefined), { live: true });
+const view = computed(() => found.data);
+const orderStatus = computed(() => view.value?.order.status);
+// It changes only with the status, so that the journal is not read again at every block.
+const stage = computed<Order | undefined>((old) => (old?.status === orderStatus.value ? old : view.value?.order));
+const extras = useLoad(async () => {
+  const order = stage.value;
+  if (!order) return undefined;
+  const [times, contact] = await Promise.all([loadTimes(order), loadContact(order)]);
+  return { times, contact };
+});
+
+const isBuyer = computed(() => view.value?.order.buyer === me.value?.id);
+const hasFile = computed(() => {
+  const order = view.value?.order;
+  const isLate = order?.status === 'FUNDED' && isPast(order.delivery_deadline_ms);
+  return isBuyer.value && order?.status !== 'REFUNDED' && !isLate;
+});
+
+const { failure, attempt } = useAttempt();
+let wantsVoucher = false;
+watch(orderStatus, (now) => now === 'SETTLED' && wantsVoucher && attempt(() => saveTradeVoucher(id)));
+
+/** The buyer accepts and pays in one signature, but not while its file is on the way or has turned out wrong. */
+function verdicts(): Action[] {
+  const arrival = arrivals.get(id);
+  const paying = accept(id, { pays: !view.value?.hold });
+  const open = () => ((wantsVoucher = true), paying.open());
+  const mayAccept = arrival?.state !== 'running' && !arrival?.wrong;
+  return [...(mayAccept ? [{ ...paying, open }] : []), complain(id, arrival?.wrong?.fingerprint)];
+}
+const actions = computed(() => (view.value ? orderActions(view.value, verdicts()) : []));
+</script>
+
+<template>
+  <div v-if="!view">
+    <h1>{{ id ? t('订单', 'Order') : t('我的订单', 'Your orders') }}</h1>
+    <SignInPrompt v-if="!me" />
+    <LoadState v-else-if="id" :of="found" />
+    <OrdersTab v-else />
+  </div>
+  <div v-else>
+    <div>
+      <p class="eyebrow">
+        <a :href="link('desk', 'orders')">{{ t('订单', 'Orders') }}</a>
+      </p>
+      <div class="row">
+        <h1 translate="no">{{ assetTitle(view.order.asset) }}</h1>
+        <OrderBadge :order="view.order" />
+      </div>
+    </div>
+    <LoadState :of="found" />
+    <NoticeBar v-if="deliveredAnother(view)" kind="warn">{{ anotherFileText() }}</NoticeBar>
+    <DisputeSummary v-if="wasDisputed(view)" :order="id" live />
+    <HoldNotice :hold="view.hold" />
+    <div class="split">
+      <div class="stack">
+        <LoadState v-if="hasFile" :of="extras">
+          <FileCard v-if="extras.data" :view="view" :contact="extras.data.contact" />
+        </LoadState>
+        <section class="card stack">
+          <h2>
+            {{
+              isClosed(view.order)
+                ? t('订单经过', 'What happened')
+                : t('订单进展', 'What happened, and what comes next')
+            }}
+          </h2>
+          <StoryLine v-slot="{ beat }" :beats="story(view, extras.data?.times)">
+            <ActionButtons v-if="beat.state === 'now'" class="step" :actions="actions" />
+          </StoryLine>
+          <ActionButtons v-if="isClosed(view.order)" :actions="actions" />
+          <NoticeBar v-if="failure" kind="bad">{{ failure }}</NoticeBar>
+        </section>
+      </div>
+      <div class="stack">
+        <MoneyCard :view="view" />
+        <OrderFacts :view="view" :contact="extras.data?.contact" />
+      </div>
+    </div>
+  </div>
+  <ActionDialog />
+</template>
+
+<style scoped>
+.step {
+  margin-top: 10px;
+}
+</style>

@@ -1,0 +1,35 @@
+// A seller's delivery service. A browser cannot pin its TLS key, so `sanquan console` does that and forwards the request.
+import { computed } from 'vue';
+import { explain, language, Problem } from '../../frame';
+import { forwarded } from '../../frame/pulse';
+
+/** False when a node serves this page, because a node forwards nothing. */
+export const reachesSellers = computed(() => forwarded.value !== undefined);
+
+/** A refusal by the service or the forwarder. */
+export class SellerProblem extends Problem {
+  /** The service's clock, if it found the request's time wrong. */
+  timeMs?: number;
+}
+
+export const sellerProblem = (code: string, status = 0) => new SellerProblem(status, code, explain(code));
+
+/** `target` is the path and query on the seller's service. The answer's body is a stream. */
+export async function askSeller(
+  seller: string,
+  target: string,
+  { headers = {}, signal }: { headers?: Record<string, string>; signal?: AbortSignal } = {},
+): Promise<Response> {
+  const answer = await fetch(`/sellers/${encodeURIComponent(seller)}${target}`, {
+    headers: { 'Accept-Language': language.value, ...headers },
+    cache: 'no-store',
+    signal,
+  }).catch(() => Promise.reject(signal?.aborted ? signal.reason : sellerProblem('SELLER_UNREACHABLE')));
+  if (answer.ok) return answer;
+  // SECURITY: the seller chooses the text of a refusal, so only a code that we know is shown.
+  const { code, time_ms } = (await answer.json().catch(() => undefined)) ?? {};
+  const isKnown = typeof code === 'string' && explain(code) !== code;
+  throw Object.assign(sellerProblem(isKnown ? code : 'SELLER_ANSWER_INVALID', answer.status), {
+    timeMs: Number(time_ms) || undefined,
+  });
+}

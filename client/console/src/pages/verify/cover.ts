@@ -1,0 +1,64 @@
+// Wraps a trade's voucher in a page for people. The verifier and `sanquan verify` find the proof inside, and ignore the text.
+import { verifyTrade } from '@sanquan/client';
+import { locale, t } from '../../frame/language';
+import { provenRecords } from './check';
+import { tradeRows, tradeSentence } from './sentence';
+
+const HEAD = `<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+<style>
+body { font: 15px/1.6 system-ui, sans-serif; color: #1a2433; max-width: 46rem; margin: 2.5rem auto; padding: 0 1rem; overflow-wrap: anywhere }
+h1 { margin: 0; padding-bottom: .5rem; border-bottom: 3px solid #12294a; font-size: 1.5rem }
+h2 { margin: 1.5rem 0; font-size: 1.25rem; line-height: 1.5 }
+h3 { margin: 1rem 0 0; font-size: 1rem }
+dl { display: grid; grid-template-columns: 1fr 2fr; margin: 0 }
+dt, dd { margin: 0; padding: .4rem .5rem .4rem 0; border-top: 1px solid #dce2ea }
+dt, small { color: #556274 }
+small { display: block; font-family: ui-monospace, monospace }
+aside { margin-top: 2rem; padding: .1rem 1.25rem; border: 1px solid #865200; border-radius: 8px; background: #fdf4df; break-inside: avoid }
+</style>`;
+
+/** SECURITY: quotes are escaped too. Otherwise a title could pass for a data-voucher attribute. */
+const element = (tag: string, words: string) =>
+  `<${tag}>${words.replace(/[<>&"']/g, (letter) => `&#${letter.charCodeAt(0)};`)}</${tag}>`;
+
+const row = ({ label, name = '', id = '' }: ReturnType<typeof tradeRows>[number]) =>
+  `${element('dt', label)}<dd>${element('bdi', name)}${element('small', id)}</dd>`;
+
+const checking = () => [
+  element('h3', t('本页未经验证，不能单独作为证明。', 'This page proves nothing until you check it.')),
+  element(
+    'p',
+    t(
+      '证明就在本文件之中。请从可信渠道（如主管部门的网站）打开“验证凭证”页面或离线验证器，将本文件拖入。上方文字可能被他人改动，一切以验证结果为准。',
+      'The proof is inside this file. Open the Verify page or the offline verifier from a source that you trust, such as the authority’s site, and drop this file on it. Anybody could have edited the text above, so rely only on what the verifier shows.',
+    ),
+  ),
+];
+
+/** Throws unless the voucher verifies on the chain with this id. */
+export function coverSheet(voucher: Uint8Array, chain: string): string {
+  const proof = verifyTrade(voucher, chain);
+  const title = t('数据交易凭证', 'Voucher of a data trade');
+  const demo = t(
+    '此文件来自演示链：期限以秒计，而非工作日。',
+    'This comes from a demo chain, whose periods are seconds instead of working days.',
+  );
+  return [
+    `<!doctype html>\n<html lang="${locale()}">`,
+    HEAD,
+    element('title', title),
+    element('h1', title),
+    element('h2', tradeSentence(provenRecords([{ name: '', proofs: [proof] }]), proof.trade)),
+    '<dl>',
+    ...tradeRows(proof.trade).map(row),
+    row({ label: t('网络', 'Network'), name: proof.network }),
+    row({ label: t('所称创世摘要', 'Claimed genesis digest'), id: chain }),
+    '</dl>',
+    proof.profile === 'demo' ? element('p', demo) : '',
+    `<aside>${checking().join('\n')}</aside>`,
+    `<div hidden data-voucher="${btoa(Array.from(voucher, (byte) => String.fromCharCode(byte)).join(''))}"></div>`,
+    '</html>\n',
+  ].join('\n');
+}

@@ -1,0 +1,151 @@
+// Goal: Buy ends with the checked file on disk and a readable voucher, and no cut, reload or wrong file costs a second price.
+// Method: a buyer clicks through `sanquan console` to a real `sanquan serve`. The test cuts or alters single answers in the browser.
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import { fileOf, openDesk } from './clerk.mjs';
+import { startStage } from './stage.mjs';
+
+const SELLER = 'X-PLATFORM-COMPANY';
+const RAIN = Buffer.from('Dali,2026-06-01,12.5\n'.repeat(150_000));
+const FILES = '**/sellers/*/v1/files/**';
+let stage, service, buyerId, buyer, rain, wind;
+
+const button = (clerk, name) => clerk.main.getByRole('button', { name, exact: true });
+const visit = (clerk, hash) => clerk.page.evaluate((to) => (location.hash = to), hash);
+const balance = () => stage.play('balance', [buyerId]);
+
+async function downloaded(page, work) {
+  const [file] = await Promise.all([page.waitForEvent('download'), work()]);
+  return { name: file.suggestedFilename(), path: await file.path(), bytes: readFileSync(await file.path()) };
+}
+
+async function listed(owner, identifier, title, changes = {}) {
+  const registration = await stage.play('registration', [owner, identifier]);
+  const salt = createHash('sha256').update(identifier).digest();
+  const content = createHash('sha256').update(salt).update(RAIN).digest('hex');
+  const asset = await stage.play('asset', [owner], { content, dataset: { ...registration.dataset, title } });
+  const grant = await stage.play('operate', [owner, asset, SELLER]);
+  return { asset, salt, listing: await stage.play('listing', [owner, asset, SELLER, grant], changes) };
+}
+
+before(async () => {
+  stage = await startStage({ forward: true });
+  const owner = await stage.play('member', ['owner']);
+  buyerId = await stage.play('member', ['buyer', 25_000]);
+  const constraints = [{ left_operand: 'count', operator: 'lteq', right_operand: ['2'] }];
+  rain = await listed(owner, 'rain.csv', { en: 'Daily rainfall', zh: '逐日降雨量' }, { constraints });
+  wind = await listed(owner, 'wind.exe', { en: 'Hourly wind', zh: '逐时风速' });
+  const folder = join(stage.profile, 'serve', SELLER);
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, 'rain.csv'), RAIN);
+  const entry = ({ asset, salt }) =>
+    `[[files]]\nasset = "${asset}"\npath = "rain.csv"\nsalt = "${salt.toString('hex')}"\n`;
+  writeFileSync(join(folder, 'files.toml'), [rain, wind].map(entry).join(''), { mode: 0o600 });
+  const words = ['--profile', stage.profile, '--json', 'serve', '--as', SELLER];
+  service = spawn(join(process.env.SANQUAN_BIN, 'sanquan'), words, { stdio: ['ignore', 'pipe', 'inherit'] });
+  await once(service.stdout, 'data');
+  service.stdout.resume();
+  buyer = await openDesk(stage, buyerId);
+});
+
+after(() => {
+  service?.kill();
+  return stage.close();
+});
+
+test('three clicks bring the file across a cut, and a reload does not pay again', async () => {
+  const { page } = buyer;
+  const ranges = [];
+  await page.route(FILES, async (route) => {
+    if (ranges.push(route.request().headers().range) > 1) return route.continue();
+    const response = await route.fetch();
+    await route.fulfill({ headers: response.headers(), body: RAIN.subarray(0, 1_000_000) });
+  });
+  await visit(buyer, '#/shop');
+  await page.getByRole('link', { name: 'Daily rainfall' }).click();
+  await button(buyer, 'Buy').waitFor();
+  await stage.shot(page, 'buy-product');
+  await button(buyer, 'Buy').click();
+  const file = await downloaded(page, () => stage.sign(page));
+  await page.unroute(FILES);
+  assert.deepEqual([file.name, ranges], ['rain.csv', [undefined, 'bytes=1000000-']]);
+  assert(file.bytes.equals(RAIN));
+  await buyer.sees('The file matches the registered fingerprint');
+  await button(buyer, 'Accept and pay').waitFor();
+  await stage.shot(page, 'buy-delivered');
+
+  await page.reload();
+  await stage.signIn(page, buyerId);
+  await visit(buyer, `#/product/${rain.listing}`);
+  await buyer.follow('Open your order');
+  const voucher = await downloaded(page, () => buyer.act('Accept and pay'));
+  assert.match(String(voucher.bytes), /<h2>“X-BUYER.+” bought a licence for “Daily rainfall” from “.+” for ¥100.00/);
+  const { trade } = JSON.parse((await stage.play('cli', ['--json', 'verify', voucher.path])).stdout);
+  assert.equal(trade.buyer.id, buyerId);
+  assert.equal(await balance(), 15_000);
+});
+
+test('a counted licence spends one use for a download, also when the first attempt fails', async () => {
+  const { page } = buyer;
+  await page.route(FILES, (route) => route.fulfill({ status: 409, json: { code: 'FILE_CHANGED' } }), { times: 1 });
+  await buyer.act('Download again');
+  await buyer.sees('has changed since its registration');
+  assert((await downloaded(page, () => buyer.click('Continue the download'))).bytes.equals(RAIN));
+  await stage.shot(page, 'buy-settled');
+});
+
+test('wrong bytes are not saved and cannot be accepted, and too little money leads to a deposit', async () => {
+  const { page } = buyer;
+  await page.route(FILES, async (route) =>
+    route.fulfill({ response: await route.fetch(), body: Buffer.alloc(RAIN.length) }),
+  );
+  await visit(buyer, `#/product/${wind.listing}`);
+  await buyer.act('Buy');
+  await buyer.sees('This is not the registered file');
+  await button(buyer, 'Complain').waitFor();
+  assert.equal(await button(buyer, 'Accept and pay').count(), 0);
+  assert.equal((await downloaded(page, () => buyer.click('Keep it as evidence'))).name, 'Hourly wind.csv.rejected');
+  await buyer.act('Complain', { Reason: 'The file is full of zeros.' });
+  await buyer.sees('The file is full of zeros.');
+  await stage.shot(page, 'buy-complained');
+
+  const order = page.url().split('/').pop();
+  await stage.play('do', [['X-DATA-EXCHANGE', SELLER], 'resolve_complaint'], { order, refund: true, reason: 'agreed' });
+  await stage.play('order', [buyerId, rain.listing]);
+  await visit(buyer, `#/product/${wind.listing}`);
+  assert.equal(await buyer.main.getByRole('link', { name: 'Add money' }).getAttribute('href'), '#/money?amount=50.00');
+});
+
+test('a page from a node says that it cannot download, and Deliver warns of another file', async () => {
+  const { orders } = await stage.play('get', ['/v1/market/orders?status=FUNDED']);
+  const address = `${stage.nodeUrl}#/order/${orders[0].id}`;
+  const page = await stage.open(address, { as: buyerId, language: 'zh', phone: true });
+  await page.getByText('此网址无法下载文件').waitFor();
+  assert(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'the page fits the phone');
+  await stage.shot(page, 'buy-node');
+
+  const seller = await openDesk(stage, SELLER);
+  await visit(seller, `#/order/${orders[0].id}`);
+  await seller.click('Deliver');
+  await seller.form.locator('[type=file]').setInputFiles(fileOf('small.csv', 'six by'));
+  await seller.sees('differs from the asset’s registered fingerprint');
+  await stage.shot(seller.page, 'buy-deliver');
+});
+
+test('the console forwards only downloads, only for its own pages, and only to the published key', async () => {
+  const codeOf = async (target, headers) =>
+    (await (await fetch(`${stage.url}sellers/${target}`, { headers })).json()).code;
+  const file = `${SELLER}/v1/files/${rain.asset}`;
+  assert.equal(await codeOf(`${SELLER}/metrics`), 'BAD_REQUEST');
+  assert.equal(await codeOf(file, { Origin: 'null' }), 'FORBIDDEN');
+  assert.equal(await codeOf(`${file}?order=O-1`), 'AUTHENTICATION_REQUIRED');
+  assert.equal(await codeOf(`${buyerId}/readyz`), 'NO_SERVICE');
+  const { address } = (await stage.play('get', [`/v1/services/${SELLER}`])).service;
+  await stage.play('do', [SELLER, 'publish_service'], { address, tls_key: 'ab'.repeat(32) });
+  assert.equal(await codeOf(file), 'SELLER_KEY_WRONG');
+});
