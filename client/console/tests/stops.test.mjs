@@ -46,7 +46,7 @@ test('a stop shows with its appeal, keeps buyers away, and is decided at the des
   await stage.shot(holder.page, 'stop-asset');
 
   const customer = await openDesk(stage, buyer, { language: 'zh', phone: true });
-  await customer.desk('选购');
+  await visit(customer, `#/product/${listing}`);
   await customer.main.getByRole('list', { name: '停止措施' }).getByText('冻结').waitFor();
   assert.equal(await buttons(customer, '下单'), 0);
   await stage.shot(customer.page, 'stop-listing');
@@ -54,7 +54,7 @@ test('a stop shows with its appeal, keeps buyers away, and is decided at the des
   await customer.sees('该挂牌目前不能下单');
 
   const first = await openDesk(stage, 'X-LEADING-GROUP-1');
-  await first.sees(`Decide the appeal against the stop ${subject}.`);
+  await first.sees('Decide the appeal against this stop.');
   await stage.shot(first.page, 'stop-waiting');
   await first.act('End the stop', { Reason: 'no grounds', 'Also signed by': { party: 'X-LEADING-GROUP-2' } });
   const second = await openDesk(stage, 'X-LEADING-GROUP-2');
@@ -82,7 +82,7 @@ test('a copy, an officer that has yet to sign and a held price say what they wai
   await customer.sees('the seller is paid');
   await stage.shot(customer.page, 'order-held');
   await visit(customer, `#/record/order/${order}`);
-  await customer.sees('deadline to complain');
+  await customer.sees('Silence counts as acceptance');
   await visit(customer, `#/asset/${copy}`);
   await customer.sees('It gets no certificate');
   await customer.sees('must accept the post');

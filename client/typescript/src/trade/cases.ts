@@ -50,6 +50,14 @@ export interface Approval {
 }
 
 const FIRST_SEEN_RULES = 3;
+
+/** The digest of ledger/model/asset_as_seen.h, which binds an office's decision to the asset that it looked at. */
+export function assetAsSeen(asset: decoded.AssetRecord, dataset: decoded.Dataset, description?: decoded.Text): string {
+  const { level, source_class, access, desensitised, owners, content, responsible_officer, processings } = asset;
+  const facts = { level, source_class, access, desensitised, owners, content, responsible_officer, processings };
+  const parts = [encode("AssetRecord", facts), encode("Dataset", dataset), encode("Text", description ?? {})];
+  return hexDigest("sha256", ...parts.map((part) => digest("sha256", part)));
+}
 const CLOCK_MARGIN_MS = 100;
 
 function owes({ steps }: Case, ...names: string[]): boolean {
@@ -135,13 +143,10 @@ export class Cases {
     return one;
   }
 
-  /** The digest of ledger/model/asset_as_seen.h, computed here so that it covers what the caller was shown. */
+  /** Computed here, so that it covers what the caller was shown. */
   private async seen({ raw }: Case, level = raw.asset.level): Promise<string | undefined> {
     if (Number((await this.session.client.status()).rules ?? 1) < FIRST_SEEN_RULES) return undefined;
-    const { source_class, access, desensitised, owners, content, responsible_officer, processings } = raw.asset;
-    const facts = { level, source_class, access, desensitised, owners, content, responsible_officer, processings };
-    const parts = [encode("AssetRecord", facts), encode("Dataset", raw.dataset), encode("Text", raw.description ?? {})];
-    return hexDigest("sha256", ...parts.map((part) => digest("sha256", part)));
+    return assetAsSeen({ ...raw.asset, level }, raw.dataset, raw.description);
   }
 
   private async read(raw: RawCase): Promise<Case> {

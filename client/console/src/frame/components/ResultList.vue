@@ -1,48 +1,40 @@
-<!-- What the rules said of each operation, or with `refusals` of the refused ones alone. -->
+<!-- What the rules said of each operation, or with `refusals` of the refused ones alone. The slot names an operation. -->
 <script setup lang="ts">
-import { computed, inject } from 'vue';
-import { factFields, PROVEN_NAMES } from '../fields';
+import { computed } from 'vue';
 import { explain, t, word } from '../language';
-import { actorsText } from '../rules';
-import type { Fact, Receipt } from '../signing/transact';
-import FieldList from './FieldList.vue';
-import FormLinks from './FormLinks.vue';
+import type { Receipt } from '../signing/transact';
 import NoticeBar from './NoticeBar.vue';
+import ResultFacts from './ResultFacts.vue';
 
-const { receipt, refusals } = defineProps<{ receipt: Receipt; refusals?: boolean }>();
-const proven = inject(PROVEN_NAMES, undefined);
+const {
+  receipt,
+  refusals,
+  kind = 'bad',
+} = defineProps<{ receipt: Receipt; refusals?: boolean; kind?: 'bad' | 'warn' }>();
 const results = computed(() => {
-  const all = receipt.results?.length ? receipt.results : [{ code: receipt.code }];
-  return all.filter((result) => result && !(refusals && result.code === 'OK'));
+  const all: Receipt['results'] = receipt.results?.length ? receipt.results : [{ code: receipt.code }];
+  return [...all.entries()].filter(([, result]) => result && !(refusals && result.code === 'OK'));
 });
 
-/** Online, links replace the command, and a form's signers are put into words. */
-function remedy(wouldPass: Fact[] = []) {
-  const hasForm = wouldPass.some(({ name }) => name === 'form');
-  const inWords = (fact: Fact) =>
-    hasForm && fact.name === 'signers' ? { ...fact, value: actorsText(fact.value?.split(/[, ]+/)) } : fact;
-  const shown = proven ? wouldPass : wouldPass.filter(({ name }) => !(hasForm && name === 'command')).map(inWords);
-  return shown.length ? factFields(shown) : undefined;
-}
-
-function outcome(code: string): string {
-  if (code !== 'OK') return `${t('被拒绝。', 'Refused. ')}${explain(code)} (${code})`;
-  return receipt.code === 'OK'
-    ? t('已生效', 'Done')
-    : t('未生效，因为同一提交中的其他操作被拒绝', 'Not done, because another operation was refused');
+function outcome({ code, rule }: Receipt['results'][number]): string {
+  if (refusals) return explain(code);
+  const done =
+    receipt.code === 'OK'
+      ? t('已生效', 'Done')
+      : t('未生效，因为同一提交中的其他操作被拒绝', 'Not done, because another operation was refused');
+  const verdict = code === 'OK' ? done : t('被拒绝。', 'Refused. ') + explain(code);
+  return [word(rule?.split('.').pop()), verdict].filter(Boolean).join(' · ');
 }
 </script>
 
 <template>
   <NoticeBar
-    v-for="(result, index) in results"
+    v-for="[index, result] in results"
     :key="index"
-    :kind="result.code === 'OK' && receipt.code === 'OK' ? 'info' : 'bad'"
-    :title="[word(result.rule?.split('.').pop()), outcome(result.code)].filter(Boolean).join(' · ')"
+    :kind="result.code === 'OK' && receipt.code === 'OK' ? 'info' : kind"
+    :title="outcome(result)"
   >
-    <FieldList
-      :fields="{ subject: result.subject, ...factFields(result.facts), would_pass: remedy(result.would_pass) }"
-    />
-    <FormLinks v-if="!proven && result.would_pass" :would-pass="result.would_pass" />
+    <slot :index="index" />
+    <ResultFacts :result="result" />
   </NoticeBar>
 </template>

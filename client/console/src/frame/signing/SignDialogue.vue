@@ -1,17 +1,41 @@
-<!-- Shows what a signature would cover, decoded from the bytes, and then signs and sends it. -->
+<!-- Says in one sentence what a signature would mean, and then signs and sends. -->
 <script setup lang="ts">
 import { ElDialog, ElMessage } from 'element-plus';
 import { computed, ref, watch } from 'vue';
-import { FieldList, FileDrop, NoticeBar, OperationList, partyName, route, t, useAttempt } from '..';
+import { count, dateTime, FieldList, FileDrop, NoticeBar, OperationList, partyName, route, t, useAttempt } from '..';
 import ResultList from '../components/ResultList.vue';
+import DeedList from './DeedList.vue';
+import MarkedText from './MarkedText.vue';
+import { capital, closed, listed } from './sentences/marks';
 import { Signing } from './signing';
 import type { SigningRequest } from './transact';
 
 const { request } = defineProps<{ request: SigningRequest }>();
 const signing = new Signing(request);
-const { transaction, background, refusal, signer, missing } = signing;
+const { transaction, meaning, progress, partial, refusal, signer, missing } = signing;
 const { busy, failure, attempt } = useAttempt();
 const sent = ref(false);
+const showsFields = ref(false); // The fields of a large batch would ask the node for hundreds of names.
+const refused = computed(() => refusal.value?.receipt ?? partial.value);
+const hasSignature = computed(() => signer.value || transaction.value?.signatures.length);
+const expiry = computed(() => dateTime(transaction.value?.content.valid_until_ms));
+
+const verdict = computed(() => {
+  if (refusal.value?.recorded) return t('账本拒绝了此操作。', 'The ledger refused this.');
+  return refusal.value
+    ? t('账本会拒绝此操作，因此未签名，也未提交。', 'The ledger would refuse this, so it was neither signed nor sent.')
+    : t(
+        '以下各项会被账本拒绝，其余各项照常生效。',
+        'The ledger would refuse the following. The rest would take effect.',
+      );
+});
+const activity = computed(() => {
+  const { done, of } = progress.value;
+  if (sent.value) return t('等待账本确认…', 'Waiting for the ledger…');
+  return of > 1
+    ? t(`正在核对：${count(done)} / ${count(of)}`, `Checking ${count(done)} of ${count(of)}…`)
+    : t('正在核对…', 'Checking…');
+});
 
 const envelope = computed(() => {
   const { sender, cosigners, valid_until_ms, mode, operations = [] } = transaction.value?.content ?? {};
@@ -24,7 +48,7 @@ const envelope = computed(() => {
   };
 });
 const command = computed(() =>
-  signer.value || transaction.value?.signatures.length
+  hasSignature.value
     ? `sanquan cosign request.tx --as ${missing.value[0]}`
     : 'sanquan sign request.json --out request.tx',
 );
@@ -33,7 +57,10 @@ async function send() {
   sent.value = true;
   const receipt = await signing.send();
   if (!receipt) return;
-  ElMessage.success({ message: t('已完成，并记入账本。', 'Done. It is on the ledger.'), grouping: true });
+  const left = count(receipt.results.filter(({ code }) => code !== 'OK').length);
+  if (left === '0')
+    ElMessage.success({ message: t('已完成，并记入账本。', 'Done. It is on the ledger.'), grouping: true });
+  else ElMessage.warning(t(`账本拒绝了 ${left} 项，其余已完成。`, `The ledger refused ${left}. The rest is done.`));
   request.finish(receipt);
 }
 
@@ -47,48 +74,53 @@ attempt(() => signing.build());
     model-value
     append-to-body
     :title="t('请核对签名内容', 'Check what you sign')"
-    width="720px"
+    width="640px"
     top="6vh"
     :close-on-click-modal="false"
     :before-close="() => busy || request.finish()"
   >
     <div class="stack" data-test="signing">
-      <template v-if="refusal">
-        <h3>
-          {{
-            refusal.recorded
-              ? t('账本拒绝了以下操作。', 'The ledger refused the following.')
-              : t(
-                  '账本会拒绝此操作，因此未签名，也未提交。',
-                  'The ledger would refuse this, so it was neither signed nor sent.',
-                )
-          }}
-        </h3>
-        <ResultList :receipt="refusal.receipt" refusals />
+      <template v-if="transaction && meaning">
+        <p class="sentence" data-test="sentence"><MarkedText :words="meaning.sentence" /></p>
+        <template v-if="refused">
+          <h3>{{ verdict }}</h3>
+          <ResultList v-slot="{ index }" :receipt="refused" :kind="refusal ? 'bad' : 'warn'" refusals>
+            <p v-if="meaning.deeds.length > 1 && refused.results?.length">
+              <MarkedText :words="closed(capital(meaning.deeds[index].does))" />
+            </p>
+          </ResultList>
+        </template>
+        <DeedList v-if="!refusal" :deeds="meaning.deeds" />
+        <details class="fields" @toggle="showsFields = true">
+          <summary>{{ t('全部签名字段', 'All signed fields') }}</summary>
+          <div v-if="showsFields" class="stack">
+            <OperationList :operations="transaction.content.operations" />
+            <section v-if="meaning.drafted.length">
+              <h3>{{ t('草案中的操作', 'The operations of the draft') }}</h3>
+              <OperationList :operations="meaning.drafted" />
+            </section>
+            <FieldList :fields="envelope" />
+          </div>
+        </details>
       </template>
-      <template v-if="transaction">
-        <OperationList :operations="transaction.content.operations ?? []" />
-        <section v-if="background?.drafted.length">
-          <h3>{{ t('签署该草案，即同意以下操作', 'By signing the draft, you agree to this') }}</h3>
-          <OperationList :operations="background.drafted" />
-        </section>
-        <section v-if="background?.records.length" class="inset">
-          <h3>{{ t('相关记录（据节点所述）', 'What it concerns, according to the node') }}</h3>
-          <FieldList v-for="(record, index) in background.records" :key="index" :fields="record" />
-        </section>
-        <section class="inset"><FieldList :fields="envelope" /></section>
-      </template>
-      <NoticeBar
-        v-if="missing.length"
-        :title="t('还需以下机构签名：', 'Still to sign: ') + missing.map((id) => partyName(id)).join(t('、', ', '))"
-      >
+      <NoticeBar v-if="missing.length" :title="t('还需要其他签名', 'More signatures are needed')">
+        <p>
+          {{ t('尚未签名：', 'Still to sign: ')
+          }}<span translate="no">{{ listed(missing.map((id) => partyName(id))) }}</span>
+        </p>
         {{
           t(
-            '请保存文件并交给密钥保管人，在有效期内签好后放回此处。保管人可运行：',
-            'Save the file, take it to whoever holds the key, and bring it back before it expires. They can run:',
+            `请保存文件并交给密钥保管人，在 ${expiry} 前签好后放回此处。`,
+            `Save the file, take it to whoever holds the key, and bring it back before ${expiry}.`,
           )
         }}
-        <p class="mono">{{ command }}</p>
+        <template v-if="hasSignature">{{
+          t('保管人可在自己的控制台选择“签署文件”。', 'They can choose “Sign a file” in their own console.')
+        }}</template>
+        <details>
+          <summary>{{ t('用命令行签名', 'Signing on the command line') }}</summary>
+          <p class="mono">{{ command }}</p>
+        </details>
       </NoticeBar>
       <FileDrop
         v-if="missing.length || !(transaction || request.document)"
@@ -98,15 +130,13 @@ attempt(() => signing.build());
       <NoticeBar v-if="failure" kind="bad" :title="failure">
         <template v-if="sent">{{
           t(
-            '在此重新提交不会重复执行。如要重新填写，请先搜索上面的提交编号，确认它未入账。',
-            'Sending again from here is safe. Before you start over, search for the transaction id to see whether it arrived.',
+            '在此重新提交不会重复执行。如要重新填写，请先搜索签名字段中的提交编号，确认它未入账。',
+            'Sending again from here is safe. Before you start over, search for the transaction id from the signed fields to see whether it arrived.',
           )
         }}</template>
       </NoticeBar>
       <div class="row actions">
-        <span class="muted" role="status">{{
-          busy ? (sent ? t('等待账本确认…', 'Waiting for the ledger…') : t('正在核对…', 'Checking…')) : ''
-        }}</span>
+        <span class="muted" role="status">{{ busy ? activity : '' }}</span>
         <button class="button" :disabled="busy" @click="request.finish()">
           {{ refusal || sent ? t('关闭', 'Close') : t('取消', 'Cancel') }}
         </button>
@@ -122,14 +152,27 @@ attempt(() => signing.build());
         >
           {{ signer ? t('签名并提交', 'Sign and send') : t('提交', 'Send') }}
         </button>
+        <button v-else-if="failure && request.document" class="button" @click="attempt(() => signing.build())">
+          {{ t('重试', 'Try again') }}
+        </button>
       </div>
     </div>
   </ElDialog>
 </template>
 
 <style scoped>
-.inset {
-  padding-inline: 14px;
+.sentence {
+  margin: 0;
+  padding: 16px 18px;
+  border-radius: 10px;
+  background: var(--wash);
+  font-size: clamp(16px, 4.4vw, 19px);
+  font-weight: 600;
+  line-height: 1.5;
+  word-break: normal;
+}
+.fields > summary {
+  color: var(--muted);
 }
 .actions {
   justify-content: flex-end;

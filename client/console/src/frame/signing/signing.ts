@@ -1,21 +1,29 @@
 // The steps from operations to a receipt: build, try out, collect signatures, send.
 import { Transaction, type Client, type Operation } from '@sanquan/client';
-import { computed, shallowRef } from 'vue';
+import { computed, ref, shallowRef } from 'vue';
 import { download, me, t } from '..';
 import { credentials } from '../session';
-import { loadBackground, type Background } from './background';
 import { connect, registration, type Registration } from './keys';
+import { addSeen } from './seen';
+import { meaningOf, type Meaning } from './sentences';
+import { Reading } from './sentences/reading';
 import type { Receipt, SigningRequest } from './transact';
 
 const FILE_BYTES_MAX = 4 << 20;
 const VALIDITY_MS = 9 * 60_000; // A file needs time to reach another signer and come back.
 
 /** `sanquan sign` chooses its own nonce and end, and nothing else may differ. */
-const meaning = ({ content }: Transaction) => JSON.stringify({ ...content, nonce: '', valid_until_ms: '' });
+const substance = ({ content }: Transaction) => JSON.stringify({ ...content, nonce: '', valid_until_ms: '' });
+
+const takesEffect = ({ code, results }: Receipt) => code === 'OK' && results.some((result) => result.code === 'OK');
 
 export class Signing {
+  /** These two are set together, so nothing can be signed that was not put into words. */
   readonly transaction = shallowRef<Transaction>();
-  readonly background = shallowRef<Background>();
+  readonly meaning = shallowRef<Meaning>();
+  readonly progress = ref({ done: 0, of: 0 });
+  /** The trial of independent operations, of which only some would pass. */
+  readonly partial = shallowRef<Receipt>();
   readonly refusal = shallowRef<{ receipt: Receipt; recorded: boolean }>();
   private readonly parties = shallowRef<({ id: string } & Registration)[]>([]);
   private client?: Client;
@@ -42,23 +50,27 @@ export class Signing {
     if (!this.request.document) return;
     const { as, also, mode, operations } = this.request.document;
     const client = await this.connected();
+    const read = new Reading(as);
+    await addSeen(operations, read, this.counter(operations));
     const built = await client.build(operations as Operation[], {
       sender: as,
       cosigners: also,
       mode,
       validUntilMs: (await client.ledgerTime()) + VALIDITY_MS,
     });
-    await this.show(built);
+    await this.show(built, read);
     if (!this.signer.value || this.missing.value.length) return;
     const trial = await client.as(as, this.signer.value).dryRun(built);
-    if (!trial.accepted) this.refusal.value = { receipt: trial.receipt as Receipt, recorded: false };
+    const receipt = trial.receipt as Receipt;
+    if (!takesEffect(receipt)) this.refusal.value = { receipt, recorded: false };
+    else if (!trial.accepted) this.partial.value = receipt;
   }
 
   async open(file: File): Promise<void> {
     if (file.size > FILE_BYTES_MAX)
       throw new Error(t('文件过大，不是签名文件。', 'This file is too large to be a transaction.'));
     const opened = Transaction.fromText((await this.connected()).chain, await file.text());
-    if (this.transaction.value && meaning(opened) !== meaning(this.transaction.value)) {
+    if (this.transaction.value && substance(opened) !== substance(this.transaction.value)) {
       throw new Error(
         t(
           '该文件的内容与上面显示的不同，未予采用。',
@@ -66,7 +78,7 @@ export class Signing {
         ),
       );
     }
-    await this.show(opened);
+    await this.show(opened, new Reading(opened.content.sender));
   }
 
   /** A transaction file needs one signature at least, so without any this saves the input of `sanquan sign`. */
@@ -83,7 +95,7 @@ export class Signing {
       throw this.doubt ?? error;
     });
     const receipt = outcome.receipt as Receipt;
-    if (outcome.accepted) return receipt;
+    if (takesEffect(receipt)) return receipt;
     this.refusal.value = { receipt, recorded: true };
   }
 
@@ -91,14 +103,20 @@ export class Signing {
     return (this.client ??= await connect());
   }
 
-  private async show(transaction: Transaction): Promise<void> {
-    const { sender = '', cosigners = [], operations = [] } = transaction.content;
-    if (credentials.value) this.background.value = await loadBackground(operations);
+  private counter({ length }: unknown[]): () => void {
+    this.progress.value = { done: 0, of: length };
+    return () => void this.progress.value.done++;
+  }
+
+  private async show(transaction: Transaction, read: Reading): Promise<void> {
+    const { sender, cosigners, operations } = transaction.content;
+    const meaning = await meaningOf(transaction.content, read, this.counter(operations));
     this.parties.value = await Promise.all(
       [sender, ...cosigners].map(async (id) => ({ ...(await registration(id)), id })),
     );
     if (transaction.id !== this.transaction.value?.id) this.doubt = undefined;
     this.transaction.value = transaction;
+    this.meaning.value = meaning;
   }
 
   private async signed(): Promise<Transaction> {

@@ -14,10 +14,12 @@ export interface Receipt {
   results: { code: string; rule?: string; subject?: string; facts?: Fact[]; would_pass?: Fact[] }[];
 }
 
+type Mode = 'ATOMIC' | 'INDEPENDENT';
+
 export interface SigningRequest {
   number: number;
   /** Absent when the reader brings a transaction file. */
-  document?: { as: string; also: string[]; mode: 'ATOMIC'; operations: object[] };
+  document?: { as: string; also: string[]; mode: Mode; operations: object[] };
   finish(receipt?: Receipt): void;
 }
 
@@ -36,13 +38,16 @@ export function openDialogue(document?: SigningRequest['document']): Promise<Rec
   });
 }
 
-/** Shows, signs and sends the operations, all or none. The receipt comes back only if the ledger accepts them. */
+/**
+ * Shows, signs and sends the operations, by default all or none. The receipt comes back only if some took effect.
+ * The dialogue says what they mean, and takes no words from its caller.
+ */
 export async function transact(
   operations: object[],
-  { cosigners = [] as string[] } = {},
+  { cosigners = [] as string[], mode = 'ATOMIC' as Mode } = {},
 ): Promise<Receipt | undefined> {
   const as = me.value?.id;
   if (!as) return void askSignIn();
   const also = [...new Set(cosigners)].filter((id) => id !== as).sort();
-  return openDialogue({ as, also, mode: 'ATOMIC', operations: JSON.parse(JSON.stringify(operations)) });
+  return openDialogue({ as, also, mode, operations: JSON.parse(JSON.stringify(operations)) });
 }

@@ -1,6 +1,19 @@
-// The decisions on a stop that was appealed, and on the answer to an incident or a finding.
-import { t } from '../../../frame';
-import { action, answersTo, reasonField, type Field } from '../forms/form';
+// The decisions on a freeze, on a stop that was appealed, and on the answer to an incident or a finding.
+import { dateTime, t } from '../../../frame';
+import { loadParameter } from '../../../frame/parameters';
+import { action, answersTo, DAY_MS, primary, reasonField, type Field } from '../forms/form';
+import { termField, termMs, untilMs } from '../forms/term';
+
+export const ratify = (subject: string) =>
+  primary(t('追认冻结', 'Ratify'), async () => {
+    const longest = await loadParameter('freeze.term_ms_max');
+    return {
+      fields: [termField('term', t('继续冻结', 'Keep frozen for'), 7 * DAY_MS, longest)],
+      preview: ({ term }) =>
+        termMs(term) > 0 ? [[t('冻结至', 'Frozen until'), dateTime(untilMs(term, longest))]] : [],
+      operations: ({ term }) => [{ ratify_freeze: { subject, expires_ms: untilMs(term, longest) } }],
+    };
+  });
 
 const decide = (label: string, subject: string, uphold: boolean, more: Field[] = []) =>
   action(label, () => ({

@@ -18,6 +18,7 @@ import ResultList from '../../../frame/components/ResultList.vue';
 import { advance } from './batches';
 import { fieldLabel, type Table } from './columns';
 import { entriesOf, type Entry, type Plan } from './entries';
+import SheetSignature from './SheetSignature.vue';
 
 const SCREEN_ROWS = 25;
 const STATES = {
@@ -41,7 +42,7 @@ const groups = computed(() =>
     .map(([name, label]) => ({ name, label, size: within(name).length }))
     .filter(({ size }) => size),
 );
-const ready = computed(() => within('ready').length);
+const ready = computed(() => within('ready').map(({ operation }) => operation));
 const refusals = computed(() =>
   within('refused')
     .map(({ result }) => result?.code ?? '')
@@ -98,14 +99,12 @@ async function saveReport() {
       <button class="button" :class="{ primary: !entries.length }" :disabled="busy" @click="run('ready')">
         {{ t('逐行检查', 'Check the rows') }}
       </button>
-      <button v-if="ready" class="button primary" :disabled="busy" @click="run('registered')">
-        {{ t(`签名并登记 ${count(ready)} 项`, `Sign and register ${count(ready)}`) }}
-      </button>
       <button v-if="entries.length" class="button" :disabled="busy" @click="saveReport">
         {{ t('下载结果', 'Download the report') }}
       </button>
       <progress v-if="busy" :value="progress" :aria-label="t('进度', 'Progress')" />
     </div>
+    <SheetSignature v-if="ready.length && !busy" :operations="ready" @sign="run('registered')" />
     <NoticeBar v-if="failure" kind="bad" :title="failure">{{
       t('请重新检查后继续，已登记的行不会重复登记。', 'Check the rows again to continue. No row is registered twice.')
     }}</NoticeBar>

@@ -1,0 +1,173 @@
+// An asset's registration, and what owners and offices decide about it.
+import type { decoded } from '@sanquan/client';
+import { t, text } from '../../language';
+import type { Deed, Wordings } from './deed';
+import { listed, quoted, titled, until } from './marks';
+import { isSet, levelText, limitsNote, reviewText, sharesText, term } from './phrases';
+import type { Reading } from './reading';
+
+type Facts = Pick<decoded.AssetRecord, 'owners' | 'level' | 'source_class'> & { access?: string };
+const DESCRIPTION_MAX = 300;
+
+async function factNotes({ owners, level, source_class, access = '' }: Facts, read: Reading): Promise<string[]> {
+  const kinds = [isSet(level) && levelText(level), ...[source_class, access].filter(isSet).map(term)];
+  const owner = owners.length === 1 ? await read.name(owners[0].organisation) : await sharesText(owners, read);
+  return [
+    t('所有权人：', 'Owned by ') + owner,
+    t('登记为：', 'Registered as: ') + kinds.filter(Boolean).join(t('，', ', ')),
+  ];
+}
+
+/** What an office vouches for. The digest `seen` covers it. */
+export async function caseNotes(code: string, read: Reading): Promise<Deed['notes']> {
+  const found = await read.asset(code).catch(() => undefined); // The same transaction may register it.
+  const about = text(found?.details?.description);
+  const short = about.length > DESCRIPTION_MAX ? `${about.slice(0, DESCRIPTION_MAX)}…` : about;
+  return found && [...(await factNotes(found.asset, read)), about && t('简介：', 'Described as ') + quoted(short)];
+}
+
+async function registrationNotes(asset: decoded.RegisterAsset, read: Reading): Promise<Deed['notes']> {
+  const facts = await factNotes({ ...asset, access: asset.dataset?.access }, read);
+  return [...facts, t('行业：', 'Sector: ') + (await read.sector(asset.sector))];
+}
+
+export const assetWordings = {
+  async register_asset(asset, read) {
+    const title = titled(text(asset.dataset?.title));
+    return {
+      does: t(`将${title}登记为数据资产`, `register ${title} as a data asset`),
+      notes: await registrationNotes(asset, read),
+    };
+  },
+  async aggregate_assets({ output, inputs, constraints }, read) {
+    const title = titled(text(output?.dataset?.title));
+    const sources = listed(await Promise.all(inputs.map(({ asset }) => read.title(asset))));
+    return {
+      does: t(
+        `登记由${sources}汇集而成的数据产品${title}`,
+        `register ${title} as a product that is made from ${sources}`,
+      ),
+      notes: [...((output && (await registrationNotes(output, read))) ?? []), limitsNote(constraints)],
+    };
+  },
+  async revise_dataset({ asset, dataset, source_class, gone, restored }, read) {
+    const title = await read.title(asset);
+    const renamed = text(dataset?.title) && titled(text(dataset?.title));
+    return {
+      does: t(`修订${title}的目录信息`, `revise what the catalogue says about ${title}`),
+      notes: [
+        renamed && renamed !== title && t('新名称：', 'New title: ') + renamed,
+        dataset && isSet(dataset.access) && t('开放程度：', 'Access: ') + term(dataset.access),
+        isSet(source_class) && t('数据类别：', 'Kind of data: ') + term(source_class),
+        gone && t('来源目录已不再收录该数据', 'Its source catalogue no longer lists it'),
+        restored && t('来源目录已重新收录该数据', 'Its source catalogue lists it again'),
+      ],
+    };
+  },
+  async amend_asset({ asset, responsible_officer, content, source }, read) {
+    const title = await read.title(asset);
+    const officer = responsible_officer && (await read.name(responsible_officer));
+    const input = source && (await read.title(source.asset));
+    return {
+      does: t(`变更${title}的登记事项`, `amend the registration of ${title}`),
+      notes: [
+        officer && t(`由${officer}担任安全责任方`, `${officer} answers for its security`),
+        content && t('补登数据文件的指纹', 'It gets the fingerprint of its file'),
+        input && t(`来源${input}改按另一项授权使用`, `Its source ${input} is used under another grant`),
+      ],
+    };
+  },
+  async separate_asset({ asset, owner }, read) {
+    const [title, who] = [await read.title(asset), await read.party(owner)];
+    return t(
+      `将${title}的所有权人更正为${who}，并重新公示`,
+      `move ${title} to ${who} as its real owner, with a new public notice`,
+    );
+  },
+  async object_to_asset({ asset }, read) {
+    const title = await read.title(asset);
+    return t(`对${title}的登记提出异议`, `object to the registration of ${title}`);
+  },
+  async resolve_objection({ asset, objector, upheld }, read) {
+    const [title, who] = [await read.title(asset), await read.party(objector)];
+    return t(
+      upheld ? `裁定${who}对${title}的异议成立` : `驳回${who}对${title}的异议`,
+      `${upheld ? 'uphold' : 'dismiss'} the objection by ${who} to ${title}`,
+    );
+  },
+  async appeal_objection({ asset, objector }, read) {
+    const [title, who] = [await read.title(asset), await read.party(objector)];
+    return t(
+      `就${who}对${title}所提异议的裁定提出申诉`,
+      `appeal against the decision on the objection by ${who} to ${title}`,
+    );
+  },
+  async certify_asset({ asset }, read) {
+    const title = await read.title(asset);
+    return { does: t(`为${title}确权发证`, `certify the ownership of ${title}`), notes: await caseNotes(asset, read) };
+  },
+  async review_grading({ asset, level }, read) {
+    const title = await read.title(asset);
+    return {
+      does: t(`将${title}核定为${levelText(level)}`, `grade ${title} as ${levelText(level)}`),
+      notes: [
+        level === 'CORE' && t('核心数据不得交易', 'Core data cannot be traded'),
+        ...((await caseNotes(asset, read)) ?? []),
+      ],
+    };
+  },
+  async record_review({ asset, kind, passed, valid_until_ms }, read) {
+    const [title, review] = [await read.title(asset), reviewText(kind)];
+    const does = passed
+      ? t(`认定${title}通过${review}`, `find that ${title} passes the ${review}`) +
+        until(valid_until_ms).replace(/^ /, ', valid ')
+      : t(`认定${title}未通过${review}`, `find that ${title} fails the ${review}`);
+    return { does, notes: await caseNotes(asset, read) };
+  },
+  async change_asset_status({ asset, change }, read) {
+    const title = await read.title(asset);
+    return {
+      SUSPEND: t(`暂停${title}的流通`, `suspend ${title}, which stops its trade`),
+      RESUME: t(`恢复${title}的流通`, `end the suspension of ${title}`),
+      CANCEL: t(`永久注销${title}的登记`, `cancel the registration of ${title} for good`),
+      REFUSE: t(`对${title}不予登记`, `refuse to register ${title}`),
+      ASSET_STATUS_CHANGE_UNSPECIFIED: t(`变更${title}的状态`, `change the status of ${title}`),
+    }[change];
+  },
+  async set_channel({ asset, channel, bodies }, read) {
+    const [title, who] = [await read.title(asset), await read.parties(bodies)];
+    return {
+      CHANNEL_TRADE: t(`允许${title}有偿交易`, `allow ${title} to be traded for money`),
+      CHANNEL_EXCHANGE: t(
+        `规定${title}只可交换或无偿提供`,
+        `allow ${title} to be exchanged or given away, but not sold`,
+      ),
+      CHANNEL_SHARE: t(
+        `规定${title}只可与${who}无偿共享`,
+        `allow ${title} only to be shared with ${who}, free of charge`,
+      ),
+      CHANNEL_OPEN: t(`将${title}向所有人无偿开放`, `open ${title} to everybody, free of charge`),
+      CHANNEL_UNSPECIFIED: t(`变更${title}的流通渠道`, `change how ${title} may circulate`),
+    }[channel];
+  },
+  async license_asset({ asset }, read) {
+    const title = await read.title(asset);
+    return t(`开始经营${title}`, `begin to operate ${title}`);
+  },
+  async process_asset({ asset, steps }, read) {
+    const [title, kinds] = [await read.title(asset), listed([...new Set(steps.map(({ kind }) => term(kind)))])];
+    return t(
+      `登记${title}已经过${kinds}，并以处理结果取代原内容`,
+      `record the ${kinds} of ${title}, whose result replaces its content`,
+    );
+  },
+  async declare_stage_not_needed({ asset, stage }, read) {
+    const title = await read.title(asset);
+    const needless = stage === 'AGGREGATED' ? t('整合汇集', 'aggregation') : t('处理加工', 'processing');
+    return { does: t(`声明${title}无须${needless}`, `declare that ${title} needs no ${needless}`), isAside: true };
+  },
+  async record_collection({ asset }, read) {
+    const title = await read.title(asset);
+    return t(`登记${title}新采集的一批数据`, `record a new batch of ${title}`);
+  },
+} satisfies Partial<Wordings>;

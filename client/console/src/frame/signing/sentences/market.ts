@@ -1,0 +1,172 @@
+// Listings, haggling, and the life of an order.
+import type { decoded } from '@sanquan/client';
+import { outcomeOf, type Case } from '../../../pages/dispute/dispute';
+import { money, percent } from '../../format';
+import { t, text } from '../../language';
+import { caseNotes } from './assets';
+import type { Deed, Wordings } from './deed';
+import { listed, titled, when } from './marks';
+import { actionsNote, isPaid, limitsNote, listingText, purposeNote, readOrder, term, useOf } from './phrases';
+import type { Reading } from './reading';
+
+function offerText(title: string, terms: decoded.CreateListing): string {
+  const use = useOf(title, terms);
+  if (isPaid(terms.price)) return t(`${use}，售价 ${money(terms.price)}`, `${use} for ${money(terms.price)}`);
+  if (terms.mode === 'EXCHANGE_MODE') return t(`${use}，以换取其他数据`, `${use} in exchange for other data`);
+  if (terms.mode === 'COOPERATION_MODE') return t(`${use}，以换取收益分成`, `${use} for a share of revenue`);
+  return t(`${use}，不收费`, `${use} free of charge`);
+}
+
+async function offerNotes(terms: decoded.CreateListing, read: Reading): Promise<Deed['notes']> {
+  const share = async ({ part, organisation, basis_points }: decoded.SplitShare) =>
+    `${await read.name(organisation)} ${percent(basis_points)}${t(`（${term(part)}）`, ` (${term(part)})`)}`;
+  const split = listed(await Promise.all(terms.split.map(share)));
+  const [venue, end] = [await read.name(terms.exchange), when(terms.valid_until_ms)];
+  return [
+    t(`在${venue}挂牌，至 ${end} 止`, `It is on offer at ${venue} until ${end}`),
+    split && t('价款分配：', 'The price goes to ') + split,
+    actionsNote(terms.actions),
+    purposeNote(...terms.purposes),
+    limitsNote(terms.constraints),
+  ];
+}
+
+async function refundText(order: string, read: Reading) {
+  const { title, buyer, price } = await readOrder(order, read);
+  const refund = isPaid(price) ? t(`，向${buyer}退还 ${money(price)}`, ` and refund ${money(price)} to ${buyer}`) : '';
+  return { title, buyer, price, refund };
+}
+
+export const marketWordings = {
+  create_listing: async (terms, read) => ({
+    does: t('挂牌提供', 'offer ') + offerText(await read.title(terms.asset), terms),
+    notes: await offerNotes(terms, read),
+  }),
+  async change_listing({ listing, change }, read) {
+    const [it, { seller, terms }] = [await listingText(listing, read), await read.listing(listing)];
+    const isOwn = seller === read.actor;
+    const does = {
+      APPROVE: t(`审核通过${it}`, `approve ${it}`),
+      PAUSE: t(`暂停${it}`, `pause ${it}`),
+      UNPAUSE: t(`恢复${it}`, `resume ${it}`),
+      DELIST: isOwn ? t(`永久撤下${it}`, `withdraw ${it} for good`) : t(`驳回${it}`, `refuse ${it}`),
+      REVOKE_LISTING: t(`永久撤销${it}`, `revoke ${it} for good`),
+      LISTING_CHANGE_UNSPECIFIED: t(`变更${it}`, `change ${it}`),
+    }[change];
+    const offer = t('挂牌内容：', 'It offers ') + offerText(await read.title(terms.asset), terms);
+    const checked = isOwn ? [] : await Promise.all([offerNotes(terms, read), caseNotes(terms.asset, read)]);
+    return { does, notes: [offer, ...checked.flat()] };
+  },
+  async negotiate({ negotiation, listing, message, price }, read) {
+    const talk = negotiation
+      ? await read.record<decoded.NegotiationRecord>(t('议价记录', 'negotiation'), `negotiation/${negotiation}`)
+      : undefined;
+    const { seller, terms } = await read.listing(talk?.listing ?? listing);
+    const who = await read.party(talk && read.actor === talk.provider ? talk.consumer : seller);
+    const use = useOf(await read.title(terms.asset), terms);
+    if (message === 'TERMINATE') return t(`终止与${who}就${use}的议价`, `break off the talks with ${who} about ${use}`);
+    if (message === 'REQUEST' || message === 'OFFER')
+      return t(`就${use}向${who}报价 ${money(price)}`, `propose to ${who} a price of ${money(price)} for ${use}`);
+    return {
+      does: t(
+        `与${who}议定${use}的价格为 ${money(talk?.price)}`,
+        `agree with ${who} on a price of ${money(talk?.price)} for ${use}`,
+      ),
+      notes: [t('下单之前不发生付款', 'Nothing is paid until an order is placed')],
+    };
+  },
+  async place_order({ listing, price, purpose, delivery_deadline_ms }, read) {
+    const { seller, terms } = await read.listing(listing);
+    const [who, use, due] = [
+      await read.party(seller),
+      useOf(await read.title(terms.asset), terms),
+      when(delivery_deadline_ms),
+    ];
+    const does = isPaid(price)
+      ? t(`向${who}支付 ${money(price)}，购买${use}`, `pay ${money(price)} to ${who} for ${use}`)
+      : t(`向${who}免费订购${use}`, `order ${use} from ${who}, free of charge`);
+    const escrow = t(
+      `款项先行托管，结算时才付给卖方；到 ${due} 仍未交付的，可以退款`,
+      `The money stays in escrow until the order is settled. It can be refunded if nothing is delivered by ${due}`,
+    );
+    return {
+      does,
+      notes: [isPaid(price) && escrow, purposeNote(purpose), limitsNote(terms.constraints)],
+      money: price,
+    };
+  },
+  async deliver({ order, delivered }, read) {
+    const { title, buyer } = await readOrder(order, read);
+    const { ordered_content: registered } = await read.orderAnswer<{ ordered_content?: string }>(order);
+    return {
+      does: t(`确认已向${buyer}交付${title}`, `state that ${title} was delivered to ${buyer}`),
+      notes: [registered === delivered && t('交付内容与登记的指纹一致', 'The delivery has the registered fingerprint')],
+    };
+  },
+  async accept_delivery({ order }, read) {
+    const { title, seller } = await readOrder(order, read);
+    return {
+      does: t(`验收${seller}交付的${title}`, `accept ${title} as delivered by ${seller}`),
+      notes: [t('验收后不能再投诉', 'After that, no complaint is possible')],
+    };
+  },
+  async complain({ order }, read) {
+    const { title, seller, price } = await readOrder(order, read);
+    return {
+      does: t(`就${seller}交付的${title}提出投诉`, `complain about the delivery of ${title} by ${seller}`),
+      notes: [
+        isPaid(price) &&
+          t(`处理期间，${money(price)} 继续托管`, `${money(price)} stays in escrow until the complaint is decided`),
+      ],
+    };
+  },
+  async resolve_complaint({ order, refund: isUpheld }, read) {
+    const { title, buyer, price, refund } = await refundText(order, read);
+    const complaint = t(`${buyer}对${title}的投诉`, `the complaint by ${buyer} about ${title}`);
+    if (isUpheld) return { does: t(`裁定${complaint}成立`, `uphold ${complaint}`) + refund, money: price };
+    const paid = isPaid(price) && t(`卖方将全额获得 ${money(price)}`, `The seller will get the whole ${money(price)}`);
+    return { does: t('驳回', 'dismiss ') + complaint, notes: [paid] };
+  },
+  async cancel_order({ order }, read) {
+    const { title, price, refund } = await refundText(order, read);
+    return { does: t(`取消${title}的订单`, `cancel the order of ${title}`) + refund, money: price };
+  },
+  async settle_order({ order }, read) {
+    const { title, buyer, seller, price } = await readOrder(order, read);
+    if (!isPaid(price)) return t(`结算${buyer}免费订购${title}的订单`, `settle the free order of ${title} by ${buyer}`);
+    const ruled = outcomeOf(await read.orderAnswer<Case>(order));
+    const paid = ruled?.kept ?? price;
+    const back = isPaid(ruled?.back)
+      ? t(`，并向${buyer}退还 ${money(ruled.back)}`, ` and refund ${money(ruled.back)} to ${buyer}`)
+      : '';
+    return {
+      does:
+        t(
+          `将${title}的托管款 ${money(paid)} 结算给${seller}`,
+          `release ${money(paid)} from escrow to ${seller} for ${title}`,
+        ) + back,
+      notes: [
+        t(
+          '价款按挂牌约定分配，使用许可随即生效',
+          'The price is divided as the listing says, and the buyer gets its licence',
+        ),
+      ],
+      money: paid,
+    };
+  },
+  async issue_voucher({ order }, read) {
+    const { title, buyer, price } = await readOrder(order, read);
+    const cost = isPaid(price) ? t(`以 ${money(price)} `, ` for ${money(price)}`) : '';
+    return t(
+      `为${buyer}${cost}取得${title}使用权的交易发放凭证`,
+      `issue the voucher for the licence to use ${title} that went to ${buyer}${cost}`,
+    );
+  },
+  async record_application({ order, title: built, published }, read) {
+    const [{ title }, name] = [await readOrder(order, read), titled(text(built))];
+    return t(
+      `登记利用${title}形成${published ? '并公开发布' : ''}的成果${name}`,
+      `record that ${name} was built with ${title}${published ? ' and published' : ''}`,
+    );
+  },
+} satisfies Partial<Wordings>;

@@ -1,0 +1,117 @@
+// Deposits, pay-outs, mandates and sales of ownership.
+import type { decoded } from '@sanquan/client';
+import { money, percent } from '../../format';
+import { t } from '../../language';
+import type { Deed, Wordings } from './deed';
+import { listed, until, when } from './marks';
+import { isPaid, limitsNote } from './phrases';
+import type { Reading } from './reading';
+
+type Sides = { seller: string; buyer: string };
+
+async function saleText(what: string, price: string, sides: Sides, read: Reading): Promise<string> {
+  const [seller, buyer] = await Promise.all([read.party(sides.seller), read.party(sides.buyer)]);
+  if (read.actor === sides.seller)
+    return t(`以 ${price} 向${buyer}出售${what}`, `sell ${what} to ${buyer} for ${price}`);
+  if (read.actor === sides.buyer)
+    return t(`向${seller}支付 ${price}，购买${what}`, `pay ${price} to ${seller} for ${what}`);
+  return t(
+    `以 ${price} 将${what}由${seller}转让给${buyer}`,
+    `transfer ${what} from ${seller} to ${buyer} for ${price}`,
+  );
+}
+
+/** Licences outlive a sale, and lower the worth of what is bought. */
+async function burdenNotes(asset: string, grants: string, read: Reading): Promise<Deed['notes']> {
+  const sale = await read.get<Record<string, string>>(
+    t('数据资产', 'asset'),
+    `/v1/assets/${encodeURIComponent(asset)}/`,
+    'sale',
+  );
+  const stays = (end: string, zh: string, en: string) =>
+    Number(end) > Date.now() &&
+    t(
+      `已有的${zh}在出售后仍然有效，最迟至 ${when(end)}`,
+      `${en} stay in force after the sale, until ${when(end)} at the latest`,
+    );
+  return [
+    stays(sale.operation_until_ms, '经营管理权', 'Rights to operate it'),
+    stays(sale.usage_until_ms, '使用权', 'Licences to use it'),
+    stays(sale.exclusive_until_ms, '独家授权', 'Exclusive rights'),
+    grants &&
+      grants !== sale.grants &&
+      t('该资产的内容或授权已有变更', 'The asset’s content or grants have changed since this was written'),
+  ];
+}
+
+function mandateNotes({ may_buy, may_sell, price_max, price_min, total }: decoded.GrantMandate): Deed['notes'] {
+  return [
+    price_max && t(`单笔不超过 ${money(price_max)}`, `No single price may exceed ${money(price_max)}`),
+    may_buy &&
+      (total
+        ? t(`买入总额不超过 ${money(total)}`, `All purchases together may cost ${money(total)}`)
+        : t('买入总额不设上限，可用尽全部余额', 'Purchases have no total limit, and can use up the whole balance')),
+    may_sell &&
+      (price_min
+        ? t(`卖出价不低于 ${money(price_min)}`, `Nothing may be sold below ${money(price_min)}`)
+        : t('卖出不设底价，可按任何价格卖出', 'Sales have no lowest price, so an asset can go for next to nothing')),
+  ];
+}
+
+export const moneyWordings = {
+  async issue_money({ to, money: sum }, read) {
+    const account = await read.account(to);
+    return { does: t(`向${account}入账 ${money(sum)}`, `credit ${money(sum)} to ${account}`), money: sum };
+  },
+  async redeem_money({ from, money: sum }, read) {
+    const account = await read.account(from);
+    return { does: t(`从${account}出金 ${money(sum)}`, `pay out ${money(sum)} from ${account}`), money: sum };
+  },
+  async grant_mandate(mandate, read) {
+    const [broker, end] = [await read.party(mandate.broker), until(mandate.valid_until_ms)];
+    const titles = listed(await Promise.all(mandate.assets.map((code) => read.title(code))));
+    const sides = listed(
+      [mandate.may_buy && t('买入', 'buy'), mandate.may_sell && t('卖出', 'sell')].filter((side) => side !== false),
+    );
+    return {
+      does: t(
+        `委托${broker}代为${sides}${titles || '任何数据资产'}，无须逐笔签名${end}`,
+        `let ${broker} ${sides} ${titles || 'any asset'} without a further signature${end}`,
+      ),
+      notes: mandateNotes(mandate),
+    };
+  },
+  async revoke_mandate({ mandate }, read) {
+    const { terms } = await read.record<decoded.MandateRecord>(t('委托', 'mandate'), `mandate/${mandate}`);
+    const broker = await read.party(terms?.broker ?? '');
+    return t(`撤销对${broker}的交易委托`, `revoke the trading mandate of ${broker}`);
+  },
+  async trade_ownership(sale, read) {
+    const title = await read.title(sale.asset);
+    return {
+      does: await saleText(t(`${title}的所有权`, `the ownership of ${title}`), money(sale.price), sale, read),
+      notes: await burdenNotes(sale.asset, sale.grants, read),
+      money: sale.price,
+    };
+  },
+  async transfer_shares(transfer, read) {
+    const { asset, company, price, licence, valuation } = transfer;
+    const [whole, share] = [await (asset ? read.title(asset) : read.name(company)), percent(transfer.basis_points)];
+    const licensed = licence && (await read.title(licence.asset));
+    const given = [
+      isPaid(price) && money(price),
+      licence &&
+        t(
+          `${licensed}的使用许可（至 ${when(licence.valid_until_ms)}）`,
+          `a licence to use ${licensed}${until(licence.valid_until_ms)}`,
+        ),
+      valuation && !licence && t('经评估的技术或专利', 'appraised technology or patents'),
+    ].filter(Boolean) as string[];
+    const what = t(`${whole} ${share} 的份额`, `a share of ${share} in ${whole}`);
+    return {
+      does: await saleText(what, listed(given) || money(price), transfer, read),
+      notes: [limitsNote(licence?.constraints ?? []), ...((asset && (await burdenNotes(asset, '', read))) || [])],
+      money: price,
+    };
+  },
+} satisfies Partial<Wordings>;

@@ -1,0 +1,141 @@
+// Statements. Any form has a sentence from its title, and the forms of everyday work have one of their own.
+import type { decoded } from '@sanquan/client';
+import { refundOf } from '../../../pages/dispute/dispute';
+import { money, percent } from '../../format';
+import { t } from '../../language';
+import type { Deed, Wordings } from './deed';
+import { quoted, until, when } from './marks';
+import { readOrder, statementText, subjectText } from './phrases';
+import { unless, type Reading } from './reading';
+
+interface Occasion {
+  read: Reading;
+  terms: decoded.MakeStatement;
+  /** The subject and the addressees in words. */
+  about: string;
+  to: string;
+  /** A value that was taken is not listed again below the sentence. */
+  take(name: string): string;
+}
+type Own = (occasion: Occasion) => string | Deed | undefined | Promise<string | Deed | undefined>;
+
+const sumOf = (value: string) =>
+  /^\d+ [A-Z]{3}$/.test(value) ? money(value.slice(0, -4), value.slice(-3)) : quoted(value);
+
+async function alertText({ read, take }: Occasion): Promise<string> {
+  type Answer = { tables: [{ rows: { asset?: string }[] }] };
+  const { tables } = await read.get<Answer>(t('预警', 'alert'), '/v1/alert-cases/', take('alert'));
+  const asset = tables[0].rows[0]?.asset;
+  const title = asset && (await read.title(asset));
+  return title ? t(`关于${title}的预警`, `the alert about ${title}`) : t('该预警', 'the alert');
+}
+
+const OWN = new Map<string, Own>(
+  Object.entries({
+    'membership-request': ({ to }) => t(`向${to}申请入会`, `ask ${to} for admission as a member`),
+    'deposit-notice'({ to, take }) {
+      const sum = sumOf(take('amount'));
+      return t(`告知${to}已汇入 ${sum}`, `tell ${to} that ${sum} has been paid in`);
+    },
+    'withdrawal-request'({ to, take }) {
+      const sum = sumOf(take('amount'));
+      return t(`向${to}申请出金 ${sum}`, `ask ${to} to pay out ${sum}`);
+    },
+    async 'account-decision'({ read, terms }) {
+      const { signer, terms: asked } = await read.statement(terms.answers);
+      const [who, form] = [await read.party(signer), await read.formTitle(asked?.form ?? '')];
+      const request = t(`${who}的“${form}”`, `the request “${form}” by ${who}`);
+      return terms.negative ? t('驳回', 'decline ') + request : { does: t('办结', 'close ') + request, isAside: true };
+    },
+    'public-listing': ({ about, take }) => ({
+      does:
+        take('public') === 'yes'
+          ? t(
+              `向所有人公开${about}的挂牌，不含分成方案和客户`,
+              `show the listings of ${about} to everybody, without their split or customers`,
+            )
+          : t(`仅向已登记机构展示${about}的挂牌`, `show the listings of ${about} to members only`),
+      isAside: true,
+    }),
+    'sample-consent': ({ about }) => ({
+      does: t(`同意向任何人展示${about}的样例`, `let anybody see the sample of ${about}`),
+      notes: [t('此同意可随时撤回', 'This consent can be withdrawn')],
+    }),
+    async 'alert-closure'(occasion) {
+      const alert = await alertText(occasion);
+      return t(`将${alert}结案，不再处理`, `close ${alert} without further action`);
+    },
+    async 'alert-referral'(occasion) {
+      const [alert, { to }] = [await alertText(occasion), occasion];
+      return {
+        does: t(`将${alert}移交给${to}`, `hand ${alert} to ${to}`),
+        notes: [t('接收方将可查看该预警及相关交易', 'The addressee will see the alert and its trades')],
+      };
+    },
+    'dispute-panel': ({ about, to }) =>
+      t(`指定${to}组成评审组，裁决有关${about}的投诉`, `appoint ${to} as the panel for the complaint about ${about}`),
+    'dispute-evidence': ({ about }) => t(`就${about}的争议提交证据`, `give evidence in the dispute about ${about}`),
+    'dispute-appeal': ({ about }) => t(`对${about}的争议裁决提出申诉`, `appeal against the ruling on ${about}`),
+    async 'dispute-opinion'({ read, terms, take }) {
+      const { title, buyer, seller, price } = await readOrder(terms.subject.replace('order/', ''), read);
+      const share = price && take('refund_basis_points');
+      if (!price || !/^(\d{1,4}|10000)$/.test(share ?? '')) return undefined;
+      const { back, kept } = refundOf(price, Number(share));
+      return t(
+        `认为${title}的价款应退还 ${percent(share)}：${buyer}收回 ${money(back)}，${seller}获得 ${money(kept)}`,
+        `find that ${percent(share)} of the price of ${title} should be refunded: ${money(back)} goes back to ${buyer}, and ${money(kept)} goes to ${seller}`,
+      );
+    },
+  } satisfies Record<string, Own>),
+);
+
+async function anyStatement({ read, terms, about, to }: Occasion): Promise<Deed> {
+  const form = await read.formTitle(terms.form);
+  const does = terms.answers
+    ? t(`以“${form}”答复${about}`, `answer ${about} with “${form}”`)
+    : t(
+        `就${about}${to && `向${to}`}出具“${form}”`,
+        `sign the statement “${form}” about ${about}${to && `, addressed to ${to}`}`,
+      );
+  return {
+    does: does + (terms.negative ? t('，结论为不通过', ', with a negative result') : ''),
+    notes: [terms.answers && to && t('接收方：', 'It is addressed to ') + to],
+  };
+}
+
+export const statementWordings = {
+  async make_statement(terms, read) {
+    const taken = new Set<decoded.Fact | undefined>();
+    const occasion: Occasion = {
+      read,
+      terms,
+      about: await (terms.answers ? statementText(terms.answers, read) : subjectText(terms.subject, read)),
+      to: await read.parties(terms.addressees),
+      take(name) {
+        const fact = terms.values.find((one) => one.name === name);
+        taken.add(fact);
+        return fact?.value ?? '';
+      },
+    };
+    const own = await OWN.get(terms.form)?.(occasion);
+    const deed = typeof own === 'string' ? { does: own } : (own ?? (await anyStatement(occasion)));
+    return {
+      ...deed,
+      notes: [
+        ...(deed.notes ?? []),
+        until(terms.valid_until_ms) &&
+          t(`有效期至 ${when(terms.valid_until_ms)}`, `It is valid${until(terms.valid_until_ms)}`),
+        Number(terms.due_ms) > 0 && t(`应于 ${when(terms.due_ms)} 前答复`, `An answer is due by ${when(terms.due_ms)}`),
+      ],
+      statement: { form: terms.form, values: terms.values.filter((fact) => !own || !taken.has(fact)) },
+    };
+  },
+  async end_statement(end_statement, read) {
+    async function tryOut() {
+      const { form, subject } = await read.tryOut(t('声明', 'statement'), { end_statement });
+      const [title, about] = [await read.formTitle(form), await subjectText(subject, read)];
+      return t(`关于${about}的“${title}”`, `the statement “${title}” about ${about}`);
+    }
+    return t('终止', 'end ') + (await statementText(end_statement.statement, read).catch(unless([403], tryOut)));
+  },
+} satisfies Partial<Wordings>;

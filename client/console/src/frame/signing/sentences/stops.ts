@@ -1,0 +1,87 @@
+// Freezes and other stops, and the appeals against them.
+import type { decoded } from '@sanquan/client';
+import { t } from '../../language';
+import { status } from '../../state';
+import type { Wordings } from './deed';
+import { quoted, until, when } from './marks';
+import { subjectText } from './phrases';
+import { unless, type Reading } from './reading';
+
+interface Grounds {
+  by?: string;
+  reason?: string;
+  appeal?: { by?: string; reason?: string };
+}
+
+/** Before rules version 3 only a freeze's own record has its grounds, and the leading group may not read that. */
+async function readGrounds(stop: string, read: Reading): Promise<Grounds | undefined> {
+  const [what, [kind, id]] = [t('停止措施', 'stop'), stop.split('/')];
+  const nothing = unless([400, 401, 403, 404], () => undefined);
+  if ((status.value?.rules ?? 1) < 3) return read.record<decoded.FreezeRecord>(what, `freeze/${stop}`).catch(nothing);
+  const target = async () => {
+    if (kind === 'statement') return (await read.statement(id)).terms?.subject ?? '';
+    return ['organisation', 'listing'].includes(kind) ? stop : `asset/${id}`;
+  };
+  const found = await read
+    .get<{ stops: (Grounds & { stop: string })[] }>(what, '/v1/stops?subject=', await target())
+    .catch(nothing);
+  return found?.stops.find((one) => one.stop === stop);
+}
+
+/** Who made a stop and why, and what its appellant says. */
+export async function groundsNotes(stop: string, read: Reading): Promise<string[]> {
+  const { by, reason, appeal } = (await readGrounds(stop, read)) ?? {};
+  const notes = [];
+  if (by && reason)
+    notes.push((await read.name(by)) + t('作出该措施的理由：', ' ordered it and gave this reason: ') + quoted(reason));
+  if (appeal?.by)
+    notes.push((await read.name(appeal.by)) + t('的申诉理由：', ' appealed: ') + quoted(appeal.reason ?? ''));
+  return notes;
+}
+
+export async function stopText(stop: string, read: Reading): Promise<string> {
+  const [[kind], it] = [stop.split('/'), await subjectText(stop, read)];
+  if (kind === 'suspension') return t(`对${it}的暂停`, `the suspension of ${it}`);
+  if (kind === 'grading') return t(`将${it}定为核心数据的决定`, `the grading of ${it} as core data`);
+  return kind === 'review' || kind === 'statement' ? it : t(`对${it}的冻结`, `the freeze of ${it}`);
+}
+
+export const stopWordings = {
+  async freeze({ subject, expires_ms }, read) {
+    return {
+      does: t('冻结', 'freeze ') + (await subjectText(subject, read)) + until(expires_ms),
+      notes: [
+        t(
+          '相关交易立即停止；未经领导小组及时追认的，冻结提前解除',
+          'Trade stops at once. The freeze ends sooner unless the leading group ratifies it in time',
+        ),
+      ],
+    };
+  },
+  lift_freeze: async ({ subject }, read) => ({
+    does: t('解除', 'lift ') + (await stopText(subject, read)),
+    notes: await groundsNotes(subject, read),
+  }),
+  async ratify_freeze({ subject, expires_ms }, read) {
+    const [it, end] = [await stopText(subject, read), when(expires_ms)];
+    const shortest = t(
+      '同意的成员达到法定人数后生效，期限以其中最短者为准',
+      'It counts once a quorum of the leading group agrees, and the shortest of their terms applies',
+    );
+    return {
+      does: t(`追认${it}，同意其持续至 ${end}`, `ratify ${it}, to last until ${end}`),
+      notes: [...(await groundsNotes(subject, read)), shortest],
+    };
+  },
+  async appeal_stop({ subject }, read) {
+    const it = await stopText(subject, read);
+    return { does: t(`就${it}提出申诉`, `appeal against ${it}`), notes: await groundsNotes(subject, read) };
+  },
+  async decide_stop({ subject, uphold, until_ms }, read) {
+    const it = await stopText(subject, read);
+    return {
+      does: uphold ? t(`维持${it}`, `uphold ${it}`) + until(until_ms) : t(`解除${it}`, `end ${it}`),
+      notes: await groundsNotes(subject, read),
+    };
+  },
+} satisfies Partial<Wordings>;
