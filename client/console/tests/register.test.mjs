@@ -65,7 +65,7 @@ test('a file becomes a listing', async (context) => {
   await owner.submit();
   await (await openDesk(stage, 'X-DATA-EXCHANGE')).act('Approve', {});
   await owner.sees('The listing is open');
-  await owner.sees('sanquan serve');
+  await owner.sees('nodes keep no files');
 
   const [{ status, terms }] = (await stage.play('get', ['/v1/market/listings'])).listings;
   assert.deepEqual([status, terms.asset, terms.price.amount], ['LISTED', code, '125000']);

@@ -1,4 +1,4 @@
-// A reader's choice that survives a reload. The console stores nothing else in the browser.
+// A reader's choice that survives a reload.
 import { ref, watch, type Ref } from 'vue';
 
 /** The first choice is the default. */

@@ -1,12 +1,12 @@
-// Selling a file that one organisation owns alone. The node says which step is ready, and we write its operation ourselves.
+// Selling a file that one organisation owns alone.
 import { basename, extname } from "node:path";
 import { check, SanquanError } from "../error.js";
 import type { OrganisationRecord } from "../generated/decoded.js";
-import type { AccessLevel, CreateListing, Level, RegisterAsset, Stage, Text } from "../generated/wire.js";
+import type { AccessLevel, Level, RegisterAsset, Text } from "../generated/wire.js";
 import type { Outcome } from "../http/answers.js";
 import { type RawSale, readSale, type Sale } from "../trade/assets.js";
 import type { Money, Price } from "../trade/money.js";
-import { OPERATING_ACTIONS } from "../trade/rights.js";
+import { grantOperation, offerOperation, stageOperation } from "../trade/sale_operations.js";
 import { hasCode, type Session, subjectOf } from "../trade/session.js";
 import { type Duration, durationMs, segment, sleep } from "../trade/values.js";
 import type { Operation } from "../transaction.js";
@@ -38,13 +38,8 @@ export interface SellOptions {
   wait?: Duration;
 }
 
-const DAY_MS = 86_400_000;
-const OFFER_MS = 365 * DAY_MS;
-// A licence begins when its order is settled, and must end within the seller's grant.
-const SETTLING_MS = 60 * DAY_MS;
 const POLL_MS = 500;
-const SKIPPED: Record<string, Stage> = { aggregate: "AGGREGATED", process: "PROCESSED" };
-const OWN_STEPS = ["grant", "license", ...Object.keys(SKIPPED), "offer"];
+const OWN_STEPS = ["grant", "license", "aggregate", "process", "offer"];
 const MEDIA_TYPES: Record<string, string> = {
   ".csv": "text/csv",
   ".json": "application/json",
@@ -188,51 +183,16 @@ export class Seller {
   }
 
   private operation(step: string, way: RawSale): Operation {
-    const asset = way.code;
-    const reason = "The file is sold as it was registered.";
-    if (step in SKIPPED) return { declare_stage_not_needed: { asset, stage: SKIPPED[step], reason } };
-    if (step === "license") return { license_asset: { asset, grant: way.grant } };
-    const [now, latest] = [Number(way.stamp.time_ms), Number(way.grant_until_ms)];
-    if (step === "offer") {
-      const spare = Math.max(latest - now - this.termMs, 0);
-      const offerMs = Math.min(OFFER_MS, spare - Math.min(Math.floor(spare / 2), SETTLING_MS));
-      return { create_listing: this.offer(way, now + offerMs) };
-    }
-    // The ledger counts the longest term from the start, which is a little earlier than the node assumed.
-    const margin = Math.floor(Math.min(latest - now, DAY_MS) / 100);
-    return {
-      grant_right: {
-        asset,
-        holder: this.session.organisation,
-        right: "OPERATION_MANAGEMENT",
-        actions: OPERATING_ACTIONS,
-        valid_from_ms: String(now),
-        valid_until_ms: String(Math.min(latest - margin, now + OFFER_MS + this.termMs + SETTLING_MS)),
-      },
-    };
-  }
-
-  private offer({ code, grant, exchanges, last_listing: last }: RawSale, untilMs: number): CreateListing {
+    const terms = { seller: this.session.organisation, termMs: this.termMs };
+    if (step !== "offer") return step === "grant" ? grantOperation(way, terms) : stageOperation(way, step);
     const { again, exchange, purposes } = this.options;
+    const { exchanges, last_listing: last } = way;
     check(
       again || (last?.status !== "DELISTED" && last?.status !== "LISTING_REVOKED"),
       "SALE_ENDED",
       `listing ${last?.id} was refused or withdrawn; pass \`again\` to list the file anew`,
     );
     check(exchange || exchanges.length === 1, "BAD_REQUEST", `pass one of these as \`exchange\`: ${exchanges}`);
-    return {
-      // The ledger takes a reference once, so two programs that saw the same last listing cannot both add one.
-      reference: `sell/${code}/${last?.id ?? ""}`,
-      asset: code,
-      grant,
-      mode: "TRADE_MODE",
-      price: this.price.toJSON(),
-      licence_term_ms: String(this.termMs),
-      valid_until_ms: String(untilMs),
-      actions: ["USE"],
-      purposes,
-      exchange: exchange ?? exchanges[0],
-      split: [{ part: "OWNER", organisation: this.session.organisation, basis_points: 10_000 }],
-    };
+    return offerOperation(way, { ...terms, price: this.price.toJSON(), exchange: exchange ?? exchanges[0], purposes });
   }
 }

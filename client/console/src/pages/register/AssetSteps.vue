@@ -1,112 +1,99 @@
 <!-- How far one asset has come towards a sale, and whose turn it is. -->
 <script setup lang="ts">
 import { computed } from 'vue';
-import { AssetName, dateTime, explain, FormLinks, link, LoadState, NoticeBar, t, text, useLoad } from '../../frame';
+import {
+  AssetName,
+  dateTime,
+  duration,
+  explain,
+  FormLinks,
+  link,
+  money,
+  NoticeBar,
+  PartyName,
+  StoryLine,
+  t,
+  text,
+  type Beat,
+} from '../../frame';
 import CopyNotice from '../asset/CopyNotice.vue';
 import OfficerNotice from '../asset/OfficerNotice.vue';
 import StopList from '../asset/StopList.vue';
 import ActionButtons from '../desk/forms/ActionButtons.vue';
-import { isMyTurn, listActions, loadProgress, stepActions } from './steps';
+import { myId } from '../desk/records';
+import { isMyTurn, listActions, stepActions, type Progress, type Step } from './steps';
 
-const { code } = defineProps<{ code: string }>();
-const progress = useLoad(() => loadProgress(code), { live: true });
-const steps = computed(() => {
-  const { data } = progress;
-  return data?.way.steps.map((step) => ({ ...step, actions: stepActions(data, step) })) ?? [];
-});
-const next = computed(() => steps.value.find((step) => step.state !== 'done'));
-const obstacle = computed(() => steps.value.find((step) => step.state === 'blocked')?.refusal?.code);
+const STATES = { done: 'done', ready: 'now', waiting: 'later', later: 'later', blocked: 'failed' } as const;
+
+const { progress } = defineProps<{ progress: Progress }>();
+const way = computed(() => progress.way);
+
+const signerOf = (step: Step) => (isMyTurn(step) ? myId() : step.by.length === 1 ? step.by[0] : undefined);
+
+function beatOf(step: Step): Beat {
+  const beat = { title: text(step.title), state: STATES[step.state] };
+  if (step.state === 'done' || step.state === 'later') return beat;
+  const from = dateTime(step.not_before_ms);
+  const wait = step.state === 'waiting' ? t(`自 ${from} 起可以办理。`, ` This can happen from ${from}.`) : '';
+  return { ...beat, party: signerOf(step), detail: text(step.sentence) + wait };
+}
+
+// Some steps can be taken out of turn, and the line still reads from the past to the future.
+const rankOf = ({ state }: Step) => ({ done: 0, ready: 1, waiting: 1, later: 2, blocked: 2 })[state];
+const beats = computed(() =>
+  [...way.value.steps]
+    .sort((a, b) => rankOf(a) - rankOf(b))
+    .map((step) => ({ ...beatOf(step), step, actions: stepActions(progress, step) })),
+);
+const obstacle = computed(() => way.value.steps.find((step) => step.state === 'blocked')?.refusal?.code);
+const open = computed(() => way.value.steps.filter(({ state }) => state === 'ready' || state === 'waiting'));
+const mine = computed(() => open.value.find(isMyTurn));
+/** One step for each organisation, or kind of office, that has to act. */
+const awaited = computed(() => [...new Map(open.value.map((step) => [signerOf(step) ?? step.who.en, step])).values()]);
 </script>
 
 <template>
-  <LoadState :of="progress">
-    <section v-if="progress.data" class="card">
-      <h2><AssetName :code="code" /></h2>
-      <p class="mono muted">{{ code }}</p>
-      <NoticeBar v-if="obstacle" kind="bad" :title="t('该资产目前不能挂牌', 'This asset cannot be listed now')">
-        {{ explain(obstacle) }}
-        <StopList :stops="progress.data.entry.stops" />
-      </NoticeBar>
-      <NoticeBar v-else-if="progress.data.way.on_sale" kind="good" :title="t('挂牌已生效', 'The listing is open')">
-        <ActionButtons :actions="listActions(progress.data)">
-          <a :href="link('desk', 'buy', { asset: code })">{{ t('查看挂牌', 'See the listing') }}</a>
-        </ActionButtons>
-      </NoticeBar>
-      <CopyNotice :code="code" :copy="progress.data.entry.copy" />
-      <OfficerNotice :code="code" :officer="progress.data.entry.officer_must_sign" />
-      <ol>
-        <li
-          v-for="(step, index) in steps"
-          :key="index"
-          :class="{ done: step.state === 'done' }"
-          :aria-current="step === next ? 'step' : undefined"
-        >
-          <span v-if="step.state === 'done'" class="mark" role="img" :aria-label="t('已完成', 'Done')">✓</span>
-          <span v-else class="mark" aria-hidden="true">{{ index + 1 }}</span>
-          <div class="row">
-            <strong>{{ text(step.title) }}</strong>
-            <span class="muted">{{ text(step.who) }}</span>
-            <span v-if="isMyTurn(step)" class="badge warn">{{ t('请贵方办理', 'Your turn') }}</span>
-            <span v-else-if="step.state === 'ready'" class="badge">{{ t('等待办理', 'Waiting') }}</span>
-            <span v-else-if="step.state === 'waiting'" class="badge">{{
-              t(`自 ${dateTime(step.not_before_ms)} 起`, `From ${dateTime(step.not_before_ms)}`)
-            }}</span>
-          </div>
-          <template v-if="step.actions.length || (step.state !== 'done' && step.state !== 'later')">
-            <p>{{ text(step.sentence) }}</p>
-            <ActionButtons v-if="step.actions.length" :actions="step.actions" />
-            <FormLinks v-else-if="step.step === 'statement'" :would-pass="step.refusal?.would_pass ?? []" />
-            <code v-else-if="isMyTurn(step)">{{ step.command }}</code>
-          </template>
-        </li>
-      </ol>
-    </section>
-  </LoadState>
+  <section class="card">
+    <h2><AssetName :code="way.code" /></h2>
+    <p v-if="progress.plan" class="muted">
+      {{
+        t(
+          `拟定条件：${money(progress.plan.price)}，使用 ${duration(progress.plan.termMs)}。轮到贵方时，本页会提请签署。`,
+          `Your terms: ${money(progress.plan.price)} for ${duration(progress.plan.termMs)}. This page asks for your signature when your turn comes.`,
+        )
+      }}
+    </p>
+    <NoticeBar v-if="obstacle" kind="bad" :title="t('该资产目前不能挂牌', 'This asset cannot be listed now')">
+      {{ explain(obstacle) }}
+      <StopList :stops="progress.entry.stops" />
+    </NoticeBar>
+    <NoticeBar v-else-if="way.on_sale" kind="good" :title="t('挂牌已生效', 'The listing is open')">
+      <ActionButtons :actions="listActions(progress).map((one) => ({ ...one, primary: false }))">
+        <a :href="link('product', way.listing)">{{ t('查看挂牌', 'See the listing') }}</a>
+      </ActionButtons>
+    </NoticeBar>
+    <NoticeBar v-else-if="mine" kind="warn" :title="t('轮到贵方：', 'Your turn: ') + text(mine.title)" />
+    <NoticeBar v-else-if="awaited.length" :title="t('正在等待以下各方办理', 'Waiting for')">
+      <div v-for="step in awaited" :key="step.step">
+        <PartyName v-if="signerOf(step)" :id="signerOf(step)" />
+        <template v-else>{{ text(step.who) }}</template>
+      </div>
+    </NoticeBar>
+    <CopyNotice :code="way.code" :copy="progress.entry.copy" />
+    <OfficerNotice :code="way.code" :officer="progress.entry.officer_must_sign" />
+    <StoryLine v-slot="{ beat: { step, actions, detail } }" :beats="beats">
+      <ActionButtons v-if="actions.length" :actions="actions" />
+      <FormLinks v-else-if="detail && step.step === 'statement'" :would-pass="step.refusal?.would_pass ?? []" />
+      <details v-else-if="isMyTurn(step) && step.step !== 'serve'">
+        <summary>{{ t('供管理员参考', 'For your administrator') }}</summary>
+        <code>{{ step.command }}</code>
+      </details>
+    </StoryLine>
+  </section>
 </template>
 
 <style scoped>
-.notice + .notice {
+.notice {
   margin-top: 12px;
-}
-ol {
-  margin: 20px 0 0 14px;
-  padding: 0;
-  list-style: none;
-}
-li {
-  position: relative;
-  padding: 2px 0 22px 28px;
-  border-left: 2px solid var(--line);
-}
-li.done {
-  border-color: var(--good);
-}
-li:last-child {
-  padding-bottom: 0;
-  border-color: transparent;
-}
-li p {
-  margin: 6px 0 10px;
-}
-.mark {
-  position: absolute;
-  top: 0;
-  left: -15px;
-  display: grid;
-  place-content: center;
-  width: 28px;
-  height: 28px;
-  border: 2px solid var(--line);
-  border-radius: 50%;
-  background: #fff;
-}
-.done .mark {
-  border-color: var(--good);
-  color: var(--good);
-}
-[aria-current] .mark {
-  border-color: var(--brand);
-  background: var(--brand);
-  color: #fff;
 }
 </style>

@@ -5,43 +5,30 @@ import { go, link, LoadState, me, NoticeBar, route, SignInPrompt, t, useLoad } f
 import '../desk/desk.css';
 import ActionDialog from '../desk/forms/ActionDialog.vue';
 import ActionForm from '../desk/forms/ActionForm.vue';
-import type { Answers } from '../desk/forms/form';
-import AssetSteps from './AssetSteps.vue';
+import SaleProgress from '../sell/SaleProgress.vue';
+import { makeSuggester } from './description';
 import { loadRegistrant, registrationForm } from './registration';
 import SheetImport from './sheet/SheetImport.vue';
 
 const registrant = useLoad(async () => (me.value && !route.id ? loadRegistrant() : undefined));
 const isSheet = computed(() => route.query.from === 'sheet');
 const draft = ref('');
-let suggested: Answers = {};
-
-/** Fills in what the file reveals, and keeps what the user typed. */
-function suggest(file: File, answers: Answers) {
-  const previous = suggested;
-  suggested = {
-    title: file.name.replace(/\.\w+$/, ''),
-    identifier: file.name,
-    media_type: file.type || 'application/octet-stream',
-  };
-  for (const [name, value] of Object.entries(suggested)) {
-    if (!answers[name] || answers[name] === previous[name]) answers[name] = value;
-  }
-}
+const suggest = makeSuggester();
 </script>
 
 <template>
-  <div class="register">
+  <div :class="{ register: !route.id }">
     <div class="page-head">
       <h1>{{ route.id ? t('挂牌进度', 'Steps to a listing') : t('登记数据', 'Register data') }}</h1>
       <a v-if="me" :href="link('desk', 'data')">{{ t('我的数据', 'My data') }}</a>
     </div>
     <SignInPrompt v-if="!me" />
-    <AssetSteps v-else-if="route.id" :code="route.id" />
+    <SaleProgress v-else-if="route.id" :key="me.id + route.id" :code="route.id" />
     <NoticeBar v-else-if="draft" kind="info" :title="t('等待其他所有权人签署', 'The other owners still have to sign')">
       {{
         t('全部签署后，该数据将出现在“我的数据”中。', 'The dataset appears under My data once they have all signed.')
       }}
-      <a class="mono" :href="link('record', `draft/${draft}`)">{{ draft }}</a>
+      <a :href="link('record', `draft/${draft}`)">{{ t('查看待签文件', 'See the draft') }}</a>
     </NoticeBar>
     <LoadState v-else :of="registrant">
       <div class="row">

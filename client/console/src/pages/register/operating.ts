@@ -1,10 +1,11 @@
 // What an operator does between receiving its grant and the first listing.
 import type { wire } from '@sanquan/client';
-import { parseMoney, t } from '../../frame';
+import { money, parseMoney, t } from '../../frame';
 import {
   action,
   basisPoints,
   choicesOf,
+  DAY_MS,
   daysField,
   daysMs,
   inDays,
@@ -16,6 +17,9 @@ import {
 import type { Action, Field, Share } from '../desk/forms/form';
 import { loadRecords, myId, type Asset, type Grant } from '../desk/records';
 import { loadChoices } from '../policy/fields';
+import { audienceField } from '../sell/audience';
+import type { Plan } from '../sell/plan';
+import { hasPublicListings, publicListing } from '../shop/publicity';
 
 /** The order in which the rules want a split. */
 const PARTS = ['TAX', 'EXCHANGE_FEE', 'SERVICE_FEE', 'OPERATOR', 'OWNER'] as const;
@@ -103,22 +107,23 @@ async function loadExchangeField(): Promise<Field> {
   return { name: 'exchange', kind: 'party', label: t('交易中心', 'Exchange'), initial: exchanges[0] };
 }
 
-export const list = (asset: Asset, grant: Grant, leastShare: number) =>
+export const list = (asset: Asset, grant: Grant, leastShare: number, plan?: Plan) =>
   primary(t('挂牌', 'Create a listing'), async () => {
     const reference = makeReference();
     return {
       fields: [
-        priceField('CNY'),
+        { ...priceField('CNY'), initial: plan && money(plan.price).replace(/^\D+/, '') },
         await loadExchangeField(),
-        daysField('term', t('买方使用期', 'Licence term'), 90),
+        daysField('term', t('买方使用期', 'Licence term'), plan ? plan.termMs / DAY_MS : 90),
         daysField('days', t('挂牌期限', 'On offer for'), 90),
+        ...(asset.asset.access === 'PUBLIC' && hasPublicListings.value ? [audienceField()] : []),
       ],
       shares: {
         label: t('收益分配', 'Who receives the price'),
         initial: suggestedSplit(asset, grant, leastShare),
         parts: PARTS,
       },
-      operations({ price, exchange, term, days }, shares) {
+      operations({ price, exchange, term, days, access }, shares) {
         const split = PARTS.flatMap((part) =>
           shares
             .filter((share) => share.part === part)
@@ -142,6 +147,7 @@ export const list = (asset: Asset, grant: Grant, leastShare: number) =>
               ...terms,
             },
           },
+          ...(access ? [publicListing(asset.code, access === 'PUBLIC')] : []),
         ];
       },
     };

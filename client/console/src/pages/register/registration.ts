@@ -2,8 +2,9 @@
 import type { wire } from '@sanquan/client';
 import { get, t, text } from '../../frame';
 import { levelField } from '../desk/actions/decisions';
-import { basisPoints, choicesOf, type Field, type Form } from '../desk/forms/form';
+import { basisPoints, choicesOf, type Answers, type Field, type Form, type Share } from '../desk/forms/form';
 import { loadRecords, myId, type Text } from '../desk/records';
+import { described, descriptionFields } from './description';
 import { bilingual } from './sheet/values';
 
 export async function loadRegistrant() {
@@ -16,10 +17,11 @@ export async function loadRegistrant() {
 
 export type Registrant = Awaited<ReturnType<typeof loadRegistrant>>;
 
-const fieldsFor = ({ name, sectors }: Registrant): Field[] => [
+export const registrationFields = ({ name, sectors }: Registrant): Field[] => [
   { name: 'content', kind: 'file', label: t('数据文件', 'Data file') },
-  { name: 'title', label: t('数据名称', 'Title') },
-  { name: 'translation', label: t('英文名称', 'Chinese title'), optional: true },
+  { name: 'title', label: t('数据名称', 'Title'), wide: true },
+  { name: 'translation', label: t('英文名称', 'Chinese title'), optional: true, wide: true },
+  ...descriptionFields(),
   {
     name: 'sector',
     label: t('所属行业', 'Sector'),
@@ -51,33 +53,42 @@ const fieldsFor = ({ name, sectors }: Registrant): Field[] => [
     hint: t('同一目录内不得重复。', 'It must be unique in the catalogue.'),
   },
   { name: 'publisher', label: t('发布单位', 'Publisher'), initial: text(name) },
-  { name: 'media_type', label: t('媒体类型', 'Media type'), hint: t('例如 text/csv。', 'For example, text/csv.') },
+  {
+    name: 'media_type',
+    label: t('媒体类型', 'Media type'),
+    hint: t('根据文件自动填写。', 'It is read from the file.'),
+  },
 ];
 
-export const registrationForm = (registrant: Registrant): Form => ({
-  fields: fieldsFor(registrant),
-  shares: { label: t('所有权人', 'Owners'), initial: [{ organisation: myId(), percent: '100' }] },
-  signers: (_, shares) => shares.map((share) => share.organisation),
-  operations({ content, title, translation, sector, source_class, level, ...dataset }, shares) {
-    const owners = shares
-      .map(({ organisation, percent }) => ({ organisation, basis_points: basisPoints(percent) }))
-      .sort((a, b) => (a.organisation < b.organisation ? -1 : 1));
-    const asset = {
-      owners,
+const ownership = (shares: Share[]) =>
+  shares
+    .map(({ organisation, percent }) => ({ organisation, basis_points: basisPoints(percent) }))
+    .sort((a, b) => (a.organisation < b.organisation ? -1 : 1));
+
+const soleOwner = (): Share[] => [{ organisation: myId(), percent: '100' }];
+
+export function registration(registrant: Registrant, answers: Answers, shares = soleOwner()): wire.Operation {
+  const { content, title, translation, sector, source_class, level, access, identifier, media_type } = answers;
+  const { catalogue = myId(), publisher = text(registrant.name) } = answers;
+  const { details, ...words } = described(answers);
+  return {
+    register_asset: {
+      dataset: { title: bilingual(title, translation), access, catalogue, identifier, publisher, media_type, ...words },
+      details,
+      owners: ownership(shares),
       sector,
       source_class,
       level,
       content,
       region: registrant.region,
       responsible_officer: shares[0].organisation,
-    };
-    return [
-      {
-        register_asset: {
-          dataset: { ...dataset, title: bilingual(title, translation) },
-          ...asset,
-        } as wire.RegisterAsset,
-      },
-    ];
-  },
+    } as wire.RegisterAsset,
+  };
+}
+
+export const registrationForm = (registrant: Registrant): Form => ({
+  fields: registrationFields(registrant),
+  shares: { label: t('所有权人', 'Owners'), initial: soleOwner() },
+  signers: (_, shares) => shares.map((share) => share.organisation),
+  operations: (answers, shares) => [registration(registrant, answers, shares)],
 });

@@ -1,12 +1,15 @@
 // The steps from a registration to a sale. The node says which they are; this file adds the buttons.
-import type { decoded } from '@sanquan/client';
-import { get, getAll, t, type Text } from '../../frame';
+import type { decoded, RawSale } from '@sanquan/client';
+import { get, t, text, type Text } from '../../frame';
+import { loadParameter } from '../../frame/parameters';
 import type { CopyAndOfficer } from '../asset/answers';
 import { certify, grade, review } from '../desk/actions/decisions';
 import { operationForm } from '../desk/actions/grants';
 import { approve } from '../desk/actions/offers';
-import { primary, type Action } from '../desk/forms/form';
-import { loadGrants, loadParameter, myId, type Asset } from '../desk/records';
+import { action, just, primary, type Action } from '../desk/forms/form';
+import { loadGrants, myId, type Asset } from '../desk/records';
+import { nextMove } from '../sell/moves';
+import { planOf } from '../sell/plan';
 import { addFile, list, prepare } from './operating';
 
 export interface Step {
@@ -23,36 +26,29 @@ export interface Step {
 }
 
 /** The answer of /v1/assets/{code}/steps. */
-export interface Way {
-  code: string;
-  on_sale: boolean;
-  grant?: string;
+export interface Way extends Omit<RawSale, 'steps'> {
+  seller: string;
   steps: Step[];
 }
 
 export async function loadProgress(code: string) {
   const path = `/v1/assets/${encodeURIComponent(code)}`;
-  const entry = await get<Asset & CopyAndOfficer & { stamp: { height: string } }>(path);
-  const [way, grants, leastShare] = await Promise.all([
-    get<Way>(`${path}/steps`),
+  const plan = planOf(code);
+  const planned = plan && { price: `${plan.price.amount}:${plan.price.currency}`, term_ms: plan.termMs };
+  const [entry, way, grants, leastShare] = await Promise.all([
+    get<Asset & CopyAndOfficer>(path),
+    get<Way>(`${path}/steps`, planned),
     loadGrants(code),
-    loadParameter('market.owners_share_min_basis_points', entry.stamp.height),
+    loadParameter('market.owners_share_min_basis_points'),
   ]);
   const grant = grants.find((one) => one.id === way.grant && one.grant.holder === myId());
-  return { entry, way, grant, leastShare };
+  return { entry, way, grant, leastShare, plan, move: nextMove(way, plan) };
 }
 
-const UNFINISHED_MAX = 20;
+export type Progress = Awaited<ReturnType<typeof loadProgress>>;
 
-/** The codes of the first assets that the signed-in organisation owns or operates, and that have steps left. */
-export async function loadUnfinished(): Promise<string[]> {
-  const query = { part: 'seller', limit: UNFINISHED_MAX };
-  return (await getAll<Way>('/v1/steps', 'cases', query, UNFINISHED_MAX)).map((way) => way.code);
-}
-
-type Progress = Awaited<ReturnType<typeof loadProgress>>;
-
-export const listActions = ({ entry, grant, leastShare }: Progress) => (grant ? [list(entry, grant, leastShare)] : []);
+export const listActions = ({ entry, grant, leastShare, plan }: Progress) =>
+  grant ? [list(entry, grant, leastShare, plan)] : [];
 
 /** A seller may draw up its listing while only statements are missing. The dry run then leads to their forms. */
 function lacksOnlyStatements({ way }: Progress, step: Step) {
@@ -67,6 +63,11 @@ export function stepActions(progress: Progress, step: Step): Action[] {
   const { entry, grant } = progress;
   const { record_review: reviewed, change_listing: change } = step.operation ?? {};
   if (!isMyTurn(step) && !lacksOnlyStatements(progress, step)) return [];
+  if (progress.move?.step === step.step) {
+    // Whoever declines the planned listing may want other terms.
+    const other = listActions(progress).map(({ open }) => action(t('修改条件', 'Change the terms'), open));
+    return [progress.move.action, ...(step.step === 'offer' ? other : [])];
+  }
   if (reviewed) return [review(entry.code, reviewed.kind, reviewed.sector)];
   switch (step.step) {
     case 'grade':
@@ -86,6 +87,10 @@ export function stepActions(progress: Progress, step: Step): Action[] {
       return listActions(progress);
     case 'approve':
       return change ? [approve(change.listing)] : [];
+    case 'unpause':
+      return change
+        ? [primary(text(step.title), () => just({ change_listing: { ...change, change: 'UNPAUSE' } }))]
+        : [];
     default:
       return [];
   }

@@ -1,0 +1,83 @@
+<!-- The one form that sells a file. It signs the registration, and leaves the rest to the progress page. -->
+<script setup lang="ts">
+import { shallowRef } from 'vue';
+import { duration, errorText, FileDrop, go, money, parseMoney, t, useLoad } from '../../frame';
+import ActionForm from '../desk/forms/ActionForm.vue';
+import { daysMs, type Answers, type Form } from '../desk/forms/form';
+import { makeSuggester } from '../register/description';
+import { registration, type Registrant } from '../register/registration';
+import { mayHaveSample, openSample } from './consent';
+import { leaveHandover } from './handover';
+import { keepPlan } from './plan';
+import { saleFields } from './sale-fields';
+import { firstRows } from './sample';
+import SampleTable from './SampleTable.vue';
+
+const { registrant, hasService } = defineProps<{ registrant: Registrant; hasService: boolean }>();
+const suggest = makeSuggester();
+const file = shallowRef<File>();
+const head = shallowRef<string[][]>([]);
+const ownSample = shallowRef<File>();
+/** The form's own answers, which change as the user types. */
+const live = shallowRef<Answers>();
+let signed: Answers = {};
+
+const sample = useLoad(async () => {
+  const { sample: choice, content } = live.value ?? {};
+  const bytes = choice === 'own' ? ownSample.value : firstRows(head.value, Number(choice) || 0);
+  return bytes && openSample(bytes, content);
+});
+
+function checkSample(choice: string, answers: Answers = {}) {
+  if (choice === 'none') return false;
+  if (!mayHaveSample(answers)) {
+    return t(
+      '只有向所有人展示、不含个人信息的一般数据才能提供样例。',
+      'Only general data without personal information, offered to everybody, can have a sample.',
+    );
+  }
+  if (sample.error) return errorText(sample.error);
+  return !sample.data && t('请选择一份样例文件，或不提供样例。', 'Choose a file for the sample, or offer none.');
+}
+
+async function takeFile(chosen: File, answers: Answers) {
+  [file.value, live.value, head.value] = [chosen, answers, []];
+  const rows = await suggest(chosen, answers);
+  if (file.value === chosen) head.value = rows;
+}
+
+const form = (): Form => ({
+  fields: saleFields(registrant, { hasService, checkSample }),
+  preview({ price, term }) {
+    const amount = parseMoney(price);
+    if (!amount || !(daysMs(term) > 0)) return [];
+    return [
+      [
+        t('每位买方支付', 'Each buyer pays'),
+        t(`${money(amount)}，使用 ${duration(daysMs(term))}`, `${money(amount)} for ${duration(daysMs(term))}`),
+      ],
+    ];
+  },
+  operations: (answers) => [registration(registrant, (signed = answers))],
+});
+
+function finish(code: string) {
+  const price = parseMoney(signed.price);
+  if (price) keepPlan(code, { price, termMs: daysMs(signed.term), isPublic: signed.access === 'PUBLIC' });
+  if (file.value) leaveHandover(code, { file: file.value, sample: sample.data, address: signed.address });
+  go('sell', code);
+}
+</script>
+
+<template>
+  <ActionForm :form="form()" @file="takeFile" @sent="finish($event.subject)">
+    <template #sample="{ answers }">
+      <FileDrop
+        v-if="answers.sample === 'own'"
+        :label="ownSample?.name ?? t('选择样例文件', 'Choose the sample')"
+        @file="ownSample = $event"
+      />
+      <SampleTable v-if="sample.data" :rows="sample.data.rows" />
+    </template>
+  </ActionForm>
+</template>

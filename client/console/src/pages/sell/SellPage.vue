@@ -1,0 +1,81 @@
+<!-- Sell data: the form for one file or, given an asset's code, its way to the market. -->
+<script setup lang="ts">
+import { link, LoadState, me, route, SignInPrompt, t, useLoad } from '../../frame';
+import '../desk/desk.css';
+import ActionDialog from '../desk/forms/ActionDialog.vue';
+import { loadRegistrant } from '../register/registration';
+import { canDeliver, hasServices, loadService } from './delivery';
+import NodeNotice from './NodeNotice.vue';
+import SaleForm from './SaleForm.vue';
+import SaleProgress from './SaleProgress.vue';
+
+const seller = useLoad(async () => {
+  if (!me.value || route.id) return undefined;
+  const [registrant, service] = await Promise.all([loadRegistrant(), loadService()]);
+  return { registrant, hasService: Boolean(service) };
+});
+
+const stages = () => [
+  [t('贵方登记文件', 'You register the file'), t('填写此表并签署。', 'Fill in this form and sign it.')],
+  [
+    t('主管部门审核', 'The authorities check it'),
+    t(
+      '复核级别、保密审查，公示期满后确权。',
+      'They grade it, review its secrecy, and certify it after a public notice.',
+    ),
+  ],
+  [
+    t('贵方签署挂牌', 'You sign the listing'),
+    t(
+      '轮到贵方时，页面会按此处所填条件提请签署。',
+      'When your turn comes, the page asks you, with the terms given here.',
+    ),
+  ],
+  [
+    t('交易中心核准', 'The exchange approves it'),
+    t('此后买方即可下单，并从贵方的交付服务下载。', 'Buyers can then order, and download from your delivery service.'),
+  ],
+];
+</script>
+
+<template>
+  <div>
+    <div class="page-head">
+      <h1>{{ route.id ? t('挂牌进度', 'Steps to a listing') : t('出售数据', 'Sell data') }}</h1>
+      <a v-if="me" :href="link('desk', 'data')">{{ t('我的数据', 'My data') }}</a>
+    </div>
+    <SignInPrompt v-if="!me" />
+    <SaleProgress v-else-if="route.id" :key="me.id + route.id" :code="route.id" />
+    <LoadState v-else :of="seller">
+      <div v-if="seller.data" class="split">
+        <div class="stack">
+          <NodeNotice v-if="hasServices && !canDeliver" />
+          <section class="card"><SaleForm v-bind="seller.data" /></section>
+        </div>
+        <div class="stack">
+          <section class="card">
+            <h2>{{ t('出售流程', 'How selling works') }}</h2>
+            <ol>
+              <li v-for="[title, detail] in stages()" :key="title">
+                <strong>{{ title }}</strong>
+                <p class="muted">{{ detail }}</p>
+              </li>
+            </ol>
+            <a :href="link('register')">{{ t('有多个所有权人或多个数据集？', 'Several owners, or many datasets?') }}</a>
+          </section>
+        </div>
+      </div>
+    </LoadState>
+    <ActionDialog />
+  </div>
+</template>
+
+<style scoped>
+ol {
+  margin: 0 0 12px;
+  padding-left: 20px;
+}
+li p {
+  margin: 0 0 10px;
+}
+</style>

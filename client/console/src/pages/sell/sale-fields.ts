@@ -1,0 +1,53 @@
+// The questions of the form that sells a file.
+import { parseMoney, t } from '../../frame';
+import { daysField, priceField, type Field } from '../desk/forms/form';
+import { registrationFields, type Registrant } from '../register/registration';
+import { audienceField } from './audience';
+import { addressField, canDeliver } from './delivery';
+
+/** The form answers these itself. */
+const IMPLIED = ['translation', 'access', 'catalogue', 'publisher', 'media_type'];
+
+function termFields(): Field[] {
+  const price = priceField('CNY');
+  return [
+    { ...audienceField(), heading: t('出售条件', 'The offer') },
+    {
+      ...price,
+      check: (answer) =>
+        parseMoney(answer)?.amount === '0'
+          ? t('价格须大于零。', 'The price must be above zero.')
+          : (price.check?.(answer) ?? false),
+    },
+    daysField('term', t('买方使用期', 'Licence term'), 90),
+  ];
+}
+
+const sampleField = (check: Field['check']): Field => ({
+  name: 'sample',
+  wide: true,
+  label: t('样例', 'Sample'),
+  choices: [
+    { value: 'none', label: t('不提供样例', 'No sample') },
+    { value: '5', label: t('文件的前 5 行', 'The file’s first 5 rows') },
+    { value: '20', label: t('文件的前 20 行', 'The file’s first 20 rows') },
+    { value: 'own', label: t('另选一份文件', 'Another file') },
+  ],
+  initial: 'none',
+  hint: t('任何人均可免费查看样例，贵方可随时撤回。', 'Anybody can read it for free, until you withdraw it.'),
+  check,
+});
+
+export function saleFields(
+  registrant: Registrant,
+  { hasService, checkSample }: { hasService: boolean; checkSample: Field['check'] },
+): Field[] {
+  const [file, ...rest] = registrationFields(registrant).filter(({ name }) => !IMPLIED.includes(name));
+  if (!canDeliver.value) return [file, ...rest, ...termFields()];
+  const hint = t(
+    '文件保存在本机，由本机交付给买方；账本只记录其指纹。',
+    'The file stays on this computer, which delivers it to buyers. The ledger records only its fingerprint.',
+  );
+  const delivery = hasService ? [] : [{ ...addressField(), heading: t('交付', 'Delivery'), wide: true }];
+  return [{ ...file, hint }, ...rest, ...termFields(), sampleField(checkSample), ...delivery];
+}

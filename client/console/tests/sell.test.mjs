@@ -1,0 +1,101 @@
+// Goal: another company sells in a browser alone, and a buyer receives its file.
+// Method: the seller fills in one form behind `sanquan console`, and signs what the page proposes. The offices act by command.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { fileOf, openDesk } from './clerk.mjs';
+import { startStage } from './stage.mjs';
+
+// It takes two pieces to hand this file over.
+const DAYS = Array.from({ length: 40_000 }, (_, day) => `"<b>Dali</b>, pier ${day}",2026-06-01,${day % 90}.5\n`);
+const DATA = fileOf('ferry.csv', `station,day,passengers\n${DAYS.join('')}`);
+let stage, sellerId, seller, code, listing;
+
+const visit = (page, hash) => page.evaluate((to) => (location.hash = to), hash);
+const approve = (office, subject = code) => stage.play('cli', ['approve', subject, '--wait', '--as', office]);
+const fitsPhone = (page) => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth);
+const codeOf = async (path, request) => (await (await fetch(stage.url + path, request)).json()).code;
+
+before(async () => {
+  stage = await startStage({ forward: true });
+  sellerId = await stage.play('member', ['ferry']);
+  seller = await openDesk(stage, sellerId);
+});
+after(() => stage.close());
+
+test('one form and its signatures open a listing, also across a reload', async () => {
+  const { page } = seller;
+  await visit(page, '#/sell');
+  await seller.form.locator('[type=file]').setInputFiles(DATA);
+  await seller.fill({
+    Title: 'Ferry passengers',
+    Description: 'Passengers at each pier, day by day.',
+    Keywords: 'ferry，lake',
+    'First day': '2026-01-01',
+    'Last day': '2026-06-30',
+    Sector: { option: 'S01' },
+    'Kind of data': { option: 'PERSONAL_DATA' },
+    Price: '1,250',
+    Sample: { option: '5' },
+  });
+  await seller.sees('pier 4');
+  await seller.sees('¥1,250.00 for 90 days');
+  await seller.click('Continue');
+  await seller.sees('without personal information');
+  await seller.fill({ 'Kind of data': { option: 'ENTERPRISE_DATA' } });
+  await seller.form.locator('progress').waitFor({ state: 'detached' });
+  await stage.shot(page, 'sell-form');
+  await seller.submit();
+  assert.match(await stage.sign(page), /sample/);
+  await seller.sees('The file is ready for buyers');
+  await seller.sees('Waiting for');
+  await stage.shot(page, 'sell-waiting');
+  code = page.url().split('/').pop();
+  const { dataset, details } = await stage.play('get', [`/v1/assets/${code}`]);
+  assert.deepEqual(dataset.dataset.keywords, ['ferry', 'lake', 'field:station', 'field:day', 'field:passengers']);
+  assert.equal(dataset.dataset.temporal, '2026-01-01/2026-06-30');
+  assert.equal(details.description.en, 'Passengers at each pier, day by day.');
+
+  await page.reload();
+  await stage.signIn(page, sellerId);
+  await approve('secrecy-authority');
+  await approve('sector-authority');
+  await stage.sign(page);
+  assert.match(await stage.sign(page), /¥1,250.00/);
+  await seller.sees('The exchange checks the listing');
+  [{ id: listing }] = (await stage.play('get', ['/v1/market/listings'])).listings;
+  await approve('data-exchange', listing);
+  await seller.sees('The listing is open');
+  await page.setViewportSize({ width: 390, height: 844 });
+  assert(await fitsPhone(page), 'the page fits the phone');
+  await stage.shot(page, 'sell-open');
+});
+
+test('a visitor sees the sample until its owner withdraws it, and a buyer receives the file', async () => {
+  const page = await stage.open('#/shop');
+  await page.getByRole('link', { name: 'Ferry passengers' }).click();
+  const sample = page.locator('[data-test=sample]');
+  await sample.getByText('<b>Dali</b>, pier 4').waitFor();
+  assert.equal(await sample.getByRole('row').count(), 6);
+  await stage.shot(page, 'sell-product');
+  await seller.act('Withdraw the consent', { Reason: 'second thoughts' });
+  assert.equal(await codeOf(`sellers/${sellerId}/v1/samples/${code}`), 'SAMPLE_NOT_ALLOWED');
+
+  await stage.signIn(page, await stage.play('member', ['buyer', 200_000]));
+  await visit(page, `#/product/${listing}`);
+  await page.locator('[data-test=buy]').click();
+  const [file] = await Promise.all([page.waitForEvent('download'), stage.sign(page)]);
+  assert(readFileSync(await file.path()).equals(DATA.buffer));
+});
+
+test('the console takes files only from its own pages, and only with their fingerprint', async () => {
+  const post = (path, Origin = new URL(stage.url).origin) =>
+    codeOf(`delivery/${sellerId}/${path}`, { method: 'POST', body: 'six by', headers: Origin ? { Origin } : {} });
+  const file = `files/${code}/${'ab'.repeat(32)}`;
+  assert.equal(await post('start', 'null'), 'FORBIDDEN');
+  assert.equal(await post('start', ''), 'FORBIDDEN');
+  assert.equal(await post(`${file}/6/0`), 'WRONG_CONTENT');
+  assert.equal(await post(`${file}/12/6`), 'BAD_REQUEST');
+  assert.equal(await post('samples/..%2Fkeys'), 'BAD_REQUEST');
+  assert.equal(await post('keys/ED25519'), 'SERVICE_ELSEWHERE');
+});
