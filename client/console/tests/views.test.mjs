@@ -63,11 +63,10 @@ before(async () => {
 });
 after(() => stage.close());
 
-test('a visitor on a phone sees offers but no trades, and a hostile title stays text', async () => {
+test('a visitor on a phone sees no trades, and a hostile title stays text', async () => {
   const phone = await stage.open('#/market', { language: 'zh', phone: true });
-  await region('公开资产', phone).getByRole('link', { name: 'Resold' }).waitFor();
-  await stage.shot(phone, 'market-visitor');
-  await region('当前挂牌', phone).getByRole('link', { name: HOSTILE }).click();
+  await phone.getByRole('button', { name: '登录查看成交' }).waitFor();
+  await visit(`#/asset/${source}`, phone);
   await region('时间线', phone).getByText('某机构结算了订单。').waitFor();
   assert.equal(await phone.locator('h1').innerText(), HOSTILE);
   assert.equal(await phone.locator('.box strong').innerText(), HOSTILE);
@@ -90,24 +89,17 @@ test('a supervisor clicks from the totals down to a trade and its voucher', asyn
   await dialogue.waitFor({ state: 'detached' });
 });
 
-test('refusals, alerts and the day lead to their rows', async () => {
+test('refusals and the period lead to their rows', async () => {
   await visit('#/market?day=all');
-  await region('Refusals by reason').getByTitle('NOT_ASSET_AUTHORITY').click();
+  await region('Refusals by reason').locator('[href*=NOT_ASSET_AUTHORITY]').click();
   await region('Refused operations')
     .getByRole('row')
     .filter({ hasText: buyer })
     .filter({ hasText: /authority/ })
     .waitFor();
-  await region('Alerts')
-    .getByRole('listitem')
-    .filter({ hasText: 'former owner' })
-    .getByRole('link', { name: 'Trade 1' })
-    .click();
-  await page.getByRole('dialog').getByText('Sale of ownership · ¥1,234.56').waitFor();
-  await page.goBack();
-  await page.getByLabel('Day', { exact: true }).fill('2020-05-03');
+  await page.getByLabel('Last day').fill('2020-05-03');
   await region('Top sellers').getByText('None in this period.').waitFor();
-  await region('Alerts').getByText('No alerts match.').waitFor();
+  await region('Alerts').getByText('No alerts of this period are open.').waitFor();
 });
 
 test('an asset tells its story, and proves who could use it before a freeze', async () => {
@@ -187,6 +179,8 @@ test('a long list turns its pages and exports all of them', async () => {
   await batch([owner], 'settle_order', Array(1020).fill({ order: 'none' }), false);
   await visit(`#/market?day=all&kind=refusal&party=${owner}`);
   const list = region('Refused operations');
+  await list.getByLabel('Order in time').selectOption('asc');
+  await list.locator('tbody tr:first-child a[href$=".0.0"]').waitFor();
   await list.getByRole('button', { name: 'Next' }).click();
   await list.locator('tbody tr:first-child a[href$=".15.0"]').waitFor();
   await list.getByLabel('Order in time').selectOption('desc');

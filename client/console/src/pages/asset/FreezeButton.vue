@@ -37,7 +37,9 @@ async function send(): Promise<void> {
   <ElButton v-if="mayFreeze" type="danger" @click="isOpen = true">{{ label }}</ElButton>
   <ElDialog v-model="isOpen" append-to-body width="min(520px, 94vw)" :title="label">
     <form @submit.prevent="send">
-      <label>{{ t('理由', 'Reason') }}<ElInput v-model="reason" required /></label>
+      <label
+        >{{ t('理由（所有权人可见）', 'Reason (the owners will see it)') }}<ElInput v-model="reason" required
+      /></label>
       <template v-if="!isFrozen">
         <label
           >{{ t('文书编号（账本只记录其指纹）', 'Case number (the ledger keeps only its fingerprint)')

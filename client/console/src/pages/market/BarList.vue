@@ -13,7 +13,7 @@ export interface Bar {
 }
 
 const SHOWN_AT_FIRST = 5;
-const props = defineProps<{ title: string; bars: Bar[] }>();
+const props = defineProps<{ title: string; bars: Bar[]; hasUsersText?: boolean }>();
 const showsAll = ref(false);
 const shown = computed(() =>
   [...props.bars].sort((a, b) => b.size - a.size).slice(0, showsAll.value ? undefined : SHOWN_AT_FIRST),
@@ -24,8 +24,8 @@ const shown = computed(() =>
   <section class="card" :aria-label="title">
     <h2>{{ title }}</h2>
     <p v-if="!bars.length" class="muted">{{ t('该时段没有记录。', 'None in this period.') }}</p>
-    <a v-for="bar in shown" :key="bar.id" :href="bar.href" :title="bar.id">
-      <span class="name">{{ bar.name }}</span>
+    <a v-for="bar in shown" :key="bar.id" :href="bar.href">
+      <span class="name" :translate="hasUsersText ? 'no' : undefined">{{ bar.name }}</span>
       <span class="num">{{ bar.figure }}</span>
       <span class="track"><span :style="{ width: `${(100 * bar.size) / (shown[0]?.size || 1)}%` }" /></span>
     </a>

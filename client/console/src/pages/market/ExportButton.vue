@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// Saves all pages of a table as the node's own CSV, which names the height and state root that it comes from.
+// Saves all pages of a table as CSV for people: names and titles first, then identifiers, and last the height and state root.
 import { ElButton } from 'element-plus';
 import { onUnmounted, ref } from 'vue';
 import { type Query, download, getResponse, language, t, useAttempt } from '../../frame';
@@ -11,8 +11,8 @@ let isGone = false;
 onUnmounted(() => (isGone = true));
 
 async function save(): Promise<void> {
-  const query: Query = { ...props.query, format: 'csv', lang: language.value };
-  const name = `${props.name}-${query.day ?? 'all'}.csv`;
+  const query: Query = { ...props.query, format: 'words', lang: language.value };
+  const name = `${props.name}-${[query.from, query.to].filter(Boolean).join('-') || 'all'}.csv`;
   const parts: Blob[] = [];
   page.value = 0;
   do {

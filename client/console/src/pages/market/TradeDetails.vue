@@ -49,7 +49,7 @@ const parties = computed(() => [
     model-value
     append-to-body
     width="min(620px, 94vw)"
-    :title="t(`流水 ${id}`, `Journal row ${id}`)"
+    :title="row?.kind === 'refusal' ? t('被拒绝的操作', 'Refused operation') : t('成交详情', 'Trade')"
     @close="$emit('close')"
   >
     <LoadState :of="found">
@@ -76,7 +76,7 @@ const parties = computed(() => [
             </template>
             <tr v-if="row.reference">
               <th>{{ t('业务编号', 'Reference') }}</th>
-              <td>{{ row.reference }}</td>
+              <td translate="no">{{ row.reference }}</td>
             </tr>
             <tr v-for="{ party, amount } in row.movements" :key="party">
               <th>{{ amount.startsWith('-') ? t('付款', 'Paid') : t('收款', 'Received') }}</th>
@@ -91,7 +91,7 @@ const parties = computed(() => [
           <VoucherButton :trade="row.kind === 'refusal' ? undefined : row.id" :transaction="row.transaction">{{
             t('下载凭证', 'Download voucher')
           }}</VoucherButton>
-          <a v-if="row.kind === 'settlement' && row.subject" :href="link('record', `order/${row.subject}`)">{{
+          <a v-if="row.kind === 'settlement' && row.subject" :href="link('order', row.subject)">{{
             t('查看订单', 'See the order')
           }}</a>
           <a :href="link('record', `transaction/${row.transaction}`)">{{ t('查看提交', 'See the transaction') }}</a>

@@ -19,7 +19,7 @@ const query = () => ({
   asset: view.asset,
   code: view.code,
 });
-const order = ref('asc');
+const order = ref('desc');
 const rows = usePages(
   '/v1/journal',
   () => ({ ...query(), order: order.value }),
@@ -62,14 +62,11 @@ watch(
       </div>
     </div>
     <p v-for="{ name, label } in filters" :key="name">
-      {{ t('仅显示：', 'Only: ') }}<strong>{{ label }}</strong> ·
+      {{ t('仅显示：', 'Only: ') }}<strong :translate="name === 'code' ? undefined : 'no'">{{ label }}</strong> ·
       <a :href="linkTo({ [name]: '' })">{{ t('取消筛选', 'Remove filter') }}</a>
     </p>
-    <PagedList
-      :of="rows"
-      :empty="t('没有符合条件的记录，可换个日期或查看全部日期。', 'Nothing matches. Try another day, or all time.')"
-    >
-      <div class="scroll">
+    <PagedList :of="rows" :empty="t('没有符合条件的记录，可换个时段再试。', 'Nothing matches. Try another period.')">
+      <div class="scroll" tabindex="0" role="group" :aria-label="title">
         <table class="table">
           <thead>
             <tr>
@@ -91,11 +88,7 @@ watch(
               <td class="whole">
                 <a :href="linkTo({ row: row.id })">{{ dateTime(row.time) }}</a>
               </td>
-              <td>
-                <AssetName v-if="row.asset && row.sector" :code="row.asset" /><template v-else>{{
-                  row.asset ?? '–'
-                }}</template>
-              </td>
+              <td><AssetName v-if="row.asset && row.sector" :code="row.asset" /><template v-else>–</template></td>
               <td v-for="column in parties" :key="column">
                 <PartyName v-if="row[column]" :id="row[column]" /><template v-else>{{ blank(row, column) }}</template>
               </td>

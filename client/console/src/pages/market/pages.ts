@@ -31,13 +31,15 @@ export function usePages<Answer, Item>(
     const items: Item[] = [];
     let next = cursors.value.at(-1);
     let answer: (Answer & { next_cursor?: string }) | undefined;
+    let first: Answer | undefined;
     for (let requests = 0; requests < REQUESTS_MAX && items.length < size; requests++) {
       answer = await get<Answer & { next_cursor?: string }>(path, { ...asked, limit: size, cursor: next });
+      first ??= answer;
       items.push(...itemsOf(answer));
       next = answer.next_cursor;
       if (!next) break;
     }
-    return { items, next, answer };
+    return { items, next, answer, first };
   });
   const turn = (forwards: boolean): void => {
     if (!load.loading)

@@ -4,6 +4,7 @@ import { type Text, money, t, word } from '../../frame';
 export interface Sheet {
   height: string;
   time_ms: string;
+  state_root: string;
   tables: { name: string; rows: unknown[] }[];
   names: Record<string, Text>;
   next_cursor?: string;

@@ -1,12 +1,16 @@
-// The market page keeps its day and filters in the address, so that a view can be shared and Back undoes a click.
+// The market page keeps its period and filters in the address, so that a view can be shared and Back undoes a click.
 import { computed, reactive } from 'vue';
-import { type Query, go, isoDay, link, route, zone } from '../../frame';
+import { type Query, go, link, route } from '../../frame';
+import { type Period, lastDays, periodIn, periodQuery } from './period';
 
 // One computed value per parameter: opening a row must not reload the report.
 const parameter = (name: string) => computed(() => route.query[name] ?? '');
 
 export const view = reactive({
   day: parameter('day'),
+  from: parameter('from'),
+  to: parameter('to'),
+  currency: parameter('currency'),
   sector: parameter('sector'),
   party: parameter('party'),
   asset: parameter('asset'),
@@ -15,13 +19,12 @@ export const view = reactive({
   row: parameter('row'),
 });
 
-/** The chosen day, or '' for the whole ledger. */
-export function day(): string {
-  return view.day === 'all' ? '' : view.day || isoDay(Date.now());
+export function period(): Period {
+  return periodIn({ day: view.day, from: view.from || view.day, to: view.to || view.day }, lastDays(30));
 }
 
 export function scope(): Query {
-  return { day: day(), zone: zone.value, sector: view.sector };
+  return { ...periodQuery(period()), sector: view.sector };
 }
 
 export function linkTo(changes: Query): string {

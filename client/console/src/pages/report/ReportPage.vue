@@ -1,0 +1,82 @@
+<!-- The monthly report: the choice of month, and the document that prints on A4. -->
+<script setup lang="ts">
+import { computed } from 'vue';
+import { get, go, LoadState, locale, me, route, SignInPrompt, t, useLoad } from '../../frame';
+import { loadCases } from '../alert/cases';
+import { isSupervisor } from '../alert/roles';
+import CurrencyChoice from '../market/CurrencyChoice.vue';
+import { loadFigures, type Turnover } from '../market/figures';
+import { monthOf, periodQuery, today } from '../market/period';
+import { rowsOf, type Sheet } from '../market/sheet';
+import MonthlyReport from './MonthlyReport.vue';
+
+const MONTHS_OFFERED = 36;
+const month = computed(() =>
+  /^2\d{3}-(0[1-9]|1[0-2])$/.test(route.query.month) ? route.query.month : today().slice(0, 7),
+);
+const months = computed(() => [
+  ...new Set([
+    ...Array.from({ length: MONTHS_OFFERED }, (_, back) => monthOf(today(), -back).from.slice(0, 7)),
+    month.value,
+  ]),
+]);
+const nameOf = (which: string) =>
+  new Intl.DateTimeFormat(locale(), { year: 'numeric', month: 'long', timeZone: 'UTC' }).format(new Date(which));
+
+const loaded = useLoad(async () => {
+  if (!isSupervisor.value) return undefined;
+  const [which, period] = [month.value, monthOf(month.value)];
+  const figures = await loadFigures(period, '', route.query.currency);
+  const at = figures.report.height;
+  const [targets, cases] = await Promise.all([
+    get<Sheet>('/v1/reports/targets', { at, lang: 'zh' }),
+    loadCases({ ...periodQuery(period), at, currency: figures.currency, status: 'handed-over', limit: 5 }),
+  ]);
+  return { which, period, figures, targets, cases };
+});
+const currencies = computed(() =>
+  rowsOf<Turnover>(loaded.data?.figures.report, 'totals').map(({ currency, trades }) => ({ currency, count: trades })),
+);
+const print = () => window.print();
+</script>
+
+<template>
+  <div class="page-head no-print">
+    <h1>{{ t('月报', 'Monthly report') }}</h1>
+    <div v-if="isSupervisor" class="row">
+      <select
+        class="button"
+        :value="month"
+        :aria-label="t('月份', 'Month')"
+        @change="go('report', '', { month: ($event.target as HTMLSelectElement).value })"
+      >
+        <option v-for="one in months" :key="one" :value="one">{{ nameOf(one) }}</option>
+      </select>
+      <button class="button primary" :disabled="loaded.loading || !loaded.data" @click="print">
+        {{ t('打印或存为文件', 'Print or save') }}
+      </button>
+    </div>
+  </div>
+  <LoadState v-if="isSupervisor" :of="loaded">
+    <template v-if="loaded.data">
+      <CurrencyChoice
+        :currency="loaded.data.figures.currency"
+        :counts="currencies"
+        @choose="go('report', '', { month, currency: $event })"
+      />
+      <MonthlyReport
+        :name="nameOf(loaded.data.which)"
+        :period="loaded.data.period"
+        :figures="loaded.data.figures"
+        :targets="loaded.data.targets"
+        :cases="loaded.data.cases"
+      />
+    </template>
+  </LoadState>
+  <template v-else>
+    <p class="lead">
+      {{ t('月报供审计机构和市场主管部门使用。', 'The monthly report is for those who supervise the market.') }}
+    </p>
+    <SignInPrompt v-if="!me" />
+  </template>
+</template>

@@ -1,0 +1,77 @@
+// Goal: a regulator takes an alert to a freeze and prints the month, in a browser alone.
+// Method: two companies sell one dataset back and forth on a real ledger; Chromium plays the auditor and the authority.
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import { openDesk } from './clerk.mjs';
+import { startStage } from './stage.mjs';
+
+const AUTHORITY = 'X-CYBER-SECURITY-AUTHORITY';
+let stage, regulator, east, west, asset;
+
+const region = ({ page }, name) => page.getByRole('region', { name, exact: true });
+const visit = ({ page }, hash) => page.evaluate((address) => (location.hash = address), hash);
+
+before(async () => {
+  stage = await startStage();
+  east = await stage.play('member', ['east', 9_000_000]);
+  west = await stage.play('member', ['west', 9_000_000]);
+  asset = await stage.play('asset', [east], { identifier: 'Visitors' });
+  for (const [index, fen] of [10_000, 8_000_000].entries()) {
+    const [seller, buyer] = index ? [west, east] : [east, west];
+    const price = { currency: 'CNY', amount: String(fen) };
+    const sale = { asset, seller, buyer, price, client_reference: `sale-${index}` };
+    await stage.play('do', [[seller, buyer], 'trade_ownership'], sale);
+  }
+  regulator = await openDesk(stage, 'X-REGULATOR');
+});
+after(() => stage.close());
+
+test('the market has charts, a comparison, and an export that leads with words', async () => {
+  await visit(regulator, '#/market');
+  await regulator.page.getByRole('img', { name: /^Prices over time/ }).waitFor();
+  assert.match(await regulator.main.locator('.stat').first().innerText(), /¥80,100\.00\s+None in the period before/);
+  await region(regulator, 'Alerts').getByText('3 of 3 open').waitFor();
+  await stage.shot(regulator.page, 'market');
+  const csv = await readFile(await stage.save(regulator.page, /^Export$/), 'utf8');
+  assert.match(csv, /^\ufeffTime,Kind,Result,Asset,.*\r\n[\d-]+ [\d:]+,sale,.*,Visitors,.*,100\.00,/);
+  assert.match(csv, /\r\nstate_root,[0-9a-f]{64}\r\n/);
+});
+
+test('an auditor closes one alert and hands over another, and the authority freezes the asset', async () => {
+  await visit(regulator, `#/asset/${asset}`);
+  await regulator.follow('Mutual sales');
+  await regulator.act('Close the case', { Reason: 'The same trades as the price jump.' });
+  await region(regulator, 'The case so far').getByText('The same trades as').waitFor();
+  await visit(regulator, '#/alert');
+  await regulator.follow('Price jump · 1');
+  await regulator.main.getByRole('link', { name: 'Sold back', exact: true }).waitFor({ state: 'detached' });
+  await stage.shot(regulator.page, 'alerts');
+  await regulator.follow('Price jump');
+  await regulator.act('Hand over', { Authority: { option: AUTHORITY }, Reason: 'Suspected wash trading.' });
+  await regulator.sees('Investigate and decide');
+
+  const authority = await openDesk(stage, AUTHORITY);
+  await region(authority, 'Alerts handed to you').getByRole('link', { name: 'Price jump' }).click();
+  await authority.main.getByRole('list', { name: 'Its trades' }).getByText('¥100.00').waitFor();
+  await stage.shot(authority.page, 'alert');
+  await authority.click('Freeze');
+  await authority.page.getByLabel('Reason').fill('Suspected wash trading');
+  await authority.page.getByLabel('Case number').fill('2026/17');
+  await authority.act('Continue');
+  await region(authority, 'Assets concerned').getByText('Frozen', { exact: true }).waitFor();
+  await authority.page.close();
+});
+
+test('the month prints on two pages of A4, with its targets and its height', async () => {
+  await visit(regulator, '#/report');
+  await regulator.sees('The month had 2 trades worth ¥80,100.00. Alerts raised: 3; still open: 1.');
+  await regulator.main.getByRole('row', { name: /^Active datasets.*200/ }).waitFor();
+  await regulator.sees(/the ledger at height \d+/);
+  await stage.shot(regulator.page, 'report');
+  const path = process.env.SANQUAN_SHOTS && join(process.env.SANQUAN_SHOTS, 'report.pdf');
+  const pdf = (await regulator.page.pdf({ path, preferCSSPageSize: true })).toString('latin1');
+  assert.match(pdf, /\/MediaBox \[0 0 59[45][\d.]* 84[12][\d.]*\]/);
+  assert.equal(pdf.match(/\/Type \/Page\b/g).length, 2);
+});
