@@ -16,7 +16,8 @@ Indexes::Indexes(const LedgerService& ledger, std::unique_ptr<KvStore> store,
     : history_(ledger, std::move(store), folder),
       pace_(ledger, history_),
       alerts_(ledger, history_, follower_, folder_beside(folder, "-alerts")),
-      search_(ledger, follower_, folder_beside(folder, "-search")) {
+      search_(ledger, follower_, folder_beside(folder, "-search")),
+      shop_(ledger) {
     if (!folder.empty()) {
         follower_.wake(pace_, HistoryPace::kQuietPause);
     }

@@ -1,4 +1,4 @@
-// The node's three indexes with their follower. The gateway opens them once, and its routes ask them from any thread.
+// The node's indexes with their follower. The gateway opens them once, and its routes ask them from any thread.
 #pragma once
 
 #include <filesystem>
@@ -9,12 +9,13 @@
 #include "node/index/history_index.h"
 #include "node/index/history_pace.h"
 #include "node/index/search_index.h"
+#include "node/index/shop_index.h"
 
 namespace sanquan::node {
 
 class Indexes {
   public:
-    // `store` is the history's database, which open_index() found in `folder`. The other two use that path with "-alerts" and
+    // `store` is the history's database, which open_index() found in `folder`. The alerts and the search use that path with "-alerts" and
     // "-search" appended. An empty `folder` keeps everything in memory, and only questions then extend the history.
     Indexes(const LedgerService& ledger, std::unique_ptr<KvStore> store,
             const std::filesystem::path& folder);
@@ -25,6 +26,7 @@ class Indexes {
     [[nodiscard]] HistoryIndex& history() { return history_; }
     [[nodiscard]] AlertIndex& alerts() { return alerts_; }
     [[nodiscard]] SearchIndex& search() { return search_; }
+    [[nodiscard]] ShopIndex& shop() { return shop_; }
 
   private:
     Follower follower_;
@@ -32,6 +34,7 @@ class Indexes {
     HistoryPace pace_;
     AlertIndex alerts_;
     SearchIndex search_;
+    ShopIndex shop_;
 };
 
 }  // namespace sanquan::node

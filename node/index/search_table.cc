@@ -154,7 +154,18 @@ Result<std::vector<SearchTable::Match>> SearchTable::match(const SearchQuestion&
         }
         std::ranges::transform(all, one, all.begin(), std::ranges::max);
     }
-    return all;
+    if (!question.among) {
+        return all;
+    }
+    std::vector<Match> chosen(rows_.size(), Match::kNone);
+    for (const std::string& code : *question.among) {
+        PackedCode packed{};
+        code.copy(packed.data(), packed.size());
+        if (const auto known = row_of_.find(packed); known != row_of_.end()) {
+            chosen[known->second] = all[known->second];
+        }
+    }
+    return chosen;
 }
 
 bool SearchTable::is_hit(std::size_t row, Match match, const SearchQuestion& question) const {

@@ -8,6 +8,7 @@
 #include <deque>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -29,6 +30,7 @@ using FacetValue = std::pair<std::string_view, std::string>;  // one of kFacets,
 struct SearchQuestion {
     std::vector<std::string> prefixes;  // words.h; all must match
     std::vector<FacetValue> filters;
+    std::optional<std::vector<std::string>> among;  // the only codes that may match
     bool sees_closed = false;
     std::string cursor;  // empty, or the last hit's rank (one digit) and asset code
     std::size_t limit = 1;

@@ -22,7 +22,7 @@ Status check_search_filters(const Call& call) {
     if (call.parameter("at") || call.parameter("content")) {
         return fail(Code::kBadRequest, "a search takes neither at nor content; leave them out");
     }
-    for (const char* name : {"facets", "gone"}) {
+    for (const char* name : {"facets", "gone", "for_sale"}) {
         if (const auto flag = call.parameter(name); flag && *flag != "true" && *flag != "false") {
             return fail(Code::kBadRequest, std::string(name) + ": write true or false");
         }
@@ -85,9 +85,9 @@ json::object facets_json(const SearchResult& result) {
 }  // namespace
 
 bool is_search(const Call& call) {
-    return std::ranges::any_of(
-        std::array{"q", "facets", "access", "catalogue", "publisher", "license", "format", "gone"},
-        [&](const char* name) { return call.query.contains(name); });
+    return std::ranges::any_of(std::array{"q", "facets", "access", "catalogue", "publisher",
+                                          "license", "format", "gone", "for_sale"},
+                               [&](const char* name) { return call.query.contains(name); });
 }
 
 Result<SearchResult> find_all_assets(SearchIndex& index, const Call& call,
@@ -97,10 +97,15 @@ Result<SearchResult> find_all_assets(SearchIndex& index, const Call& call,
     return index.find(question);
 }
 
-Result<Answer> search_page(const LedgerService& ledger, SearchIndex& index, const Call& call,
+Result<Answer> search_page(const LedgerService& ledger, Indexes& indexes, const Call& call,
                            const MaybeViewer& viewer) {
-    SANQUAN_TRY_ASSIGN(const auto question, read_search(call, viewer));
-    SANQUAN_TRY_ASSIGN(const auto result, index.find(question));
+    SANQUAN_TRY_ASSIGN(auto question, read_search(call, viewer));
+    if (call.parameter("for_sale") == "true") {
+        auto& codes = question.among.emplace();
+        SANQUAN_TRY(indexes.shop().walk(!viewer, [&](const std::string& asset, const std::string&,
+                                                     const ShopRow&) { codes.push_back(asset); }));
+    }
+    SANQUAN_TRY_ASSIGN(const auto result, indexes.search().find(question));
     const StateSnapshot state = ledger.state();
     EffectiveStatus effective(ledger.chain(), viewer);
     json::array assets;

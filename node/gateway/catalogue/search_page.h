@@ -2,7 +2,7 @@
 #pragma once
 
 #include "node/gateway/views/viewer.h"
-#include "node/index/search_index.h"
+#include "node/index/indexes.h"
 
 namespace sanquan::node {
 
@@ -13,8 +13,8 @@ bool is_search(const Call& call);
 Result<SearchResult> find_all_assets(SearchIndex& index, const Call& call,
                                      const MaybeViewer& viewer);
 
-// kBadRequest, and what SearchIndex::find returns.
-Result<Answer> search_page(const LedgerService& ledger, SearchIndex& index, const Call& call,
+// kBadRequest, and what the indexes return.
+Result<Answer> search_page(const LedgerService& ledger, Indexes& indexes, const Call& call,
                            const MaybeViewer& viewer);
 
 }  // namespace sanquan::node

@@ -61,7 +61,7 @@ bool fits(const Call& call, const std::string& code, const wire::AssetRecord& as
 Result<Answer> list_assets(const RouteContext& context, const Call& call,
                            const MaybeViewer& viewer) {
     if (is_search(call)) {
-        return search_page(context.ledger, context.indexes->search(), call, viewer);
+        return search_page(context.ledger, *context.indexes, call, viewer);
     }
     SANQUAN_TRY_ASSIGN(const auto status, read_status<wire::AssetStatus>(call));
     EffectiveStatus effective(context.ledger.chain(), viewer);
@@ -367,7 +367,7 @@ void add_asset_routes(Router& router, const RouteContextPtr& context) {
         {"GET",
          "/v1/assets",
          {"sector", "region", "owner", "content", "status", "at", "zone", "cursor", "limit", "q",
-          "facets", "access", "catalogue", "publisher", "license", "format", "gone"},
+          "facets", "access", "catalogue", "publisher", "license", "format", "gone", "for_sale"},
          public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
              return list_assets(*context, call, viewer);
          })});

@@ -16,12 +16,15 @@
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/model/state_keys.h"
 #include "node/gateway/catalogue/search_page.h"
+#include "node/gateway/catalogue/shop_page.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/asset_access.h"
 #include "node/gateway/views/effective_status.h"
+#include "node/gateway/views/hearing_view.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/listing_about.h"
 #include "node/gateway/views/own_purchase.h"
+#include "node/reports/public_listing.h"
 
 namespace sanquan::node {
 namespace {
@@ -38,14 +41,16 @@ bool sees(const StateSnapshot& state, const Record& record, const std::string& a
                       sees_any_asset(state, {asset}, viewer));
 }
 
-// Whoever may list an asset sees what it is offered for.
+// Whoever may list an asset sees what it is offered for, unless the seller has said no to visitors.
 bool may_read_trade(const StateSnapshot& state, const wire::ListingRecord& listing,
                     const MaybeViewer& viewer) {
     if (viewer) {
         return true;
     }
-    const auto asset = load_asset(state, listing.terms().asset());
-    return asset && may_list(*asset, viewer);
+    const reports::Publicity publicity = reports::publicity_of(*state.view, state.time, listing);
+    const bool is_withheld =
+        publicity.is_withheld && reports::has_public_listings(*state.view, state.height.next());
+    return publicity.is_asset_public && !is_withheld;
 }
 
 bool may_read_trade(const StateSnapshot& state, const wire::OrderRecord& order,
@@ -53,9 +58,7 @@ bool may_read_trade(const StateSnapshot& state, const wire::OrderRecord& order,
     if (viewer && viewer->only_delivers) {
         return order.seller() == viewer->organisation;
     }
-    const bool is_on_panel = viewer && !order.complaint().empty() &&
-                             names(contracts::dispute_of(*state.view, order), viewer->organisation);
-    return is_on_panel || sees(state, order, order.asset(), viewer);
+    return hears_dispute(state, order, viewer) || sees(state, order, order.asset(), viewer);
 }
 
 // Not every reader of a listing sees how the revenue is split.
@@ -269,6 +272,7 @@ Result<Answer> show_record(const RouteContext& context, const Bytes& key, const 
     body[name] = show(state, state, record, viewer, effective);
     if constexpr (std::is_same_v<Record, wire::OrderRecord>) {
         add_dispute(state, context.ledger.chain().profile, record, body);
+        add_hearing(state, record, viewer, body);
         if (const auto asset = load_asset(state, record.asset())) {
             body["ordered_content"] = to_hex(contracts::content_at(
                 *state.view, record.asset(), *asset, TimeMs{record.placed_ms()}));
@@ -283,6 +287,13 @@ Result<Answer> show_record(const RouteContext& context, const Bytes& key, const 
 }  // namespace
 
 void add_market_routes(Router& router, const RouteContextPtr& context) {
+    router.add(
+        {"GET",
+         "/v1/shop",
+         {"q", "sector", "asset", "cursor", "limit"},
+         public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
+             return shop_page(context->ledger, *context->indexes, call, viewer);
+         })});
     router.add(
         {"GET",
          "/v1/market/listings",

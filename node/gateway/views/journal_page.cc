@@ -8,20 +8,13 @@
 #include "ledger/base/number.h"
 #include "ledger/model/state_keys.h"
 #include "node/gateway/views/listing.h"
+#include "node/gateway/views/split_at.h"
 #include "node/reports/journal/row_table.h"
 
 namespace sanquan::node {
 namespace {
 
 constexpr std::size_t kJournalPageRowsMax = 5'000;  // BOUND: a few megabytes
-
-std::vector<std::string> split_at(const std::string& text, char separator) {
-    std::vector<std::string> parts;
-    for (const auto part : std::views::split(text, separator)) {
-        parts.emplace_back(part.begin(), part.end());
-    }
-    return parts;
-}
 
 // grammar: cursor = from "_" to "_" row id [ "_" currency "_" balance "_" debits "_" credits ]
 // The heights keep all pages of a walk in one range, on any node.

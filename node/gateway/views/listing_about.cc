@@ -7,8 +7,14 @@
 #include "ledger/model/delivery_keys.h"
 #include "ledger/model/state_keys.h"
 #include "node/index/catalogue_entry.h"
+#include "node/reports/public_listing.h"
 
 namespace sanquan::node {
+
+bool is_public_listing(const StateSnapshot& state, const wire::ListingRecord& listing) {
+    return reports::publicity_of(*state.view, state.time, listing)
+        .is_public(reports::has_public_listings(*state.view, state.height.next()), state.time);
+}
 
 boost::json::object listing_about(const StateSnapshot& state, const Chain& chain,
                                   const wire::ListingRecord& listing) {
@@ -24,6 +30,7 @@ boost::json::object listing_about(const StateSnapshot& state, const Chain& chain
             {"seller_name", to_json(seller.name())},
             {"media_type", entry.dataset().media_type()},
             {"content", to_hex(entry.asset.content())},
+            {"public", is_public_listing(state, listing)},
             {"download", text(download)},
             {"has_service", view.get(keys::service(listing.seller())).has_value()}};
 }

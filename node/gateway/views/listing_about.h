@@ -8,7 +8,11 @@
 
 namespace sanquan::node {
 
-// The asset's title, description, format and fingerprint, the seller's name, and whether the file can be downloaded.
+// Whether visitors find the listing in the shop.
+bool is_public_listing(const StateSnapshot& state, const wire::ListingRecord& listing);
+
+// The asset's title, description, format and fingerprint, the seller's name, whether the file can be downloaded,
+// and whether the listing is public.
 boost::json::object listing_about(const StateSnapshot& state, const Chain& chain,
                                   const wire::ListingRecord& listing);
 

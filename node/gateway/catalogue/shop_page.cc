@@ -1,0 +1,168 @@
+#include "node/gateway/catalogue/shop_page.h"
+
+#include <algorithm>
+#include <boost/json/array.hpp>
+#include <boost/json/object.hpp>
+#include <set>
+#include <tuple>
+
+#include "contracts/core/records.h"
+#include "ledger/base/number.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/model/asset_code.h"
+#include "ledger/model/state_keys.h"
+#include "node/gateway/catalogue/search_page.h"
+#include "node/gateway/views/effective_status.h"
+#include "node/gateway/views/listing.h"
+#include "node/gateway/views/listing_about.h"
+#include "node/gateway/views/split_at.h"
+
+namespace sanquan::node {
+namespace {
+
+namespace json = boost::json;
+
+// BOUND: for one request, the listings that the rules find stopped, and the assets that it names.
+constexpr std::size_t kStoppedOffersMax = 100;
+constexpr std::size_t kShopAssetsMax = 100;
+constexpr double kOffersPerToken = 20;
+
+// A listing's time and id. A cursor joins them with "_".
+using ShopPlace = std::pair<std::uint64_t, std::string>;
+
+struct ShopQuestion {
+    std::optional<std::string> sector;
+    std::set<std::string> assets;       // empty: all
+    std::optional<SearchResult> found;  // what ?q= matches
+    ShopPlace before{UINT64_MAX, {}};
+    std::size_t limit = 0;
+
+    [[nodiscard]] bool takes(const std::string& asset) const {
+        return (assets.empty() || assets.contains(asset)) &&
+               (!found || std::ranges::binary_search(found->codes, asset));
+    }
+};
+
+struct ShopMatches {
+    std::set<ShopPlace, std::greater<>> newest;  // those after the cursor that one request may read
+    bool has_more = false;
+    std::size_t total = 0;
+    std::set<std::string> sectors;  // whatever ?sector= says
+};
+
+Result<ShopQuestion> read_shop_question(SearchIndex& index, const Call& call,
+                                        const MaybeViewer& viewer) {
+    ShopQuestion question;
+    question.sector = call.parameter("sector");
+    SANQUAN_TRY_ASSIGN(question.limit, read_limit(call));
+    if (const auto codes = call.parameter("asset")) {
+        for (const std::string& code : split_at(*codes, ',')) {
+            SANQUAN_TRY(parse_asset_code(code));
+            question.assets.insert(code);
+        }
+        if (question.assets.empty() || question.assets.size() > kShopAssetsMax) {
+            return fail(Code::kBadRequest, "asset: write 1 to 100 codes, with commas between them");
+        }
+    }
+    if (const auto cursor = call.parameter("cursor")) {
+        const auto parts = split_at(*cursor, '_');
+        const auto time = parts.size() == 2 ? parse_whole<std::uint64_t>(parts[0]) : std::nullopt;
+        if (!time || !given_id('L')(parts[1])) {
+            return tl::unexpected(bad_cursor());
+        }
+        question.before = {*time, parts[1]};
+    }
+    if (call.parameter("q")) {
+        SANQUAN_TRY_ASSIGN(question.found, find_all_assets(index, call, viewer));
+    }
+    return question;
+}
+
+Result<ShopMatches> match_offers(ShopIndex& index, const ShopQuestion& question, bool only_public) {
+    ShopMatches matches;
+    const auto note = [&](const std::string& asset, const std::string& id, const ShopRow& row) {
+        if (!question.takes(asset)) {
+            return;
+        }
+        matches.sectors.insert(row.sector);
+        if (question.sector && *question.sector != row.sector) {
+            return;
+        }
+        ++matches.total;
+        if (std::tie(row.created_ms, id) <
+            std::tie(question.before.first, question.before.second)) {
+            matches.newest.emplace(row.created_ms, id);
+        }
+        if (matches.newest.size() > question.limit + kStoppedOffersMax) {
+            matches.newest.erase(std::prev(matches.newest.end()));
+            matches.has_more = true;
+        }
+    };
+    SANQUAN_TRY(index.walk(only_public, note));
+    return matches;
+}
+
+// Nothing if the listing cannot be ordered, or has been hidden during this request.
+// SECURITY: an offer names neither the split nor a customer, whom a constraint could name.
+std::optional<json::object> offer_json(const StateSnapshot& state, const Chain& chain,
+                                       const std::string& id, const MaybeViewer& viewer,
+                                       EffectiveStatus& effective) {
+    const auto listing = contracts::load<wire::ListingRecord>(*state.view, keys::listing(id));
+    if (!listing || (!viewer && !is_public_listing(state, *listing))) {
+        return std::nullopt;
+    }
+    json::object standing;
+    effective.add(state, *listing, standing);
+    if (standing.at("effective_status") != json::value("LISTED")) {
+        return std::nullopt;
+    }
+    const wire::CreateListing& terms = listing->terms();
+    json::object offer{{"id", id},
+                       {"asset", terms.asset()},
+                       {"seller", listing->seller()},
+                       {"sector", listing->sector()},
+                       {"licence_term_ms", std::to_string(terms.licence_term_ms())},
+                       {"exclusive", terms.exclusive()},
+                       {"about", listing_about(state, chain, *listing)}};
+    if (terms.has_price()) {
+        offer["price"] = to_json(terms.price());
+    }
+    return offer;
+}
+
+}  // namespace
+
+Result<Answer> shop_page(const LedgerService& ledger, Indexes& indexes, const Call& call,
+                         const MaybeViewer& viewer) {
+    SANQUAN_TRY_ASSIGN(const auto question, read_shop_question(indexes.search(), call, viewer));
+    SANQUAN_TRY_ASSIGN(const auto matches, match_offers(indexes.shop(), question, !viewer));
+    const StateSnapshot state = ledger.state();
+    EffectiveStatus effective(ledger.chain(), viewer);
+    json::array offers;
+    std::size_t read = 0;
+    std::string cursor;
+    for (const auto& [time, id] : matches.newest) {
+        if (offers.size() == question.limit) {
+            break;
+        }
+        ++read;
+        cursor = std::to_string(time) + '_' + id;
+        if (auto offer = offer_json(state, ledger.chain(), id, viewer, effective)) {
+            offers.emplace_back(*std::move(offer));
+        }
+    }
+    const std::size_t stopped = read - offers.size();
+    json::object body;
+    body["offers"] = std::move(offers);
+    body["total"] = matches.total - stopped;
+    body["sectors"] = json::array(matches.sectors.begin(), matches.sectors.end());
+    if (matches.has_more || read < matches.newest.size()) {
+        body["next_cursor"] = cursor;
+    }
+    Answer answer = json_answer(stamp_of(state), std::move(body));
+    answer.work = 1 + effective.work() + (static_cast<double>(read) / kOffersPerToken) +
+                  (question.found ? question.found->work : 0);
+    return answer;
+}
+
+}  // namespace sanquan::node
