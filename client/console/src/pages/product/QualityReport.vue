@@ -1,0 +1,61 @@
+<!-- The scores of the newest quality report in force. Only members may read one. -->
+<script setup lang="ts">
+import { date, findRow, getAll, LoadState, me, PartyName, Problem, t, text, useLoad, word } from '../../frame';
+import type { Statement } from '../policy/statement';
+
+const FORM = 'quality-report';
+const { asset } = defineProps<{ asset: string }>();
+const report = useLoad(async () => {
+  const query = { subject: `asset/${asset}`, form: FORM, status: 'IN_FORCE' };
+  // Rules version 1 has no forms.
+  const found = await getAll<Statement>('/v1/statements', 'statements', query).catch((error) =>
+    error instanceof Problem && error.status === 404 ? [] : Promise.reject(error),
+  );
+  return found.map(({ statement }) => statement).sort((a, b) => Number(b.made_ms) - Number(a.made_ms))[0] ?? null;
+});
+const titleOf = (name: string) =>
+  text(findRow('form', FORM)?.form?.fields.find((field) => field.name === name)?.title) || word(name);
+</script>
+
+<template>
+  <section class="card">
+    <h2>{{ t('质量评价', 'Quality report') }}</h2>
+    <LoadState :of="report">
+      <template v-if="report.data">
+        <div v-for="{ name, value } in report.data.terms.values" :key="name" class="score">
+          <span>{{ titleOf(name) }}</span>
+          <progress :value="Number(value)" max="100" :aria-label="titleOf(name)" />
+          <strong class="num">{{ value }}</strong>
+        </div>
+        <p class="muted">
+          {{ t('满分 100。独立评价机构：', 'Out of 100. Independent assessor: ') }}
+          <PartyName :id="report.data.signer" /> · {{ date(report.data.made_ms) }}
+        </p>
+      </template>
+      <p v-else class="muted">
+        {{
+          me
+            ? t('该数据暂无有效的独立质量评价。', 'This data has no current report by an independent assessor.')
+            : t('登录后可查看是否有独立机构的质量评价。', 'Sign in to see whether an assessor has scored this data.')
+        }}
+      </p>
+    </LoadState>
+  </section>
+</template>
+
+<style scoped>
+.score {
+  display: grid;
+  grid-template-columns: 7.5em 1fr 2em;
+  align-items: center;
+  gap: 10px;
+  font-size: 14px;
+}
+progress {
+  width: 100%;
+}
+.score + p {
+  margin-top: 12px;
+  font-size: 13px;
+}
+</style>

@@ -1,0 +1,118 @@
+// The terms of a listing in plain words.
+import type { decoded } from '@sanquan/client';
+import { count, date, dateTime, duration, locale, me, money, partyName, regionName, rowTitle, t } from '../../frame';
+import type { Listing } from '../desk/records';
+
+export interface Term {
+  label: string;
+  sentence: string;
+  /** Users' words, which follow the sentence. */
+  names?: string;
+}
+
+const listOf = (names: string[]) => new Intl.ListFormat(locale(), { type: 'disjunction' }).format(names);
+const purposeName = (purpose: string) => rowTitle('purpose', purpose);
+
+function bounded(operator: string, amount: string): string {
+  const bounds: Record<string, string> = {
+    eq: t(`须为 ${amount}。`, `Exactly ${amount}.`),
+    neq: t(`不得为 ${amount}。`, `Anything but ${amount}.`),
+    lt: t(`少于 ${amount}。`, `Less than ${amount}.`),
+    lteq: t(`最多 ${amount}。`, `At most ${amount}.`),
+    gt: t(`多于 ${amount}。`, `More than ${amount}.`),
+    gteq: t(`至少 ${amount}。`, `At least ${amount}.`),
+  };
+  return bounds[operator];
+}
+
+function timed(operator: string, written: string): string {
+  const time = dateTime(Date.parse(written));
+  if (operator.startsWith('lt')) return t(`仅限 ${time} 之前。`, `Only until ${time}.`);
+  if (operator.startsWith('gt')) return t(`仅限 ${time} 之后。`, `Only from ${time}.`);
+  return operator === 'eq' ? t(`仅限 ${time}。`, `Only at ${time}.`) : t(`${time} 除外。`, `Not at ${time}.`);
+}
+
+function limitOf({ left_operand, operator, right_operand: values, unit }: decoded.Constraint): Term {
+  const only = ['neq', 'isNoneOf'].includes(operator) ? t('不包括：', 'Not: ') : t('仅限：', 'Only: ');
+  const named = (label: string, name: (value: string) => string) => ({
+    label,
+    sentence: only,
+    names: listOf(values.map(name)),
+  });
+  switch (left_operand) {
+    case 'count':
+      return {
+        label: t('使用次数', 'Number of uses'),
+        sentence: bounded(operator, count(values[0]) + t(' 次', '')),
+      };
+    case 'payAmount':
+      return { label: t('每次使用的费用', 'Fee for each use'), sentence: bounded(operator, money(values[0], unit)) };
+    case 'dateTime':
+      return { label: t('使用时间', 'Time of use'), sentence: timed(operator, values[0]) };
+    case 'spatial':
+      return named(t('使用地域', 'Place of use'), regionName);
+    case 'recipient':
+      return me.value
+        ? named(t('接收方', 'Recipients'), partyName)
+        : { label: t('接收方', 'Recipients'), sentence: t('有限制，登录后可查看。', 'Limited. Sign in to see how.') };
+    default:
+      return named(t('用途', 'Purpose'), purposeName);
+  }
+}
+
+function rightsOf({ actions, licence_term_ms }: Listing['terms']): string {
+  const term = duration(licence_term_ms);
+  const verbs: Record<string, string> = {
+    USE: t('使用', 'use'),
+    AGGREGATE: t('汇聚', 'combine'),
+    PROCESS: t('加工', 'process'),
+  };
+  const allowed = new Intl.ListFormat(locale()).format(actions.flatMap((action) => verbs[action] ?? []));
+  const onward = actions.includes('SUBLICENSE')
+    ? t('也可转授他人。', ' It may also license others.')
+    : t('不得转授他人。', ' It may not license others.');
+  const own = allowed
+    ? t(`买方可${allowed}该数据，期限 ${term}，`, `The buyer may ${allowed} the data for ${term}.`)
+    : t(`许可期限 ${term}，`, `The licence lasts ${term}.`);
+  return own + onward;
+}
+
+function paymentOf({ terms: { price } }: Listing): string {
+  return price?.currency
+    ? t(
+        `一次性支付 ${money(price)}。货款先行托管，买方验收或验收期满后才付给卖方。`,
+        `${money(price)}, once. The money is held until the buyer accepts the data, or its time to check has passed.`,
+      )
+    : t('该许可免费。', 'The licence is free.');
+}
+
+export function termsOf(listing: Listing): Term[] {
+  const { terms } = listing;
+  const limits = terms.constraints.map(limitOf);
+  const purposes: Term = terms.purposes.length
+    ? { label: t('用途', 'Purpose'), sentence: t('仅限：', 'Only: '), names: listOf(terms.purposes.map(purposeName)) }
+    : { label: t('用途', 'Purpose'), sentence: t('卖方未限定用途。', 'The seller sets no limit.') };
+  const repeats = limits.some(({ label, sentence, names }) =>
+    purposes.names ? sentence === purposes.sentence && names === purposes.names : label === purposes.label,
+  );
+  return [
+    { label: t('许可内容', 'Licence'), sentence: rightsOf(terms) },
+    {
+      label: t('是否独占', 'Other buyers'),
+      sentence: terms.exclusive
+        ? t('独占许可：期限内他人不能取得同样的许可。', 'Nobody else gets such a licence during the term.')
+        : t('非独占：他人也可购买，所有权不变。', 'Others can buy it too, and its owners stay the same.'),
+    },
+    ...(repeats ? [] : [purposes]),
+    ...limits,
+    { label: t('付款', 'Payment'), sentence: paymentOf(listing) },
+    {
+      label: t('出现问题', 'If it goes wrong'),
+      sentence: t(
+        '卖方逾期未交付的，买方可取消订单并取回货款。数据不符的，买方可在验收前投诉。',
+        'If the data comes late, the buyer can cancel and get its money back. If it is wrong, the buyer can complain before accepting.',
+      ),
+    },
+    { label: t('挂牌至', 'Offered until'), sentence: date(terms.valid_until_ms) },
+  ];
+}

@@ -1,0 +1,79 @@
+<!-- One offer in the shop. The title's link covers the whole card. -->
+<script setup lang="ts">
+import { link, sectorName, t, text } from '../../frame';
+import { formatName } from './formats';
+import type { Offer } from './offers';
+import PriceTag from './PriceTag.vue';
+
+defineProps<{ offer: Offer }>();
+</script>
+
+<template>
+  <li class="card offer" data-test="offer">
+    <div class="row">
+      <span class="badge">{{ sectorName(offer.sector) }}</span>
+      <span v-if="offer.exclusive" class="badge warn">{{ t('独占', 'Exclusive') }}</span>
+      <span class="muted format" translate="no">{{ formatName(offer.about.media_type) }}</span>
+    </div>
+    <h2 translate="no">
+      <a :href="link('product', offer.id)">{{ text(offer.about.title) }}</a>
+    </h2>
+    <p class="muted description" translate="no">{{ text(offer.about.description) }}</p>
+    <p class="seller" translate="no">{{ text(offer.about.seller_name) }}</p>
+    <PriceTag class="foot" :terms="offer" large />
+  </li>
+</template>
+
+<style scoped>
+.offer {
+  position: relative;
+  display: flex;
+  flex-direction: column;
+  overflow-wrap: anywhere;
+}
+.offer:hover,
+.offer:focus-within {
+  border-color: var(--brand);
+  box-shadow: 0 4px 14px #12294a1f;
+}
+.badge {
+  white-space: normal;
+}
+.format {
+  margin-left: auto;
+  font-size: 12px;
+  font-weight: 600;
+}
+h2 {
+  margin: 12px 0 0;
+  line-height: 1.4;
+}
+h2 a {
+  color: inherit;
+  text-decoration: none;
+}
+h2 a::after {
+  content: '';
+  position: absolute;
+  inset: 0;
+}
+h2,
+.description {
+  display: -webkit-box;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 3;
+  overflow: hidden;
+}
+.description,
+.seller {
+  font-size: 14px;
+}
+.seller {
+  margin: auto 0 10px;
+  padding-top: 6px;
+}
+.foot {
+  padding-top: 10px;
+  border-top: 1px solid var(--line);
+}
+</style>

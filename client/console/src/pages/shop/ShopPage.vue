@@ -1,0 +1,120 @@
+<!-- The first page: what this market is, and what is on offer. One request fills it. -->
+<script setup lang="ts">
+import { computed, ref, watchEffect } from 'vue';
+import { assetTitle, count, go, link, me, route, sectorName, t } from '../../frame';
+import PagedList from '../market/PagedList.vue';
+import { usePages } from '../market/pages';
+import OfferCard from './OfferCard.vue';
+import type { ShopAnswer } from './offers';
+
+const CARDS = 24;
+const filter = computed(() => ({ q: route.query.q, sector: route.query.sector, asset: route.query.asset }));
+const isFiltered = computed(() => Object.values(filter.value).some(Boolean));
+const offers = usePages(
+  '/v1/shop',
+  () => filter.value,
+  (answer: ShopAnswer) => answer.offers,
+  CARDS,
+);
+const answer = computed(() => offers.load.data?.answer);
+const sectors = computed(() => [...new Set([...(answer.value?.sectors ?? []), filter.value.sector])].filter(Boolean));
+const found = computed(() => {
+  const total = count(answer.value?.total);
+  return t(`${total} 项在售`, `${total} ${total === '1' ? 'offer' : 'offers'}`);
+});
+const empty = computed(() =>
+  isFiltered.value
+    ? t('没有符合条件的挂牌，请更换关键词或行业。', 'No offer matches. Try other words or another sector.')
+    : t('暂无在售的数据。', 'Nothing is on offer yet.'),
+);
+const words = ref('');
+watchEffect(() => (words.value = filter.value.q ?? ''));
+</script>
+
+<template>
+  <section class="card welcome">
+    <h1>{{ t('找到数据，放心使用', 'Find data that you can rely on') }}</h1>
+    <p class="lead">
+      {{
+        t(
+          '三权是数据交易市场：企业和公共机构在此买卖数据使用许可，权属、授权和每笔付款都记入多方共管的账本。',
+          'Sanquan is a market where companies and public bodies license data, and a shared ledger records every owner, licence and payment.',
+        )
+      }}
+    </p>
+    <form
+      class="row"
+      role="search"
+      :aria-label="t('在售数据', 'Offers')"
+      @submit.prevent="go('shop', '', { q: words })"
+    >
+      <input
+        v-model.trim="words"
+        class="input"
+        type="search"
+        maxlength="60"
+        :aria-label="t('搜索在售数据', 'Search the offers')"
+        :placeholder="t('名称、关键词或描述', 'Title, keyword or description')"
+      />
+      <button class="button primary large">{{ t('搜索', 'Search') }}</button>
+    </form>
+  </section>
+  <nav v-if="sectors.length" class="chips" :aria-label="t('行业', 'Sectors')">
+    <a
+      v-for="sector in [undefined, ...sectors]"
+      :key="sector ?? ''"
+      :href="link('shop', '', { ...filter, sector })"
+      :aria-current="sector === filter.sector ? 'true' : undefined"
+      >{{ sector ? sectorName(sector) : t('全部行业', 'All sectors') }}</a
+    >
+  </nav>
+  <div class="page-head">
+    <div class="row">
+      <strong role="status">{{
+        offers.load.loading && answer ? t('正在查找…', 'Searching…') : answer && found
+      }}</strong>
+      <bdi v-if="filter.asset" translate="no">{{ assetTitle(filter.asset) }}</bdi>
+      <a v-if="isFiltered" :href="link('shop')">{{ t('查看全部', 'Show all') }}</a>
+    </div>
+    <span v-if="!me" class="muted">
+      {{ t('此处仅显示公开挂牌，登录后可查看全部。', 'These are the public offers. Sign in to see all.') }}
+      <a :href="link('join')">{{ t('了解如何加入', 'How to take part') }}</a>
+    </span>
+  </div>
+  <PagedList :of="offers" :empty="empty">
+    <ul class="cards">
+      <OfferCard v-for="offer in offers.items" :key="offer.id" :offer="offer" />
+    </ul>
+  </PagedList>
+</template>
+
+<style scoped>
+.welcome {
+  padding: clamp(18px, 4vw, 40px);
+  background: linear-gradient(115deg, #fff 45%, #e3edf9);
+}
+h1 {
+  font-size: clamp(24px, 3vw, 34px);
+}
+form {
+  max-width: 640px;
+  margin-top: 18px;
+}
+.input {
+  flex: 1;
+  min-width: 0;
+  min-height: 44px;
+  font-size: 16px;
+}
+@media (max-width: 700px) {
+  .lead {
+    font-size: 15px;
+  }
+  .chips {
+    flex-wrap: nowrap;
+    padding-block: 4px;
+    overflow-x: auto;
+    white-space: nowrap;
+  }
+}
+</style>

@@ -1,0 +1,44 @@
+// The node's answer for the shop (docs/QUERIES.md), and the offers of assets that other pages list.
+import { getAll, type Money, type Text, useLoad } from '../../frame';
+
+export interface About {
+  title: Text;
+  description: Text;
+  seller_name: Text;
+  media_type: string;
+  public: boolean;
+}
+
+export interface Offer {
+  id: string;
+  asset: string;
+  seller: string;
+  sector: string;
+  price?: Money;
+  licence_term_ms: string;
+  exclusive: boolean;
+  about: About;
+}
+
+export interface ShopAnswer {
+  offers: Offer[];
+  total: number;
+  sectors: string[];
+}
+
+const ASSETS_PER_REQUEST = 50;
+const OFFERS_PER_REQUEST = 500;
+
+/** Finds an asset's offers, newest first. Until the answer arrives, and if none does, the asset has none. */
+export function useOffers(codes: () => string[]): (code: string) => Offer[] {
+  const offers = useLoad(async () => {
+    const left = [...codes()];
+    const found: Offer[] = [];
+    while (left.length) {
+      const asset = left.splice(0, ASSETS_PER_REQUEST).join();
+      found.push(...(await getAll<Offer>('/v1/shop', 'offers', { asset }, OFFERS_PER_REQUEST)));
+    }
+    return found;
+  });
+  return (code) => offers.data?.filter((offer) => offer.asset === code) ?? [];
+}
