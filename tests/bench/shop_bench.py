@@ -15,11 +15,11 @@ import sys
 import time
 from typing import Any
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / "tests" / "e2e"))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "e2e"))
 from guarantees.play import BANK, DAY, EX, KA, SA, Play, cny, digest, later
 from network import Network, expect
 
+VISITOR = pathlib.Path(__file__).resolve().parents[2] / "client" / "console" / "tests" / "first-page.mjs"
 # Only an office has the quotas to register a large catalogue in one day.
 SELLER = BANK
 # As many as the weight of one transaction allows (docs/guides/integrate.md).
@@ -77,7 +77,7 @@ def offer(play: Play, assets: list[str]) -> None:
 
 def visit(network: Network, console: pathlib.Path) -> list[Json]:
     places = {"SANQUAN_BIN": network.bin_dir, "SANQUAN_PROFILE": network.root, "SANQUAN_CONSOLE_DIR": console}
-    done = subprocess.run(["node", ROOT / "client" / "console" / "tests" / "first-page.mjs"], text=True, check=True, timeout=300,
+    done = subprocess.run(["node", VISITOR], text=True, check=True, timeout=300,
                           stdout=subprocess.PIPE, env=os.environ | {name: str(path) for name, path in places.items()})
     return [json.loads(line) for line in done.stdout.splitlines()]
 
