@@ -1,6 +1,7 @@
 <!-- The verifier alone, with the genesis digest that its publisher may have built in. -->
 <script setup lang="ts">
-import ReaderSettings from './frame/header/ReaderSettings.vue';
+import ClockChoice from './frame/header/ClockChoice.vue';
+import LanguageButton from './frame/header/LanguageButton.vue';
 import { t } from './frame/language';
 import VoucherCheck from './pages/verify/VoucherCheck.vue';
 
@@ -11,7 +12,7 @@ const digest = document.querySelector<HTMLMetaElement>('meta[name=sanquan-genesi
   <header class="masthead no-print">
     <div class="page-head column">
       <span class="brand">{{ t('三权 · 离线验证器', 'Sanquan offline verifier') }}</span>
-      <ReaderSettings />
+      <div><ClockChoice /><LanguageButton /></div>
     </div>
   </header>
   <main class="column">

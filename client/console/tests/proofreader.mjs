@@ -1,6 +1,8 @@
 // Reads a page as a person sees it, and lists what should not be there.
+import assert from 'node:assert/strict';
 import axe from 'axe-core';
 
+const READS_MAX = 100;
 const MACHINE_TEXT = {
   'a hash or an id': /[0-9a-f]{12,}…|(?=\d*[a-f])[0-9a-f]{16,}|\bX-[A-Z]{2}|\d{6}[A-Z]\d{10}|\b\d+\.\d+\.\d+\.\d+/,
   'a code': /\b[A-Za-z]+_[A-Za-z]+|\b[SP]\d\d\b|\b\d\d0000\b|\b[a-z]{4,}\/[\w-]{3,}|\[object|undefined|NaN/,
@@ -53,12 +55,19 @@ export async function sidewaysScrolling(page) {
 /** Returns a function that waits until the page has read all that it wants to. The ledger's pulse never ends. */
 export function watchReads(page) {
   const open = new Set();
-  let begun = 0;
-  page.on('request', (request) => request.url().endsWith('/v1/status') || (open.add(request), begun++));
-  for (const end of ['requestfinished', 'requestfailed']) page.on(end, (request) => open.delete(request));
+  const begun = [];
+  page.on('request', (request) => {
+    if (request.url().endsWith('/v1/status')) return;
+    open.add(request);
+    begun.push(request.url());
+  });
+  page.on('response', (response) => open.delete(response.request()));
+  page.on('requestfailed', (request) => open.delete(request));
   return async () => {
-    for (let before = -1; before !== begun || open.size; ) {
-      before = open.size ? -1 : begun;
+    begun.length = 0;
+    for (let before = -1; before !== begun.length || open.size; ) {
+      assert(begun.length < READS_MAX, `the page keeps reading ${begun.at(-1)}`);
+      before = open.size ? -1 : begun.length;
       await page.waitForTimeout(60);
       await page.waitForFunction(() => !document.querySelector('[aria-busy=true]'));
     }

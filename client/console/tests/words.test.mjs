@@ -137,7 +137,8 @@ for (const [reader, visits] of Object.entries(VISITS))
     if (await button('Sign out').count()) await button('Sign out').click();
     if (cast[reader]) await stage.signIn(page, cast[reader]);
     const found = [];
-    for (const visit of visits) found.push(...(await proofread(reader, visit)));
+    for (const visit of visits)
+      found.push(...(await proofread(reader, visit).catch((error) => [`${visit}: ${error.message}`])));
     assert(found.length === 0, found.join('\n'));
   });
 

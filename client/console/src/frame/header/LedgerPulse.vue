@@ -1,7 +1,8 @@
 <!-- The line below every page that says how fresh the answers are, whose they are, and which clock they use. -->
 <script setup lang="ts">
 import { onUnmounted, ref } from 'vue';
-import { clock, count, relative, status, t } from '..';
+import { count, relative, status, t } from '..';
+import ClockChoice from './ClockChoice.vue';
 import NodeAgreement from './NodeAgreement.vue';
 
 const now = ref(Date.now());
@@ -23,10 +24,7 @@ onUnmounted(() => clearInterval(ticker));
         >{{ t('应答节点', 'Read from') }} <b translate="no">{{ status.name }}</b></span
       >
       <span v-if="status.profile === 'demo'">{{ t('演示链', 'Demo chain') }}</span>
-      <select v-model="clock" :aria-label="t('时区', 'Time zone')">
-        <option value="beijing">{{ t('北京时间', 'Beijing time') }}</option>
-        <option value="browser">{{ t('本机时间', 'Local time') }}</option>
-      </select>
+      <ClockChoice />
     </div>
     <div v-else class="column">{{ t('正在连接…', 'Connecting…') }}</div>
   </footer>
@@ -48,10 +46,6 @@ b {
   font-weight: 500;
 }
 select {
-  min-height: 28px;
   margin-left: auto;
-  border: 0;
-  background: none;
-  color: inherit;
 }
 </style>

@@ -1,9 +1,10 @@
 <!-- The brand, the search, the reader's account and the menu. A phone shows one line, and the rest behind a button. -->
 <script setup lang="ts">
 import { ref, watch } from 'vue';
-import { askSignIn, language, link, me, PartyName, route, status, t } from '..';
+import { askSignIn, link, me, PartyName, route, status, t } from '..';
 import { signOut } from '../session';
 import { openDialogue } from '../signing/transact';
+import LanguageButton from './LanguageButton.vue';
 import { ownPages, PUBLIC_PAGES, titles } from './menu';
 import SearchBox from './SearchBox.vue';
 
@@ -19,9 +20,7 @@ watch([route, me], () => (open.value = false));
       >
       <span v-if="status?.profile === 'demo'" class="badge warn">{{ t('演示', 'Demo') }}</span>
       <SearchBox :key="me?.id" class="folds search" />
-      <button class="quiet language" :lang="t('en', 'zh-CN')" @click="language = language === 'zh' ? 'en' : 'zh'">
-        {{ t('English', '中文') }}
-      </button>
+      <LanguageButton class="language" />
       <div v-if="me" class="row folds account">
         <PartyName :id="me.id" />
         <button class="quiet" @click="openDialogue()">{{ t('签署文件', 'Sign a file') }}</button>
@@ -63,14 +62,6 @@ nav > div {
 .search {
   flex: 0 1 340px;
   margin-left: auto;
-}
-.quiet {
-  min-height: 34px;
-  border: 0;
-  background: none;
-  color: inherit;
-  font-size: 14px;
-  cursor: pointer;
 }
 .account > a {
   font-weight: 600;

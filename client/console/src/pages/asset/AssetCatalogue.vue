@@ -22,6 +22,8 @@ const FILTERS: Record<string, [zh: string, en: string, show: (value: string) => 
 const filter = computed(() =>
   Object.fromEntries(Object.entries(route.query).filter(([name]) => name === 'q' || Object.hasOwn(FILTERS, name))),
 );
+// A new object at each rendering would make the list read again, and its answer would render this page again.
+const asked = computed(() => ({ ...filter.value, facets: true }));
 const list = ref<InstanceType<typeof AssetList>>();
 const counts = computed(() => list.value?.load.data?.answer);
 const valuesOf = (name: string) => counts.value?.facets?.[name]?.filter(({ value }) => value) ?? [];
@@ -63,7 +65,7 @@ watchEffect(() => (words.value = route.query.q ?? ''));
       <p v-if="!me" class="muted">
         {{ t('此处仅列出公开资产，登录后可查看全部。', 'These are the public assets. Sign in to see all.') }}
       </p>
-      <AssetList ref="list" :filter="{ ...filter, facets: true }" />
+      <AssetList ref="list" :filter="asked" />
     </section>
     <aside v-if="counts?.total" class="card stack" :aria-label="t('筛选', 'Filters')">
       <a v-if="!filter.for_sale" :href="narrowed('for_sale', 'true')">{{ t('只看在售数据', 'Only data for sale') }}</a>
