@@ -1,5 +1,7 @@
 // Transactions that are not sent yet: made ready for external signers, and tried out.
+#include <algorithm>
 #include <boost/json/object.hpp>
+#include <chrono>
 
 #include "contracts/admission.h"
 #include "contracts/apply_block.h"
@@ -27,7 +29,7 @@ namespace json = boost::json;
 constexpr std::uint64_t kValidityMs = 300'000;
 constexpr std::size_t kNonceBytes = 16;
 // A weight may take 0.2 ms of the threads that answer everybody.
-constexpr double kWeightPerToken = 1;
+constexpr std::chrono::duration<double, std::milli> kTimePerToken{0.2};
 // BOUND: what is tried out beside another. Of what weighs more there is one at a time, as of looks far into the past: a
 // thread of the gateway stays with those who submit.
 constexpr std::size_t kLightWeight = 100;
@@ -142,7 +144,16 @@ Result<std::set<std::string>> signers_of(const Trial& trial, const contracts::Bl
     return signers;
 }
 
+// A sale takes a fraction of the time that its weight allows. At the full price, an import would mostly wait for its budget.
+double work_of(const Trial& trial, AdmissionGate::Clock::duration taken) {
+    const auto weight = static_cast<double>(trial.weight());
+    const bool is_all_light =
+        weight_of(trial.body) == static_cast<std::size_t>(trial.body.operations_size());
+    return is_all_light ? std::min(weight, taken / kTimePerToken) : weight;
+}
+
 Result<Answer> dry_run(const RouteContext& context, const Call& call, const Viewer& viewer) {
+    const auto began = AdmissionGate::Clock::now();
     const Chain& chain = context.ledger.chain();
     SANQUAN_TRY_ASSIGN(const Trial trial, read_trial(call, context.ledger));
     if (!viewer.sees_everything && trial.body.sender() != viewer.organisation) {
@@ -165,7 +176,7 @@ Result<Answer> dry_run(const RouteContext& context, const Call& call, const View
     answer["receipt"] = receipt_json(receipt);
     add_verdict(receipt, answer);
     Answer shown = json_answer(stamp_of(state), std::move(answer));
-    shown.work = static_cast<double>(trial.weight()) / kWeightPerToken;
+    shown.work = work_of(trial, AdmissionGate::Clock::now() - began);
     return shown;
 }
 
