@@ -25,7 +25,8 @@ info:
       budget of 1,000 that refills by 200 a second. What a request takes is charged too, to members with a budget of their
       own, twenty times as large: one token for 64 KiB that the node receives or reads (an answer of more than 128 KiB counts
       half its size), 64 steps back into the past, 100 listed records, 256 rows of the journal, 32 operations of a block or a history, each block that
-      a page of a history reads, or a weight of 1 in a dry run. An anonymous request goes at most 2,000 steps back, a
+      a page of a history reads, or a weight of 1 in a dry run (if every operation weighs 1, at most a token for each 0.2 ms
+      that it took). An anonymous request goes at most 2,000 steps back, a
       member's 200,000 (TOO_LONG). A token also costs a transaction that did not enter the pool or was sent before, and an
       answer of 400, 401 or 403. A request with a body from an address whose budget is empty is refused unread. A request
       head of more than 16 KiB is refused with 431. Any path may answer 503: when the node's storage fails, when it is
@@ -233,6 +234,7 @@ paths:
         - {name: license, in: query, schema: {type: string}}
         - {name: format, in: query, schema: {type: string}}
         - {name: gone, in: query, schema: {type: boolean}}
+        - {name: for_sale, in: query, description: "Only assets with an unexpired listing in the status LISTED; for anonymous callers, a public one", schema: {type: boolean}}
       responses:
         "200": {$ref: "#/components/responses/Assets"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -691,6 +693,60 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
         "503": {$ref: "#/components/responses/Problem"}
         "504": {$ref: "#/components/responses/Problem"}
+  /v1/alert-cases:
+    get:
+      operationId: listAlertCases
+      tags: [reports]
+      summary: Alerts as cases, newest first; the first page also counts them (docs/JOURNAL.md)
+      security: [{challenge: []}, {certificate: []}]
+      parameters:
+        - {$ref: "#/components/parameters/From"}
+        - {$ref: "#/components/parameters/To"}
+        - {$ref: "#/components/parameters/Day"}
+        - {$ref: "#/components/parameters/At"}
+        - {$ref: "#/components/parameters/Zone"}
+        - {$ref: "#/components/parameters/Format"}
+        - {$ref: "#/components/parameters/Lang"}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {name: limit, in: query, description: "Cases per page", schema: {type: integer, minimum: 1, maximum: 500, default: 100}}
+        - {name: rule, in: query, description: "The rule that raised the alert", schema: {type: string}}
+        - {name: status, in: query, description: "What has been decided", schema: {type: string, enum: [open, handed-over, closed]}}
+        - {name: currency, in: query, description: "Leaves out the alerts about other currencies", schema: {type: string}}
+        - {name: sector, in: query, description: "The sector that its trades share", schema: {type: string}}
+        - {name: party, in: query, description: "A buyer or seller in its trades", schema: {type: string}}
+        - {name: asset, in: query, description: "The asset that its trades share", schema: {type: string}}
+        - {name: handed, in: query, description: "Only the cases that wait for the caller", schema: {type: string, enum: [me]}}
+      responses:
+        "200": {$ref: "#/components/responses/Tables"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
+  /v1/alert-cases/{id}:
+    get:
+      operationId: getAlertCase
+      tags: [reports]
+      summary: One case, with its statements, its trades and what the caller may do
+      security: [{challenge: []}, {certificate: []}]
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/Zone"}
+        - {$ref: "#/components/parameters/Format"}
+        - {$ref: "#/components/parameters/Lang"}
+      responses:
+        "200": {$ref: "#/components/responses/Tables"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
   /v1/alerts:
     get:
       operationId: listAlerts
@@ -742,6 +798,32 @@ paths:
         "403": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "409": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
+  /v1/reports/market-trend:
+    get:
+      operationId: getMarketTrend
+      tags: [reports]
+      summary: Volume, value and prices of one currency over time
+      security: [{challenge: []}, {certificate: []}]
+      parameters:
+        - {$ref: "#/components/parameters/From"}
+        - {$ref: "#/components/parameters/To"}
+        - {$ref: "#/components/parameters/Day"}
+        - {$ref: "#/components/parameters/At"}
+        - {$ref: "#/components/parameters/Zone"}
+        - {$ref: "#/components/parameters/Format"}
+        - {$ref: "#/components/parameters/Lang"}
+        - {name: sector, in: query, description: "Only this sector", schema: {type: string}}
+        - {name: currency, in: query, description: "The currency of the trades", schema: {type: string, default: CNY}}
+      responses:
+        "200": {$ref: "#/components/responses/Tables"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "413": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
         "503": {$ref: "#/components/responses/Problem"}
         "504": {$ref: "#/components/responses/Problem"}
@@ -1026,8 +1108,18 @@ paths:
       operationId: getWaiting
       tags: [reports]
       summary: What waits for the caller, with deadlines and commands
+      description: |
+        With `limit`, `cursor`, `q`, `kind`, `sector`, `late` or `order`, the answer is one page of all kinds at the present height.
+        It also has the kinds `step` and `complained`, and the fields `title`, `asset_title` and `publisher`.
       security: [{challenge: []}, {certificate: []}]
       parameters:
+        - {$ref: "#/components/parameters/Cursor"}
+        - {$ref: "#/components/parameters/Limit"}
+        - {name: q, in: query, description: "Up to 8 words that occur in the item's id or title, or in its asset's code, title or publisher", schema: {type: string}}
+        - {name: kind, in: query, description: "Narrows the items, but not the counts", schema: {type: string}}
+        - {name: sector, in: query, description: "The sector of the item's asset", schema: {type: string}}
+        - {name: late, in: query, description: "Only overdue items", schema: {type: boolean, default: false}}
+        - {name: order, in: query, description: "By deadline", schema: {type: string, enum: [asc, desc], default: asc}}
         - {$ref: "#/components/parameters/From"}
         - {$ref: "#/components/parameters/To"}
         - {$ref: "#/components/parameters/Day"}
@@ -1077,12 +1169,58 @@ paths:
         "409": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
         "503": {$ref: "#/components/responses/Problem"}
+  /v1/shop:
+    get:
+      operationId: listOffers
+      tags: [market]
+      summary: The listings that can be ordered now, newest first
+      description: Anonymous callers see public listings only. A page may be short while `next_cursor` is set.
+      security: [{}, {challenge: []}, {certificate: []}]
+      parameters:
+        - {name: q, in: query, description: "Words that must all occur in the asset's entry, as in /v1/assets", schema: {type: string}}
+        - {name: sector, in: query, schema: {type: string}}
+        - {name: asset, in: query, description: "Up to 100 asset codes, with commas between them", schema: {type: string}}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: Offers, which name neither a split nor a customer
+          content:
+            application/json:
+              schema:
+                title: OfferPage
+                type: object
+                required: [offers, total, sectors, stamp]
+                properties:
+                  offers:
+                    type: array
+                    items:
+                      title: ShopOffer
+                      type: object
+                      required: [id, asset, seller, sector, licence_term_ms, exclusive, about]
+                      properties:
+                        id: {type: string}
+                        asset: {type: string}
+                        seller: {type: string}
+                        sector: {type: string}
+                        price: {$ref: "#/components/schemas/Money"}
+                        licence_term_ms: {$ref: "#/components/schemas/Number64"}
+                        exclusive: {type: boolean}
+                        about: {$ref: "#/components/schemas/ListingAbout"}
+                  total: {type: integer, description: "The matches; it includes stopped listings that lie on other pages"}
+                  sectors: {type: array, items: {type: string}, description: "The sectors with matches, whatever `sector` says"}
+                  next_cursor: {type: string}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
   /v1/market/listings:
     get:
       operationId: listListings
       tags: [market]
       summary: What is for sale
-      description: Anonymous callers see listings of assets whose access level is PUBLIC.
+      description: Anonymous callers see listings of assets whose access level is PUBLIC, unless the seller has said no on the form public-listing.
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
         - {$ref: "#/components/parameters/At"}
@@ -1252,6 +1390,16 @@ paths:
                     properties:
                       refund_basis_points: {type: integer}
                       appeal_ends_ms: {type: string, description: "The ruling is final from then on"}
+                  hearing:
+                    title: Hearing
+                    description: Present while a complaint is open
+                    type: object
+                    required: [needs_panel, may_convene, may_resolve]
+                    properties:
+                      needs_panel: {type: boolean}
+                      may_convene: {type: boolean, description: "The caller can convene a panel now"}
+                      may_resolve: {type: boolean, description: "The caller can decide the complaint alone"}
+                      decision_deadline_ms: {type: string, description: "Without a ruling by then, the buyer can take the price back"}
                   complaint_deadline_ms: {type: string, description: "Until when the buyer can complain of the delivery; from rules version 3"}
                   hold:
                     title: PriceHold
@@ -1282,6 +1430,7 @@ paths:
         - {name: grant, in: query, schema: {type: string}}
         - {name: use, in: query, description: "The reference of the record_use that pays for this download", schema: {type: string}}
         - {name: key, in: query, description: "The id of the key that signed the download request", schema: {type: string}}
+        - {name: sample, in: query, description: "With `asset` alone, it asks about the sample. `fingerprint` is then the sample's digest, and a refusal has no terms", schema: {type: string, enum: ["true"]}}
       responses:
         "200":
           description: The decision
@@ -1303,7 +1452,7 @@ paths:
                     properties:
                       organisation: {type: string}
                       key: {$ref: "#/components/schemas/PublicKey"}
-                  basis: {type: string, enum: [ORDER, GRANT, OPEN], description: "A settled order answers GRANT"}
+                  basis: {type: string, enum: [ORDER, GRANT, OPEN, SAMPLE], description: "A settled order answers GRANT"}
                   asset: {type: string}
                   seller: {type: string}
                   holder: {type: string}
@@ -2128,7 +2277,7 @@ components:
     Day: {name: day, in: query, description: "One date, instead of from and to", schema: {type: string}}
     At: {name: at, in: query, description: "Answer as of this height, date or RFC 3339 time", schema: {type: string}}
     Zone: {name: zone, in: query, description: "The zone of dates and local times: Z, or an offset. The default is +08:00", schema: {type: string}}
-    Format: {name: format, in: query, description: "Overrides Accept", schema: {type: string, enum: [json, csv]}}
+    Format: {name: format, in: query, description: "Overrides Accept; `words` is CSV for people", schema: {type: string, enum: [json, csv, words]}}
     Lang: {name: lang, in: query, description: "Overrides Accept-Language", schema: {type: string, enum: [en, zh]}}
     AssetCode: {name: code, in: path, required: true, schema: {type: string, pattern: "^[0-9]{6}[A-Z][0-9]{2}[0-9]{8}[0-9A-Z]$"}}
     Height: {name: height, in: path, required: true, schema: {$ref: "#/components/schemas/Number64"}}
@@ -2635,6 +2784,7 @@ components:
         media_type: {type: string}
         content: {$ref: "#/components/schemas/Hex", description: "The registered fingerprint; empty if there is none"}
         download: {type: string, description: "OK, or the code with which /v1/access would refuse every buyer"}
+        public: {type: boolean, description: "Visitors find the listing in /v1/shop"}
         has_service: {type: boolean, description: "The seller has published a service to download from"}
     AssetEntry:
       type: object

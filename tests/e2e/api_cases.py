@@ -200,7 +200,7 @@ def read_everything(api, market):
             "/v1/steps", "/v1/steps?part=seller",
             "/v1/assets?q=&facets=true", "/v1/catalogue", "/v1/catalogue?format=dcat-us", "/v1/catalogue/entries",
             f"/v1/catalogue/datasets/{asset}",
-            "/v1/waiting", "/v1/market/complaints", f"/v1/stops?subject=asset/{asset}",
+            "/v1/waiting", "/v1/waiting?limit=1&q=a&order=desc", "/v1/market/complaints", f"/v1/stops?subject=asset/{asset}",
             f"/v1/reports/descendants?asset={asset}",
             *(f"/v1/reports/{name}" for name in ("market-day", "catalogue", "platforms", "scorecard", "due", "money")),
             f"/v1/assets/{asset}/provenance", f"/v1/rights?asset={asset}", f"/v1/rights?asset={asset}&at={height - 1}",
@@ -208,6 +208,7 @@ def read_everything(api, market):
             f"/v1/market/listings?sector={cast.SECTOR}&status=LISTED", "/v1/market/orders",
             f"/v1/market/orders?asset={asset}&status=SETTLED", f"/v1/market/orders/{market.order}",
             f"/v1/market/listings/{market.listing}/purchase",
+            "/v1/shop", f"/v1/shop?asset={asset}", "/v1/assets?for_sale=true",
             f"/v1/market/listings/{market.listing}", "/v1/nodes", "/v1/epochs", "/v1/drafts", "/v1/records?key=network",
             f"/v1/records?key=order/{market.order}", "/v1/records?key=parameter/", "/v1/organisations",
             "/v1/organisations?limit=2", f"/v1/organisations/{cast.BANK}",
@@ -218,12 +219,13 @@ def read_everything(api, market):
             f"/v1/proofs/checkpoint?at={height - 1}", "/v1/proofs/trust", f"/v1/proofs/consistency?from=1&to={height}",
             "/v1/journal", "/v1/journal?format=csv", f"/v1/statement?party={cast.BUYER}", "/v1/time/2026-01-01",
             "/v1/changes?limit=3", "/v1/changes?own=true", f"/v1/changes?from={height}&types=asset,balance",
-            "/v1/reports/alerts", "/v1/alerts",
+            "/v1/reports/alerts", "/v1/alerts", "/v1/alert-cases", "/v1/reports/market-trend", "/v1/journal?format=words",
             "/v1/status", "/v1/checkpoints", "/v1/genesis", "/v1/genesis?format=binary", "/healthz", "/metrics",
             "/readyz", "/v1/evidence"):
         api.good("GET", target, **auditor)
     api.good("GET", f"/v1/access?order={market.order}&asset={asset}", who=cast.PLATFORM)
     api.good("GET", f"/v1/services/{cast.PLATFORM}")
+    api.refused(404, "NOT_FOUND", "GET", "/v1/alert-cases/1.0.0.0-10", **auditor)
     # What strangers may read has the same shape.
     for target in (f"/v1/transactions/{market.transaction}", "/v1/assets", f"/v1/assets/{asset}",
                    f"/v1/assets/{asset}/history", f"/v1/assets/{asset}/provenance", "/v1/market/listings",
@@ -363,6 +365,7 @@ def bad_requests(api, market):
             (400, "BAD_REQUEST", "/v1/assets?cursor=zzz", ""), (400, "BAD_REQUEST", "/v1/organisations?cursor=zzz", ""),
             (400, "BAD_REQUEST", f"/v1/assets/{asset}/history?cursor=zzz", ""),
             (400, "BAD_REQUEST", "/v1/market/listings?cursor=zzz", ""),
+            (400, "BAD_REQUEST", "/v1/shop?cursor=zzz", ""),
             (400, "BAD_REQUEST", "/v1/market/orders?cursor=zzz", cast.REGULATOR),
             (400, "BAD_REQUEST", f"/v1/rights?asset={asset}&cursor=zzz", cast.REGULATOR),
             (404, "NOT_FOUND", "/v1/assets/530000S0100000002Q", ""),
@@ -473,7 +476,7 @@ def api_contract(bin_dir):
         events(api, market)
         api.refused(404, "NOT_FOUND", "GET", "/v1/drafts/D-1", who=cast.REGULATOR)  # this story has none
         unasked = [f"{method} {path}" for (method, path), seen in api.seen.items()
-                   if not seen & {200, 202} and path != "/v1/drafts/{id}"]
+                   if not seen & {200, 202} and path not in ("/v1/drafts/{id}", "/v1/alert-cases/{id}")]
         expect(f"every path was answered: {unasked}", not unasked)
         expect("the answers are as documented:\n  " + "\n  ".join(api.problems), not api.problems)
         print(f"  {len(api.seen)} operations, {sum(len(seen) for seen in api.seen.values())} kinds of answers")

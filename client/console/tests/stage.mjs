@@ -101,13 +101,15 @@ class Stage {
     await page.locator('[data-test=sign-in]').waitFor({ state: 'detached' });
   }
 
-  /** Confirms the signing dialogue, and fails with its text if it objects. */
+  /** Confirms the signing dialogue and returns its sentence. Fails with the dialogue's text if it objects. */
   async sign(page) {
     const dialogue = await page.waitForSelector('[data-test=signing]');
     await page.waitForSelector('[data-test=sign]:enabled, [data-test=signing] [role=alert]');
+    const sentence = await (await dialogue.$('[data-test=sentence]'))?.innerText();
     await (await dialogue.$('[data-test=sign]'))?.click();
     await page.waitForFunction((box) => !box.isConnected || box.querySelector('[role=alert]'), dialogue);
-    assert.equal(await dialogue.evaluate((box) => (box.isConnected ? box.innerText : '')), '');
+    assert.equal(await dialogue.evaluate((box) => (box.isConnected ? box.textContent : '')), '');
+    return sentence;
   }
 
   /** Clicks the button, and returns the path of the file that it downloads. */

@@ -8,10 +8,14 @@ import sys
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[3] / "tests" / "e2e"))
 
 from guarantees.play import Play
+from guarantees.shares import award_franchise
 from network import Failure, Network
 
 
 class Stage(Play):
+    def franchise(self, sector, platform):
+        award_franchise(self, sector, platform)
+
     def stop_node(self, name):
         next(node for node in self.network.nodes if node.name == name).kill()
 

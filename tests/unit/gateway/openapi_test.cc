@@ -162,6 +162,7 @@ Asked target_of(const std::string& path, const std::string& id) {
         {"/v1/market/orders/{id}", {"/v1/market/orders/order-1", "/v1/market/orders/order-2"}},
         {"/v1/organisations/{id}", {"/v1/organisations/X-AUDITOR", "/v1/organisations/X-NOBODY"}},
         {"/v1/balances/{organisation}", {"/v1/balances/X-AUDITOR", "/v1/balances/nobody"}},
+        {"/v1/alert-cases/{id}", {"/v1/alert-cases/1.0.0.0-10", "/v1/alert-cases/none"}},
         {"/v1/time/{when}", {"/v1/time/2026-12-01", "/v1/time/soon"}},
         {"/v1/reports/descendants",
          {"/v1/reports/descendants?asset=" + asset, "/v1/reports/descendants"}},
@@ -230,6 +231,10 @@ TEST_CASE("every documented GET answers with the members that the document requi
     Documented server;
     for (const auto& [key, operation] : read_document()) {
         // A trade's voucher needs real certificates, so tests/e2e/api_cases.py asks for it.
+        // A case needs trades that raise an alert, so tests/e2e/alert_cases.py asks for it.
+        if (key == "GET /v1/alert-cases/{id}") {
+            continue;
+        }
         if (!key.starts_with("GET ") || key == "GET /v1/events" || key == "GET /v1/proofs/trade") {
             continue;
         }
