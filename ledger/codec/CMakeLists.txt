@@ -6,7 +6,9 @@ sanquan_protobuf(
   operations_asset.proto
   operations_market.proto
   agreement.proto
+  calls.proto
   delivery.proto
+  sealed.proto
   operations_policy.proto
   state_policy.proto
   state_asset.proto

@@ -3,6 +3,7 @@ sanquan_library(crypto
           signature.cc signing_key.cc tls_certificate.cc verdict_memory.cc x509_names.cc
           x509_chain.cc x509_profile.cc x509_rules.cc
           ed25519_field.cc ed25519_point.cc ed25519_table.cc frequent_signers.cc
+          aes_ctr.cc sha256_steps.cc
   ALONE x509_profile.cc x509_rules.cc
   DEPENDS sanquan_base
   PRIVATE_DEPENDS OpenSSL::Crypto PkgConfig::CRYPTOPP)

@@ -5,8 +5,10 @@
 
 #include "ledger/base/limits.h"
 #include "ledger/codec/agreement.pb.h"
+#include "ledger/codec/calls.pb.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/delivery.pb.h"
+#include "ledger/codec/sealed.pb.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_content.pb.h"
 #include "ledger/codec/state_market.pb.h"
@@ -43,6 +45,7 @@ constexpr RecordType kTypes[] = {
     {"balance", &make<wire::BalanceRecord>, 1},
     {"batches", &make<wire::BatchesRecord>, 3},
     {"bid", &make<wire::BidRecord>, 1},
+    {"call-offer", &make<wire::CallOffer>, 3},
     {"channel", &make<wire::ChannelRecord>, 2},
     {"collected", &make<wire::CollectedRecord>, 3},
     {"collection", &make<wire::CollectionRecord>, 2},
@@ -87,6 +90,8 @@ constexpr RecordType kTypes[] = {
     {"mandate", &make<wire::MandateRecord>, 1},
     {"mandate-totals", &make<wire::MandateTotalsRecord>, 2},
     {"mandates", &make<wire::MandateIndexRecord>, 1},
+    {"meter", &make<wire::MeterRecord>, 3},
+    {"meter-of", &make<wire::ReferenceRecord>, 3},
     {"negotiation", &make<wire::NegotiationRecord>, 1},
     {"network", &make<wire::NetworkRecord>, 1},
     {"node", &make<wire::NodeRecord>, 1},
@@ -115,6 +120,7 @@ constexpr RecordType kTypes[] = {
     {"role", &make<wire::RoleRecord>, 1},
     {"rule", &make<wire::RuleRowRecord>, 2},
     {"rule-index", &make<wire::RuleIndexRecord>, 2},
+    {"sealed-order", &make<wire::SealedOrderRecord>, 3},
     {"sector", &make<wire::SectorRecord>, 1},
     {"service", &make<wire::ServiceRecord>, 3},
     {"statement", &make<wire::StatementRecord>, 2},

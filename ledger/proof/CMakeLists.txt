@@ -4,3 +4,4 @@ sanquan_library(state_proof SOURCES state_entry.cc state_proof.cc DEPENDS sanqua
 sanquan_library(voucher SOURCES merkle_path.cc restart_order.cc trade_voucher.cc trust.cc voucher.cc ALONE trust.cc
                 DEPENDS sanquan_model sanquan_proof sanquan_state_proof
                 HEADERS hot)
+sanquan_library(sealing SOURCES bad_chunk.cc sealed_copy.cc DEPENDS sanquan_proof sanquan_wire)

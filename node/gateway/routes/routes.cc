@@ -155,6 +155,7 @@ Result<std::unique_ptr<Router>> make_router(LedgerService& ledger, AdmissionGate
     add_asset_routes(*router, context);
     add_step_routes(*router, context);
     add_catalogue_routes(*router, context);
+    add_meter_routes(*router, context);
     add_party_routes(*router, context);
     add_market_routes(*router, context);
     add_access_routes(*router, context);

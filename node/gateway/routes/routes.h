@@ -38,6 +38,7 @@ void add_asset_routes(Router& router, const RouteContextPtr& context);
 void add_catalogue_routes(Router& router, const RouteContextPtr& context);
 void add_market_routes(Router& router, const RouteContextPtr& context);
 void add_access_routes(Router& router, const RouteContextPtr& context);
+void add_meter_routes(Router& router, const RouteContextPtr& context);
 void add_party_routes(Router& router, const RouteContextPtr& context);
 void add_membership_routes(Router& router, const RouteContextPtr& context);
 void add_journal_routes(Router& router, const RouteContextPtr& context);
