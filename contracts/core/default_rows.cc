@@ -46,6 +46,7 @@ constexpr auto kRowsOf3 = std::to_array<DefaultRow>({
 #include "contracts/rows/payments_3.def"
 #include "contracts/rows/policy_3.def"
 #include "contracts/rows/rights_3.def"
+#include "contracts/rows/sealed_3.def"
 #include "contracts/rows/stops_3.def"
 #include "contracts/rows/thresholds_3.def"
 });
