@@ -1,35 +1,43 @@
-// Goal: a buyer and a seller finish a trade in the browser alone, and the ledger moves exactly the right money.
+// Goal: each role finds its own work on its desk, loses none of it, and finishes it there.
 // Method: each clicks through My desk against a real network. The buyer reads Chinese on a phone.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import test from 'node:test';
+import { after, before, test } from 'node:test';
 import { fileOf, openDesk } from './clerk.mjs';
 import { startStage } from './stage.mjs';
 
-test('a trade goes from the order to the voucher and the statement', async (context) => {
-  const stage = await startStage();
-  context.after(() => stage.close());
+const Evidence = fileOf('findings.csv', 'nothing found');
+let stage;
+before(async () => (stage = await startStage()));
+after(() => stage.close());
+
+const tabsOf = (clerk) => clerk.main.locator('.desk-tabs a').allInnerTexts();
+const chip = (clerk, name) => clerk.main.getByRole('button', { name, exact: true });
+
+test('a trade goes from the order to the voucher and the statement', async () => {
   const [ownerId, sellerId, buyerId] = [
     await stage.play('member', ['owner']),
     'X-PLATFORM-COMPANY',
     await stage.play('member', ['buyer', 25_000]),
   ];
   const asset = await stage.play('asset', [ownerId]);
-  await stage.play('listing', [ownerId, asset, sellerId, await stage.play('operate', [ownerId, asset, sellerId])]);
+  const grant = await stage.play('operate', [ownerId, asset, sellerId]);
+  const listing = await stage.play('listing', [ownerId, asset, sellerId, grant]);
   const file = fileOf('rain.csv', 'Monday,12 mm');
 
   const buyer = await openDesk(stage, buyerId, { language: 'zh', phone: true });
   await buyer.sees('暂无待办事项');
-  await buyer.desk('选购');
-  await buyer.act('下单', { 我方单号: 'contract-7' });
+  await stage.play('order', [buyerId, listing], { client_reference: 'contract-7' });
+  await buyer.click('刷新');
   await buyer.sees('¥150.00');
 
   const seller = await openDesk(stage, sellerId);
+  assert.deepEqual(await tabsOf(seller), ['Waiting', 'Orders', 'Offers', 'My data', 'Licences', 'Statement']);
   await seller.sees('the buyer can cancel it');
   await stage.shot(seller.page, 'desk-waiting');
   await seller.act('Deliver', { 'The file': file });
 
-  await buyer.desk('待办');
+  await buyer.click('刷新');
   await buyer.sees('逾期视为验收');
   await buyer.click('验收');
   await buyer.fill({ 收到的文件: fileOf('other.csv', 'Monday,13 mm') });
@@ -52,11 +60,72 @@ test('a trade goes from the order to the voucher and the statement', async (cont
   await buyer.desk('授权');
   await buyer.main.getByRole('region', { name: '我持有的' }).getByText('有效', { exact: true }).waitFor();
   await buyer.desk('对账单');
-  assert.match(await buyer.main.getByRole('row', { name: '期末余额' }).innerText(), /¥100\.00\s+¥250\.00\s+¥150\.00/);
+  assert.match(
+    await buyer.main.getByRole('row', { name: '期末余额' }).innerText(),
+    /\+¥250\.00\s+−¥100\.00\s+¥150\.00/,
+  );
   assert.match(await readFile(await stage.save(buyer.page, '导出 CSV'), 'utf8'), /contract-7/);
   assert(
     await buyer.page.evaluate(() => document.documentElement.scrollWidth <= innerWidth),
     'the page fits the phone',
   );
   await stage.shot(buyer.page, 'desk-statement');
+});
+
+test('an authority searches and decides in bulk, and the owner gets its turn', async () => {
+  const ownerId = await stage.play('member', ['bureau']);
+  const { dataset, ...terms } = await stage.play('registration', [ownerId]);
+  const operations = Array.from({ length: 27 }, (_, index) => ({
+    register_asset: {
+      ...terms,
+      content: String(index + 10).repeat(32),
+      dataset: {
+        ...dataset,
+        identifier: `station-${index}`,
+        title: { en: `Rain ${index + 10}`, zh: `雨量 ${index + 10}` },
+      },
+    },
+  }));
+  const stdin = JSON.stringify({ as: ownerId, operations });
+  await stage.play('cli', ['submit', '--file', '-', '--wait', 'final'], { stdin });
+  const late = await stage.play('asset', [ownerId]); // Its notice ends after theirs.
+
+  const authority = await openDesk(stage, 'X-SECTOR-AUTHORITY');
+  const rows = authority.main.locator('[data-test=task]');
+  await chip(authority, 'All 54').waitFor();
+  assert.deepEqual([await tabsOf(authority), await rows.count()], [['Waiting'], 50]);
+  assert.doesNotMatch(await authority.main.innerText(), /Available/);
+  await authority.click('Next');
+  await rows.nth(4).waitFor({ state: 'detached' });
+
+  const search = authority.main.getByLabel('Search the tasks');
+  const decide = async (words, number, button, answers) => {
+    await search.fill(words);
+    await authority.click('Find');
+    await chip(authority, `All ${number}`).waitFor();
+    await authority.main.getByLabel('Select this page').check();
+    await stage.shot(authority.page, 'desk-authority');
+    await authority.act(button, answers);
+    await authority.sees('No task matches.');
+  };
+  const found = await stage.play('get', ['/v1/waiting?q=%E9%9B%A8%E9%87%8F&kind=grade&limit=1', 'X-SECTOR-AUTHORITY']);
+  await decide(found.tables[0].rows[0].asset, 2, 'Refuse the selected', { Reason: 'It is empty.', Evidence });
+  await search.fill('');
+  await chip(authority, 'To grade 26').click();
+  await rows.nth(26).waitFor({ state: 'detached' });
+  await authority.main.getByLabel('Select this page').check();
+  await authority.act('Approve the selected', { Evidence });
+  await decide('rain', 26, 'Approve the selected');
+
+  const owner = await openDesk(stage, ownerId);
+  await chip(owner, 'Steps to a listing 27').waitFor();
+  await owner.main.locator(`a[href="#/sell/${late}"]`).waitFor();
+  await stage.shot(owner.page, 'desk-owner');
+  await stage.play('franchise', ['S01', 'X-PLATFORM-COMPANY']);
+  await owner.desk('My data');
+  await owner.click('Appoint an operator');
+  const holders = owner.form.getByLabel('Holder').locator('option:enabled');
+  await holders.waitFor({ state: 'attached' });
+  assert.deepEqual(await holders.evaluateAll((all) => all.map(({ value }) => value)), ['X-PLATFORM-COMPANY']);
+  await owner.submit({ "Owners' share": '60' });
 });

@@ -3,6 +3,8 @@
 import { computed, ref } from 'vue';
 import { date, explain, link, LoadState, percent, t, text, useLoad, word } from '../../frame';
 import StopList from '../asset/StopList.vue';
+import { mandateToSell } from '../money/mandates';
+import { sellOwnership } from '../money/sale';
 import { grantActions } from './actions/grants';
 import ActionButtons from './forms/ActionButtons.vue';
 import ItemList from './ItemList.vue';
@@ -22,6 +24,7 @@ const myShare = ({ asset }: Asset) => asset.owners.find((owner) => owner.organis
   <LoadState :of="assets">
     <div class="desk-filters">
       <label>{{ t('名称或编码', 'Title or code') }} <input v-model="filter" class="desk-input" /></label>
+      <a :href="link('sell')">{{ t('出售数据', 'Sell data') }}</a>
       <a :href="link('register')">{{ t('登记新数据', 'Register a dataset') }}</a>
     </div>
     <ItemList
@@ -32,11 +35,10 @@ const myShare = ({ asset }: Asset) => asset.owners.find((owner) => owner.organis
     >
       <div>
         <h2>
-          <a :href="link('asset', item.code)">{{ item.title ? text(item.title) : item.code }}</a>
+          <a :href="link('asset', item.code)" translate="no">{{ item.title ? text(item.title) : item.code }}</a>
           <span class="badge" :class="{ bad: item.blocked_by }">{{ word(item.effective_status) }}</span>
         </h2>
         <p class="desk-facts">
-          <span class="mono">{{ item.code }}</span>
           <span>{{ t('阶段：', 'Stage: ') }}{{ word(item.asset.stage) }}</span>
           <span>{{ t('我方份额', 'You own') }} {{ percent(myShare(item)) }}</span>
           <span v-if="item.asset.certificate"
@@ -46,7 +48,13 @@ const myShare = ({ asset }: Asset) => asset.owners.find((owner) => owner.organis
         <p v-if="item.blocked_by">{{ explain(item.blocked_by) }}</p>
         <StopList :stops="item.stops" />
       </div>
-      <ActionButtons :actions="item.asset.certificate && !item.blocked_by ? grantActions(item) : []">
+      <ActionButtons
+        :actions="
+          item.asset.certificate && !item.blocked_by
+            ? [...grantActions(item), sellOwnership(item.code), mandateToSell(item.code)]
+            : []
+        "
+      >
         <a :href="link('register', item.code)">{{ t('挂牌进度', 'Steps to a listing') }}</a>
       </ActionButtons>
     </ItemList>

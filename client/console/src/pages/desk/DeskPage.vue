@@ -1,46 +1,46 @@
-<!-- My desk: everything that concerns the signed-in organisation. Only the open tab asks the node. -->
+<!-- My desk: the work of the signed-in organisation, by its roles. Only the open tab asks the node. -->
 <script setup lang="ts">
 import { ElButton } from 'element-plus';
-import { computed, ref } from 'vue';
-import { get, link, me, money, route, SignInPrompt, t, useLoad } from '../../frame';
-import BuyTab from './BuyTab.vue';
-import DataTab from './DataTab.vue';
+import { computed, watchEffect } from 'vue';
+import { get, link, me, money, revision, route, SignInPrompt, t, useLoad, word } from '../../frame';
 import './desk.css';
 import ActionDialog from './forms/ActionDialog.vue';
-import LicencesTab from './LicencesTab.vue';
-import OffersTab from './OffersTab.vue';
-import OrdersTab from './OrdersTab.vue';
-import StatementTab from './StatementTab.vue';
-import WaitingTab from './WaitingTab.vue';
+import { seats, tabs, type Seat } from './tabs';
 
-const tabs = computed(() => [
-  { id: 'waiting', title: t('待办', 'Waiting'), view: WaitingTab },
-  { id: 'buy', title: t('选购', 'Buy'), view: BuyTab },
-  { id: 'orders', title: t('订单', 'Orders'), view: OrdersTab },
-  { id: 'offers', title: t('挂牌与磋商', 'Offers'), view: OffersTab },
-  { id: 'data', title: t('我的数据', 'My data'), view: DataTab },
-  { id: 'licences', title: t('授权', 'Licences'), view: LicencesTab },
-  { id: 'statement', title: t('对账单', 'Statement'), view: StatementTab },
-]);
+watchEffect(() => {
+  if (route.page === 'desk' && route.id === 'buy') location.replace(link('shop', '', { asset: route.query.asset }));
+});
+
+// An office that owns data also has a trader's work.
+const ownsData = useLoad(async () => {
+  if (!me.value || seats.value.includes('trader')) return false;
+  return (await get<{ assets: unknown[] }>('/v1/assets', { owner: me.value.id, limit: 1 })).assets.length > 0;
+});
+const mySeats = computed((): Seat[] => (ownsData.data ? [...seats.value, 'trader'] : seats.value));
 const current = computed(() => tabs.value.find((tab) => tab.id === route.id) ?? tabs.value[0]);
-const balances = useLoad(async () =>
-  me.value ? (await get<{ balances: Record<string, string> }>(`/v1/balances/${me.value.id}`)).balances : undefined,
+const shown = computed(() =>
+  tabs.value.filter((tab) => tab === current.value || mySeats.value.some((seat) => tab.seats.includes(seat))),
 );
-const refreshes = ref(0);
-
-function refresh() {
-  refreshes.value++;
-  balances.reload();
-}
+const hasAccount = computed(() => shown.value.some((tab) => tab.id === 'statement'));
+const balances = useLoad(async () =>
+  me.value && hasAccount.value
+    ? (await get<{ balances: Record<string, string> }>(`/v1/balances/${me.value.id}`)).balances
+    : undefined,
+);
+const refresh = () => revision.value++;
+const roles = computed(() => [...new Set(me.value?.roles.map((role) => word(role.split('/')[0])))].join(' · '));
 </script>
 
 <template>
   <div>
     <div class="page-head">
-      <h1>{{ t('我的工作台', 'My desk') }}</h1>
+      <div>
+        <p v-if="roles" class="eyebrow">{{ roles }}</p>
+        <h1>{{ t('我的工作台', 'My desk') }}</h1>
+      </div>
       <div v-if="me" class="row">
         <template v-if="balances.data">
-          <span class="muted">{{ t('可用余额', 'Available') }}</span>
+          <a :href="link('money')">{{ t('可用余额', 'Available') }}</a>
           <strong v-for="(amount, currency) in { CNY: '0', ...balances.data }" :key="currency" class="desk-price">{{
             money(amount, currency)
           }}</strong>
@@ -48,16 +48,18 @@ function refresh() {
         <ElButton class="no-print" @click="refresh">{{ t('刷新', 'Refresh') }}</ElButton>
       </div>
     </div>
-    <nav class="desk-tabs no-print" :aria-label="t('工作台栏目', 'Desk sections')">
-      <a
-        v-for="tab in tabs"
-        :key="tab.id"
-        :href="link('desk', tab.id)"
-        :aria-current="tab === current ? 'page' : undefined"
-        >{{ tab.title }}</a
-      >
-    </nav>
-    <div v-if="me || current.id === 'buy'"><component :is="current.view" :key="refreshes" /></div>
+    <template v-if="me">
+      <nav class="desk-tabs no-print" :aria-label="t('工作台栏目', 'Desk sections')">
+        <a
+          v-for="tab in shown"
+          :key="tab.id"
+          :href="link('desk', tab.id)"
+          :aria-current="tab === current ? 'page' : undefined"
+          >{{ tab.title }}</a
+        >
+      </nav>
+      <div><component :is="current.view" /></div>
+    </template>
     <SignInPrompt v-else />
     <ActionDialog />
   </div>

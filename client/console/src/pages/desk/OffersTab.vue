@@ -39,7 +39,7 @@ const offers = useLoad(async () => {
           <span>{{ t('卖方', 'Seller') }} <PartyName :id="item.provider" /></span>
           <span v-if="item.terms">{{ t('挂牌价', 'Listed at') }} {{ priceText(item.terms.price) }}</span>
         </p>
-        <p v-if="item.reason">{{ visible(item.reason) }}</p>
+        <p v-if="item.reason" translate="no">{{ visible(item.reason) }}</p>
       </div>
       <strong class="desk-price">{{ money(item.price) }}</strong>
       <ActionButtons :actions="negotiationActions(item)" />

@@ -1,7 +1,7 @@
 <!-- The organisation's money, from the opening balance to the closing balance. -->
 <script setup lang="ts">
 import { computed, ref } from 'vue';
-import { AssetName, dateTime, isoDay, link, money, PartyName, t, word, zone } from '../../frame';
+import { AssetName, dateTime, isoDay, keyOfId, money, PartyName, recordLink, t, word, zone } from '../../frame';
 import ExportButton from '../market/ExportButton.vue';
 import PagedList from '../market/PagedList.vue';
 import { usePages } from '../market/pages';
@@ -52,30 +52,31 @@ const kinds = computed<Record<string, string>>(() => ({
           <thead>
             <tr>
               <th>{{ t('摘要', 'Entry') }}</th>
-              <th class="num">{{ t('支出', 'Out') }}</th>
-              <th class="num">{{ t('收入', 'In') }}</th>
+              <th class="num">{{ t('收支', 'In or out') }}</th>
               <th class="num">{{ t('余额', 'Balance') }}</th>
-              <th>{{ t('时间', 'Time') }}</th>
-              <th>{{ t('对方', 'Counterparty') }}</th>
-              <th>{{ t('资产', 'Asset') }}</th>
-              <th>{{ t('单号', 'Reference') }}</th>
             </tr>
           </thead>
           <tbody>
             <tr v-for="(line, index) in lines.items" :key="index" :class="{ total: !line.transaction }">
               <td>
-                <a v-if="line.transaction" :href="link('record', `transaction/${line.transaction}`)">{{
-                  kinds[line.kind] ?? word(line.kind)
-                }}</a>
+                <a
+                  v-if="line.transaction"
+                  :href="recordLink(keyOfId(line.reference ?? '') ?? `transaction/${line.transaction}`)"
+                  >{{ kinds[line.kind] ?? word(line.kind) }}</a
+                >
                 <template v-else>{{ kinds[line.kind] }}</template>
+                <div v-if="line.transaction" class="desk-facts">
+                  <span>{{ dateTime(line.time) }}</span>
+                  <PartyName :id="line.counterparty" />
+                  <AssetName :code="line.asset" />
+                  <bdi v-if="line.reference && !keyOfId(line.reference)" translate="no">{{ line.reference }}</bdi>
+                </div>
               </td>
-              <td class="num">{{ money(line.debit, line.currency) }}</td>
-              <td class="num">{{ money(line.credit, line.currency) }}</td>
+              <td class="num">
+                <div v-if="Number(line.credit)" class="credit">+{{ money(line.credit, line.currency) }}</div>
+                <div v-if="Number(line.debit)">−{{ money(line.debit, line.currency) }}</div>
+              </td>
               <td class="num">{{ money(line.balance, line.currency) }}</td>
-              <td>{{ line.transaction && dateTime(line.time) }}</td>
-              <td class="name"><PartyName v-if="line.counterparty" :id="line.counterparty" /></td>
-              <td class="name"><AssetName v-if="line.asset" :code="line.asset" /></td>
-              <td class="mono">{{ line.reference }}</td>
             </tr>
           </tbody>
         </table>
@@ -86,11 +87,14 @@ const kinds = computed<Record<string, string>>(() => ({
 </template>
 
 <style scoped>
-td:not(.name) {
-  white-space: nowrap;
+.table td {
+  vertical-align: top;
 }
-.name {
-  min-width: 12em;
+td:first-child {
+  overflow-wrap: anywhere;
+}
+.credit {
+  color: var(--good);
 }
 .total {
   background: var(--wash);

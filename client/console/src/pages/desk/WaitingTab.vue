@@ -1,61 +1,140 @@
-<!-- What waits for the signed-in organisation, with its deadline and the buttons that deal with it. -->
+<!-- What waits for the signed-in organisation. The node searches, counts and pages, so no task is out of reach. -->
 <script setup lang="ts">
-import { AssetName, count, dateTime, get, language, link, LoadState, money, relative, t, useLoad } from '../../frame';
-import { loadUnfinished } from '../register/steps';
+import { computed, ref, watch } from 'vue';
+import { count, language, t } from '../../frame';
+import HandedCases from '../alert/HandedCases.vue';
+import OfficeWork from '../join/OfficeWork.vue';
+import RequestTask from '../join/RequestTask.vue';
+import PagedList from '../market/PagedList.vue';
+import { usePages } from '../market/pages';
+import { bulkActions, isForBulk } from './actions/bulk';
 import ActionButtons from './forms/ActionButtons.vue';
-import ItemList from './ItemList.vue';
-import { taskActions, taskLink, taskSentence, type Task } from './tasks';
+import TaskFilters, { type KindCount, type TaskFilter } from './TaskFilters.vue';
+import TaskRow from './TaskRow.vue';
+import { isRequest, taskHeading, type Task } from './tasks';
 
-const waiting = useLoad(async () => {
-  const { tables } = await get<{ tables: [{ rows: Task[] }, { rows: { items: string }[] }] }>('/v1/waiting', {
-    lang: language.value,
-    top: '200',
-  });
-  const [{ rows: tasks }, { rows: kinds }] = tables;
-  const unfinished = await loadUnfinished();
-  return { tasks, unfinished, more: kinds.reduce((sum, kind) => sum + Number(kind.items), 0) - tasks.length };
+const PAGE_TASKS = 50;
+const filter = ref<TaskFilter>({ q: '', kind: '', sector: '', late: false, order: 'asc' });
+const tasks = usePages(
+  '/v1/waiting',
+  () => ({ ...filter.value, lang: language.value }),
+  (answer: { tables: [{ rows: Task[] }, { rows: KindCount[] }] }) => answer.tables[0].rows,
+  PAGE_TASKS,
+);
+const counts = computed(() => tasks.load.data?.answer?.tables[1].rows ?? []);
+const isNarrowed = computed(() => Boolean(filter.value.q || filter.value.sector || filter.value.late));
+const handed = ref(0);
+const empty = computed(() => {
+  if (isNarrowed.value) return t('没有符合条件的待办事项。', 'No task matches.');
+  return handed.value
+    ? t('暂无其他待办事项。', 'Nothing else is waiting.')
+    : t('暂无待办事项。', 'Nothing is waiting for you.');
 });
+
+// Only tasks on the screen count as selected, so nobody decides what they cannot see.
+const ticked = ref<string[]>([]);
+const selectable = computed(() => tasks.items.filter(isForBulk));
+const selected = computed(() => selectable.value.filter(({ id }) => ticked.value.includes(id)));
+const isAllTicked = computed({
+  get: () => selected.value.length === selectable.value.length,
+  set: (all) => (ticked.value = all ? selectable.value.map(({ id }) => id) : []),
+});
+
+// Finishing the last task of a kind or of a page must not hide the others.
+watch(
+  () => tasks.load.data,
+  (page) => {
+    if (!page || page.items.length) return;
+    if (tasks.cursors.length) tasks.cursors = [];
+    else if (filter.value.kind) filter.value = { ...filter.value, kind: '' };
+  },
+);
 </script>
 
 <template>
-  <LoadState :of="waiting">
-    <ItemList
-      v-if="waiting.data?.tasks.length || !waiting.data?.unfinished.length"
-      v-slot="{ item: task }"
-      :items="waiting.data?.tasks ?? []"
-      :empty="t('暂无待办事项。', 'Nothing is waiting for you.')"
-    >
-      <div>
-        <h2 v-if="task.asset"><AssetName :code="task.asset" /></h2>
-        <p v-if="task.about">
-          <strong>{{ task.about_zh ?? task.about }}</strong>
-        </p>
-        <p>{{ taskSentence(task) }}</p>
-        <p v-if="task.deadline" class="desk-facts">
-          <span v-if="Number(task.deadline) < Date.now()" class="badge bad">{{ t('已逾期', 'Overdue') }}</span>
-          <span v-else class="badge warn">{{ relative(task.deadline) }}</span>
-          <span>{{ t('截止', 'Due') }} {{ dateTime(task.deadline) }}</span>
-        </p>
-      </div>
-      <strong v-if="task.amount" class="desk-price">{{ money(task.amount, task.currency) }}</strong>
-      <ActionButtons :actions="taskActions(task)">
-        <a v-if="taskLink(task)" :href="taskLink(task)">{{
-          task.kind === 'negotiate' ? t('前往答复', 'Answer') : t('详情', 'Details')
-        }}</a>
-        <code v-else-if="task.kind === 'key-ends'">{{ task.command }}</code>
-      </ActionButtons>
-    </ItemList>
-    <p v-if="waiting.data?.more" class="muted">
-      {{
-        t(
-          `另有 ${count(waiting.data.more)} 项，办完以上事项后显示。`,
-          `Another ${count(waiting.data.more)} appear as you finish these.`,
-        )
-      }}
-    </p>
-    <p v-for="code in waiting.data?.unfinished" :key="code">
-      <AssetName :code="code" /> ·
-      <a :href="link('register', code)">{{ t('出售前尚有步骤待办理', 'Steps are left before it can be sold') }}</a>
-    </p>
-  </LoadState>
+  <div class="stack">
+    <HandedCases @count="handed = $event" />
+    <TaskFilters v-if="counts.length || isNarrowed" v-model="filter" :counts="counts" />
+    <div class="card tasks" :aria-busy="tasks.load.loading">
+      <PagedList :of="tasks" :empty="empty">
+        <div v-if="selectable.length" class="bulk no-print">
+          <label><input v-model="isAllTicked" type="checkbox" /> {{ t('全选本页', 'Select this page') }}</label>
+          <span class="muted" role="status">{{
+            selected.length ? t(`已选 ${count(selected.length)} 项`, `${count(selected.length)} selected`) : ''
+          }}</span>
+          <ActionButtons v-if="selected.length" :actions="bulkActions(selected)" />
+        </div>
+        <ul>
+          <li v-for="task in tasks.items" :key="task.id" data-test="task">
+            <input
+              v-if="isForBulk(task)"
+              v-model="ticked"
+              type="checkbox"
+              :value="task.id"
+              :aria-label="t('选择：', 'Select: ') + taskHeading(task).words"
+            />
+            <div v-if="isRequest(task)" class="request"><RequestTask :id="task.subject" /></div>
+            <div v-else class="task"><TaskRow :task="task" /></div>
+          </li>
+        </ul>
+      </PagedList>
+    </div>
+    <OfficeWork />
+  </div>
 </template>
+
+<style scoped>
+.tasks {
+  padding-block: 8px;
+}
+.tasks[aria-busy='true'] {
+  cursor: progress;
+}
+.tasks[aria-busy='true'] ul {
+  filter: grayscale(1);
+}
+.tasks > :deep(p) {
+  padding: 28px 0;
+  text-align: center;
+}
+.bulk {
+  position: sticky;
+  top: 0;
+  z-index: 1;
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 8px 16px;
+  min-height: 49px;
+  padding: 8px 0;
+  border-bottom: 1px solid var(--line);
+  background: #fff;
+}
+ul {
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
+li {
+  display: flex;
+  align-items: baseline;
+  gap: 10px;
+  padding: 12px 0;
+  overflow-wrap: anywhere;
+}
+li + li {
+  border-top: 1px solid var(--line);
+}
+.request {
+  flex: 1;
+  min-width: 0;
+}
+.task {
+  display: flex;
+  flex: 1;
+  flex-wrap: wrap;
+  align-items: start;
+  gap: 8px 24px;
+  min-width: 0;
+}
+</style>

@@ -52,8 +52,6 @@ export async function loadRecord<T>(key: string): Promise<T> {
   return (await get<{ records: [{ record: T }] }>('/v1/records', { key })).records[0].record;
 }
 
-export const loadOrder = async (id: string) => (await get<{ order: Order }>(`/v1/market/orders/${id}`)).order;
-export const loadPaymentTerms = (id: string) => get<PaymentTerms>(`/v1/market/orders/${encodeURIComponent(id)}`);
 export const loadListing = async (id: string) => (await get<{ listing: Listing }>(`/v1/market/listings/${id}`)).listing;
 export const loadGrants = (asset: string) =>
   getAll<Grant>('/v1/rights', 'grants', { asset, limit: undefined }, RECORDS_MAX);

@@ -1,37 +1,55 @@
-// Turns a row of /v1/waiting into a sentence and buttons.
-import { link, t } from '../../frame';
+// Turns a row of /v1/waiting into a heading, buttons and the page of its case.
+import { assetTitle, link, partyName, recordLink, t, text, word } from '../../frame';
+import { decideComplaint } from '../dispute/actions';
+import { ANSWER_FORM } from '../join/requests';
 import { attest } from '../policy/statement';
+import { vote } from '../proposal/votes';
 import { answerAgreement, decideBreach } from './actions/agreements';
 import * as decisions from './actions/decisions';
 import { approve } from './actions/offers';
-import { accept, cancel, complain, decideComplaint, deliver, settle } from './actions/orders';
-import { decideStop, judgeAnswer } from './actions/stops';
+import { accept, cancel, complain, deliver, settle } from './actions/orders';
+import { decideStop, judgeAnswer, ratify } from './actions/stops';
 import type { Action } from './forms/form';
+import { kindName, type Kind } from './task-words';
 
-export interface Task {
+export interface Task extends Kind {
   id: string;
-  kind: string;
   subject: string;
   asset?: string;
+  asset_title?: string;
+  asset_title_zh?: string;
+  publisher?: string;
+  /** The name of a statement's form, or of a step to a listing. */
+  title?: string;
+  title_zh?: string;
   deadline?: string;
   currency?: string;
   amount?: string;
   sentence: string;
   sentence_zh?: string;
   command: string;
-  about?: string;
-  about_zh?: string;
 }
 
-export function taskActions({ kind, subject, command }: Task): Action[] {
-  // Only the command carries a task's details, such as the kind of review.
-  const flag = (name: string) => new RegExp(`--${name} (\\S+)`).exec(command)?.[1] ?? '';
-  const form = /^sanquan attest ([a-z0-9-]+)/.exec(command)?.[1];
+const DISPUTE_KINDS = ['complaint', 'complained', 'panel', 'opinion', 'ruling'];
+
+/** Only the command carries a task's details, such as the kind of review. */
+export const flagOf = ({ command }: Task, name: string) => new RegExp(`--${name} (\\S+)`).exec(command)?.[1] ?? '';
+const formOf = ({ command }: Task) => /^sanquan attest ([a-z0-9-]+)/.exec(command)?.[1];
+
+export const isDispute = ({ kind }: Task) => DISPUTE_KINDS.includes(kind);
+/** A request to an exchange or a bank, whose buttons depend on what it asks. */
+export const isRequest = (task: Task) => formOf(task) === ANSWER_FORM;
+
+export function taskActions(task: Task): Action[] {
+  const { kind, subject } = task;
+  const flag = (name: string) => flagOf(task, name);
+  // Nobody should decide a dispute without its page.
+  const form = isDispute(task) ? undefined : formOf(task);
   if (form) return [attest(form, { of: flag('of'), answers: flag('answers') })];
   const actions: Record<string, () => Action[]> = {
     sign: () => decisions.answerDraft(subject),
-    vote: () => decisions.vote(subject),
-    ratify: () => [decisions.ratify(subject)],
+    vote: () => vote(subject),
+    ratify: () => [ratify(subject)],
     confirm: () => [decisions.confirm(subject)],
     reveal: () => [decisions.reveal(subject)],
     award: () => [decisions.award(subject), decisions.cancelTender(subject)],
@@ -56,29 +74,43 @@ export function taskActions({ kind, subject, command }: Task): Action[] {
   return actions[kind]?.() ?? [];
 }
 
-/** The node's sentence, without its advice about command-line flags. */
-export function taskSentence({ kind, subject, sentence, sentence_zh }: Task): string {
-  if (kind === 'judge-answer')
-    return t(
-      `请确认对 ${subject} 的答复，逾期视为认可。`,
-      `Accept or reject the answer to ${subject}. Silence counts as acceptance.`,
-    );
-  return (sentence_zh ?? sentence).replace(/[;；][^;；]* --.*$/, t('。', '.'));
+const titleOf = (task: Task) => text({ zh: task.title_zh, en: task.title });
+
+/** `isName` marks what a user wrote. */
+export function taskHeading(task: Task): { words: string; isName: boolean } {
+  const [table, id] = task.subject.split('/');
+  let name = text({ zh: task.asset_title_zh, en: task.asset_title });
+  if (task.kind === 'confirm') name = partyName(task.subject);
+  else if (table === 'organisation') name = partyName(id);
+  else if (!name && id && /^\d{6}[A-Z]/.test(id)) name = assetTitle(id);
+  return { words: name || titleOf(task) || kindName(task), isName: Boolean(name) };
+}
+
+/** What tells the task from others of its kind on the same asset. */
+export function taskDetail(task: Task): string {
+  if (task.kind === 'grade') return t('申报级别：', 'Declared level: ') + word(flagOf(task, 'level'));
+  if (task.kind === 'review') return word(flagOf(task, 'kind'));
+  return task.asset ? titleOf(task) : '';
 }
 
 /** The page that shows a stop, whose name is a record's key or holds an asset's code. */
 function stopLink(stop: string): string {
   const [kind, code] = stop.split('/');
-  return ['statement', 'listing', 'organisation'].includes(kind) ? link('record', stop) : link('asset', code);
+  return ['statement', 'listing', 'organisation'].includes(kind) ? recordLink(stop) : link('asset', code);
 }
 
-export function taskLink({ kind, subject, command }: Task): string | undefined {
+export function taskLink(task: Task): string | undefined {
+  const { kind, subject, command } = task;
+  if (isDispute(task)) return link('dispute', subject);
+  if (kind === 'step') return link('sell', subject);
+  if (kind === 'vote') return link('proposal', subject);
+  if (kind === 'confirm') return recordLink(`organisation/${subject}`);
   if (kind === 'negotiate' || kind === 'listing-ends') return link('desk', 'offers');
   if (kind === 'grant-ends') return link('desk', 'licences');
-  if (kind === 'decide-stop' || kind === 'judge-answer') return stopLink(subject);
-  if (subject.startsWith('ST-')) return link('record', `statement/${subject}`);
+  if (['decide-stop', 'judge-answer', 'ratify'].includes(kind)) return stopLink(subject);
+  if (subject.startsWith('ST-')) return recordLink(`statement/${subject}`);
   const table =
     / --(?:of )?(order|listing|tender)[ /]/.exec(command)?.[1] ?? /^sanquan (agreement) /.exec(command)?.[1];
   const key = table ? `${table}/${subject}` : /record show (\S+)/.exec(command)?.[1];
-  return key && link('record', key);
+  return key ? recordLink(key) : task.asset && link('asset', task.asset);
 }

@@ -1,6 +1,6 @@
 // The decisions of authorities, of the leading group, and of those who are asked to sign a draft.
 import { digest, encode, toHex, type wire } from '@sanquan/client';
-import { get, parseMoney, partyName, t, word } from '../../../frame';
+import { get, parseMoney, t, word } from '../../../frame';
 import {
   action,
   choicesOf,
@@ -90,39 +90,13 @@ export const appeal = (asset: string, objector: string) =>
 
 export const answerDraft = (draft: string) => [
   primary(t('审阅', 'Read the draft'), async () => {
-    const { draft: found } = await get<{ draft: { submitter: string; draft: wire.SubmitDraft } }>(
-      `/v1/drafts/${draft}`,
-    );
-    // SECURITY: the digest comes from what is shown, so a node cannot show one draft and have another signed.
+    const { draft: found } = await get<{ draft: { draft: wire.SubmitDraft } }>(`/v1/drafts/${draft}`);
+    // SECURITY: the signing dialogue shows the draft only if it has this digest.
     const content = toHex(digest('sha256', encode('SubmitDraft', found.draft)));
-    const submitter = partyName(found.submitter);
-    return {
-      note: t(`${submitter}请贵方共同签署以下内容。`, `${submitter} asks you to sign the following.`),
-      drafted: found.draft.operations,
-      ...just({ sign_draft: { draft, content } }),
-    };
+    return just({ sign_draft: { draft, content } });
   }),
   action(t('拒绝', 'Decline'), () => withReason((reason) => ({ cancel_draft: { draft, reason } }))),
 ];
-
-export function vote(proposal: string) {
-  const cast = (label: string, approve: boolean) =>
-    action(label, async () => {
-      const { records } = await get<{ records: [{ record: object; words?: { zh: string; en: string } }] }>(
-        '/v1/records',
-        { key: `proposal/${proposal}` },
-      );
-      const [{ record, words }] = records;
-      return { note: words && t(words.zh, words.en), record, ...just({ cast_vote: { proposal, approve } }) };
-    });
-  return [cast(t('赞成', 'Vote for'), true), cast(t('反对', 'Vote against'), false)];
-}
-
-export const ratify = (subject: string) =>
-  primary(t('追认冻结', 'Ratify'), () => ({
-    fields: [daysField('days', t('继续冻结', 'Keep frozen for'), 7)],
-    operations: ({ days }) => [{ ratify_freeze: { subject, expires_ms: inDays(days) } }],
-  }));
 
 const hexField = (name: string, label: string, digits: number): Field => ({
   name,

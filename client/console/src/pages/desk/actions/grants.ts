@@ -1,9 +1,10 @@
 // Owners grant the right to operate or to use an asset, and grantors take it back.
-import type { wire } from '@sanquan/client';
-import { parseMoney, t } from '../../../frame';
+import type { decoded, wire } from '@sanquan/client';
+import { date, parseMoney, partyName, t } from '../../../frame';
 import {
   action,
   basisPoints,
+  DAY_MS,
   daysField,
   inDays,
   priceField,
@@ -12,18 +13,53 @@ import {
   type Field,
   type Form,
 } from '../forms/form';
-import type { Asset, Grant } from '../records';
+import { loadRecords, type Asset, type Grant } from '../records';
 
 // A browser's clock may run ahead of the ledger's, and the grant should be usable at once.
 const CLOCK_MARGIN_MS = 60_000;
 
+const USUAL_DAYS = 730;
+
+/** Under an exclusive franchise, the ledger accepts only its holder as the operator, and only until it ends. */
+function holderFields(franchise?: decoded.FranchiseRecord): Field[] {
+  const holder = { name: 'holder', label: t('被授权方', 'Holder') };
+  const term = t('授权期限', 'Term');
+  if (!franchise) return [{ ...holder, kind: 'party' }, daysField('days', term, USUAL_DAYS)];
+  const { platform, valid_until_ms } = franchise;
+  const daysLeft = (Number(valid_until_ms) - Date.now()) / DAY_MS;
+  const ends = date(valid_until_ms);
+  return [
+    {
+      ...holder,
+      initial: platform,
+      choices: [
+        {
+          value: platform,
+          get label() {
+            return partyName(platform);
+          },
+        },
+      ],
+      hint: t(`该机构独家经营本行业数据，至 ${ends}。`, `It alone may operate this sector’s data, until ${ends}.`),
+    },
+    daysField('days', term, USUAL_DAYS, daysLeft < 1 ? Math.floor(daysLeft * 100) / 100 : Math.floor(daysLeft)),
+  ];
+}
+
+async function loadExclusiveFranchise(code: string): Promise<decoded.FranchiseRecord | undefined> {
+  const sector = code.slice(6, 9);
+  const now = Date.now();
+  return (await loadRecords<decoded.FranchiseRecord>('franchise/'))
+    .map(({ record }) => record)
+    .find(
+      (one) =>
+        one.exclusive && one.sector === sector && Number(one.valid_from_ms) <= now && now < Number(one.valid_until_ms),
+    );
+}
+
 function grantForm({ code, asset }: Asset, fields: Field[], terms: (answers: Answers) => wire.GrantRight): Form {
   return {
-    fields: [
-      { name: 'holder', kind: 'party', label: t('被授权方', 'Holder') },
-      daysField('days', t('授权期限', 'Term'), 730),
-      ...fields,
-    ],
+    fields,
     signers: () => asset.owners.map((owner) => owner.organisation),
     operations(answers) {
       const term = { valid_from_ms: String(Date.now() - CLOCK_MARGIN_MS), valid_until_ms: inDays(answers.days) };
@@ -32,7 +68,8 @@ function grantForm({ code, asset }: Asset, fields: Field[], terms: (answers: Ans
   };
 }
 
-export function operationForm(asset: Asset): Form {
+export async function operationForm(asset: Asset): Promise<Form> {
+  const holder = holderFields(await loadExclusiveFranchise(asset.code));
   const share: Field = {
     name: 'share',
     kind: 'number',
@@ -44,7 +81,7 @@ export function operationForm(asset: Asset): Form {
   };
   return grantForm(
     asset,
-    [share, { ...priceField('CNY', t('最低售价', 'Lowest price')), optional: true }],
+    [...holder, share, { ...priceField('CNY', t('最低售价', 'Lowest price')), optional: true }],
     (answers) => ({
       right: 'OPERATION_MANAGEMENT',
       actions: ['AGGREGATE', 'PROCESS', 'LIST', 'PRICE', 'SUBLICENSE'],
@@ -56,7 +93,9 @@ export function operationForm(asset: Asset): Form {
 
 export const grantActions = (asset: Asset) => [
   action(t('授权经营', 'Appoint an operator'), () => operationForm(asset)),
-  action(t('授权使用', 'Allow use'), () => grantForm(asset, [], () => ({ right: 'USAGE', actions: ['USE'] }))),
+  action(t('授权使用', 'Allow use'), () =>
+    grantForm(asset, holderFields(), () => ({ right: 'USAGE', actions: ['USE'] })),
+  ),
 ];
 
 export const revoke = ({ id }: Grant) =>

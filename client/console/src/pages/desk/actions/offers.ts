@@ -5,11 +5,16 @@ import { action, just, makeReference, priceField, primary, withReason, type Acti
 import { loadListing, myId, type Listing, type Negotiation } from '../records';
 import { orderForm } from './orders';
 
-const proposePrice = (currency: string, message: wire.Negotiate): Form => ({
+const priceForm = (currency: string, message: wire.Negotiate): Form => ({
   fields: [priceField(currency)],
   tab: 'offers',
   operations: ({ price }) => [{ negotiate: { ...message, price: parseMoney(price, currency) } }],
 });
+
+export const proposePrice = ({ id, terms }: Listing) =>
+  action(t('议价', 'Propose a price'), () =>
+    priceForm(terms.price?.currency ?? 'CNY', { listing: id, message: 'REQUEST', reference: makeReference() }),
+  );
 
 export const approve = (listing: string) =>
   primary(t('审核通过', 'Approve'), async () => ({
@@ -32,13 +37,7 @@ export function listingActions(listing: Listing): Action[] {
   if (exchange === myId()) return listing.status === 'COMPLIANCE_CHECK' ? [approve(listing.id)] : [];
   if (listing.effective_status !== 'LISTED') return [];
   const order = primary(t('下单', 'Order'), () => orderForm(listing));
-  if (!price) return [order];
-  return [
-    order,
-    action(t('议价', 'Propose a price'), () =>
-      proposePrice(price.currency, { listing: listing.id, message: 'REQUEST', reference: makeReference() }),
-    ),
-  ];
+  return price ? [order, proposePrice(listing)] : [order];
 }
 
 export function negotiationActions(negotiation: Negotiation): Action[] {
@@ -59,7 +58,7 @@ export function negotiationActions(negotiation: Negotiation): Action[] {
     primary(label, () => just({ negotiate: { ...about, message } }));
   const agree = say(t('同意此价', 'Agree'), isBuyer ? 'ACCEPT' : 'AGREE');
   const counter = action(t('还价', 'Counter'), () =>
-    proposePrice(price.currency, { ...about, message: isBuyer ? 'REQUEST' : 'OFFER' }),
+    priceForm(price.currency, { ...about, message: isBuyer ? 'REQUEST' : 'OFFER' }),
   );
   const turns: Record<string, Action[]> = isBuyer
     ? { OFFERED: [agree, counter], AGREED: [say(t('确认协议', 'Confirm'), 'VERIFY')] }

@@ -1,19 +1,11 @@
-<!-- One button for each action. An action with nothing to ask or show goes straight to the signing dialogue. -->
+<!-- One button for each action. -->
 <script setup lang="ts">
 import { ElButton } from 'element-plus';
-import { askSignIn, me, useAttempt } from '../../../frame';
-import { opened, send, type Action } from './form';
+import { useAttempt } from '../../../frame';
+import { startAction, type Action } from './form';
 
 defineProps<{ actions: Action[] }>();
 const { busy, failure, attempt } = useAttempt();
-
-async function start({ label, open }: Action) {
-  if (!me.value) return askSignIn();
-  const form = await open();
-  if (!form) return;
-  if (form.fields || form.record || form.drafted) opened.value = { title: label, form };
-  else await send(form);
-}
 </script>
 
 <template>
@@ -23,7 +15,7 @@ async function start({ label, open }: Action) {
       :key="one.label"
       :type="one.primary ? 'primary' : 'default'"
       :aria-busy="busy"
-      @click="attempt(() => start(one))"
+      @click="attempt(() => startAction(one))"
     >
       {{ one.label }}
     </ElButton>

@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { ElButton, ElInput } from 'element-plus';
 import { computed, nextTick, reactive, ref, useId } from 'vue';
-import { FieldList, OperationList, partyName, t } from '../../../frame';
+import { FieldList, NoticeBar, partyName, t } from '../../../frame';
 import { myId } from '../records';
 import FileDigest from './FileDigest.vue';
 import { basisPoints, send, type Answers, type Field, type Form } from './form';
@@ -37,7 +37,7 @@ function addAnother({ name: to }: Field) {
 
 function mistakeIn(field: Field) {
   const answer = answers[field.name]?.trim();
-  if (answer) return (wasTried.value || field.kind === 'file') && field.check?.(answer);
+  if (answer) return (wasTried.value || field.kind === 'file') && field.check?.(answer, answers);
   return wasTried.value && !field.optional && t('此项必填。', 'This is required.');
 }
 
@@ -79,8 +79,12 @@ async function submit() {
   <form ref="root" class="desk-form" @submit.prevent="submit">
     <p v-if="form.note" class="wide">{{ form.note }}</p>
     <div v-if="form.record" class="wide"><FieldList :fields="form.record" /></div>
-    <div v-if="form.drafted" class="wide"><OperationList :operations="form.drafted" /></div>
-    <div v-for="field in fields" :key="field.name" :class="{ wide: field.kind === 'file' || field.name === 'reason' }">
+    <div
+      v-for="field in fields"
+      :key="field.name"
+      :class="{ wide: field.wide || field.kind === 'file' || field.name === 'reason' }"
+    >
+      <h2 v-if="field.heading" class="desk-section">{{ field.heading }}</h2>
       <label class="desk-label" :for="id + field.name">
         {{ field.label }}<span v-if="field.optional" class="muted">{{ t('（选填）', ' (optional)') }}</span>
       </label>
@@ -88,6 +92,7 @@ async function submit() {
         v-if="field.kind === 'file'"
         v-model="answers[field.name]"
         :aria-label="field.label"
+        :hint="field.hint"
         @file="emit('file', $event, answers)"
       />
       <PartyInput v-else-if="field.kind === 'party'" v-model="answers[field.name]" v-bind="attributes(field)" />
@@ -99,13 +104,22 @@ async function submit() {
       <ElInput
         v-else
         v-model="answers[field.name]"
+        :type="field.kind === 'long' ? 'textarea' : 'text'"
         :inputmode="field.kind === 'number' ? 'decimal' : 'text'"
         v-bind="attributes(field)"
+        @input="field.changed?.($event, answers)"
       />
       <p v-if="mistakeIn(field)" :id="`${id}${field.name}-hint`" class="desk-mistake" role="alert">
         {{ mistakeIn(field) }}
       </p>
-      <p v-else :id="`${id}${field.name}-hint`" class="desk-hint">{{ field.hint }}</p>
+      <NoticeBar
+        v-else-if="answers[field.name] && field.warn?.(answers[field.name])"
+        :id="`${id}${field.name}-hint`"
+        kind="warn"
+        >{{ field.warn(answers[field.name]) }}</NoticeBar
+      >
+      <p v-else :id="`${id}${field.name}-hint`" class="desk-hint">{{ field.kind === 'file' ? '' : field.hint }}</p>
+      <slot :name="field.name" :answers="answers" />
       <ElButton v-if="field.many" link type="primary" @click="addAnother(field)">{{
         t('再添加一项', 'Add another')
       }}</ElButton>
@@ -115,6 +129,12 @@ async function submit() {
       <ShareRows v-model="shares" :parts="form.shares.parts" />
       <p v-if="sharesMistake" class="desk-mistake" role="alert">{{ sharesMistake }}</p>
     </fieldset>
+    <div v-if="form.preview" class="wide stats" role="status">
+      <div v-for="[label, value] in form.preview(answers)" :key="label" class="stat">
+        <span>{{ label }}</span
+        ><strong>{{ value }}</strong>
+      </div>
+    </div>
     <p v-if="others.length" class="wide">
       {{
         t(

@@ -6,6 +6,7 @@ import { onUnmounted, ref, shallowRef } from 'vue';
 import { FileDrop, t } from '../../../frame';
 
 const PIECE_BYTES = 2 << 20;
+defineProps<{ hint?: string }>();
 const digest = defineModel<string>({ required: true });
 const emit = defineEmits<{ file: [File] }>();
 const chosen = shallowRef<File>();
@@ -45,7 +46,7 @@ onUnmounted(() => (chosen.value = undefined));
         t('无法读取该文件，请重新选择。', 'This file cannot be read. Choose it again.')
       }}</template>
       <template v-else-if="digest"
-        >{{ t('指纹', 'Fingerprint') }} (SHA-256) <span class="mono">{{ digest }}</span></template
+        >{{ t('指纹', 'Fingerprint') }} <span class="code">SHA-256 {{ digest }}</span></template
       >
       <progress
         v-else-if="chosen"
@@ -54,6 +55,7 @@ onUnmounted(() => (chosen.value = undefined));
         :aria-label="t('正在计算指纹', 'Computing the fingerprint')"
       />
       <template v-else>{{
+        hint ??
         t('文件不会上传，账本只记录其指纹。', 'The file is not uploaded. The ledger records only its fingerprint.')
       }}</template>
     </p>

@@ -1,7 +1,7 @@
 // An action is a button that asks a few questions and turns the answers into operations.
 import type { wire } from '@sanquan/client';
 import { shallowRef } from 'vue';
-import { go, parseMoney, t, transact, word } from '../../../frame';
+import { askSignIn, go, me, parseMoney, t, transact, word } from '../../../frame';
 import { myId } from '../records';
 
 export type Answers = Record<string, string>;
@@ -10,15 +10,22 @@ export interface Field {
   name: string;
   label: string;
   /** A file's answer is its SHA-256 digest, and a party's is its id. */
-  kind?: 'number' | 'date' | 'file' | 'party';
+  kind?: 'long' | 'number' | 'date' | 'file' | 'party';
   choices?: { value: string; label: string }[];
   initial?: string;
   optional?: boolean;
+  wide?: boolean;
   /** The user may add further answers, which `answersTo` collects. */
   many?: boolean;
   hint?: string;
+  /** Begins a section of a long form. */
+  heading?: string;
+  /** Called as the user types. It may fill in other answers. */
+  changed?: (answer: string, answers: Answers) => void;
   /** Says what is wrong with an answer that is not empty. */
-  check?: (answer: string) => string | false;
+  check?: (answer: string, answers?: Answers) => string | false;
+  /** Says what is doubtful about an answer that may be sent all the same. */
+  warn?: (answer: string) => string | false;
 }
 
 export interface Share {
@@ -29,11 +36,12 @@ export interface Share {
 
 export interface Form {
   note?: string;
-  /** A record, or drafted operations, to read before deciding. */
+  /** A record to read before deciding. */
   record?: object;
-  drafted?: wire.Operation[];
   fields?: Field[];
   shares?: { label: string; initial: Share[]; parts?: readonly string[] };
+  /** What the answers come to, as labels and values. Empty while they are incomplete. */
+  preview?(answers: Answers): [string, string][];
   /** The tab of the desk that shows the result. */
   tab?: string;
   operations(answers: Answers, shares: Share[]): wire.Operation[];
@@ -97,16 +105,26 @@ export function withReason(make: (reason: string) => wire.Operation, note?: stri
   return { note, fields: [reasonField()], operations: ({ reason }) => [make(reason)] };
 }
 
+/** The operations happen when the last of the signers has signed. */
+export const draftOf = (operations: wire.Operation[], signers: string[]): wire.Operation => ({
+  submit_draft: { reference: makeReference(), signers, operations, expires_ms: inDays(DRAFT_DAYS) },
+});
+
 /** Resolves to what the first operation created, or to nothing when the user or the ledger said no. */
 export async function send(form: Form, answers: Answers = {}, shares: Share[] = []) {
   const operations = form.operations(answers, shares);
   const signers = [...new Set(form.signers?.(answers, shares))].filter((id) => id !== myId()).sort();
   const isDraft = signers.length > 0;
-  const receipt = await transact(
-    isDraft
-      ? [{ submit_draft: { reference: makeReference(), signers, operations, expires_ms: inDays(DRAFT_DAYS) } }]
-      : operations,
-  );
+  const receipt = await transact(isDraft ? [draftOf(operations, signers)] : operations);
   if (receipt && form.tab) go('desk', form.tab);
   return receipt && { subject: receipt.results[0].subject ?? '', isDraft };
+}
+
+/** An action with nothing to ask or show goes straight to the signing dialogue. */
+export async function startAction({ label, open }: Action): Promise<void> {
+  if (!me.value) return askSignIn();
+  const form = await open();
+  if (!form) return;
+  if (form.fields || form.record) opened.value = { title: label, form };
+  else await send(form);
 }

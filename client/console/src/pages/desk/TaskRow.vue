@@ -1,0 +1,75 @@
+<!-- One task, with its deadline and the buttons that deal with it. -->
+<script setup lang="ts">
+import { computed } from 'vue';
+import { dateTime, money, PartyName, relative, t, useLoad, visible } from '../../frame';
+import DisputeSummary from '../dispute/DisputeSummary.vue';
+import { loadStatement } from '../policy/statement';
+import GroupTask from '../proposal/GroupTask.vue';
+import ActionButtons from './forms/ActionButtons.vue';
+import { kindName, kindSentence } from './task-words';
+import { isDispute, taskActions, taskDetail, taskHeading, taskLink, type Task } from './tasks';
+
+const { task } = defineProps<{ task: Task }>();
+const heading = computed(() => taskHeading(task));
+const question = useLoad(async () => (task.subject.startsWith('ST-') ? await loadStatement(task.subject) : undefined));
+const linkLabel = computed(() => {
+  if (task.kind === 'step') return t('继续办理', 'Take the next step');
+  return task.kind === 'negotiate' ? t('前往答复', 'Answer') : t('详情', 'Details');
+});
+</script>
+
+<template>
+  <div class="about">
+    <GroupTask v-if="task.kind === 'vote' || task.kind === 'ratify'" :kind="task.kind" :subject="task.subject" />
+    <template v-else>
+      <h2 :translate="heading.isName ? 'no' : undefined">{{ heading.words }}</h2>
+      <p>{{ kindSentence(task.kind) || (task.sentence_zh ?? task.sentence) }}</p>
+    </template>
+    <p class="desk-facts">
+      <span class="badge">{{ kindName(task) }}</span>
+      <span v-if="taskDetail(task)">{{ taskDetail(task) }}</span>
+      <PartyName v-if="question.data" :id="question.data.statement.signer" />
+      <span v-else-if="task.publisher && task.subject === task.asset" translate="no">{{
+        visible(task.publisher)
+      }}</span>
+      <template v-if="task.deadline">
+        <span v-if="Number(task.deadline) < Date.now()" class="badge bad">{{ t('已逾期', 'Overdue') }}</span>
+        <span :title="relative(task.deadline)">{{ t('截止', 'Due') }} {{ dateTime(task.deadline) }}</span>
+      </template>
+    </p>
+    <DisputeSummary v-if="isDispute(task) || task.kind === 'settle' || task.kind === 'refund'" :order="task.subject" />
+    <details v-if="task.kind === 'key-ends'">
+      <summary>{{ t('供密钥保管人使用', 'For whoever keeps your keys') }}</summary>
+      <span class="code">{{ task.command }}</span>
+    </details>
+  </div>
+  <div class="doing">
+    <strong v-if="task.amount" class="desk-price">{{ money(task.amount, task.currency) }}</strong>
+    <ActionButtons :actions="taskActions(task)">
+      <a v-if="taskLink(task) && !isDispute(task)" :href="taskLink(task)">{{ linkLabel }}</a>
+    </ActionButtons>
+  </div>
+</template>
+
+<style scoped>
+.about {
+  flex: 1 1 22em;
+  min-width: 0;
+}
+.about :deep(h2) {
+  margin: 0;
+  font-size: 1rem;
+}
+.about > p {
+  margin: 2px 0 0;
+}
+.about > .notice {
+  margin-top: 10px;
+}
+.doing {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 8px 16px;
+}
+</style>

@@ -1,0 +1,82 @@
+// One decision for many tasks, in one signature.
+import type { wire } from '@sanquan/client';
+import { count, t } from '../../../frame';
+import { action, daysField, evidenceField, inDays, primary, reasonField } from '../forms/form';
+import type { Action, Answers, Field } from '../forms/form';
+import { flagOf, type Task } from '../tasks';
+
+type Decide = (task: Task, answers: Answers) => wire.Operation;
+
+const reviewing =
+  (passed: boolean): Decide =>
+  (task, { days, evidence, reason }) => ({
+    record_review: {
+      asset: task.subject,
+      kind: flagOf(task, 'kind'),
+      sector: flagOf(task, 'sector'),
+      passed,
+      evidence,
+      reason,
+      valid_until_ms: passed ? inDays(days) : undefined,
+    } as wire.RecordReview,
+  });
+const certifying: Decide = ({ subject }) => ({ certify_asset: { asset: subject } });
+const refusing: Decide = ({ subject }, { reason, evidence }) => ({
+  change_asset_status: { asset: subject, change: 'REFUSE', reason, evidence },
+});
+
+/** In the order in which they are signed: a grading comes before what rests on it. */
+const APPROVALS: Record<string, Decide> = {
+  grade: (task, { evidence }) => ({
+    review_grading: { asset: task.subject, level: flagOf(task, 'level'), evidence } as wire.ReviewGrading,
+  }),
+  certify: certifying,
+  renew: certifying,
+  review: reviewing(true),
+  approve: ({ subject }) => ({ change_listing: { listing: subject, change: 'APPROVE' } }),
+  settle: ({ subject }) => ({ settle_order: { order: subject } }),
+};
+const REFUSALS: Record<string, Decide> = {
+  review: reviewing(false),
+  grade: refusing,
+  certify: refusing,
+  approve: ({ subject }, { reason }) => ({ change_listing: { listing: subject, change: 'DELIST', reason } }),
+};
+
+export const isForBulk = ({ kind }: Task) => kind in APPROVALS;
+
+/** A registration has two tasks, and is refused once. */
+function operationsOf(table: Record<string, Decide>, tasks: Task[], answers: Answers): wire.Operation[] {
+  const all = Object.entries(table).flatMap(([kind, decide]) =>
+    tasks.filter((task) => task.kind === kind).map((task) => decide(task, answers)),
+  );
+  return [...new Map(all.map((operation) => [JSON.stringify(operation), operation])).values()];
+}
+
+export function bulkActions(tasks: Task[]): Action[] {
+  const has = (...kinds: string[]) => tasks.some(({ kind }) => kinds.includes(kind));
+  const number = count(tasks.length);
+  const approval = primary(t('批量通过', 'Approve the selected'), () => {
+    const fields: Field[] = [
+      ...(has('review') ? [daysField('days', t('审查有效期', 'Reviews are valid for'), 365)] : []),
+      ...(has('grade', 'review') ? [evidenceField()] : []),
+    ];
+    return {
+      note: t(
+        `所选 ${number} 项按申报内容通过，共用同一份证明材料。`,
+        `You approve ${number} tasks as they were declared, with one document as evidence for all.`,
+      ),
+      fields: fields.length ? fields : undefined,
+      operations: (answers) => operationsOf(APPROVALS, tasks, answers),
+    };
+  });
+  const refusal = action(t('批量驳回', 'Refuse the selected'), () => ({
+    note: t(
+      `以同一理由驳回所选 ${number} 项：登记申请不予登记，审查不通过，挂牌予以摘牌。`,
+      `You refuse ${number} tasks for one reason. A registration ends, a review fails, and a listing is taken down.`,
+    ),
+    fields: [reasonField(), ...(has('grade', 'certify', 'review') ? [evidenceField()] : [])],
+    operations: (answers) => operationsOf(REFUSALS, tasks, answers),
+  }));
+  return tasks.every(({ kind }) => kind in REFUSALS) ? [approval, refusal] : [approval];
+}
