@@ -47,7 +47,7 @@ async function readDraft(stage, page) {
   await page.getByRole('button', { name: 'Sign a file' }).click();
   for (const [digest, shown] of [
     ['0'.repeat(64), 'Do not sign it'],
-    [content, 'drafted'],
+    [content, /^You agree that .+ will pay out .+ from your account\.$/],
   ]) {
     await stage.play('sign_alone', [
       file + digest,

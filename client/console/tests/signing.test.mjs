@@ -167,6 +167,11 @@ test('every operation has a sentence in both languages', async () => {
     values: [{ name: 'amount', value: '50000 CNY' }],
   };
   const statement = await act(AUTHORITY, 'make_statement', terms);
+  const requirement = {
+    gate: 'list order',
+    when: 'source_class eq ENTERPRISE_DATA and price gteq 10000000 CNY converted',
+    needs: 'liability-cover of seller where cover gteq $price',
+  };
   const rare = {
     tender: { terms: { title: { en: 'Roads' } } },
     mandate: { terms: { broker: SELLER } },
@@ -182,7 +187,10 @@ test('every operation has a sentence in both languages', async () => {
       submit_draft: { operations },
       sign_draft: { content },
       make_statement: { ...terms, answers: '' },
-      submit_proposal: { set_rule_parameter: { name: 'order.acceptance_ms_min', value: '3600000' } },
+      submit_proposal: {
+        set_rule_parameter: { name: 'order.acceptance_ms_min', value: '3600000' },
+        set_rule_row: { row: { table: 'requirement', title: { en: 'Cover' }, requirement } },
+      },
     },
   );
   const table = readFileSync(new URL('../../../ledger/model/operations.def', import.meta.url), 'utf8');

@@ -58,7 +58,7 @@ test('a stop shows with its appeal, keeps buyers away, and is decided at the des
   await stage.shot(first.page, 'stop-waiting');
   await first.act('End the stop', { Reason: 'no grounds', 'Also signed by': { party: 'X-LEADING-GROUP-2' } });
   const second = await openDesk(stage, 'X-LEADING-GROUP-2');
-  await second.act('Read the draft', {});
+  await second.act('Read the draft');
   await holder.main.getByRole('list', { name: 'Stops' }).waitFor({ state: 'detached' });
 
   await act('X-SECRECY-AUTHORITY', 'freeze', { ...freeze, evidence: 'cd'.repeat(32) });

@@ -30,7 +30,7 @@ const groups = computed(() => {
   return [
     { lines: factLines(rest(result.facts)) },
     {
-      title: t('需要满足：', 'What is needed:'),
+      title: !signers.value && t('需要满足：', 'What is needed:'),
       lines: factLines(rest(result.would_pass), factValue(result.would_pass, 'currency') ?? currency),
     },
   ].filter(({ lines }) => lines.length);

@@ -65,7 +65,7 @@ const list = useLoad(async () => {
               <span v-if="isOpen(row)">{{
                 t(
                   `赞成 ${votesFor(row, list.data.group)} 票，需 ${list.data.group.quorum} 票 · 截止 ${dateTime(row.proposal.voting_ends_ms)}`,
-                  `${votesFor(row, list.data.group)} of ${list.data.group.quorum} votes needed · ends ${dateTime(row.proposal.voting_ends_ms)}`,
+                  `${votesFor(row, list.data.group)} in favour, ${list.data.group.quorum} needed · ends ${dateTime(row.proposal.voting_ends_ms)}`,
                 )
               }}</span>
               <span v-else>{{ dateTime(row.submitted_ms) }}</span>

@@ -4,8 +4,10 @@ import { computed } from 'vue';
 import { FieldList, link, LoadState, me, PartyName, StoryLine, t, useLoad } from '../../frame';
 import { parameterValue } from '../../frame/parameters';
 import MarkedText from '../../frame/signing/MarkedText.vue';
+import { closed } from '../../frame/signing/sentences/marks';
+import { rowNotes } from '../../frame/signing/sentences/rows';
 import ActionButtons from '../desk/forms/ActionButtons.vue';
-import { awaits, isOpen, loadGroup, loadProposal, loadSetting, standingOf } from './proposals';
+import { awaits, isOpen, loadGroup, loadProposal, loadSetting, newReading, standingOf } from './proposals';
 import { storyOf } from './story';
 import { vote } from './votes';
 
@@ -16,7 +18,8 @@ const load = useLoad(
     const setting = isOpen(record) ? record.proposal.set_rule_parameter : undefined;
     const change = setting &&
       !setting.withdraw && [await loadSetting(setting.name), parameterValue(setting.name, setting.value)];
-    return { record, group, change, beats: await storyOf(record, group) };
+    const notes = await rowNotes(record.proposal.set_rule_row?.row, newReading());
+    return { record, group, change, notes, beats: await storyOf(record, group) };
   },
   { live: true },
 );
@@ -28,7 +31,7 @@ const ballots = computed(() => {
   return [...new Set([...approvals, ...rejections, ...load.data.group.members])].map((member) => {
     if (approvals.includes(member)) return { member, label: t('赞成', 'For'), tone: 'good' };
     if (rejections.includes(member)) return { member, label: t('反对', 'Against'), tone: 'bad' };
-    return { member, label: t('未投票', 'No vote'), tone: '' };
+    return { member, label: t('未投票', 'Has not voted'), tone: '' };
   });
 });
 const mayVote = computed(
@@ -53,6 +56,10 @@ const mayVote = computed(
             <strong>{{ value }}</strong>
           </div>
         </div>
+        <section v-if="load.data.notes.length" class="card">
+          <h2>{{ t('提案内容', 'What it says') }}</h2>
+          <p v-for="note in load.data.notes" :key="note"><MarkedText :words="closed(note)" /></p>
+        </section>
         <section class="card stack">
           <h2>{{ t('进展', 'Where it stands') }}</h2>
           <StoryLine :beats="load.data.beats" />

@@ -8,6 +8,7 @@ import { listed, named, quoted, titled, when } from './marks';
 import { partyWordings } from './parties';
 import { nodeText, tenderText } from './phrases';
 import type { Reading } from './reading';
+import { rowNotes } from './rows';
 
 const fromBlock = (height: string) =>
   Number(height) ? t(`，最早自第 ${count(height)} 个区块起生效`, `, from block ${count(height)} at the earliest`) : '';
@@ -58,7 +59,7 @@ export async function changeText(proposal: decoded.SubmitProposal, read: Reading
   }
   if (set_validators) {
     const nodes = listed(set_validators.nodes.map(named));
-    return t(`仅由 ${nodes} 担任验证节点`, `make ${nodes} the only validators`);
+    return t(`改为仅由 ${nodes} 担任验证节点`, `make ${nodes} the only validators`);
   }
   if (!upgrade_rules) return t('不作任何变更', 'change nothing');
   const { version, activation_height } = upgrade_rules;
@@ -71,16 +72,12 @@ export async function changeText(proposal: decoded.SubmitProposal, read: Reading
 export const readProposal = (id: string, read: Reading) =>
   read.record<Required<decoded.ProposalRecord>>(t('提案', 'proposal'), `proposal/${id}`);
 
-const rowNote = ({ set_rule_row }: decoded.SubmitProposal) =>
-  Boolean(set_rule_row?.row?.form ?? set_rule_row?.row?.requirement) &&
-  t('标题由提案方拟定，以条文为准', 'The proposer chose the title. The exact text of the rule is what counts');
-
 export const governanceWordings = {
   async submit_proposal(proposal, read) {
     const [change, end] = [await changeText(proposal, read), when(proposal.voting_ends_ms)];
     return {
       does: t(`提议领导小组${change}`, `propose that the leading group ${change}`),
-      notes: [t(`表决于 ${end} 截止`, `Voting ends on ${end}`), rowNote(proposal)],
+      notes: [t(`表决于 ${end} 截止`, `Voting ends on ${end}`), ...(await rowNotes(proposal.set_rule_row?.row, read))],
     };
   },
   async cast_vote({ proposal: id, approve }, read) {
@@ -93,7 +90,7 @@ export const governanceWordings = {
       ),
       notes: [
         t(`${who}的提案理由：`, `${who} proposed it and gave this reason: `) + quoted(proposal.reason),
-        rowNote(proposal),
+        ...(await rowNotes(proposal.set_rule_row?.row, read)),
         t('投票后不能更改', 'A vote cannot be changed'),
       ],
     };

@@ -29,4 +29,4 @@ export const when = (ms: string) => (Math.abs(Number(ms) - Date.now()) < NEAR_MS
 export const until = (ms: string) => (Number(ms) ? t(`，至 ${when(ms)} 止`, ` until ${when(ms)}`) : '');
 
 /** Chinese sets figures off with blanks, but has none beside its punctuation. */
-export const closed = (words: string) => t(`${words}。`.replace(/ *([，。；、：（）]) */g, '$1'), `${words}.`);
+export const closed = (words: string) => t(`${words}。`.replace(/ *([，。；、：（）《》]) */g, '$1'), `${words}.`);

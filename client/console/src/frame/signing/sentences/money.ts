@@ -1,5 +1,6 @@
 // Deposits, pay-outs, mandates and sales of ownership.
 import type { decoded } from '@sanquan/client';
+import { burdensOf, type SaleTerms } from '../../burdens';
 import { money, percent } from '../../format';
 import { t } from '../../language';
 import type { Deed, Wordings } from './deed';
@@ -23,21 +24,9 @@ async function saleText(what: string, price: string, sides: Sides, read: Reading
 
 /** Licences outlive a sale, and lower the worth of what is bought. */
 async function burdenNotes(asset: string, grants: string, read: Reading): Promise<Deed['notes']> {
-  const sale = await read.get<Record<string, string>>(
-    t('数据资产', 'asset'),
-    `/v1/assets/${encodeURIComponent(asset)}/`,
-    'sale',
-  );
-  const stays = (end: string, zh: string, en: string) =>
-    Number(end) > Date.now() &&
-    t(
-      `已有的${zh}在出售后仍然有效，最迟至 ${when(end)}`,
-      `${en} stay in force after the sale, until ${when(end)} at the latest`,
-    );
+  const sale = await read.get<SaleTerms>(t('数据资产', 'asset'), `/v1/assets/${encodeURIComponent(asset)}/`, 'sale');
   return [
-    stays(sale.operation_until_ms, '经营管理权', 'Rights to operate it'),
-    stays(sale.usage_until_ms, '使用权', 'Licences to use it'),
-    stays(sale.exclusive_until_ms, '独家授权', 'Exclusive rights'),
+    ...burdensOf(sale),
     grants &&
       grants !== sale.grants &&
       t('该资产的内容或授权已有变更', 'The asset’s content or grants have changed since this was written'),

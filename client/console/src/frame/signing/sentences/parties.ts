@@ -37,7 +37,7 @@ export const partyWordings = {
     return t(`确认${who}确实持有其名下登记的密钥`, `confirm that ${who} holds the keys that are registered for it`);
   },
   async add_key({ key }, read) {
-    const [who, end] = [await read.party(read.actor), until(key?.valid_until_ms ?? '')];
+    const [who, end] = [await read.name(read.actor), until(key?.valid_until_ms ?? '')];
     return t(
       `新增一把密钥，其持有人可代表${who}签署任何操作${end}`,
       `add a key whose holder can sign anything for ${who}${end}`,

@@ -79,7 +79,7 @@ export async function agreementText(id: string, read: Reading): Promise<string> 
 
 export async function grantText({ asset, holder }: Record<string, unknown>, read: Reading): Promise<string> {
   const [title, who] = await Promise.all([read.title(String(asset)), read.party(String(holder))]);
-  return t(`${who}对${title}的授权`, `the right to ${title} that was granted to ${who}`);
+  return t(`${who}所获${title}的授权`, `the right to ${title} that was granted to ${who}`);
 }
 
 export async function tenderText(id: string, read: Reading): Promise<string> {
@@ -90,8 +90,8 @@ export async function tenderText(id: string, read: Reading): Promise<string> {
 export async function statementText(id: string, read: Reading, isInner = false): Promise<string> {
   const { signer, terms } = await read.statement(id);
   const [form, who] = await Promise.all([read.formTitle(terms?.form ?? ''), read.party(signer)]);
-  const own = t(`${who}作出的“${form}”`, `the statement “${form}” by ${who}`);
-  if (isInner || !terms || terms.subject === 'network') return own;
+  const own = t(`${who}作出的“${form}”`, `the statement “${form}”${signer === read.actor ? '' : ` by ${who}`}`);
+  if (isInner || !terms || ['network', `organisation/${signer}`].includes(terms.subject)) return own;
   // Whoever may read a statement may act on it, even if its subject is closed to them.
   const about = await subjectText(terms.subject, read, true).catch(unless([403], () => ''));
   return about ? t(`${who}就${about}作出的“${form}”`, `${own} about ${about}`) : own;

@@ -128,11 +128,13 @@ export class Reading {
   statement = async (id: string) =>
     (await this.get<{ statement: decoded.StatementRecord }>(t('声明', 'statement'), '/v1/statements/', id)).statement;
 
+  /** Afterwards `findRow` knows every form. */
+  forms = () => this.once(t('表单', 'form'), 'forms', () => loadRules('form'));
+
   async formTitle(key: string): Promise<string> {
-    const what = t('表单', 'form');
-    await this.once(what, 'forms', () => loadRules('form'));
+    await this.forms();
     const row = findRow('form', key);
-    if (!row) throw new Unreadable(what, missing());
+    if (!row) throw new Unreadable(t('表单', 'form'), missing());
     return text(row.title);
   }
 }

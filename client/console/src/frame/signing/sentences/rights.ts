@@ -94,11 +94,14 @@ export const rightWordings = {
   async revoke_right(revoke_right, read) {
     const trial = () => read.tryOut(t('授权', 'grant'), { revoke_right });
     const grant = await read.grant(revoke_right.grant).catch(unless([403], trial));
-    return t('永久撤销', 'revoke for good ') + (await grantText(grant, read));
+    return {
+      does: t('撤销', 'revoke ') + (await grantText(grant, read)),
+      notes: [t('撤销后无法恢复', 'This cannot be undone')],
+    };
   },
   async record_use({ grant, count: uses, paid, purpose }, read) {
     const title = await read.title((await read.grant(grant)).asset);
-    const times = Number(uses) > 1 ? t(`${count(uses)} 次使用`, `${count(uses)} uses`) : t('一次使用', 'one use');
+    const times = Number(uses) > 1 ? t(` ${count(uses)} 次使用`, `${count(uses)} uses`) : t('一次使用', 'one use');
     const does = isPaid(paid)
       ? t(`为${title}的${times}支付 ${money(paid)}`, `pay ${money(paid)} for ${times} of ${title}`)
       : t(`记录对${title}的${times}`, `record ${times} of ${title}`);

@@ -79,6 +79,10 @@ export const stopWordings = {
   },
   async decide_stop({ subject, uphold, until_ms }, read) {
     const it = await stopText(subject, read);
+    // For an incident or a finding that was answered, the decision is about the answer.
+    const question = subject.startsWith('statement/') && (await read.statement(subject.split('/')[1]));
+    if (question && question.answer)
+      return t(`${uphold ? '不予认可' : '认可'}对${it}的答复`, `${uphold ? 'reject' : 'accept'} the answer to ${it}`);
     return {
       does: uphold ? t(`维持${it}`, `uphold ${it}`) + until(until_ms) : t(`解除${it}`, `end ${it}`),
       notes: await groundsNotes(subject, read),
