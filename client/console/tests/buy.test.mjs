@@ -121,7 +121,7 @@ test('wrong bytes are not saved and cannot be accepted, and too little money lea
   assert.equal(await buyer.main.getByRole('link', { name: 'Add money' }).getAttribute('href'), '#/money?amount=50.00');
 });
 
-test('a page from a node says that it cannot download, and Deliver warns of another file', async () => {
+test('a page from a node says that it cannot download, and both sides are warned of another file', async () => {
   const { orders } = await stage.play('get', ['/v1/market/orders?status=FUNDED']);
   const address = `${stage.nodeUrl}#/order/${orders[0].id}`;
   const page = await stage.open(address, { as: buyerId, language: 'zh', phone: true });
@@ -135,6 +135,10 @@ test('a page from a node says that it cannot download, and Deliver warns of anot
   await seller.form.locator('[type=file]').setInputFiles(fileOf('small.csv', 'six by'));
   await seller.sees('differs from the asset’s registered fingerprint');
   await stage.shot(seller.page, 'buy-deliver');
+  await seller.submit();
+  await page.getByRole('button', { name: '验收并付款' }).click();
+  await page.getByRole('dialog').locator('[type=file]').setInputFiles(fileOf('small.csv', 'six by'));
+  await page.getByRole('dialog').getByText('与下单时登记的指纹不符').waitFor();
 });
 
 test('the console forwards only downloads, only for its own pages, and only to the published key', async () => {

@@ -15,7 +15,7 @@ import {
   useAttempt,
   useLoad,
 } from '../../frame';
-import { myId } from '../desk/records';
+import { myId, type Money } from '../desk/records';
 import NoForwarder from './NoForwarder.vue';
 import { loadPurchase, placeOrder } from './purchase';
 import { reachesSellers } from './seller';
@@ -52,6 +52,10 @@ async function buy(withDownload: boolean) {
   if (withDownload) void fetchFile(order);
   go('order', order);
 }
+
+/** The page of deposits takes an amount in yuan only. */
+const depositLink = (lacking: Money) =>
+  link('money', '', { amount: lacking.currency === 'CNY' ? money(lacking).replace(/[^\d.]/g, '') : '' });
 
 function hint(): string {
   if (downloads.value)
@@ -107,11 +111,7 @@ function withoutService(): string {
         <p class="muted">{{ t('只有交易中心的会员才能购买。', 'Only members of the exchange can buy.') }}</p>
       </template>
       <template v-else-if="purchase.shortfall">
-        <a
-          class="button primary large"
-          :href="link('money', '', { amount: money(purchase.shortfall).replace(/[^\d.]/g, '') })"
-          >{{ t('前往入金', 'Add money') }}</a
-        >
+        <a class="button primary large" :href="depositLink(purchase.shortfall)">{{ t('前往入金', 'Add money') }}</a>
         <p class="muted">
           {{ t(`贵方余额尚差 ${money(purchase.shortfall)}。`, `Your balance is ${money(purchase.shortfall)} short.`) }}
         </p>

@@ -116,4 +116,7 @@ void sweep();
 progress {
   width: 100%;
 }
+.notice .button {
+  margin-top: 6px;
+}
 </style>

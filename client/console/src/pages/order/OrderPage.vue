@@ -69,10 +69,10 @@ const actions = computed(() => (view.value ? orderActions(view.value, verdicts()
 
 <template>
   <div v-if="!view">
-    <h1>{{ id ? t('订单', 'Order') : t('我的订单', 'Your orders') }}</h1>
+    <h1>{{ t('订单', id ? 'Order' : 'Orders') }}</h1>
     <SignInPrompt v-if="!me" />
     <LoadState v-else-if="id" :of="found" />
-    <OrdersTab v-else />
+    <div v-else><OrdersTab /></div>
   </div>
   <div v-else>
     <div>
