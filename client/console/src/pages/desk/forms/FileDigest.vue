@@ -41,13 +41,14 @@ onUnmounted(() => (chosen.value = undefined));
 <template>
   <div role="group">
     <FileDrop :label="chosen?.name ?? t('选择文件', 'Choose a file')" @file="hash" />
-    <p class="desk-hint" role="status">
+    <div class="desk-hint" role="status">
       <template v-if="isUnreadable">{{
         t('无法读取该文件，请重新选择。', 'This file cannot be read. Choose it again.')
       }}</template>
-      <template v-else-if="digest"
-        >{{ t('指纹', 'Fingerprint') }} <span class="code">SHA-256 {{ digest }}</span></template
-      >
+      <details v-else-if="digest">
+        <summary>{{ t('已算出指纹', 'Fingerprint taken') }} <span class="code">SHA-256</span></summary>
+        <span class="code">{{ digest }}</span>
+      </details>
       <progress
         v-else-if="chosen"
         :value="hashedBytes"
@@ -58,6 +59,6 @@ onUnmounted(() => (chosen.value = undefined));
         hint ??
         t('文件不会上传，账本只记录其指纹。', 'The file is not uploaded. The ledger records only its fingerprint.')
       }}</template>
-    </p>
+    </div>
   </div>
 </template>
