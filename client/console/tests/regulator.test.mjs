@@ -37,6 +37,13 @@ test('the market has charts, a comparison, and an export that leads with words',
   const csv = await readFile(await stage.save(regulator.page, /^Export$/), 'utf8');
   assert.match(csv, /^\ufeffTime,Kind,Result,Asset,.*\r\n[\d-]+ [\d:]+,sale,.*,Visitors,.*,100\.00,/);
   assert.match(csv, /\r\nstate_root,[0-9a-f]{64}\r\n/);
+
+  // A period that begins tomorrow has the trades in the one before it.
+  const [from, to] = [1, 7].map((days) =>
+    new Date(Date.now() + (24 * days + 8) * 3_600_000).toISOString().slice(0, 10),
+  );
+  await visit(regulator, `#/market?from=${from}&to=${to}`);
+  await regulator.main.locator('.stat', { hasText: /Down 100\.0%\s*Before: ¥80,100\.00/ }).waitFor();
 });
 
 test('an auditor closes one alert and hands over another, and the authority freezes the asset', async () => {

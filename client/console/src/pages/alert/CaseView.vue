@@ -57,7 +57,7 @@ const beats = computed(() => {
   const { time, status, holders } = found.value;
   const story: (Beat & { names?: string[] })[] = [{ title: t('系统发出预警', 'The alert was raised'), ms: time }];
   for (const { time: ms, signer: party, addressees, reason: quote } of rowsOf<Step>(loaded.data, 'steps')) {
-    const title = addressees ? t('已移交', 'Handed over') : t('已结案', 'Closed');
+    const title = addressees ? t('已移交，经办单位', 'Handed over by') : t('已结案，经办单位', 'Closed by');
     story.push({ title, ms, party, quote, names: addressees });
   }
   if (status === 'open')

@@ -2,7 +2,7 @@
 size on a phone and on paper. MarketFigures has the same figures as a table. -->
 <script setup lang="ts">
 import { computed, ref } from 'vue';
-import { count, money, t } from '../../frame';
+import { count, date, money, t } from '../../frame';
 import { scaleFor, startText, stepText, tickText } from './chart';
 import { magnitude, type Step } from './figures';
 
@@ -11,7 +11,6 @@ const { steps, measure, title } = defineProps<{
   measure: 'value' | 'trades' | 'median';
   title: string;
 }>();
-const LABELS_MAX = 4;
 const currency = computed(() => steps[0].currency ?? '');
 const sizeOf = (figure?: string) => (measure === 'trades' ? Number(figure) : magnitude(figure, currency.value));
 const figureOf = (step: Step) => (measure === 'trades' ? count(step.trades) : money(step[measure], currency.value));
@@ -31,13 +30,16 @@ const height = (figure?: string) => 100 * scale.value.place(sizeOf(figure));
 const y = (figure?: string) => `${100 - height(figure)}%`;
 const barHeight = (step: Step) => Math.max(height(step[measure]), 1);
 const labelled = computed(() => {
-  const stride = Math.ceil(steps.length / LABELS_MAX);
+  // The chart of value is the wide one, and hours have the longest labels.
+  const room = (measure === 'value' ? 4 : 3) - (steps[0].unit === 'hour' ? 1 : 0);
+  const stride = Math.ceil(steps.length / room);
   return steps.filter((_, index) => index % stride === Math.floor((stride - 1) / 2) && index < steps.length * 0.93);
 });
 const pointed = ref<Step>();
 const caption = computed(() => {
   if (pointed.value) return `${startText(pointed.value)} · ${figureOf(pointed.value)}`;
   const notes = [
+    measure === 'value' && ['second', 'minute'].includes(steps[0].unit) && date(steps[0].start),
     stepText(steps[0]),
     measure === 'median' && t('中位价及高低区间', 'median and range'),
     scale.value.isLogarithmic && t('对数刻度', 'logarithmic scale'),
@@ -55,7 +57,7 @@ const summary = computed(() => {
 
 <template>
   <figure class="card">
-    <figcaption class="page-head">
+    <figcaption>
       <h2>{{ title }}</h2>
       <small class="muted">{{ caption }}</small>
     </figcaption>
@@ -121,7 +123,7 @@ svg {
   display: block;
   width: calc(100% - 56px);
   height: 150px;
-  margin: 18px 4px 26px 52px;
+  margin: 14px 4px 26px 52px;
   overflow: visible;
   fill: var(--brand);
 }
@@ -150,7 +152,7 @@ text {
 }
 @media print {
   svg {
-    height: 110px;
+    height: 96px;
   }
 }
 </style>

@@ -56,6 +56,6 @@ export function stepText(step: Step): string {
   const length = duration(Number(step.end) - Number(step.start));
   const calendar: Record<string, string> = { day: '天', week: '周', month: '月', year: '年' };
   return isWithinDay(step)
-    ? t(`每 ${length}`, `per ${length.replace(/^1 /, '')}`)
+    ? t(`每 ${length}`.replace('每 1 ', '每'), `per ${length.replace(/^1 /, '')}`)
     : t(`每${calendar[step.unit]}`, `per ${step.unit}`);
 }

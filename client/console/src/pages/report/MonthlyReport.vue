@@ -183,7 +183,7 @@ h3 {
     color: inherit;
     text-decoration: none;
   }
-  .paper :deep(:is(.table, .card a, .code)) {
+  .paper :deep(:is(.table, .card a, .code, .badge)) {
     font-size: 11px;
   }
   .paper :deep(.table :is(th, td)) {

@@ -30,7 +30,7 @@ const loaded = useLoad(async () => {
   const at = figures.report.height;
   const [targets, cases] = await Promise.all([
     get<Sheet>('/v1/reports/targets', { at, lang: 'zh' }),
-    loadCases({ ...periodQuery(period), at, currency: figures.currency, status: 'handed-over', limit: 5 }),
+    loadCases({ ...periodQuery(period), at, currency: figures.currency, limit: 1 }),
   ]);
   return { which, period, figures, targets, cases };
 });
