@@ -39,7 +39,7 @@ test('a file becomes a listing', async (context) => {
   const partner = await openDesk(stage, partnerId);
   await partner.click('Read the draft');
   await partner.sees(TITLE);
-  await partner.submit();
+  await stage.sign(partner.page);
   const [{ code, asset, title }] = (await stage.play('get', ['/v1/assets'])).assets;
   assert.deepEqual([title.en, asset.content], [TITLE, createHash('sha256').update(DATA.buffer).digest('hex')]);
 
@@ -54,7 +54,7 @@ test('a file becomes a listing', async (context) => {
   await stage.shot(owner.page, 'register-steps');
   await owner.act('Appoint an operator', { Holder: { party: ownerId }, "Owners' share": '60' });
   await partner.desk('Waiting');
-  await partner.act('Read the draft', {});
+  await partner.act('Read the draft');
   await owner.act('Sell it as it is', { Reason: 'one source, no personal data' });
   await (
     await openDesk(stage, 'X-SECRECY-AUTHORITY')

@@ -17,7 +17,7 @@ const fitsPhone = (page) => page.evaluate(() => document.documentElement.scrollW
 const codeOf = async (path, request) => (await (await fetch(stage.url + path, request)).json()).code;
 
 before(async () => {
-  stage = await startStage({ forward: true });
+  stage = await startStage({ forward: true, flags: ['--strict', '--policy', 'yunnan'] });
   sellerId = await stage.play('member', ['ferry']);
   seller = await openDesk(stage, sellerId);
 });

@@ -20,6 +20,7 @@ import CopyNotice from '../asset/CopyNotice.vue';
 import OfficerNotice from '../asset/OfficerNotice.vue';
 import StopList from '../asset/StopList.vue';
 import ActionButtons from '../desk/forms/ActionButtons.vue';
+import { action } from '../desk/forms/form';
 import { myId } from '../desk/records';
 import { isMyTurn, listActions, stepActions, type Progress, type Step } from './steps';
 
@@ -45,11 +46,14 @@ const beats = computed(() =>
     .sort((a, b) => rankOf(a) - rankOf(b))
     .map((step) => ({ ...beatOf(step), step, actions: stepActions(progress, step) })),
 );
+const furtherListing = computed(() =>
+  listActions(progress).map(({ open }) => action(t('新增挂牌', 'Add another listing'), open)),
+);
 const obstacle = computed(() => way.value.steps.find((step) => step.state === 'blocked')?.refusal?.code);
-const open = computed(() => way.value.steps.filter(({ state }) => state === 'ready' || state === 'waiting'));
-const mine = computed(() => open.value.find(isMyTurn));
+const due = computed(() => way.value.steps.filter(({ state }) => state === 'ready' || state === 'waiting'));
+const mine = computed(() => due.value.find(isMyTurn));
 /** One step for each organisation, or kind of office, that has to act. */
-const awaited = computed(() => [...new Map(open.value.map((step) => [signerOf(step) ?? step.who.en, step])).values()]);
+const awaited = computed(() => [...new Map(due.value.map((step) => [signerOf(step) ?? step.who.en, step])).values()]);
 </script>
 
 <template>
@@ -68,7 +72,7 @@ const awaited = computed(() => [...new Map(open.value.map((step) => [signerOf(st
       <StopList :stops="progress.entry.stops" />
     </NoticeBar>
     <NoticeBar v-else-if="way.on_sale" kind="good" :title="t('挂牌已生效', 'The listing is open')">
-      <ActionButtons :actions="listActions(progress).map((one) => ({ ...one, primary: false }))">
+      <ActionButtons :actions="furtherListing">
         <a :href="link('product', way.listing)">{{ t('查看挂牌', 'See the listing') }}</a>
       </ActionButtons>
     </NoticeBar>

@@ -18,7 +18,11 @@ import SampleCard from './SampleCard.vue';
 const { code } = defineProps<{ code: string }>();
 const progress = useLoad(() => loadProgress(code), { live: true });
 const way = computed(() => progress.data?.way);
-const content = computed(() => way.value?.asset.content ?? '');
+// Personal data is delivered only as the desensitised file, which has another fingerprint.
+const content = computed(() => {
+  const asset = way.value?.asset;
+  return !asset || (asset.source_class === 'PERSONAL_DATA' && !asset.desensitised) ? '' : asset.content;
+});
 const isSeller = computed(() => way.value?.seller === myId());
 const handover = takeHandover(code);
 const storedPart = ref<number>();
@@ -40,7 +44,7 @@ async function handOver({ file, sample, address }: Handover) {
   if (operations.length) await transact(operations);
 }
 
-watch(content, () => handover && canDeliver.value && attempt(() => handOver(handover)), { once: true });
+watch(way, () => handover && content.value && canDeliver.value && attempt(() => handOver(handover)), { once: true });
 
 // Each signature is proposed once. After a "no", its button stays in the line.
 const proposed = new Set<string>();
