@@ -24,6 +24,9 @@ const lines = usePages(
   (answer: Tables<Line>) => answer.tables[0].rows,
   50,
 );
+// Programs make up the references of trades, so only a bank's tells the reader anything.
+const hasBankReference = ({ kind, reference = '' }: Line) =>
+  ['issue', 'redemption'].includes(kind) && !keyOfId(reference);
 const kinds = computed<Record<string, string>>(() => ({
   opening: t('期初余额', 'Opening balance'),
   closing: t('期末余额', 'Closing balance'),
@@ -69,7 +72,7 @@ const kinds = computed<Record<string, string>>(() => ({
                   <span>{{ dateTime(line.time) }}</span>
                   <PartyName :id="line.counterparty" />
                   <AssetName :code="line.asset" />
-                  <bdi v-if="line.reference && !keyOfId(line.reference)" translate="no">{{ line.reference }}</bdi>
+                  <bdi v-if="hasBankReference(line)" translate="no">{{ line.reference }}</bdi>
                 </div>
               </td>
               <td class="num">

@@ -90,7 +90,7 @@ setTimeout(warmUp, 100);
           {{
             t(
               '共 64 位，由 0–9 和 a–f 组成。也可填写检查点的“高度:摘要”。',
-              'It has 64 characters, 0–9 and a–f. The HEIGHT:DIGEST of a checkpoint works too.',
+              'It has 64 characters, 0–9 and a–f. A checkpoint’s “height:digest” works too.',
             )
           }}
         </small>
