@@ -1,15 +1,21 @@
-// Opens the files of `sanquan key new`: PKCS#8 (RFC 5958), encrypted by PBES2 (RFC 8018). WebCrypto cannot import them.
-import { base64Decode } from "@bufbuild/protobuf/wire";
+// Opens and writes the files of `sanquan key new`: PKCS#8 (RFC 5958), encrypted by PBES2 (RFC 8018). WebCrypto cannot import them.
+import { base64Decode, base64Encode } from "@bufbuild/protobuf/wire";
 import { cbc } from "@noble/ciphers/aes";
 import { pbkdf2Async } from "@noble/hashes/pbkdf2";
 import { sha256 } from "@noble/hashes/sha2";
-import { ByteReader, toHex, utf8 } from "../bytes.js";
+import { randomBytes } from "@noble/hashes/utils";
+import { ByteReader, type Bytes, join, toHex, utf8 } from "../bytes.js";
 import { attempt, check, withCode } from "../error.js";
 import type { KeyAlgorithm } from "./signature.js";
 import { importKey, type Signer } from "./signer.js";
 
 const FILE_BYTES_MAX = 16 << 10;
 const ITERATIONS_MAX = 2_000_000;
+// Six times the command line's count, because people choose these passphrases.
+const NEW_ITERATIONS = 600_000;
+// What precedes the secret in a plain Ed25519 key (RFC 8410).
+const ED25519_PREFIX = "302e020100300506032b657004220420";
+const [INTEGER, OCTETS, NULL, OBJECT, SEQUENCE] = ["02", "04", "05", "06", "30"];
 const NOT_A_KEY = "this is not a key file; create one with `sanquan key new`";
 // The object identifiers of PBES2, PBKDF2, HMAC-SHA-256 and AES-256-CBC.
 const ENCRYPTION = "2a864886f70d01050d 2a864886f70d01050c 2a864886f70d0209 60864801650304012a";
@@ -88,4 +94,31 @@ export async function openKeyFile(pem: string, passphrase = ""): Promise<Signer>
   const key = block[1] ? await decrypt(der, passphrase) : attempt(() => parsePlain(der));
   check(key?.algorithm, "KEY_INVALID", "the file holds no Ed25519, P-256 or SM2 key");
   return importKey(key.algorithm, key.secret);
+}
+
+/** A DER element of fewer than 256 bytes. */
+function element(tag: string, ...parts: Bytes[]): Uint8Array {
+  const content = join(...parts);
+  return join(tag, content.length < 128 ? "" : "81", Uint8Array.of(content.length), content);
+}
+
+/** Makes an Ed25519 key and its encrypted file, which `openKeyFile` and the command line read; BAD_PASSPHRASE. */
+export async function createKeyFile(passphrase: string): Promise<{ signer: Signer; pem: string }> {
+  check(passphrase, "BAD_PASSPHRASE", "a key file needs a passphrase");
+  const [secret, salt, iv] = [32, 16, 16].map((size) => randomBytes(size));
+  const ciphertext = cbc(await stretch(passphrase, salt, NEW_ITERATIONS), iv).encrypt(join(ED25519_PREFIX, secret));
+  const [scheme, derivation, mac, cipher] = ENCRYPTION.split(" ").map((id) => element(OBJECT, id));
+  const count = element(INTEGER, NEW_ITERATIONS.toString(16).padStart(6, "0"));
+  const settings = element(SEQUENCE, element(OCTETS, salt), count, element(SEQUENCE, mac, element(NULL)));
+  const parameters = element(
+    SEQUENCE,
+    element(SEQUENCE, derivation, settings),
+    element(SEQUENCE, cipher, element(OCTETS, iv)),
+  );
+  const der = element(SEQUENCE, element(SEQUENCE, scheme, parameters), element(OCTETS, ciphertext));
+  const lines = base64Encode(der).replace(/.{1,64}/g, "$&\n");
+  return {
+    signer: importKey("ED25519", secret),
+    pem: `-----BEGIN ENCRYPTED PRIVATE KEY-----\n${lines}-----END ENCRYPTED PRIVATE KEY-----\n`,
+  };
 }

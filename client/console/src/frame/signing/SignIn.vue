@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { ElDialog } from 'element-plus';
 import { reactive } from 'vue';
-import { FileDrop, NoticeBar, t, useAttempt } from '..';
+import { FileDrop, link, NoticeBar, t, useAttempt } from '..';
 import { signingIn } from '../session';
 import { readKeyFile, signIn } from './keys';
 
@@ -25,7 +25,7 @@ const submit = () => attempt(() => signIn(form.pem, form.passphrase, form.organi
           )
         }}
       </p>
-      <FileDrop :label="form.name || t('密钥文件（.pem）', 'Key file (.pem)')" @file="choose">
+      <FileDrop :label="form.name || t('密钥文件', 'Key file')" @file="choose">
         <template v-if="form.name" #default>{{ t('点击可另选文件', 'Click to choose another') }}</template>
       </FileDrop>
       <div v-if="form.pem.includes('ENCRYPTED')">
@@ -53,6 +53,10 @@ const submit = () => attempt(() => signIn(form.pem, form.passphrase, form.organi
       <button class="button primary input" type="submit" :disabled="busy || !(form.pem || form.organisation)">
         {{ busy ? t('正在打开密钥…', 'Opening the key…') : t('登录', 'Sign in') }}
       </button>
+      <p>
+        {{ t('还没有密钥？', 'No key yet?') }}
+        <a :href="link('join')" @click="close">{{ t('申请加入', 'Apply to join') }}</a>
+      </p>
     </form>
   </ElDialog>
 </template>

@@ -1,9 +1,11 @@
 // Turns a key file into a session.
 import { authorization, Client, openKeyFile, type SanquanError, walletKey, type Signer } from '@sanquan/client';
+import { watch } from 'vue';
 import { language, t } from '../language';
 import { get } from '../ledger';
+import { officeNames } from '../offices';
 import { credentials, type Credentials } from '../session';
-import { me } from '../state';
+import { me, revision } from '../state';
 
 const KEY_FILE_BYTES_MAX = 65_536;
 
@@ -21,8 +23,8 @@ export async function readKeyFile(file: File): Promise<string> {
   if (pem.includes('PRIVATE KEY-----')) return pem;
   throw new Error(
     t(
-      '这不是密钥文件。请选择 sanquan key new 生成的 .pem 文件。',
-      'This is not a key file. Choose the .pem file that sanquan key new made.',
+      '这不是密钥文件。请选择申请加入时保存的文件。',
+      'This is not a key file. Choose the file that you saved when you applied.',
     ),
   );
 }
@@ -31,6 +33,15 @@ function enter(id: string, { roles }: Registration, key?: Credentials) {
   credentials.value = key;
   me.value = { id, roles: roles.map(({ role }) => role) };
 }
+
+/** Roles change during a session, as when the exchange admits a new company. */
+export async function refreshRoles(): Promise<void> {
+  const reader = me.value;
+  const entry = reader && (await registration(reader.id).catch(() => undefined));
+  if (!entry || reader !== me.value || String(entry.roles.map(({ role }) => role)) === String(reader.roles)) return;
+  enter(reader.id, entry, credentials.value);
+}
+watch(revision, refreshRoles);
 
 /** A node gives one code for an unknown key and for a wrong clock. Its detail tells them apart. */
 function lookUpFailure(error: SanquanError, unknown: Error): Error {
@@ -46,10 +57,8 @@ function lookUpFailure(error: SanquanError, unknown: Error): Error {
   );
 }
 
-/** `named` is needed for a wallet, which holds the keys of many organisations, and when there is no key at all. */
-export async function signIn(pem: string, passphrase: string, named: string): Promise<void> {
-  if (!pem) return enter(named, await registration(named));
-  const opened = await openKeyFile(pem, passphrase).catch((cause) => {
+export const openKey = (pem: string, passphrase: string): Promise<Signer> =>
+  openKeyFile(pem, passphrase).catch((cause) => {
     throw new Error(
       t(
         '无法打开密钥文件：口令不对，或文件已损坏。',
@@ -58,10 +67,18 @@ export async function signIn(pem: string, passphrase: string, named: string): Pr
       { cause },
     );
   });
+
+/** `named` is needed for a wallet, which holds the keys of many organisations, and when there is no key at all. */
+export async function signIn(pem: string, passphrase: string, named: string): Promise<void> {
+  return pem ? signInWith(await openKey(pem, passphrase), named) : enter(named, await registration(named));
+}
+
+export async function signInWith(opened: Signer, named: string): Promise<void> {
+  const authority = officeNames('INFORMATISATION_AUTHORITY');
   const unknown = new Error(
     t(
-      '该密钥未在本账本登记，或已被吊销。请联系为您登记的主管部门。',
-      'This key is not registered on this ledger, or was revoked. Ask the authority that registered you.',
+      `该密钥尚未登记，或已被吊销。请联系${authority}。`,
+      `This key is not registered yet, or was revoked. Ask ${authority}.`,
     ),
   );
   const client = await connect();

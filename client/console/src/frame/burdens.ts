@@ -1,0 +1,41 @@
+// What a buyer gets with an asset, whether it wants to or not.
+import { date, percent } from './format';
+import { t } from './language';
+
+type End = `${'operation' | 'usage' | 'exclusive' | 'agreements' | 'offered'}_until_ms`;
+
+/** The answer of /v1/assets/CODE/sale. */
+export type SaleTerms = Partial<Record<End, string>> & {
+  content: string;
+  grants: string;
+  binding: boolean;
+  open_deliveries?: boolean;
+  sources_basis_points?: number;
+  sources?: { revocable?: boolean }[];
+  shares_content?: boolean;
+  former_owner_may_object?: boolean;
+};
+
+export function burdensOf(terms: SaleTerms): string[] {
+  const stays = (end: End, chinese: string, english: string) =>
+    Number(terms[end]) > 0 &&
+    t(
+      `已有的${chinese}在出售后仍然有效，最迟至 ${date(terms[end])}`,
+      `${english} stay in force after the sale, until ${date(terms[end])} at the latest`,
+    );
+  const share = percent(terms.sources_basis_points);
+  return [
+    stays('operation_until_ms', '经营管理权', 'Rights to operate it'),
+    stays('usage_until_ms', '使用权', 'Licences to use it'),
+    stays('exclusive_until_ms', '独家授权', 'Exclusive rights'),
+    stays('agreements_until_ms', '协议', 'Agreements'),
+    stays('offered_until_ms', '挂牌', 'Listings'),
+    terms.open_deliveries && t('尚有已交付而未结算的订单', 'Some delivered orders are not settled'),
+    terms.sources_basis_points &&
+      t(`来源数据的所有权人从每笔收入中分得 ${share}`, `The owners of its sources take ${share} of every price`),
+    terms.sources?.some(({ revocable }) => revocable) &&
+      t('来源数据的授权可被他人撤销', 'Somebody else can revoke the right to one of its sources'),
+    terms.shares_content && t('另有资产与其内容相同', 'Another asset has the same content'),
+    terms.former_owner_may_object && t('原所有权人仍可提出异议', 'A former owner can still object'),
+  ].filter((burden) => typeof burden === 'string');
+}

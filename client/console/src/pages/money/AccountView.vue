@@ -1,0 +1,64 @@
+<!-- An organisation's balance, and its ways to put money in and take it out. -->
+<script setup lang="ts">
+import { computed, watch } from 'vue';
+import { link, LoadState, money, NoticeBar, revision, route, t, useLoad } from '../../frame';
+import { officeNames } from '../../frame/offices';
+import ActionButtons from '../desk/forms/ActionButtons.vue';
+import { myId } from '../desk/records';
+import RequestItem from '../join/RequestItem.vue';
+import { hasRequests, isOpen, loadRequests } from '../join/requests';
+import { deposit, withdraw } from './account';
+import { loadBalances } from './banking';
+import DealList from './DealList.vue';
+import MandateList from './MandateList.vue';
+
+const CLOSED_MAX = 10;
+const account = useLoad(
+  async () => {
+    const [balances, all] = await Promise.all([loadBalances(myId()), loadRequests(myId())]);
+    const requests = all.filter(({ statement }) => statement.terms.form !== 'membership-request');
+    const closed = requests.filter((request) => !isOpen(request));
+    return { balances: { CNY: '0', ...balances }, open: requests.filter(isOpen), closed };
+  },
+  { live: true },
+);
+const requests = computed(() => account.data && [...account.data.open, ...account.data.closed.slice(0, CLOSED_MAX)]);
+// An answer of the bank may bring a payout to confirm. Drafts cost too much to read at every block.
+watch(
+  () => account.data?.closed.length,
+  (_, before) => before === undefined || revision.value++,
+);
+</script>
+
+<template>
+  <div class="split">
+    <div class="stack">
+      <section class="card stack">
+        <LoadState :of="account">
+          <div data-test="balance">
+            <p class="eyebrow">{{ t('可用余额', 'Available') }}</p>
+            <div v-for="(amount, currency) in account.data?.balances" :key="currency" class="price">
+              {{ money(amount, currency) }}
+            </div>
+          </div>
+        </LoadState>
+        <ActionButtons :actions="hasRequests ? [deposit(route.query.amount), withdraw()] : []">
+          <a :href="link('desk', 'statement')">{{ t('对账单', 'Statement') }}</a>
+          <a :href="link('shop')">{{ t('选购数据', 'Find data') }}</a>
+        </ActionButtons>
+        <NoticeBar v-if="!hasRequests">{{
+          t(
+            `入金或出金请联系${officeNames('SETTLEMENT_BANK')}。出金须由贵方在本页确认。`,
+            `To deposit or withdraw money, ask ${officeNames('SETTLEMENT_BANK')}. You confirm a payout on this page.`,
+          )
+        }}</NoticeBar>
+      </section>
+      <DealList />
+      <section v-if="requests?.length" class="card">
+        <h2>{{ t('向银行提出的申请', 'Your requests to the bank') }}</h2>
+        <RequestItem v-for="request in requests" :key="request.id" :request="request" />
+      </section>
+    </div>
+    <MandateList />
+  </div>
+</template>

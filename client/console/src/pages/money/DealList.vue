@@ -1,0 +1,38 @@
+<!-- Payouts and sales of ownership that still lack a signature. -->
+<script setup lang="ts">
+import { AssetName, dateTime, LoadState, me, money, PartyName, partyName, t, useLoad } from '../../frame';
+import ActionButtons from '../desk/forms/ActionButtons.vue';
+import { dealActions, loadDeals, type Deal } from './drafts';
+
+const deals = useLoad(loadDeals);
+const names = ({ missing }: Deal) => missing.map((id) => partyName(id)).join(t('、', ', '));
+</script>
+
+<template>
+  <LoadState v-if="deals.error" :of="deals" />
+  <section v-else-if="deals.data?.length" class="card">
+    <h2>{{ t('等待签署', 'Waiting for a signature') }}</h2>
+    <div v-for="deal in deals.data" :key="deal.id" class="account-line">
+      <div>
+        <div class="row">
+          <template v-if="deal.trade_ownership">
+            <strong>{{ t('所有权转让', 'Sale of ownership') }}</strong>
+            <AssetName :code="deal.trade_ownership.asset" />
+          </template>
+          <strong v-else>{{ t('出金', 'Withdrawal') }}</strong>
+          <span v-if="deal.missing.includes(me?.id ?? '')" class="badge warn">{{ t('请贵方办理', 'Your turn') }}</span>
+        </div>
+        <p v-if="deal.trade_ownership">
+          {{ t('卖方', 'From') }} <PartyName :id="deal.trade_ownership.seller" /> {{ t('· 买方', 'to') }}
+          <PartyName :id="deal.trade_ownership.buyer" />
+        </p>
+        <p class="muted">
+          {{ t('待签署：', 'Still to sign: ') }}<span translate="no">{{ names(deal) }}</span> · {{ t('截止', 'Due') }}
+          {{ dateTime(deal.draft.expires_ms) }}
+        </p>
+      </div>
+      <strong class="desk-price">{{ money(deal.trade_ownership?.price ?? deal.redeem_money?.money) }}</strong>
+      <ActionButtons :actions="dealActions(deal)" />
+    </div>
+  </section>
+</template>

@@ -1,0 +1,47 @@
+// What an account holder asks of its bank.
+import { money, parseMoney, t } from '../../frame';
+import { action, primary, type Field } from '../desk/forms/form';
+import { myId } from '../desk/records';
+import { asking, officeField } from '../join/requests';
+import { amountField, loadBalances } from './banking';
+
+function requestForm(form: string, note: string, amount: Field) {
+  const ask = asking(form);
+  return {
+    note,
+    fields: [amount, officeField('SETTLEMENT_BANK', t('结算银行', 'Bank'))],
+    operations: ({ office, price }: Record<string, string>) => [ask(office, parseMoney(price))],
+  };
+}
+
+export const deposit = (yuan = '') =>
+  primary(t('入金', 'Deposit'), () =>
+    requestForm(
+      'deposit-notice',
+      t(
+        '请先按与银行的约定汇款，再在此告知银行。银行核实到账后记入贵方余额。',
+        'Transfer the money as you agreed with the bank, and tell the bank here. It credits your balance when the money has arrived.',
+      ),
+      { ...amountField(), initial: yuan },
+    ),
+  );
+
+export const withdraw = () =>
+  action(t('出金', 'Withdraw'), async () => {
+    const { CNY: held = '0' } = await loadBalances(myId());
+    const field = amountField();
+    const available = t(`可用余额为 ${money(held)}。`, `You have ${money(held)}.`);
+    return requestForm(
+      'withdrawal-request',
+      t(
+        '银行受理后，请在本页确认。银行随后将款项汇至贵方预留的账户。',
+        'The bank prepares the payout, and you confirm it on this page. The bank then transfers the money to the account that it has for you.',
+      ),
+      {
+        ...field,
+        hint: available,
+        check: (answer) =>
+          field.check?.(answer) || (BigInt(parseMoney(answer)?.amount ?? 0) > BigInt(held) && available),
+      },
+    );
+  });
