@@ -12,7 +12,6 @@ let stage, owner, buyer;
 
 const act = (signers, operation, fields) => stage.play('do', [signers, operation], fields);
 const visit = (clerk, hash) => clerk.page.evaluate((address) => (location.hash = address), hash);
-const buttons = (clerk, name) => clerk.main.getByRole('button', { name, exact: true }).count();
 
 async function listedAsset() {
   const asset = await stage.play('asset', [owner]);
@@ -48,10 +47,11 @@ test('a stop shows with its appeal, keeps buyers away, and is decided at the des
   const customer = await openDesk(stage, buyer, { language: 'zh', phone: true });
   await visit(customer, `#/product/${listing}`);
   await customer.main.getByRole('list', { name: '停止措施' }).getByText('冻结').waitFor();
-  assert.equal(await buttons(customer, '下单'), 0);
+  assert.equal(await customer.main.locator('[data-test=buy]').count(), 0);
   await stage.shot(customer.page, 'stop-listing');
   await visit(customer, `#/record/listing/${listing}`);
-  await customer.sees('该挂牌目前不能下单');
+  await customer.page.waitForURL(/#\/product\//);
+  await customer.page.close();
 
   const first = await openDesk(stage, 'X-LEADING-GROUP-1');
   await first.sees('Decide the appeal against this stop.');
