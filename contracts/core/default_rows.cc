@@ -41,6 +41,7 @@ constexpr auto kRowsOf2 = std::to_array<DefaultRow>({
 });
 
 constexpr auto kRowsOf3 = std::to_array<DefaultRow>({
+#include "contracts/rows/alerts_3.def"
 #include "contracts/rows/content_3.def"
 #include "contracts/rows/offices_3.def"
 #include "contracts/rows/payments_3.def"

@@ -61,8 +61,3 @@ export async function loadListings(query: Record<string, string> = {}): Promise<
   const listings = await loadList<Listing>('/v1/market/listings', 'listings', query);
   return listings.sort((a, b) => Number(b.created_ms) - Number(a.created_ms));
 }
-
-export async function loadParameter(name: string, height: string): Promise<number> {
-  const { versions } = await loadRecord<decoded.ParameterRecord>(`parameter/${name}`);
-  return Number(versions.filter((version) => Number(version.activation_height) <= Number(height)).pop()?.value);
-}
