@@ -19,6 +19,7 @@ Json = dict[str, Any]
 
 FEE = 300  # the exchange's part of each price, in basis points
 DEPOSIT = 40_000_00  # in fen
+SAMPLE_LINES = 7  # the headings and two days
 SLOW_LINE = 2_000_000  # bytes a second
 DEADLINE_SECONDS = 60
 
@@ -73,10 +74,16 @@ class Licences:
 
         def sell(seller: Company) -> Json:
             table = str(self.folder / seller.alias / "offers.csv")
-            return dict(self.network.json("sell", "--table", table, "--fee", str(FEE), "--as", seller.alias))
+            return dict(self.network.json("sell", "--table", table, "--fee", str(FEE), "--public", "--as", seller.alias))
 
         for answer in self.network.for_each("selling", self.sellers, sell):
             self.offers |= {Path(sale["file"]).name: sale for sale in answer["sales"]}
+
+    def show_sample(self, dataset: Dataset) -> None:
+        file = self.folder / dataset.seller.alias / dataset.file
+        sample = file.with_suffix(".sample.csv")
+        sample.write_bytes(b"".join(dataset.content.splitlines(keepends=True)[:SAMPLE_LINES]))
+        self.network.json("sell", str(file), "--sample", str(sample), "--as", dataset.seller.alias)
 
     def sell(self, step: Step, figures: Json) -> None:
         self.join()
@@ -93,6 +100,8 @@ class Licences:
         step.note("sanquan sell      the same command continues, and offers a year's licence for each 挂牌")
         self.approve(cast.EXCHANGE, [offer["listing"] for offer in self.offers.values()])
         step.note("sanquan approve   the exchange opens the listings 审核")
+        self.network.for_each("adding samples", self.small, self.show_sample)
+        step.note("sanquan sell      the shop shows every visitor the offers, each with a sample that its owner chose 公开挂牌与样例")
         step.doing("starting the sellers' services")
         ready = services.serve(self.network.sanquan, self.network.directory, [seller.alias for seller in self.sellers])
         step.note("sanquan serve     each seller delivers its own files, with a key that can do nothing else 交付服务")

@@ -97,7 +97,7 @@ def story(build, out):
 
 
 def market_is_clean(build, out):
-    """The network that is left holds neither the load tests' money nor their alerts, and every listing has a service."""
+    """The network that is left holds neither the load tests' money nor their alerts. Its shop is full, and every listing has a service."""
     def get(path):
         words = [f"{build}/bin/sanquan", "get", path, "--profile", f"{out}/network", "--as", "regulator"]
         return json.loads(subprocess.run(words, cwd=ROOT, capture_output=True, check=True).stdout)
@@ -106,6 +106,8 @@ def market_is_clean(build, out):
     assert len(get("/v1/reports/alerts")["tables"][0]["rows"]) < 20
     listings = get("/v1/market/listings?open=true&details=true&limit=100")["listings"]
     assert len(listings) == 56 and all(listing["about"]["has_service"] for listing in listings), listings
+    assert sum(listing["about"]["public"] for listing in listings) == 55, listings
+    assert len(get("/v1/statements?form=sample-consent&limit=100")["statements"]) == 54
 
 
 def try_next(told):
