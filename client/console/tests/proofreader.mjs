@@ -69,7 +69,7 @@ export function watchReads(page) {
       assert(begun.length < READS_MAX, `the page keeps reading ${begun.at(-1)}`);
       before = open.size ? -1 : begun.length;
       await page.waitForTimeout(60);
-      await page.waitForFunction(() => !document.querySelector('[aria-busy=true]'));
+      await page.waitForFunction(() => !document.querySelector('[aria-busy=true]:not(button)'));
     }
   };
 }

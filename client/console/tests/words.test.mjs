@@ -24,6 +24,7 @@ const VISITS = {
     'desk/licences',
     'desk/statement',
     'money',
+    'record/statement/{opinion}',
     'record/organisation/{seller}',
   ],
   seller: [
@@ -38,7 +39,7 @@ const VISITS = {
     'record/grant/{grant}',
     'record/transaction/{refusal}',
   ],
-  exchange: ['desk', 'dispute/{disputed}', 'record/statement/{opinion}'],
+  exchange: ['desk', 'dispute/{disputed}'],
   bank: ['desk', 'join/{buyer}'],
   authority: [
     'desk',
@@ -50,6 +51,7 @@ const VISITS = {
     'asset/{frozen}',
     'policy?tab=requirements',
     'policy/staff-credential',
+    'record/block/5',
   ],
   leader: ['desk', 'proposal', 'proposal/{proposal} > Vote for'],
 };

@@ -9,12 +9,14 @@ export const PROVEN_NAMES: InjectionKey<(key: string) => Text | undefined> = Sym
 
 export const ASSET_CODE = /^\d{6}[A-Z]\d{10}[0-9A-Z]$/;
 const PARTY_FIELD =
-  /^(organisation|buyer|seller|sender|holder|grantor|grantee|owners?|exchange|consumer|provider|objector|operator|responsible_officer|(co)?signers?|signed|submitter|proposer|reviewer|members|payee|payer|addressees|asker|counterparty|accused|to|from|\w+_by)$/;
+  /^(organisation|buyer|seller|sender|holder|grantor|grantee|owners?|exchange|consumer|provider|objector|operator|responsible_officer|(co)?signers?|signed|submitter|lead|proposer|reviewer|members|payee|payer|addressees|asker|counterparty|accused|to|from|\w+_by)$/;
 const ENUM_FIELD =
   /(^|_)(status|state|stage|mode|part|actions?|right|level|class|access|kind|change|message|roles?|review|before|operator|hash|profile|channel)$/;
 
 export const isParty = (name: string, value: unknown) =>
-  PARTY_FIELD.test(name) && /^(X-[\w.-]+|[0-9A-Z]{18,20})$/.test(String(value));
+  /^X-[\w.-]+$/.test(String(value))
+    ? !isWritten(name)
+    : PARTY_FIELD.test(name) && /^[0-9A-Z]{18,20}$/.test(String(value));
 export const isAsset = (name: string, value: unknown) =>
   /^(asset|source|subject|code)$/.test(name) && ASSET_CODE.test(String(value));
 

@@ -31,7 +31,6 @@ const ENGLISH = new Map(
     lteq: 'at most',
     isAnyOf: 'only',
     isNoneOf: 'not',
-    threshold: 'Signatures needed',
     basis_points: 'Share',
     owners_basis_points: "Owners' share",
     acceptance_ms_max: 'Longest time to accept',

@@ -1,7 +1,7 @@
 <!-- Any record in words. Inside <details> it hides no field that has a value, because people sign what it shows there. -->
 <script setup lang="ts">
 import { computed, inject } from 'vue';
-import { isDigest, PROVEN_NAMES } from '../fields';
+import { fieldText, isDigest, PROVEN_NAMES } from '../fields';
 import { word } from '../language';
 import FieldValue from './FieldValue.vue';
 import StatementValues from './StatementValues.vue';
@@ -18,7 +18,11 @@ const unit = computed(() => {
 
 <template>
   <dl class="field-list">
-    <div v-for="[name, value] in rows" :key="name" :class="{ expert: !proven && isDigest(name, value) }">
+    <div
+      v-for="[name, value] in rows"
+      :key="name"
+      :class="{ expert: !proven && (isDigest(name, value) || fieldText(name, value) === '–') }"
+    >
       <dt>{{ word(name) }}</dt>
       <dd v-if="name === 'values' && typeof form === 'string' && Array.isArray(value)">
         <StatementValues :form="form" :values="value" />

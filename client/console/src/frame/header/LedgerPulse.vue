@@ -14,14 +14,11 @@ onUnmounted(() => clearInterval(ticker));
   <footer class="pulse" :aria-label="t('账本状态', 'Ledger status')">
     <div v-if="status" class="column row">
       <NodeAgreement when="well" />
-      <span
+      <span :title="t(`应答节点：${status.name}`, `Read from ${status.name}`)"
         >{{ t('高度', 'Height') }} <b>{{ count(status.height) }}</b></span
       >
       <span
         >{{ t('最新区块', 'Last block') }} <b>{{ relative(Math.min(Number(status.time_ms), now - 1), now) }}</b></span
-      >
-      <span
-        >{{ t('应答节点', 'Read from') }} <b translate="no">{{ status.name }}</b></span
       >
       <span v-if="status.profile === 'demo'">{{ t('演示链', 'Demo chain') }}</span>
       <ClockChoice />

@@ -1,6 +1,6 @@
 <!-- Policy: its targets, forms and requirements or, given a name, one form. -->
 <script setup lang="ts">
-import { link, route, SubjectName, t } from '../../frame';
+import { link, me, route, SubjectName, t } from '../../frame';
 import FormList from './FormList.vue';
 import FormView from './FormView.vue';
 import PolicyTargets from './PolicyTargets.vue';
@@ -16,7 +16,7 @@ import RequirementList from './RequirementList.vue';
   </div>
   <div v-else>
     <h1>{{ t('政策目标与规则', 'Policy targets and rules') }}</h1>
-    <PolicyTargets />
+    <PolicyTargets v-if="me" />
     <nav class="desk-tabs no-print" :aria-label="t('规则类别', 'Kinds of rule')">
       <a :href="link('policy')" :aria-current="route.query.tab ? undefined : 'page'">{{ t('表单', 'Forms') }}</a>
       <a :href="link('policy', '', { tab: 'requirements' })" :aria-current="route.query.tab ? 'page' : undefined">{{

@@ -1,5 +1,6 @@
 <!-- The requirements, each with its exact rule and links to the forms that it reads. -->
 <script setup lang="ts">
+import { computed } from 'vue';
 import {
   findRow,
   link,
@@ -15,13 +16,16 @@ import {
 } from '../../frame';
 
 const rules = useLoad(async () => (await loadRules('requirement')).filter(({ status }) => status !== 'retired'));
+// A network with the policy set still has a few optional requirements switched off.
+const countOf = (wanted: string) => rules.data?.filter(({ status }) => status === wanted).length ?? 0;
+const isPolicyOff = computed(() => countOf('off') > countOf('in-force'));
 const formsIn = (needs = '') =>
   [...new Set(needs.split(' where ')[0].split(/[^a-z0-9-]+/))].filter((name) => findRow('form', name));
 </script>
 
 <template>
   <LoadState :of="rules">
-    <NoticeBar v-if="rules.data?.some(({ status }) => status === 'off')" kind="info">
+    <NoticeBar v-if="isPolicyOff" kind="info">
       {{ t('本网络尚未启用政策的默认要求。', 'The policy’s requirements are switched off here.') }}
       <a :href="link('proposal', '', { new: 'policy' })">{{
         t('领导小组可提案启用。', 'The leading group can propose them.')

@@ -1,10 +1,9 @@
 <!-- What the data is: its description, its fields and what the register says of it. -->
 <script setup lang="ts">
 import { computed } from 'vue';
-import { date, link, t, text, visible, word } from '../../frame';
+import { date, formatName, link, t, text, visible, word } from '../../frame';
 import OwnerList from '../asset/OwnerList.vue';
 import { fieldsOf, topicsOf } from '../sell/fields';
-import { formatName } from '../shop/formats';
 import type { Product } from './product';
 
 const { product } = defineProps<{ product: Product }>();

@@ -1,7 +1,6 @@
 <!-- One offer in the shop. The title's link covers the whole card. -->
 <script setup lang="ts">
-import { link, sectorName, t, text } from '../../frame';
-import { formatName } from './formats';
+import { formatName, link, sectorName, t, text } from '../../frame';
 import type { Offer } from './offers';
 import PriceTag from './PriceTag.vue';
 
