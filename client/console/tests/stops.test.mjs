@@ -12,7 +12,6 @@ let stage, owner, buyer;
 
 const act = (signers, operation, fields) => stage.play('do', [signers, operation], fields);
 const visit = (clerk, hash) => clerk.page.evaluate((address) => (location.hash = address), hash);
-const buttons = (clerk, name) => clerk.main.getByRole('button', { name, exact: true }).count();
 
 async function listedAsset() {
   const asset = await stage.play('asset', [owner]);
@@ -48,17 +47,18 @@ test('a stop shows with its appeal, keeps buyers away, and is decided at the des
   const customer = await openDesk(stage, buyer, { language: 'zh', phone: true });
   await visit(customer, `#/product/${listing}`);
   await customer.main.getByRole('list', { name: '停止措施' }).getByText('冻结').waitFor();
-  assert.equal(await buttons(customer, '下单'), 0);
+  assert.equal(await customer.main.locator('[data-test=buy]').count(), 0);
   await stage.shot(customer.page, 'stop-listing');
   await visit(customer, `#/record/listing/${listing}`);
-  await customer.sees('该挂牌目前不能下单');
+  await customer.page.waitForURL(/#\/product\//);
+  await customer.page.close();
 
   const first = await openDesk(stage, 'X-LEADING-GROUP-1');
   await first.sees('Decide the appeal against this stop.');
   await stage.shot(first.page, 'stop-waiting');
   await first.act('End the stop', { Reason: 'no grounds', 'Also signed by': { party: 'X-LEADING-GROUP-2' } });
   const second = await openDesk(stage, 'X-LEADING-GROUP-2');
-  await second.act('Read the draft', {});
+  await second.act('Read the draft');
   await holder.main.getByRole('list', { name: 'Stops' }).waitFor({ state: 'detached' });
 
   await act('X-SECRECY-AUTHORITY', 'freeze', { ...freeze, evidence: 'cd'.repeat(32) });
