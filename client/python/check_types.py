@@ -8,6 +8,8 @@ import sanquan
 async def mistakes(client: sanquan.Client, other: sanquan.AsyncClient) -> None:
     assert_type(client.buy(client.listings.search("rain")[0], to="rain.csv").order.price, sanquan.Money | None)
     assert_type(await other.orders.list(), list[sanquan.Order])
+    assert_type(client.api("L-1", limit="10.00:CNY").call("rain").charged, bool)
+    client.api("L-1", limit=10.0)  # type: ignore[arg-type]
     client.buy("L-1")  # type: ignore[call-arg]
     await other.buy("L-1")  # type: ignore[call-arg]
     client.sell("rain.csv", title="Rain", sector="Tourism", price="5.00:CNY")  # type: ignore[call-arg]

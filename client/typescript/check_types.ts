@@ -13,6 +13,8 @@ export async function mistakes(client: NodeClient, inBrowser: Client): Promise<b
   await client.orders.create("L-1", { maxPrice: 5 });
   // @ts-expect-error a duration needs its unit
   await client.orders.create("L-1", { deliverWithin: "90" });
+  // @ts-expect-error a number is no limit
+  await client.api("L-1", { limit: 10 });
   // @ts-expect-error browsers have no files
   await inBrowser.buy("L-1", { to: "rain.csv" });
   return (await client.as("X-OTHER").buy("L-1", { to: "rain.csv" })).order.price?.minor;

@@ -11,5 +11,5 @@ if not sys.argv[1:] or sys.argv[1].startswith("-"):
     sys.exit(__doc__)
 environment.enter()
 os.environ["SANQUAN_BIN"] = os.path.abspath(sys.argv[1])
-modules = ["trade_test"] if "--trade" in sys.argv else ["offline_test", "faults_test", "ledger_test", "examples_test"]
+modules = ["trade_test", "calls_test"] if "--trade" in sys.argv else ["offline_test", "faults_test", "ledger_test", "examples_test"]
 unittest.main(None, argv=[sys.argv[0], *modules, *(word for word in sys.argv[2:] if word != "--trade")])

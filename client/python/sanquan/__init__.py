@@ -7,8 +7,8 @@ from . import wire
 from .amounts import Money
 from .async_client import AsyncClient
 from .chain import Chain
-from .client import Client
-from .errors import OutcomeUnknown, Refused, SanquanError, WrongContent
+from .client import Api, Client
+from .errors import CallUnanswered, OutcomeUnknown, Refused, SanquanError, WrongContent
 from .events import Event
 from .keys import PrivateKey, Signer, key_registration
 from .profile import Node, Profile
@@ -17,10 +17,13 @@ from .proof.trust import Trust, verify_trust
 from .proof.voucher import Anchor, Fact, verify
 from .signatures import PublicKey
 from .tables import Report, Table
+from .trade.api import Answer, AsyncApi
 from .trade.assets import Sale, Step
+from .trade.call_offer import CallOffer, Route
 from .trade.cases import Case
 from .trade.fetching import Fetched
 from .trade.listings import Listing, Share
+from .trade.meters import Meter
 from .trade.orders import Order
 from .trade.purchase import Purchase
 from .trade.rights import Grant
@@ -29,8 +32,9 @@ from .transaction import Outcome, Transaction
 from .units import from_now, money
 
 __all__ = [
-    "Anchor", "AsyncClient", "Case", "Chain", "Client", "Event", "Fact", "Fetched", "Grant", "Listing", "Money", "Node", "Order", "Outcome",
-    "OutcomeUnknown", "Party", "Payment", "PrivateKey", "Profile", "PublicKey", "Purchase", "Refused", "Report", "Sale", "SanquanError",
-    "Share", "Signer", "Step", "Table", "Trade", "Transaction", "Trust", "WrongContent", "fingerprint", "from_now", "key_registration",
-    "money", "verify", "verify_trade", "verify_trust", "wire",
+    "Anchor", "Answer", "Api", "AsyncApi", "AsyncClient", "CallOffer", "CallUnanswered", "Case", "Chain", "Client", "Event", "Fact",
+    "Fetched", "Grant", "Listing", "Meter", "Money", "Node", "Order", "Outcome", "OutcomeUnknown", "Party", "Payment", "PrivateKey",
+    "Profile", "PublicKey", "Purchase", "Refused", "Report", "Route", "Sale", "SanquanError", "Share", "Signer", "Step", "Table", "Trade",
+    "Transaction", "Trust", "WrongContent", "fingerprint", "from_now", "key_registration", "money", "verify", "verify_trade",
+    "verify_trust", "wire",
 ]

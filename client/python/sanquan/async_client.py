@@ -21,12 +21,15 @@ from .references import UseReferences
 from .signing import KeyRing, LedgerClock
 from .submitter import BUNDLE_SIZE, Submitter
 from .tables import Report, Table
+from .trade.api import AsyncApi
 from .trade.assets import AsyncAssets, Sale
 from .trade.balances import AsyncBalances
+from .trade.call_licence import MeterOpener, MeterTerms
 from .trade.cases import AsyncCases
 from .trade.destination import Destination
 from .trade.fetching import Fetched, Fetcher
 from .trade.listings import AsyncListings
+from .trade.meters import AsyncMeters
 from .trade.orders import AsyncOrders
 from .trade.purchase import Buyer, Purchase
 from .trade.rights import AsyncRights
@@ -105,6 +108,11 @@ class AsyncClient:
         """What this organisation can spend."""
         return AsyncBalances(self._session)
 
+    @property
+    def meters(self) -> AsyncMeters:
+        """The calls and the deposits of APIs."""
+        return AsyncMeters(self._session)
+
     async def buy(self, listing: HasId | str, *, to: str | Path, max_price: Price | None = None, purpose: str | None = None,
                   reference: str | None = None, inspect: bool = False, overwrite: bool = False, deliver_within: Duration = "1h",
                   max_size: int | None = None, progress: Progress | None = None) -> Purchase:
@@ -130,6 +138,18 @@ class AsyncClient:
         async with Destination(to, overwrite=overwrite, max_size=max_size) as destination:
             fetcher = Fetcher(self._session, destination, progress)
             return await fetcher.fetch(id_of(what), seller and self.profile.organisation_id(seller), purpose, max_price)
+
+    async def api(self, listing: HasId | str, *, limit: Price | None = None, calls: int | None = None, lasts: Duration = "1d",
+                  purpose: str | None = None, reference: str | None = None) -> AsyncApi:
+        """Buys the licence of a listing of calls unless you have it, and opens a meter. Close the answer, or use it in `with`.
+
+        `limit` is the most that this spends on the licence and the calls together. What the licence leaves of it is the deposit.
+        The meter takes all the calls that are left of a package, or at most `calls`, and ends after `lasts`.
+        After a crash, `meters.list` finds the meter and `meters.close` returns its deposit. A new `reference` buys another licence.
+        """
+        session = self._session
+        terms = MeterTerms(await self._currencies.read_optional(limit), calls, duration_ms(lasts), reference, purpose)
+        return AsyncApi(session, await MeterOpener(session, await self.listings.get(listing), terms).open())
 
     async def sell(self, file: str | Path, *, title: str, sector: str, price: Price, term: Duration, description: str = "",
                    purposes: Sequence[str] = (), exchange: str | None = None, source: SourceClass | None = None,

@@ -13,6 +13,7 @@ from .async_client import AsyncClient
 A = TypeVar("A")
 P = ParamSpec("P")
 T = TypeVar("T")
+W = TypeVar("W")
 
 
 class LoopThread:
@@ -63,6 +64,15 @@ def blocking(method: Callable[Concatenate[A, P], Awaitable[T]]) -> Callable[Conc
     @functools.wraps(method)
     def call(self: Blocking[A], /, *args: P.args, **kwargs: P.kwargs) -> T:
         return self._thread.run(lambda: method(self._client, *args, **kwargs))
+    return call
+
+
+def opening(method: Callable[Concatenate[A, P], Awaitable[T]], wrap: Callable[[T, LoopThread], W],
+            ) -> Callable[Concatenate[Blocking[A], P], W]:
+    """For a method whose answer is another asynchronous object."""
+    @functools.wraps(method)
+    def call(self: Blocking[A], /, *args: P.args, **kwargs: P.kwargs) -> W:
+        return wrap(self._thread.run(lambda: method(self._client, *args, **kwargs)), self._thread)
     return call
 
 

@@ -6,14 +6,17 @@ from pathlib import Path
 from typing import Self
 
 from .async_client import AsyncClient
-from .blocking import Blocking, LoopThread, blocking, iterating
+from .blocking import Blocking, LoopThread, blocking, iterating, opening
 from .errors import SanquanError
 from .keys import Signer
 from .profile import Profile
+from .trade.api import AsyncApi
 from .trade.assets import AsyncAssets
 from .trade.balances import AsyncBalances
+from .trade.call_offer import CallOffer
 from .trade.cases import AsyncCases
 from .trade.listings import AsyncListings
+from .trade.meters import AsyncMeters
 from .trade.orders import AsyncOrders
 from .trade.rights import AsyncRights
 from .transaction import Outcome, Stage, Transaction
@@ -63,6 +66,36 @@ class Cases(Blocking[AsyncCases]):
 class Balances(Blocking[AsyncBalances]):
     get = blocking(AsyncBalances.get)
     list = blocking(AsyncBalances.list)
+
+
+class Meters(Blocking[AsyncMeters]):
+    list = blocking(AsyncMeters.list)
+    get = blocking(AsyncMeters.get)
+    close = blocking(AsyncMeters.close)
+
+
+class Api(Blocking[AsyncApi]):
+    """A listing's API, with an open meter. Threads may share it. Closing it brings back the rest of the deposit."""
+
+    call = blocking(AsyncApi.call)
+    meter = blocking(AsyncApi.meter)
+    close = blocking(AsyncApi.close)
+
+    @property
+    def offer(self) -> CallOffer:
+        """The routes and their price."""
+        return self._client.offer
+
+    @property
+    def calls_left(self) -> int:
+        """How many more calls the meter pays for."""
+        return self._client.calls_left
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
 
 
 class Client(Blocking[AsyncClient]):
@@ -116,6 +149,11 @@ class Client(Blocking[AsyncClient]):
         """What this organisation can spend."""
         return Balances(self._client.balances, self._thread)
 
+    @property
+    def meters(self) -> Meters:
+        """The calls and the deposits of APIs."""
+        return Meters(self._client.meters, self._thread)
+
     def acting_as(self, organisation: str) -> Self:
         """A client for another organisation, by id or alias. It shares this one's connections and keys."""
         other = copy.copy(self)
@@ -140,6 +178,7 @@ class Client(Blocking[AsyncClient]):
     submit_all.__doc__ = AsyncClient.submit_all.__doc__
     buy = blocking(AsyncClient.buy)
     fetch = blocking(AsyncClient.fetch)
+    api = opening(AsyncClient.api, Api)
     sell = blocking(AsyncClient.sell)
     send = blocking(AsyncClient.send)
     build = blocking(AsyncClient.build)

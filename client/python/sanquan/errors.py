@@ -56,6 +56,15 @@ class OutcomeUnknown(SanquanError):
         self.args = (transaction, cause)
 
 
+class CallUnanswered(SanquanError):
+    """A paid call may or may not have been charged. Repeat it with `id=error.id`: a new one could pay twice."""
+
+    def __init__(self, call: str, cause: SanquanError) -> None:
+        super().__init__(cause.code, f"{cause.detail}; the call may have been charged, so repeat it with id={call!r}", cause.status)
+        self.id = call
+        self.args = (call, cause)
+
+
 class WrongContent(SanquanError):
     """The seller's bytes have the fingerprint `received` instead of `expected`. They were not accepted, and are kept in `file`."""
 

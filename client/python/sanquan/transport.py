@@ -39,7 +39,7 @@ def parse_json(data: bytes) -> Json:
     return document
 
 
-def target_of(path: str, query: Mapping[str, object]) -> str:
+def target_of(path: str, query: Mapping[str, object], *, exact: bool = False) -> str:
     def text(value: object) -> str:
         if isinstance(value, datetime):
             return value.astimezone(value.tzinfo).isoformat(timespec="milliseconds")
@@ -48,7 +48,8 @@ def target_of(path: str, query: Mapping[str, object]) -> str:
         return ",".join(map(str, value)) if isinstance(value, list | tuple) else str(value)
 
     require(path.startswith("/"), "BAD_REQUEST", "a path starts with a slash, such as /v1/status")
-    encoded = urlencode({name.rstrip("_"): text(value) for name, value in query.items() if value is not None}, quote_via=quote)
+    values = {name if exact else name.rstrip("_"): text(value) for name, value in query.items() if value is not None}
+    encoded = urlencode(values, quote_via=quote)
     return quote(path, safe="/:?&=%,") + (encoded and ("&" if "?" in path else "?") + encoded)
 
 
@@ -79,6 +80,8 @@ class Request:
     signer: Signer | None = None
     in_doubt: bool = False  # set once a node may have acted on it without saying so
     headers: Mapping[str, str] = field(default_factory=dict)
+    method: str = ""  # by default, the body decides
+    answer_header: str = ""  # a response with this header is an answer, whatever its status
 
 
 class _KeyPin(aiohttp.Fingerprint):
@@ -91,7 +94,7 @@ class _KeyPin(aiohttp.Fingerprint):
             raise aiohttp.ServerFingerprintMismatch(self.fingerprint, found, *transport.get_extra_info("peername")[:2])
 
 
-async def _read(response: aiohttp.ClientResponse) -> bytes:
+async def read_body(response: aiohttp.ClientResponse) -> bytes:
     body = bytearray()
     async for chunk in response.content.iter_any():
         require(len(body) + len(chunk) <= ANSWER_BYTES_MAX, "BAD_ANSWER", "the response is longer than 64 MiB")
@@ -155,7 +158,7 @@ class Transport:
 
     async def ask(self, node: Node, request: Request, seconds: float) -> bytes:
         async with self.open(node, request, seconds) as response:
-            return await _read(response)
+            return await read_body(response)
 
     @asynccontextmanager
     async def open(self, node: Node, request: Request, seconds: float | None) -> AsyncIterator[aiohttp.ClientResponse]:
@@ -163,14 +166,14 @@ class Transport:
         if self._session is None:
             self._session = aiohttp.ClientSession(connector=aiohttp.TCPConnector(limit=CONNECTIONS_MAX), auto_decompress=False,
                                                   cookie_jar=aiohttp.DummyCookieJar(), skip_auto_headers=["Accept-Encoding"])
-        method = "POST" if request.body else "GET"
+        method = request.method or ("POST" if request.body else "GET")
         timeout = aiohttp.ClientTimeout(total=seconds, sock_connect=_CONNECT_SECONDS, sock_read=None if seconds else _SILENCE_SECONDS)
         try:
             async with self._session.request(method, URL(f"https://{node.address}{request.target}", encoded=True),
                                              data=request.body or None, headers=self._headers(method, request),
                                              ssl=self._tls[node], timeout=timeout, allow_redirects=False) as response:
-                if response.status not in (200, 202, 206):
-                    raise problem_of(await _read(response), response.status)
+                if response.status not in (200, 202, 206) and request.answer_header not in response.headers:
+                    raise problem_of(await read_body(response), response.status)
                 yield response
         except SanquanError as error:
             request.in_doubt |= leaves_doubt(error)

@@ -14,6 +14,7 @@ import { Assets } from "./trade/assets.js";
 import { Balances } from "./trade/balances.js";
 import { Cases } from "./trade/cases.js";
 import { Listings } from "./trade/listings.js";
+import { Meters } from "./trade/meters.js";
 import { Orders } from "./trade/orders.js";
 import { Rights } from "./trade/rights.js";
 import { Session } from "./trade/session.js";
@@ -100,6 +101,11 @@ export class Client {
   /** What this organisation can spend. */
   get balances(): Balances {
     return new Balances(new Session(this));
+  }
+
+  /** The calls and the deposits of APIs. */
+  get meters(): Meters {
+    return new Meters(new Session(this));
   }
 
   /** A client for the same nodes that acts for this organisation. */

@@ -13,6 +13,8 @@ export class SanquanError extends Error {
   declare transactionId?: string;
   /** After TIMEOUT, submit this again. It takes effect at most once, and its `content` shows the references. */
   declare transaction?: Transaction;
+  /** A paid call may have been charged. Repeat it with this `id`: a new one could pay twice. */
+  declare callId?: string;
   /** Holds the receipt, when a rule refused an operation. */
   declare outcome?: Outcome;
   /** What that rule read, and what it would have accepted. Amounts in these texts are minor units. */

@@ -26,8 +26,10 @@ export { isTradeVoucher, type Trade, type TradeParty, type VerifiedTrade, verify
 export { type VerifiedTrust, verifyTrust } from "./proof/trust.js";
 export { type Trusted, type VerifiedVoucher, verifyVoucher } from "./proof/voucher.js";
 export type { RawSale, Sale, Step } from "./trade/assets.js";
+export type { CallOffer } from "./trade/call_offer.js";
 export { type Approval, assetAsSeen, type Case } from "./trade/cases.js";
 export type { Listing, ListingOptions, Share } from "./trade/listings.js";
+export type { Meter, RawMeter } from "./trade/meters.js";
 export { Money, type Price } from "./trade/money.js";
 export type { Order, OrderOptions, OrderStatus } from "./trade/orders.js";
 export type { Grant, GrantOptions } from "./trade/rights.js";

@@ -10,6 +10,8 @@ import { check, withCode } from "./error.js";
 import { NodeClient } from "./files/node_client.js";
 import { pinnedFetch } from "./http/pinned_fetch.js";
 
+export type { Api, CallAnswer, CallOptions } from "./calls/api.js";
+export type { ApiOptions } from "./calls/licence.js";
 export { fingerprint } from "./files/disk.js";
 export type { Fetched, FetchOptions } from "./files/fetching.js";
 export { NodeClient } from "./files/node_client.js";

@@ -2,7 +2,7 @@
 
 Method: we start a network and run the *.test.mjs files against it. With --long, we change every byte of its
 vouchers, add a network with SM3 and four validators, and put the cases of tests/vectors to the package.
-With --trade, we also sell and buy through a real `sanquan serve`, with killed buyers and wrong bytes.
+With --trade, we also sell and buy through a real `sanquan serve`, with killed buyers, wrong bytes and paid calls.
 """
 
 import json
@@ -18,7 +18,7 @@ sys.path[:0] = [str(ROOT), str(ROOT / "tests/e2e"), str(ROOT / "tests/clients")]
 
 from guarantees.play import Play  # noqa: E402
 from network import Network  # noqa: E402
-from practice import Practice, examples  # noqa: E402
+from practice import CallPractice, Practice, examples  # noqa: E402
 
 from tests.vectors import ecdsa_test, ed25519_test  # noqa: E402
 
@@ -40,6 +40,14 @@ def run_on_network(validators, hashes, **settings):
         run("network", SANQUAN_PROFILE=str(network.root), SANQUAN_MEMBER=Play(network).member("buyer", 100), **settings)
 
 
+def run_examples(market, fence):
+    folder = market.network.directory
+    (folder / "node_modules/@sanquan").mkdir(parents=True)
+    (folder / "node_modules/@sanquan/client").symlink_to(HERE.parent)
+    (folder / "readme.mjs").write_text(examples("client/typescript/README.md", fence))
+    return subprocess.check_output(["node", "readme.mjs"], cwd=folder, text=True, timeout=120)
+
+
 class Package(unittest.TestCase):
     def test_faults(self):
         run("faults")
@@ -52,17 +60,18 @@ class Package(unittest.TestCase):
 
     def test_examples(self):
         with Practice(BIN) as market:
-            folder = market.network.directory
-            (folder / "node_modules/@sanquan").mkdir(parents=True)
-            (folder / "node_modules/@sanquan/client").symlink_to(HERE.parent)
-            (folder / "readme.mjs").write_text(examples("client/typescript/README.md", "js"))
-            printed = subprocess.check_output(["node", "readme.mjs"], cwd=folder, text=True, timeout=120)
-            self.assertIn("Daily rainfall: CNY 500.00\nSETTLED rain-copy.csv X-LAKE-FERRY", printed)
+            self.assertIn("Daily rainfall: CNY 500.00\nSETTLED rain-copy.csv X-LAKE-FERRY", run_examples(market, "js"))
 
     @unittest.skipUnless("--trade" in sys.argv, "needs --trade")
     def test_trade(self):
         with Practice(BIN) as market:
             run("trade", SANQUAN_PROFILE=str(market.network.root))
+
+    @unittest.skipUnless("--trade" in sys.argv, "needs --trade")
+    def test_trade_of_calls(self):
+        with CallPractice(BIN) as market:
+            run("calls", SANQUAN_PROFILE=str(market.network.root), SANQUAN_PER_CALL=market.per_call, SANQUAN_PACKAGE=market.package)
+            self.assertIn("1 CNY 0.01 CNY 9.99", run_examples(market, "javascript"))
 
     @long_only
     def test_sm3_network(self):

@@ -10,6 +10,7 @@ from .. import wire
 from ..amounts import Money, Price
 from ..codec import Json
 from ..errors import Refused
+from .call_offer import CallOffer, read_call_offer
 from .session import Session, collect, segment
 from .values import Duration, HasId, duration_ms, duration_of, end_ms, id_of, sorted_actions, text_of, time_of
 
@@ -35,6 +36,7 @@ class Listing:
     content: str = field(repr=False)  # the file's fingerprint
     download: str  # OK, or the code that says why `buy` would get no file
     raw: Json = field(repr=False, compare=False)
+    calls: CallOffer | None = field(default=None, repr=False)  # the routes and their price, if `client.api` calls it
 
 
 @dataclass(frozen=True)
@@ -116,4 +118,5 @@ class AsyncListings:
             status=raw.get("effective_status") or raw["status"], price=await self._session.currencies.read_optional(terms.get("price")),
             term=duration_of(terms["licence_term_ms"]), until=time_of(terms["valid_until_ms"]), actions=tuple(terms["actions"]),
             purposes=tuple(terms["purposes"]), exclusive=terms["exclusive"], media_type=about.get("media_type", ""),
-            content=about.get("content", ""), download=_download_of(about), raw=raw)
+            content=about.get("content", ""), download=_download_of(about), raw=raw,
+            calls=await read_call_offer(raw["calls"], self._session.currencies) if raw.get("calls") else None)

@@ -27,6 +27,20 @@ class Purchase:
     trade: Trade | None = field(default=None, repr=False)
 
 
+async def still_running(session: Session, order: Order) -> Order:
+    """Refunds an order that is late, and raises for one that cannot go on."""
+    if order.status == "FUNDED" and time_of(str(await session.now_ms())) > order.delivery_deadline:
+        order = await AsyncOrders(session).cancel(order, reason="not delivered in time")
+    require(order.status != "REFUNDED", "ORDER_REFUNDED", f"order {order.id} was refunded; pass a new `reference` to buy again")
+    require(order.status != "COMPLAINED", "ORDER_DISPUTED", f"the complaint about order {order.id} waits for its decision")
+    return order
+
+
+async def awaited_delivery(session: Session, order: Order) -> Order:
+    await session.get_when(lambda answer: answer["order"]["status"] != "FUNDED", f"/v1/market/orders/{segment(order.id)}")
+    return await AsyncOrders(session).get(order)
+
+
 class Buyer:
     def __init__(self, session: Session, destination: Destination, progress: Progress | None) -> None:
         self._session, self._destination, self._progress = session, destination, progress
@@ -39,6 +53,7 @@ class Buyer:
         if not await self._session.referenced("order", reference or await default_reference(self._session, listing)):
             offer = await AsyncListings(self._session).get(listing)
             await check_price(self._session, offer.price, max_price)
+            require(not offer.calls, "ACCESS_CALLS_ONLY", f"{listing} sells calls and no file; use `client.api`")
             require(offer.download == "OK", offer.download,
                     f"{listing} gives no download; if its seller delivers in another way, use orders.create")
             await self._destination.holds(offer.content)
@@ -46,17 +61,13 @@ class Buyer:
         return await self._orders.create(offer, reference=reference, purpose=purpose, max_price=max_price, deliver_within=deliver_within)
 
     async def receive(self, order: Order) -> Purchase:
-        if order.status == "FUNDED" and time_of(str(await self._session.now_ms())) > order.delivery_deadline:
-            order = await self._orders.cancel(order, reason="not delivered in time")
-        require(order.status != "REFUNDED", "ORDER_REFUNDED", f"order {order.id} was refunded; pass a new `reference` to buy again")
-        require(order.status != "COMPLAINED", "ORDER_DISPUTED", f"the complaint about order {order.id} waits for its decision")
+        order = await still_running(self._session, order)
         if not order.content:
             raise SanquanError("ACCESS_NO_CONTENT", f"the asset of order {order.id} has no registered file")
         # The seller records the delivery when we ask for the file.
         if not await self._destination.holds(order.content) or order.status == "FUNDED":
             await self._download(Source(order.seller, order.asset, order.content, None if order.grant else order.id, order.grant)).run()
-        await self._session.get_when(lambda answer: answer["order"]["status"] != "FUNDED", f"/v1/market/orders/{segment(order.id)}")
-        content, order = order.content, await self._orders.get(order)
+        content, order = order.content, await awaited_delivery(self._session, order)
         if order.status == "DELIVERED" and order.delivered != content:  # a network that is not strict takes any fingerprint
             raise WrongContent(content, order.delivered or "", self._destination.file, order.id)
         return Purchase(order, self._destination.file, content)

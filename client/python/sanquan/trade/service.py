@@ -5,8 +5,8 @@ import os
 import re
 import secrets
 import time
-from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
-from contextlib import asynccontextmanager
+from collections.abc import Awaitable, Callable, Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import BinaryIO
 
@@ -35,16 +35,23 @@ class Source:
     use: str | None = None
 
 
-@asynccontextmanager
-async def _connect(session: Session, seller: str) -> AsyncIterator[Transport]:
+async def find_service(session: Session, seller: str) -> Node:
     service = (await session.client.get(f"/v1/services/{segment(seller)}")).get("service")
     # SECURITY: without a pin, the transport would trust the system's certificate authorities.
     if not service or not service["tls_key"]:
         raise SanquanError("NO_SERVICE", f"{seller} has published no delivery service; ask it to run `sanquan serve`")
-    node = Node(service["address"], service["tls_key"])
-    transport = Transport(Profile(session.client.chain, [node], language=session.language), session.timeout)
+    return Node(service["address"], service["tls_key"])
+
+
+def transport_to(session: Session, node: Node) -> Transport:
+    return Transport(Profile(session.client.chain, [node], language=session.language), session.timeout)
+
+
+@contextmanager
+def seller_errors(seller: str, node: Node) -> Iterator[None]:
+    """The transport's own errors speak of the ledger's nodes."""
     try:
-        yield transport
+        yield
     except SanquanError as error:
         if error.code == "WRONG_SERVER" and error.status is None:
             raise SanquanError("SELLER_KEY_WRONG", f"{node.address} lacks the TLS key that {seller} published; nothing was sent") from error
@@ -53,8 +60,6 @@ async def _connect(session: Session, seller: str) -> AsyncIterator[Transport]:
         if error.code in ("UNREACHABLE", "TIMEOUT") and error.status is None:
             raise SanquanError("SELLER_UNREACHABLE", f"{seller} does not answer at {node.address}; repeat the call to continue") from error
         raise
-    finally:
-        await transport.close()
 
 
 def _read_head(headers: Mapping[str, str], first: int, last: int | None) -> tuple[int, str]:
@@ -66,19 +71,67 @@ def _read_head(headers: Mapping[str, str], first: int, last: int | None) -> tupl
     return int(size), salt
 
 
-class Download:
-    """Keeps trying until nothing new has arrived for the client's `timeout`."""
+class Errand:
+    """Signed requests to a seller. It keeps trying until nothing new has arrived for the client's `timeout`."""
 
-    def __init__(self, session: Session, source: Source, destination: Destination, progress: Progress | None) -> None:
-        self._session, self._source, self._destination, self._progress = session, source, destination, progress
+    def __init__(self, session: Session, source: Source) -> None:
+        self._session, self._source = session, source
         self._clock_offset_ms = 0
-        self._furthest = 0
         self._deadline = 0.0
 
     async def probe(self) -> None:
-        """Raises unless the seller offers the file now. We ask before we pay."""
-        request = Request(target_of("/readyz", {"asset": self._source.asset, "content": self._source.content}))
+        """Raises unless the seller offers the asset now. We ask before we pay."""
+        request = Request(target_of("/readyz", {"asset": self._source.asset, "content": self._source.content or None}))
         await self._patiently(lambda transport: transport.ask(transport.nodes[0], request, self._session.timeout))
+
+    async def ask_for_calls(self) -> None:
+        """Has the seller record the delivery of an order of calls."""
+        async def ask(transport: Transport) -> None:
+            await transport.ask(transport.nodes[0], await self._request("", calls=1), self._session.timeout)
+
+        await self._patiently(ask)
+
+    async def _patiently(self, attempt: Callable[[Transport], Awaitable[object]]) -> None:
+        pause, clock_rounds, self._deadline = 0.05, 0, time.monotonic() + self._session.timeout
+        while True:
+            try:
+                node = await find_service(self._session, self._source.seller)
+                with seller_errors(self._source.seller, node):
+                    transport = transport_to(self._session, node)
+                    try:
+                        await attempt(transport)
+                        return
+                    finally:
+                        await transport.close()
+            except SanquanError as error:
+                server_ms = str(error.problem.get("time_ms"))
+                clock_rounds = clock_rounds + 1 if error.code == "REQUEST_STALE" else 0
+                if 0 < clock_rounds <= _CLOCK_ROUNDS and re.fullmatch("[0-9]{1,19}", server_ms):
+                    self._clock_offset_ms = int(server_ms) - from_now()
+                elif (error.code == "SELLER_UNREACHABLE" or error.status in (429, 503)) and time.monotonic() < self._deadline:
+                    await asyncio.sleep(pause := min(2 * pause, 1))
+                else:
+                    raise
+
+    async def _request(self, span: str, calls: int | None = None) -> Request:
+        source = self._source
+        query = {"order": source.order, "grant": source.grant, "use": source.use, "calls": calls}
+        target = target_of(f"/v1/files/{segment(source.asset)}", query)
+        headers = {"Range": span} if span else {}
+        if (source.order or source.grant) and (signer := await self._session.signer()):
+            now, nonce = from_now() + self._clock_offset_ms, secrets.token_hex(16)
+            text = f"GET\n{source.seller}\n{target}\n{span}\n{now}\n{nonce}"
+            signature = signer.sign(self._session.client.chain.message("download", text.encode())).hex()
+            key = signer.public_key.tagged.hex()
+            headers["Authorization"] = f"Sanquan-Download key={key}, ts={now}, nonce={nonce}, signature={signature}"
+        return Request(target, headers=headers)
+
+
+class Download(Errand):
+    def __init__(self, session: Session, source: Source, destination: Destination, progress: Progress | None) -> None:
+        super().__init__(session, source)
+        self._destination, self._progress = destination, progress
+        self._furthest = 0
 
     async def run(self) -> None:
         await self._destination.receive(self._source.content, self._source.order, self._complete)
@@ -97,23 +150,6 @@ class Download:
             part.truncate(0)
             await self._patiently(lambda transport: self._append(transport, part))
 
-    async def _patiently(self, attempt: Callable[[Transport], Awaitable[object]]) -> None:
-        pause, clock_rounds, self._deadline = 0.05, 0, time.monotonic() + self._session.timeout
-        while True:
-            try:
-                async with _connect(self._session, self._source.seller) as transport:
-                    await attempt(transport)
-                    return
-            except SanquanError as error:
-                server_ms = str(error.problem.get("time_ms"))
-                clock_rounds = clock_rounds + 1 if error.code == "REQUEST_STALE" else 0
-                if 0 < clock_rounds <= _CLOCK_ROUNDS and re.fullmatch("[0-9]{1,19}", server_ms):
-                    self._clock_offset_ms = int(server_ms) - from_now()
-                elif (error.code == "SELLER_UNREACHABLE" or error.status in (429, 503)) and time.monotonic() < self._deadline:
-                    await asyncio.sleep(pause := min(2 * pause, 1))
-                else:
-                    raise
-
     async def _append(self, transport: Transport, part: BinaryIO, last: int | None = None) -> None:
         first = part.seek(0, os.SEEK_END)
         if first >= (self._destination.size or 0):  # asking for the last byte again has the delivery recorded
@@ -129,15 +165,3 @@ class Download:
                     self._furthest, self._deadline = part.tell(), time.monotonic() + self._session.timeout
                 if self._progress:
                     self._progress(part.tell(), size)
-
-    async def _request(self, span: str) -> Request:
-        source = self._source
-        target = target_of(f"/v1/files/{segment(source.asset)}", {"order": source.order, "grant": source.grant, "use": source.use})
-        headers = {"Range": span} if span else {}
-        if (source.order or source.grant) and (signer := await self._session.signer()):
-            now, nonce = from_now() + self._clock_offset_ms, secrets.token_hex(16)
-            text = f"GET\n{source.seller}\n{target}\n{span}\n{now}\n{nonce}"
-            signature = signer.sign(self._session.client.chain.message("download", text.encode())).hex()
-            key = signer.public_key.tagged.hex()
-            headers["Authorization"] = f"Sanquan-Download key={key}, ts={now}, nonce={nonce}, signature={signature}"
-        return Request(target, headers=headers)

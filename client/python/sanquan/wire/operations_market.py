@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import typing
 
+from .calls import CallOffer
 from .common import Money
 from .common import Text
 from .operations_asset import Action
@@ -50,6 +51,7 @@ class CreateListing(typing.TypedDict, total=False):
     exchange: str
     purposes: list[str]
     acceptance_ms_max: int | str
+    calls: CallOffer
 
 
 ListingChange = typing.Literal[
@@ -98,6 +100,7 @@ class PlaceOrder(typing.TypedDict, total=False):
     delivery_deadline_ms: int | str
     acceptance_deadline_ms: int | str
     purpose: str
+    sealed_content: bytes | str
 
 
 class RecordCollection(typing.TypedDict, total=False):

@@ -9,6 +9,9 @@ from .agreement import SignAgreement
 from .agreement import ChangeAgreement
 from .agreement import ShareRevenue
 from .agreement import MakeCounterEntry
+from .calls import OpenMeter
+from .calls import ClaimMeter
+from .calls import CloseMeter
 from .common import Signature
 from .delivery import AddDeliveryKey
 from .delivery import PublishService
@@ -79,6 +82,9 @@ from .operations_policy import MakeStatement
 from .operations_policy import EndStatement
 from .operations_policy import AppealStop
 from .operations_policy import DecideStop
+from .sealed import ConfirmCopy
+from .sealed import ReleaseKey
+from .sealed import ProveBadChunk
 
 
 Mode = typing.Literal[
@@ -183,6 +189,12 @@ class Operation(typing.TypedDict, total=False):
     separate_asset: SeparateAsset
     add_delivery_key: AddDeliveryKey
     publish_service: PublishService
+    confirm_copy: ConfirmCopy
+    release_key: ReleaseKey
+    prove_bad_chunk: ProveBadChunk
+    open_meter: OpenMeter
+    claim_meter: ClaimMeter
+    close_meter: CloseMeter
 
 
 class TransactionBody(typing.TypedDict, total=False):

@@ -1,4 +1,6 @@
 // The calls that need files and pinned TLS, and therefore Node.js.
+import { Api } from "../calls/api.js";
+import { type ApiOptions, openMeter } from "../calls/licence.js";
 import { Client, type ClientOptions } from "../client.js";
 import type { Sale } from "../trade/assets.js";
 import { Session } from "../trade/session.js";
@@ -33,6 +35,15 @@ export class NodeClient extends Client {
     return Destination.use(options, (destination) =>
       new Fetcher(new Session(this), destination, options).fetch(idOf(what)),
     );
+  }
+
+  /**
+   * Buys the licence of a listing of calls unless you have it, and opens a meter. Close the answer when you are done.
+   * After a crash, `meters.list` finds the meter and `meters.close` returns its deposit.
+   */
+  async api(listing: Id, options: ApiOptions = {}): Promise<Api> {
+    const session = new Session(this);
+    return new Api(session, await openMeter(session, await this.listings.get(listing), options));
   }
 
   /**

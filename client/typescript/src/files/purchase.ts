@@ -32,6 +32,7 @@ async function place(session: Session, destination: Destination, listing: Id, op
   if (!(await session.referenced("order", reference))) {
     const offer = await session.client.listings.get(listing);
     await checkPrice(session, offer.price, options.maxPrice);
+    check(!offer.calls, "ACCESS_CALLS_ONLY", `${offer.id} sells calls and no file; use \`client.api\``);
     check(
       offer.download === "OK",
       offer.download,
@@ -43,23 +44,31 @@ async function place(session: Session, destination: Destination, listing: Id, op
   return session.client.orders.create(listing, options);
 }
 
-async function receive(session: Session, destination: Destination, placed: Order): Promise<Purchase> {
-  const { orders } = session.client;
+/** Refunds an order that is late, and throws for one that cannot go on. */
+export async function stillRunning(session: Session, placed: Order): Promise<Order> {
   const isLate = placed.status === "FUNDED" && Date.now() > placed.deliveryDeadline.getTime();
-  const { id, status, seller, asset, content, grant } = isLate
-    ? await orders.cancel(placed, { reason: "not delivered in time" })
-    : placed;
+  const order = isLate ? await session.client.orders.cancel(placed, { reason: "not delivered in time" }) : placed;
+  const { id, status } = order;
   check(status !== "REFUNDED", "ORDER_REFUNDED", `order ${id} was refunded; pass a new \`reference\` to buy again`);
   check(status !== "COMPLAINED", "ORDER_DISPUTED", `the complaint about order ${id} waits for its decision`);
-  check(content, "ACCESS_NO_CONTENT", `the asset of order ${id} has no registered file`);
-  // The seller records the delivery when we ask for the file.
-  if (!(await destination.holds(content)) || status === "FUNDED")
-    await new Download(session, { seller, asset, content, ...(grant ? { grant } : { order: id }) }, destination).run();
+  return order;
+}
+
+export async function awaitedDelivery(session: Session, id: string): Promise<Order> {
   await session.getWhen<{ order: OrderRecord }>(
     ({ order }) => order.status !== "FUNDED",
     `/v1/market/orders/${segment(id)}`,
   );
-  const order = await orders.get(id);
+  return session.client.orders.get(id);
+}
+
+async function receive(session: Session, destination: Destination, placed: Order): Promise<Purchase> {
+  const { id, status, seller, asset, content, grant } = await stillRunning(session, placed);
+  check(content, "ACCESS_NO_CONTENT", `the asset of order ${id} has no registered file`);
+  // The seller records the delivery when we ask for the file.
+  if (!(await destination.holds(content)) || status === "FUNDED")
+    await new Download(session, { seller, asset, content, ...(grant ? { grant } : { order: id }) }, destination).run();
+  const order = await awaitedDelivery(session, id);
   // A network that is not strict takes any fingerprint.
   if (order.status === "DELIVERED" && order.delivered !== content)
     throw new WrongContent(content, order.delivered ?? "", destination.file, id);

@@ -14,27 +14,51 @@ export type Source = { seller: string; asset: string; content: string; order?: s
 
 const CLOCK_ROUNDS = 3;
 
-async function* ask(session: Session, seller: string, call: Call): AsyncGenerator<Uint8Array> {
-  const path = `/v1/services/${segment(seller)}`;
-  const { service } = await session.get<{ service?: { address: string; tls_key: string } }>(path);
-  // SECURITY: without a pin, TLS would trust the system's certificate authorities.
-  check(service?.tls_key, "NO_SERVICE", `${seller} has published no delivery service; ask it to run \`sanquan serve\``);
-  const { address, tls_key: pin } = service;
-  check(/^[\w.:[\]-]+:\d{1,5}$/.test(address), "BAD_ANSWER", "the seller's address is not HOST:PORT");
-  const url = `https://${address}`;
-  try {
-    yield* new Nodes([url], pinnedFetch([{ url, pin }])).stream(url, call);
-  } catch (cause) {
-    if (!(cause instanceof SanquanError) || cause.problem) throw cause;
-    const unreachable = ["SELLER_UNREACHABLE", `${seller} does not answer at ${address}; repeat the call to continue`];
-    const meanings: Record<string, string[]> = {
-      WRONG_SERVER: ["SELLER_KEY_WRONG", `${address} lacks the TLS key that ${seller} published; nothing was sent`],
-      BAD_ANSWER: ["SELLER_ANSWER_INVALID", `${address}: ${cause.message}`],
-      UNREACHABLE: unreachable,
-      TIMEOUT: unreachable,
-    };
-    const [code, message] = meanings[cause.code] ?? [cause.code, cause.message];
-    throw new SanquanError(code, message, { cause, status: cause.status });
+/** The connections to one seller's service. They stay open for a few seconds. */
+export class Service {
+  private readonly nodes: Nodes;
+
+  private constructor(
+    private readonly seller: string,
+    readonly address: string,
+    readonly pin: string,
+  ) {
+    const url = `https://${address}`;
+    this.nodes = new Nodes([url], pinnedFetch([{ url, pin }]));
+  }
+
+  static async find(session: Session, seller: string): Promise<Service> {
+    const path = `/v1/services/${segment(seller)}`;
+    const { service } = await session.get<{ service?: { address: string; tls_key: string } }>(path);
+    // SECURITY: without a pin, TLS would trust the system's certificate authorities.
+    check(
+      service?.tls_key,
+      "NO_SERVICE",
+      `${seller} has published no delivery service; ask it to run \`sanquan serve\``,
+    );
+    check(/^[\w.:[\]-]+:\d{1,5}$/.test(service.address), "BAD_ANSWER", "the seller's address is not HOST:PORT");
+    return new Service(seller, service.address, service.tls_key);
+  }
+
+  async *ask(call: Call): AsyncGenerator<Uint8Array> {
+    const { seller, address, nodes } = this;
+    try {
+      yield* nodes.stream(nodes.current, call);
+    } catch (cause) {
+      if (!(cause instanceof SanquanError) || cause.problem) throw cause;
+      const unreachable = [
+        "SELLER_UNREACHABLE",
+        `${seller} does not answer at ${address}; repeat the call to continue`,
+      ];
+      const meanings: Record<string, string[]> = {
+        WRONG_SERVER: ["SELLER_KEY_WRONG", `${address} lacks the TLS key that ${seller} published; nothing was sent`],
+        BAD_ANSWER: ["SELLER_ANSWER_INVALID", `${address}: ${cause.message}`],
+        UNREACHABLE: unreachable,
+        TIMEOUT: unreachable,
+      };
+      const [code, message] = meanings[cause.code] ?? [cause.code, cause.message];
+      throw new SanquanError(code, message, { cause, status: cause.status });
+    }
   }
 }
 
@@ -50,26 +74,77 @@ function readHead(headers: Headers, first: number, last?: number): { size: numbe
   return { size: Number(size), salt, end };
 }
 
-/** Keeps trying until nothing new has arrived for half a minute. */
-export class Download {
+/** Signed requests to a seller. It keeps trying until nothing new has arrived for half a minute. */
+export class Errand {
   private clockOffsetMs = 0;
-  private furthest = 0;
-  private deadline = 0;
+  protected deadline = 0;
 
   constructor(
     private readonly session: Session,
-    private readonly source: Source,
-    private readonly destination: Destination,
+    protected readonly source: Source,
   ) {}
 
-  /** Throws unless the seller offers the file now. We ask before we pay. */
+  /** Throws unless the seller offers the asset now. We ask before we pay. */
   probe(): Promise<void> {
-    const { seller, asset, content } = this.source;
+    const { asset, content } = this.source;
+    return this.expectAnswer({ path: "/readyz", query: { asset, content: content || undefined } });
+  }
+
+  /** Has the seller record the delivery of an order of calls. */
+  askForCalls(): Promise<void> {
+    const { asset, order } = this.source;
+    const headers: Call["headers"] = (_method, target) => this.headers(target, "");
+    return this.expectAnswer({ path: `/v1/files/${segment(asset)}`, query: { order, calls: 1 }, headers });
+  }
+
+  protected async *ask(call: Call): AsyncGenerator<Uint8Array> {
+    yield* (await Service.find(this.session, this.source.seller)).ask(call);
+  }
+
+  private expectAnswer(call: Call): Promise<void> {
     return this.patiently(async () => {
-      const answer = ask(this.session, seller, { path: "/readyz", query: { asset, content } });
+      const answer = this.ask(call);
       await answer.next();
       await answer.return(undefined);
     });
+  }
+
+  protected async patiently(attempt: () => Promise<void>): Promise<void> {
+    this.deadline = Date.now() + PATIENCE_MS;
+    for (let failures = 0, clockRounds = 0; ; ) {
+      try {
+        return await attempt();
+      } catch (error) {
+        if (!(error instanceof SanquanError)) throw error;
+        const serverMs = Number((error.problem as { time_ms?: string } | undefined)?.time_ms);
+        const mayRecover = error.code === "SELLER_UNREACHABLE" || error.status === 429 || error.status === 503;
+        clockRounds = error.code === "REQUEST_STALE" ? clockRounds + 1 : 0;
+        if (clockRounds > 0 && clockRounds <= CLOCK_ROUNDS && serverMs) this.clockOffsetMs = serverMs - Date.now();
+        else if (mayRecover && Date.now() < this.deadline) await backOff(failures++);
+        else throw error;
+      }
+    }
+  }
+
+  protected async headers(target: string, range: string): Promise<Record<string, string>> {
+    const { client } = this.session;
+    const plain = { "Accept-Language": client.language, ...(range && { Range: range }) };
+    const signer = client.identity?.signers[0];
+    if (!signer || !(this.source.order || this.source.grant)) return plain;
+    const request = { seller: this.source.seller, target, range, timeMs: Date.now() + this.clockOffsetMs };
+    return { ...plain, Authorization: await downloadAuthorization(client.chain, signer, request) };
+  }
+}
+
+export class Download extends Errand {
+  private furthest = 0;
+
+  constructor(
+    session: Session,
+    source: Source,
+    private readonly destination: Destination,
+  ) {
+    super(session, source);
   }
 
   run(): Promise<void> {
@@ -90,23 +165,6 @@ export class Download {
     }
   }
 
-  private async patiently(attempt: () => Promise<void>): Promise<void> {
-    this.deadline = Date.now() + PATIENCE_MS;
-    for (let failures = 0, clockRounds = 0; ; ) {
-      try {
-        return await attempt();
-      } catch (error) {
-        if (!(error instanceof SanquanError)) throw error;
-        const serverMs = Number((error.problem as { time_ms?: string } | undefined)?.time_ms);
-        const mayRecover = error.code === "SELLER_UNREACHABLE" || error.status === 429 || error.status === 503;
-        clockRounds = error.code === "REQUEST_STALE" ? clockRounds + 1 : 0;
-        if (clockRounds > 0 && clockRounds <= CLOCK_ROUNDS && serverMs) this.clockOffsetMs = serverMs - Date.now();
-        else if (mayRecover && Date.now() < this.deadline) await backOff(failures++);
-        else throw error;
-      }
-    }
-  }
-
   private async append(part: FileHandle, last?: number): Promise<void> {
     const { seller, asset, order, grant, use } = this.source;
     const held = (await part.stat()).size;
@@ -123,7 +181,7 @@ export class Download {
         await this.destination.announce(head.size, head.salt);
       },
     };
-    for await (const chunk of ask(this.session, seller, call)) {
+    for await (const chunk of this.ask(call)) {
       // A chunk is a few kilobytes, so handing it to a thread would cost more than the write.
       // A full disk takes part of a chunk without an error, and reports itself with the rest.
       for (let done = 0; done < chunk.length; )
@@ -134,14 +192,5 @@ export class Download {
     }
     check(position === head.end, "SELLER_UNREACHABLE", `${seller} stopped sending; repeat the call to continue`);
     await part.truncate(position);
-  }
-
-  private async headers(target: string, range: string): Promise<Record<string, string>> {
-    const { client } = this.session;
-    const plain = { "Accept-Language": client.language, ...(range && { Range: range }) };
-    const signer = client.identity?.signers[0];
-    if (!signer || !(this.source.order || this.source.grant)) return plain;
-    const request = { seller: this.source.seller, target, range, timeMs: Date.now() + this.clockOffsetMs };
-    return { ...plain, Authorization: await downloadAuthorization(client.chain, signer, request) };
   }
 }

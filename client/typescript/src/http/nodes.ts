@@ -14,7 +14,9 @@ export interface Call {
   /** Runs for each attempt, because a request's signature lasts only a minute. */
   headers?: (method: string, target: string) => Promise<Record<string, string>>;
   /** Sees the headers of a successful answer, before its body. */
-  onHead?: (headers: Headers) => void | Promise<void>;
+  onHead?: (headers: Headers, status: number) => void | Promise<void>;
+  /** A response with this header is an answer, whatever its status. */
+  answerHeader?: string;
   /** How long the node may stay silent. */
   idleMs?: number;
   signal?: AbortSignal;
@@ -43,7 +45,7 @@ export function parseJson<T>(content: Uint8Array | string): T {
   return value;
 }
 
-async function collect(stream: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
+export async function collect(stream: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
   const chunks = [];
   let size = 0;
   for await (const chunk of stream) {
@@ -133,8 +135,9 @@ export class Nodes {
       const response = await watch(
         this.fetcher(node + target, { method, headers, body, redirect: "error", signal: controller.signal }),
       );
-      if (!response.ok) throw refusal(response.status, await collect(chunksOf(response, watch)));
-      await call.onHead?.(response.headers);
+      const isAnswer = call.answerHeader ? response.headers.has(call.answerHeader) : response.ok;
+      if (!isAnswer) throw refusal(response.status, await collect(chunksOf(response, watch)));
+      await call.onHead?.(response.headers, response.status);
       yield* chunksOf(response, watch);
     } finally {
       call.signal?.removeEventListener("abort", abort);

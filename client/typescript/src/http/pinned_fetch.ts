@@ -10,6 +10,8 @@ import type { Fetch } from "./nodes.js";
 export type PinnedNode = { url: string; pin?: string; ca?: string };
 
 const HANDSHAKE_MS = 5000;
+/** `Response` refuses a body with these. */
+const EMPTY_STATUSES = [204, 205];
 
 function pinOf(socket: TLSSocket): string {
   return hexDigest(
@@ -58,7 +60,9 @@ export function pinnedFetch(nodes: PinnedNode[]): Fetch {
       check(agent, "WRONG_SERVER", `${url} is not on a pinned node`);
       const outgoing = request(url, { agent, method, headers: headers as Record<string, string> }, (incoming) => {
         const head = { status: incoming.statusCode, headers: incoming.headers as Record<string, string> };
-        const response = attempt(() => new Response(toWebStream(incoming), head));
+        const isEmpty = EMPTY_STATUSES.includes(incoming.statusCode ?? 0);
+        if (isEmpty) incoming.resume();
+        const response = attempt(() => new Response(isEmpty ? null : toWebStream(incoming), head));
         if (response) resolve(response);
         else reject(new SanquanError("BAD_ANSWER", `the server answered HTTP ${incoming.statusCode}`));
       });

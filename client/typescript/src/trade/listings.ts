@@ -4,6 +4,7 @@ import { toHex } from "../bytes.js";
 import type * as decoded from "../generated/decoded.js";
 import type { Action, Constraint, ListingChange, SplitPart } from "../generated/wire.js";
 import type { Outcome } from "../http/answers.js";
+import { type CallOffer, readCallOffer } from "./call_offer.js";
 import type { Money, Price } from "./money.js";
 import { firstUse, readAll, type Session, subjectOf } from "./session.js";
 import { type Duration, durationMs, endMs, type Id, idOf, rank, segment, sortedActions, timeOf } from "./values.js";
@@ -22,6 +23,7 @@ type RawListing = decoded.ListingRecord & {
   effective_status?: string;
   acceptance_ms_max?: string;
   about?: About;
+  calls?: decoded.CallOffer;
 };
 
 /** An offer of licences. */
@@ -45,6 +47,8 @@ export interface Listing {
   content: string;
   /** OK, or the code that says why `buy` would get no file. */
   download: string;
+  /** The routes and their price, if `client.api` calls it. */
+  calls?: CallOffer;
   raw: RawListing;
 }
 
@@ -158,6 +162,7 @@ export class Listings {
       mediaType: about.media_type ?? "",
       content: about.content ?? "",
       download: download === "OK" && !about.has_service ? "NO_SERVICE" : download,
+      calls: raw.calls && (await readCallOffer(this.session, raw.calls)),
       raw,
     };
   }

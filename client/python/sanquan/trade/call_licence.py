@@ -1,0 +1,111 @@
+"""From a listing of calls to an open meter. As in a purchase, the order's status says what is left to do."""
+
+import secrets
+from dataclasses import dataclass
+
+from .. import wire
+from ..amounts import Money
+from ..errors import Refused, SanquanError, require
+from ..keys import PrivateKey
+from .balances import AsyncBalances
+from .call_offer import CallOffer
+from .listings import Listing
+from .orders import AsyncOrders, Order, check_price, own_purchase
+from .purchase import awaited_delivery, still_running
+from .service import Errand, Source
+from .session import Session
+
+_CALLS_MAX = 10**12
+
+
+@dataclass(frozen=True)
+class MeterTerms:
+    limit: Money | None
+    calls: int | None
+    lasts_ms: int
+    reference: str | None
+    purpose: str | None
+
+
+@dataclass(frozen=True)
+class OpenedMeter:
+    id: str
+    key: PrivateKey
+    calls: int
+    seller: str
+    offer: CallOffer
+
+
+class MeterOpener:
+    def __init__(self, session: Session, listing: Listing, terms: MeterTerms) -> None:
+        if not listing.calls:
+            raise SanquanError("CALLS_NOT_OFFERED", f"{listing.id} sells no calls; `buy` downloads its file")
+        self._session, self._listing, self._offer, self._terms = session, listing, listing.calls, terms
+        self._orders = AsyncOrders(session)
+
+    async def open(self) -> OpenedMeter:
+        """Pays only if the limit and the balance allow a call, and the seller serves the API."""
+        listing, terms = self._listing, self._terms
+        reference = terms.reference or (await own_purchase(self._session, listing.id))["reference"]
+        order = await self._orders.by_reference(reference) if reference else None
+        require(reference and (not order or order.listing == listing.id), "ALREADY_BOUGHT",
+                f"you have another order or licence for this asset; pass a new `reference` to buy the calls of {listing.id}")
+        price = None if order else listing.price
+        calls = await self._count_calls(price, order)
+        await self._check_funds(price, self._offer.cost(calls))
+        await Errand(self._session, Source(listing.seller, listing.asset, "")).probe()
+        order = order or await self._orders.create(listing, reference=reference, purpose=terms.purpose)
+        try:
+            return await self._open(await self._have_delivered(order), calls)
+        except Refused as refusal:  # another of the buyer's programs may have settled the order first
+            if refusal.code != "ORDER_STATUS":
+                raise
+            return await self._open(await self._orders.get(order), calls)
+
+    async def _count_calls(self, price: Money | None, order: Order | None) -> int:
+        """The most that the limit, the licence and the caller allow."""
+        limit, offer = self._terms.limit, self._offer
+        require(limit or not (price or offer.price), "CALL_LIMIT_NEEDED", 'pass the most that you would spend, such as limit="10.00:CNY"')
+        await check_price(self._session, price, limit)
+        bounds = [_CALLS_MAX if self._terms.calls is None else self._terms.calls]
+        if limit and offer.price:
+            left = limit.minor - (price.minor if price else 0) if limit.currency == offer.price.currency else 0
+            require(left * offer.per_calls >= offer.price.minor, "PRICE_ABOVE_LIMIT", f"your limit of {limit} pays for no call")
+            bounds.append(left * offer.per_calls // offer.price.minor)
+        counts = [int(one["right_operand"][0]) - (one["operator"] == "lt") for one in self._listing.raw["terms"]["constraints"]
+                  if one["left_operand"] == "count" and one["operator"] in ("lt", "lteq", "eq")]
+        if counts:
+            usage = await self._session.record(f"use/{order.grant}") if order and order.grant else None
+            bounds.append(min(counts) - int((usage or {}).get("count", 0)))
+            require(bounds[-1] > 0, "USE_COUNT_EXCEEDED", "the licence's calls are spent, or an open meter holds them; "
+                                                          "use meters.close, or pass a new `reference` to buy again")
+        require(bounds[0] > 0, "METER_TERMS", "a meter needs at least one call")
+        return min(bounds)
+
+    async def _check_funds(self, *costs: Money | None) -> None:
+        for currency in {cost.currency for cost in costs if cost}:
+            balance = await AsyncBalances(self._session).get(currency)
+            needed = Money(currency, sum(cost.minor for cost in costs if cost and cost.currency == currency), balance.places)
+            require(needed.minor <= balance.minor, "INSUFFICIENT_FUNDS", f"this needs {needed}, and you have {balance}; lower the limit")
+
+    async def _have_delivered(self, order: Order) -> Order:
+        order = await still_running(self._session, order)
+        if order.status != "FUNDED":
+            return order
+        await Errand(self._session, Source(order.seller, order.asset, "", order.id)).ask_for_calls()
+        return await awaited_delivery(self._session, order)
+
+    async def _open(self, order: Order, calls: int) -> OpenedMeter:
+        key = PrivateKey.generate()
+        meter: wire.OpenMeter = {"reference": f"meter-{secrets.token_hex(12)}", "order": order.id, "calls": calls,
+                                 "key": {"algorithm": "ED25519", "key": key.public_key.key}, "purpose": self._terms.purpose or "",
+                                 "until_ms": await self._session.now_ms() + self._terms.lasts_ms}
+        if deposit := self._offer.cost(calls):
+            meter["deposit"] = deposit.to_wire()
+        operations: list[wire.Operation] = []
+        if order.status == "DELIVERED":
+            operations.append({"accept_delivery": {"order": order.id, "received": order.delivered or ""}})
+        if order.status != "SETTLED":
+            operations.append({"settle_order": {"order": order.id}})
+        outcome = await self._session.client.send(*operations, {"open_meter": meter})
+        return OpenedMeter(outcome.results[-1]["subject"], key, calls, order.seller, self._offer)

@@ -1,0 +1,129 @@
+// From a listing of calls to an open meter. As in a purchase, the order's status says what is left to do.
+import { randomBytes } from "node:crypto";
+import { generateKey, type Signer } from "../crypto/signer.js";
+import { check } from "../error.js";
+import { awaitedDelivery, stillRunning } from "../files/purchase.js";
+import { Errand } from "../files/service.js";
+import type { UsageRecord } from "../generated/decoded.js";
+import { type CallOffer, costOf } from "../trade/call_offer.js";
+import type { Listing } from "../trade/listings.js";
+import { Money, type Price } from "../trade/money.js";
+import { checkPrice, type Order, ownPurchase } from "../trade/orders.js";
+import { hasCode, type Session } from "../trade/session.js";
+import { type Duration, durationMs } from "../trade/values.js";
+import type { Operation } from "../transaction.js";
+
+export interface ApiOptions {
+  /** The most that this spends on the licence and the calls together. What the licence leaves of it is the deposit. */
+  limit?: Price;
+  /** The most calls of this meter. By default, it takes all that are left of a package. */
+  calls?: number;
+  /** A day by default. */
+  lasts?: Duration;
+  /** Needed if the listing offers several. */
+  purpose?: string;
+  /** A new one buys another licence. */
+  reference?: string;
+}
+
+export type OpenedMeter = { id: string; key: Signer; calls: number; seller: string; offer: CallOffer };
+
+const CALLS_MAX = 1e12;
+
+/** `price` is what the licence still costs. */
+async function callsWithinLimit(session: Session, offer: CallOffer, price?: Money, most?: Price): Promise<number> {
+  const limit = await session.optionalMoney(most);
+  check(
+    limit || !(price || offer.price),
+    "CALL_LIMIT_NEEDED",
+    'pass the most that you would spend, such as limit: "10.00:CNY"',
+  );
+  await checkPrice(session, price, limit);
+  if (!limit || !offer.price) return CALLS_MAX;
+  const left = limit.currency === offer.price.currency ? limit.minor - (price?.minor ?? 0n) : 0n;
+  const calls = Number((left * BigInt(offer.perCalls)) / offer.price.minor);
+  check(calls > 0, "PRICE_ABOVE_LIMIT", `your limit of ${limit} pays for no call`);
+  return Math.min(calls, CALLS_MAX);
+}
+
+async function callsOfLicence(session: Session, listing: Listing, grant?: string): Promise<number> {
+  const counts = listing.raw.terms.constraints
+    .filter(({ left_operand, operator }) => left_operand === "count" && ["lt", "lteq", "eq"].includes(operator))
+    .map(({ operator, right_operand }) => Number(right_operand[0]) - Number(operator === "lt"));
+  const usage = grant && counts.length > 0 ? await session.record<UsageRecord>(`use/${grant}`) : undefined;
+  const left = Math.min(...counts) - Number(usage?.count ?? 0);
+  const advice = "use meters.close, or pass a new `reference` to buy again";
+  check(left > 0, "USE_COUNT_EXCEEDED", `the licence's calls are spent, or an open meter holds them; ${advice}`);
+  return left;
+}
+
+async function checkFunds(session: Session, costs: Money[]): Promise<void> {
+  for (const currency of new Set(costs.map((cost) => cost.currency))) {
+    const balance = await session.client.balances.get(currency);
+    const minor = costs.reduce((sum, cost) => sum + (cost.currency === currency ? cost.minor : 0n), 0n);
+    const needed = new Money(currency, minor, balance.places);
+    check(
+      minor <= balance.minor,
+      "INSUFFICIENT_FUNDS",
+      `this needs ${needed}, and you have ${balance}; lower the limit`,
+    );
+  }
+}
+
+/** The buyer's last steps of the order, which share a transaction with the meter. */
+async function stepsLeft(session: Session, placed: Order): Promise<Operation[]> {
+  let order = await stillRunning(session, placed);
+  const { id, seller, asset } = order;
+  if (order.status === "FUNDED") {
+    await new Errand(session, { seller, asset, content: "", order: id }).askForCalls();
+    order = await awaitedDelivery(session, id);
+  }
+  return [
+    ...(order.status === "DELIVERED" ? [{ accept_delivery: { order: id, received: order.delivered } }] : []),
+    ...(order.status === "SETTLED" ? [] : [{ settle_order: { order: id } }]),
+  ];
+}
+
+/** Pays only if the limit and the balance allow a call, and the seller serves the API. */
+export async function openMeter(session: Session, listing: Listing, options: ApiOptions): Promise<OpenedMeter> {
+  const [{ client }, { calls: offer, seller, asset }, { purpose }] = [session, listing, options];
+  check(offer, "CALLS_NOT_OFFERED", `${listing.id} sells no calls; \`buy\` downloads its file`);
+  const [lastsMs, most] = [durationMs(options.lasts ?? "1d"), options.calls ?? CALLS_MAX];
+  check(Number.isInteger(most) && most > 0, "METER_TERMS", "a meter needs at least one call");
+  const reference = options.reference || (await ownPurchase(session, listing)).reference;
+  const held = reference ? await client.orders.byReference(reference) : undefined;
+  check(
+    reference && (!held || held.listing === listing.id),
+    "ALREADY_BOUGHT",
+    `you have another order or licence for this asset; pass a new \`reference\` to buy the calls of ${listing.id}`,
+  );
+  const price = held ? undefined : listing.price;
+  const calls = Math.min(
+    most,
+    await callsWithinLimit(session, offer, price, options.limit),
+    await callsOfLicence(session, listing, held?.grant),
+  );
+  const deposit = costOf(offer, calls);
+  await checkFunds(session, [price ?? [], deposit ?? []].flat());
+  await new Errand(session, { seller, asset, content: "" }).probe();
+  const order = held ?? (await client.orders.create(listing, { reference, purpose }));
+  const key = generateKey();
+  const open_meter = {
+    reference: `meter-${randomBytes(12).toString("hex")}`,
+    order: order.id,
+    calls: String(calls),
+    deposit: deposit?.toJSON(),
+    key: key.publicKey,
+    until_ms: String((await client.ledgerTime()) + lastsMs),
+    purpose,
+  };
+  const send = async (now: Order) => session.send(...(await stepsLeft(session, now)), { open_meter });
+  // Another of the buyer's programs may have settled the order first.
+  const outcome = await send(order).catch(async (error) => {
+    if (!hasCode(error, "ORDER_STATUS")) throw error;
+    return send(await client.orders.get(order));
+  });
+  const id = outcome.receipt?.results?.at(-1)?.subject;
+  check(id, "BAD_ANSWER", `the receipt of transaction ${outcome.id} names no meter`);
+  return { id, key, calls, seller, offer };
+}

@@ -1,0 +1,115 @@
+// Goal: every answered call is paid once, nothing else is paid, and neither the limit nor the window is ever passed.
+// Method: run.py starts `sanquan serve` before a real service. A relay on loopback loses the answer that a test chooses.
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { connect, createServer } from "node:net";
+import { test } from "node:test";
+import { inspect } from "node:util";
+import { Window } from "../dist/calls/window.js";
+import { openProfile } from "../dist/node.js";
+
+const { SANQUAN_PROFILE: profile, SANQUAN_PER_CALL: listing, SANQUAN_PACKAGE: bundle } = process.env;
+const [buyer, seller] = await Promise.all(["lake-ferry", "lake-weather"].map((name) => openProfile(profile, name)));
+const { address, tls_key } = (await buyer.get(`/v1/services/${seller.identity.organisation}`)).service;
+const publish = (changes) => seller.send([{ publish_service: { address, tls_key, ...changes } }]);
+const refused = (code, promise) => assert.rejects(promise, { code });
+
+async function purse() {
+  const before = (await buyer.balances.get()).minor;
+  return async () => before - (await buyer.balances.get()).minor;
+}
+
+test("only answers are paid, and the rest comes back", async () => {
+  const paid = await purse();
+  const api = await buyer.api(listing, { limit: "1.00:CNY" });
+  assert.deepEqual([api.callsLeft, api.offer.window, await paid()], [500, 10, 100n]);
+  const { query } = (await api.call("rain", { query: { "a&b": "昆" } })).json();
+  assert.equal(query, "a%26b=%E6%98%86");
+  assert.deepEqual((await api.call("echo", { json: { days: 3 } })).json(), { days: 3 });
+  assert.equal((await api.call("echo")).text(), "");
+  const [first, again] = await Promise.all([1, 2].map(() => api.call("rain", { id: "report-1" })));
+  assert.deepEqual([again.text(), first.repeated, again.repeated], [first.text(), false, true]);
+  await refused("CALL_ID_USED", api.call("echo", { id: "report-1" }));
+  await refused("CALL_FAILED", api.call("trouble", { query: { status: 500 } }));
+  await refused("CALL_ROUTE_UNKNOWN", api.call("../rain"));
+  await refused("BAD_REQUEST", api.call("rain", { body: "x" }));
+  assert.equal((await api.call("trouble", { query: { status: 404 } })).charged, false);
+  assert.equal((await api.call("trouble", { query: { status: 204 } })).status, 204);
+  await api.call("rain");
+  assert.doesNotMatch(inspect(api, { depth: 2 }), /[0-9a-f]{128}/);
+  const meter = await api.close();
+  assert.deepEqual([meter.status, meter.claimed, `${meter.left}`, await paid()], ["CLOSED", 6, "CNY 0.98", 2n]);
+  await refused("METER_CLOSED", api.call("rain"));
+});
+
+test("the limit holds among parallel calls", async () => {
+  const paid = await purse();
+  const api = await buyer.api(listing, { limit: "0.05:CNY" });
+  const results = await Promise.allSettled(Array.from({ length: 30 }, () => api.call("rain")));
+  const failures = results.flatMap(({ reason }) => reason?.code ?? []);
+  assert.deepEqual(failures, Array(5).fill("CALL_LIMIT_REACHED"));
+  assert.deepEqual([(await api.close()).claimed, await paid()], [25, 5n]);
+});
+
+test("programs that start together share one licence", async () => {
+  const apis = await Promise.all([1, 2, 3].map(() => buyer.api(listing, { limit: "0.01:CNY", reference: "together" })));
+  const meters = await Promise.all(apis.map((api) => api.close()));
+  assert.equal(new Set(meters.map(({ order }) => order)).size, 1);
+});
+
+test("a lost answer is paid once", async () => {
+  let loses = false;
+  const relay = createServer((near) => {
+    const far = connect(Number(address.split(":")[1]), address.split(":")[0]).unref();
+    const cut = () => [near, far].forEach((socket) => socket.destroy());
+    near.unref().on("error", cut).on("close", cut).pipe(far).on("error", cut).on("close", cut);
+    far.on("data", (bytes) => (loses ? ((loses = false), cut()) : near.write(bytes)));
+  });
+  await once(relay.listen(0, "127.0.0.1"), "listening");
+  await publish({ address: `127.0.0.1:${relay.address().port}` });
+  try {
+    const api = await buyer.api(listing, { limit: "1.00:CNY" });
+    await api.call("rain");
+    loses = true;
+    assert((await api.call("echo", { body: "once" })).repeated);
+    assert.deepEqual([(await api.close()).claimed, api.callsLeft], [2, 498]);
+  } finally {
+    relay.close();
+    await publish();
+  }
+});
+
+test("a seller that never answers gets signatures for one window", async () => {
+  const [window, totals] = [new Window(100, 3), []];
+  const call = (id, outcome) =>
+    window.within(id, true, (place) => Promise.resolve(totals.push(Object.assign(place, outcome).total)));
+  const results = await Promise.allSettled(["a", "b", "c", "d"].map((id) => call(id, { inDoubt: true })));
+  assert.equal(results[3].reason.code, "CALL_WINDOW_FULL");
+  await call("b", { inDoubt: false, isPaid: true });
+  await call("b", { isPaid: true });
+  await call("e", { inDoubt: true });
+  assert.deepEqual([totals, window.received], [[1, 2, 3, 3, 4, 4], 1]);
+});
+
+test("nothing is paid unless a call can follow", async () => {
+  const [paid, reference] = [await purse(), "never"];
+  await refused("CALL_LIMIT_NEEDED", buyer.api(listing, { reference }));
+  await refused("PRICE_ABOVE_LIMIT", buyer.api(bundle, { reference, limit: "4.99:CNY" }));
+  await refused("INSUFFICIENT_FUNDS", buyer.api(listing, { reference, limit: "9,000,000.00:CNY" }));
+  await refused("ACCESS_CALLS_ONLY", buyer.buy(listing, { reference, to: `${profile}/never` }));
+  await publish({ tls_key: "ab".repeat(32) });
+  await refused("SELLER_KEY_WRONG", buyer.api(bundle, { reference, limit: "5.00:CNY" })).finally(publish);
+  assert.deepEqual([await buyer.orders.byReference(reference), await paid()], [undefined, 0n]);
+});
+
+test("a package is bought once, and an abandoned meter gives its calls back", async () => {
+  const paid = await purse();
+  await (await buyer.api(bundle, { limit: "5.00:CNY" })).call("rain");
+  await refused("USE_COUNT_EXCEEDED", buyer.api(bundle));
+  const [meter] = await buyer.meters.list();
+  assert.equal((await buyer.meters.close(meter)).claimed, 1);
+  const api = await buyer.api(bundle);
+  await Promise.all([api.call("rain"), api.call("rain")]);
+  await refused("CALL_LIMIT_REACHED", api.call("rain"));
+  assert.deepEqual([(await api.close()).claimed, await paid()], [2, 500n]);
+});
