@@ -181,6 +181,8 @@ test('every operation has a sentence in both languages', async () => {
   await regulator.page.route(/records\?key=(tender|mandate|negotiation|agreement)/, (route) =>
     route.fulfill({ json: { records: [{ record: rare[/key=([a-z]+)/.exec(route.request().url())[1]] }] } }),
   );
+  const meter = { asset: known.asset, buyer, calls: '9', claimed: '2', deposit: cny(900), paid: cny(200) };
+  await regulator.page.route('**/v1/meters/*', (route) => route.fulfill({ json: { meter } }));
   const all = everyOperation(
     { ...known, draft, statement, subject, assets: known.asset, sector: 'S01', region: '530000' },
     {

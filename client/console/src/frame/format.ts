@@ -32,6 +32,26 @@ export function money(value?: Partial<Money> | Whole | null, currency = 'CNY', p
   return sign + (currency === 'CNY' ? '¥' : `${currency}\u00a0`) + number;
 }
 
+const FRACTION_PLACES_MAX = 6;
+
+export const callCount = (calls: Whole) =>
+  t(`${count(calls)} 次调用`, `${count(calls)} call${Number(calls) === 1 ? '' : 's'}`);
+
+/** The exact price of one call, which may be less than a fen. Where no decimal is exact, it is that of several. */
+export function callPrice({ currency, amount }: Money, perCalls: number): { sum: string; per: string } {
+  for (let more = 0; more <= FRACTION_PLACES_MAX; more++) {
+    const [scaled, calls] = [BigInt(amount) * 10n ** BigInt(more), BigInt(perCalls || 1)];
+    if (scaled % calls === 0n)
+      return { sum: money(scaled / calls, currency, exponent(currency) + more), per: t('次', 'call') };
+  }
+  return { sum: money(amount, currency), per: t(` ${count(perCalls)} 次`, callCount(perCalls)) };
+}
+
+export function callPriceText(price: Money, perCalls: number): string {
+  const { sum, per } = callPrice(price, perCalls);
+  return t(`每${per} ${sum}`, `${sum} per ${per}`);
+}
+
 /** Reads "1,200.50". It refuses "12,50" and excess decimals instead of guessing. */
 export function parseMoney(written: string, currency = 'CNY'): Money | undefined {
   const [, whole, fraction = ''] =

@@ -35,6 +35,8 @@ export const PARAMETER_TITLES = new Map<string, [string, string]>([
   ['order.acceptance_ms_min', ['最短投诉期', 'Least time to complain']],
   ['order.complaint_periods', ['处理投诉的期限', 'Time to decide a complaint']],
   ['order.registered_content_required', ['交付内容须与登记一致', 'Deliveries must be the registered content']],
+  ['order.release_ms', ['公布密钥的期限', 'Time to release the key of a sealed copy']],
+  ['meter.claim_ms', ['计量账户终止后的结算期', 'Time to claim the calls of an ended meter']],
   ['order.hold_periods', ['因异议暂扣价款的期限', 'Time for which an objection holds a price']],
   ['dispute.panel_required', ['争议须由评审组裁决', 'Only a panel decides a dispute']],
   ['dispute.opinion_periods', ['评审意见的提交期限', 'Time for a panel’s opinions']],

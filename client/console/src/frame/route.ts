@@ -51,6 +51,7 @@ const TABLES: Record<string, string | undefined> = {
   GP: 'proposal',
   L: 'listing',
   M: 'mandate',
+  MT: 'meter',
   N: 'negotiation',
   O: 'order',
   ST: 'statement',

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The grants and payments behind the chosen box of the provenance picture.
-import { AssetName, PartyName, dateTime, link, money, t } from '../../frame';
+import { AssetName, PartyName, callCount, dateTime, link, money, t } from '../../frame';
 import { kindName } from '../market/sheet';
 import OwnerList from './OwnerList.vue';
 import type { Box } from './picture';
@@ -36,7 +36,7 @@ defineProps<{ box: Box }>();
                 dateTime(trade.time_ms)
               }}</a>
             </td>
-            <td>{{ kindName(trade.kind) }}</td>
+            <td>{{ trade.calls ? callCount(trade.calls) : kindName(trade.kind) }}</td>
             <td>
               <PartyName v-if="trade.buyer" :id="trade.buyer" /><template v-else>{{
                 t('未公开', 'Undisclosed')

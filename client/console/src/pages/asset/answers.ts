@@ -58,6 +58,8 @@ export interface Trade {
   time_ms: string;
   buyer?: string;
   price?: Money;
+  /** How many calls it paid for. */
+  calls?: string;
   paid?: { organisation: string; money: Money }[];
 }
 

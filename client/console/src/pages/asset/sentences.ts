@@ -1,5 +1,5 @@
 // Turns an entry of an asset's history into a sentence.
-import { type Money, type Text, date, money, t, text, word } from '../../frame';
+import { type Money, type Text, callCount, date, money, t, text, word } from '../../frame';
 import type { HistoryEntry, Trade } from './answers';
 
 // {name} is a field of the operation. A [part] is left out when the reader may not see its fields.
@@ -37,6 +37,7 @@ const SENTENCES: Record<string, [string, string]> = {
   'record_review true': ['完成{kind}，结论为通过', 'reviewed the asset ({kind}) and passed it'],
   'record_review false': ['完成{kind}，结论为不通过', 'reviewed the asset ({kind}) and failed it'],
   create_listing: ['申请挂牌[，价格为 {price}]', 'offered a licence[ for {price}]'],
+  'create_listing CALLS': ['申请挂牌按次调用[，许可价格为 {price}]', 'offered calls[, with a licence for {price}]'],
   change_listing: ['变更了挂牌状态', 'changed a listing'],
   'change_listing APPROVE': ['批准了挂牌', 'approved a listing'],
   'change_listing PAUSE': ['暂停了挂牌', 'paused a listing'],
@@ -52,6 +53,22 @@ const SENTENCES: Record<string, [string, string]> = {
   place_order: ['下单购买使用许可[，金额为 {price}]', 'ordered a licence[ for {price}]'],
   record_collection: ['采集了一批数据', 'collected a batch of data'],
   deliver: ['交付了数据', 'delivered the data'],
+  confirm_copy: ['确认收到加密副本', 'confirmed its sealed copy'],
+  release_key: ['公布了加密副本的密钥', 'released the key of a sealed copy'],
+  prove_bad_chunk: ['证明交付内容不符，并获得退款', 'proved that a delivery was wrong, and was refunded'],
+  open_meter: [
+    '开立了计量账户[，至多 {calls}][，预存 {deposit}]',
+    'opened a meter[ for up to {calls}][, with a deposit of {deposit}]',
+  ],
+  claim_meter: [
+    '结算了调用[：{buyer}为 {claimed}支付 {price}][（累计 {calls}）]',
+    'claimed calls[: {buyer} paid {price} for {claimed}][ ({calls} so far)]',
+  ],
+  close_meter: ['终止了计量账户', 'ended a meter'],
+  'close_meter true': [
+    '关闭了计量账户，未用部分退还买方',
+    'closed a meter, and what was not used went back to the buyer',
+  ],
   accept_delivery: ['完成了验收', 'accepted the delivery'],
   complain: ['对交付提出了投诉', 'complained about a delivery'],
   resolve_complaint: ['处理了投诉', 'ruled on a complaint'],
@@ -96,6 +113,7 @@ function partOf(name: string, value: unknown): Part | undefined {
   if (!value || (name === 'until_ms' && value === '0')) return undefined;
   if (name === 'title') return { written: text(value as Text) };
   if (typeof value !== 'string') return (value as Money).currency ? money(value as Money) : undefined;
+  if (name === 'calls' || name === 'claimed') return callCount(value);
   if (PARTIES.includes(name)) return { party: value };
   return name.endsWith('_ms') ? date(value) : word(value).toLowerCase();
 }
@@ -119,14 +137,22 @@ export function sentenceOf(entry: HistoryEntry, trade?: Trade): Part[] {
   if (!isDone(entry)) return [actor, t(`提交的“${name}”未生效。`, ` attempted “${name}”, which did not take effect.`)];
   const terms = entry.details?.[entry.kind] ?? {};
   const output = terms.output as { dataset?: { title?: Text } } | undefined;
-  const fields = { buyer: trade?.buyer, price: trade?.price, title: output?.dataset?.title, ...terms };
+  const fields = {
+    buyer: trade?.buyer,
+    price: trade?.price,
+    claimed: trade?.calls,
+    title: output?.dataset?.title,
+    ...terms,
+  };
   const verdict = (terms.change ??
+    (entry.kind === 'create_listing' && terms.calls ? 'CALLS' : undefined) ??
     terms.message ??
     terms.stage ??
     terms.passed ??
     terms.upheld ??
     terms.uphold ??
     terms.refund ??
+    terms.all_claimed ??
     false) as string | boolean;
   const exact = entry.details && SENTENCES[`${entry.kind} ${String(verdict)}`];
   const [zh, en] = exact ?? SENTENCES[entry.kind] ?? [`执行了“${name}”`, `carried out “${name}”`];

@@ -12,9 +12,9 @@ import HoldNotice from './HoldNotice.vue';
 import { isClosed, type Order } from './records';
 
 const { order } = defineProps<{ order: Order }>();
-const found = useLoad(async () =>
-  !order.complaint && (isClosed(order) || order.status === 'FUNDED') ? undefined : await loadOrderView(order.id),
-);
+// The list does not say whether an order is sealed, or for calls.
+const isPlain = computed(() => !order.complaint && isClosed(order) && Boolean(order.price));
+const found = useLoad(async () => (isPlain.value ? undefined : await loadOrderView(order.id)));
 const view = computed((): OrderView => ({ ...found.data, order }));
 const step = computed(() => ending(view.value) ?? stepsAhead(view.value)[0]);
 </script>
@@ -32,15 +32,17 @@ const step = computed(() => ending(view.value) ?? stepsAhead(view.value)[0]);
     </p>
     <DisputeSummary v-if="wasDisputed(view) && !isClosed(order)" :order="order.id" class="notice-above" />
     <p v-else-if="isClosed(order)">{{ step.detail }}</p>
-    <p v-else>
+    <p v-else-if="found.data">
       {{ t(`下一步：${step.title}`, `Next: ${step.title}`)
       }}{{ step.ms ? t(`，截止 ${dateTime(step.ms)}。`, `, by ${dateTime(step.ms)}. `) : t('。', '. ')
       }}{{ step.detail }}
     </p>
     <HoldNotice :hold="view.hold" class="notice-above" />
   </div>
-  <strong class="desk-price">{{ priceText(orderedPrice(view)) }}</strong>
-  <ActionButtons :actions="orderActions(view)">
+  <strong class="desk-price">{{
+    !order.price && view.calls?.price ? t('按次计费', 'By the call') : priceText(orderedPrice(view))
+  }}</strong>
+  <ActionButtons :actions="isPlain || found.data ? orderActions(view) : []">
     <a :href="link('order', order.id)">{{ t('查看订单', 'Open the order') }}</a>
   </ActionButtons>
 </template>

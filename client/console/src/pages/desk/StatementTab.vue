@@ -5,6 +5,7 @@ import { AssetName, dateTime, isoDay, keyOfId, money, PartyName, recordLink, t, 
 import ExportButton from '../market/ExportButton.vue';
 import PagedList from '../market/PagedList.vue';
 import { usePages } from '../market/pages';
+import UsageCard from '../order/UsageCard.vue';
 import { inDays } from './forms/form';
 import type { Tables } from './records';
 
@@ -38,9 +39,14 @@ const kinds = computed<Record<string, string>>(() => ({
   sale: t('所有权转让', 'Sale'),
   'paid-use': t('付费使用', 'Paid use'),
 }));
+function entryName({ kind, debit }: Line): string {
+  if (kind !== 'meter') return kinds.value[kind] ?? word(kind);
+  return Number(debit) ? t('预存调用费', 'Deposit for calls') : t('退还预存款', 'Deposit for calls returned');
+}
 </script>
 
 <template>
+  <UsageCard />
   <div class="card">
     <div class="desk-filters">
       <label>{{ t('自', 'From') }} <input v-model.lazy="from" class="desk-input" type="date" :max="to" /></label>
@@ -65,7 +71,7 @@ const kinds = computed<Record<string, string>>(() => ({
                 <a
                   v-if="line.transaction"
                   :href="recordLink(keyOfId(line.reference ?? '') ?? `transaction/${line.transaction}`)"
-                  >{{ kinds[line.kind] ?? word(line.kind) }}</a
+                  >{{ entryName(line) }}</a
                 >
                 <template v-else>{{ kinds[line.kind] }}</template>
                 <div v-if="line.transaction" class="desk-facts">

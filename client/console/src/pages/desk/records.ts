@@ -7,7 +7,8 @@ export type Money = decoded.Money;
 export type Text = decoded.Text;
 export type Order = decoded.OrderRecord;
 export type Negotiation = Required<decoded.NegotiationRecord>;
-export type Listing = Required<decoded.ListingRecord> & Standing & { acceptance_ms_max?: string };
+export type Listing = Required<decoded.ListingRecord> &
+  Standing & { acceptance_ms_max?: string; calls?: decoded.CallOffer };
 
 /** Only the answer for a single order has these, from rules version 3. */
 export interface PaymentTerms {

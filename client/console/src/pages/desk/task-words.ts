@@ -34,6 +34,31 @@ const WORDS: Record<string, [string, string, string]> = {
     '请验收或提出投诉，逾期视为验收并全额付款。',
     'Accept the delivery or complain. If you stay silent, you pay the full price.',
   ],
+  'confirm-copy': [
+    'Sealed copies to fetch',
+    '请下载并确认加密副本，逾期订单可被取消。',
+    'Fetch and confirm the sealed copy, or the order can be cancelled.',
+  ],
+  'release-key': [
+    'Keys to release',
+    '买方已确认加密副本。请让交付服务保持运行以公布密钥，逾期买方可收回款项。',
+    'The buyer has confirmed its copy. Keep your service running to release the key, or the buyer can take the money back.',
+  ],
+  'check-copy': [
+    'Sealed copies to check',
+    '请解密并核对文件，逾期视为验收并全额付款。',
+    'Open and check the file. If you stay silent, you pay the full price.',
+  ],
+  'claim-meter': [
+    'Calls to claim',
+    '计量账户已终止。请让交付服务保持运行以结算调用，逾期买方可取回预存款。',
+    'A meter has ended. Keep your service running to claim its calls, or the buyer can take the deposit back.',
+  ],
+  'close-meter': [
+    'Meters to close',
+    '该计量账户已不能继续调用，关闭后可取回未用部分。',
+    'This meter allows no more calls. Close it to get back what you have not used.',
+  ],
   complaint: ['Complaints to decide', '请处理买方的投诉。', 'Decide the buyer’s complaint.'],
   complained: [
     'Complaints against you',

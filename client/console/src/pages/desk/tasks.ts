@@ -2,6 +2,7 @@
 import { assetTitle, link, partyName, recordLink, t, text, word } from '../../frame';
 import { decideComplaint } from '../dispute/actions';
 import { ANSWER_FORM } from '../join/requests';
+import { closeMeter } from '../order/meters';
 import { attest } from '../policy/statement';
 import { vote } from '../proposal/votes';
 import { answerAgreement, decideBreach } from './actions/agreements';
@@ -58,6 +59,7 @@ export function taskActions(task: Task): Action[] {
     deliver: () => [deliver(subject), cancel(subject)],
     accept: () => [accept(subject), complain(subject)],
     complaint: () => decideComplaint(subject),
+    'close-meter': () => [closeMeter(subject)],
     agree: () => answerAgreement(subject),
     breach: () => decideBreach(subject, flag('accused')),
     settle: () => [settle(subject)],
@@ -102,6 +104,8 @@ function stopLink(stop: string): string {
 export function taskLink(task: Task): string | undefined {
   const { kind, subject, command } = task;
   if (isDispute(task)) return link('dispute', subject);
+  if (['confirm-copy', 'release-key', 'check-copy'].includes(kind)) return link('order', subject);
+  if (kind === 'claim-meter' || kind === 'close-meter') return link('desk', 'statement');
   if (kind === 'step') return link('sell', subject);
   if (kind === 'vote') return link('proposal', subject);
   if (kind === 'confirm') return recordLink(`organisation/${subject}`);

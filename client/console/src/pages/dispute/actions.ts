@@ -19,7 +19,7 @@ import {
 } from '../desk/forms/form';
 import { myId } from '../desk/records';
 import {
-  hasPassed,
+  isUndecided,
   loadCase,
   outcomeText,
   priceOf,
@@ -124,7 +124,7 @@ function hearingActions(found: Case, hasStanding: boolean): Action[] {
 
 /** `isOwner` says that the reader owns a share of the data. */
 export function caseActions(found: Case, isOwner: boolean): Action[] {
-  const { order, ruling, hearing } = found;
+  const { order, ruling } = found;
   const isSide = [order.buyer, order.seller].includes(myId());
   const mayPay = isSide || isOwner || order.exchange === myId();
   const pay = (label: string, isRefund: boolean) =>
@@ -145,7 +145,8 @@ export function caseActions(found: Case, isOwner: boolean): Action[] {
         ? [action(t('申诉', 'Appeal'), () => pleaForm('dispute-appeal', order.id, note))]
         : [];
     default:
-      if (ruling || !hasPassed(hearing?.decision_deadline_ms)) return hearingActions(found, isSide || isOwner);
-      return mayPay ? [pay(t('取消并退款', 'Cancel and refund'), true)] : [];
+      if (!isUndecided(found)) return hearingActions(found, isSide || isOwner);
+      if (!mayPay) return [];
+      return [found.sealed ? pay(t('结算', 'Settle'), false) : pay(t('取消并退款', 'Cancel and refund'), true)];
   }
 }

@@ -10,6 +10,7 @@ export type Stage = 'OPENED' | 'PANEL' | 'DECIDED' | 'APPEALED' | 'FINAL' | 'CLO
 export interface Case {
   order: decoded.OrderRecord;
   ordered_content?: string;
+  sealed?: decoded.SealedOrderRecord;
   dispute?: decoded.DisputeRecord;
   dispute_status?: Stage;
   ruling?: { refund_basis_points: number; appeal_ends_ms: string };
@@ -36,6 +37,10 @@ export function stageOf({ order, ruling, dispute_status = 'OPENED' }: Case): Sta
   if (order.status !== 'COMPLAINED') return 'CLOSED';
   return hasPassed(ruling?.appeal_ends_ms) ? 'FINAL' : dispute_status;
 }
+
+/** Nobody ruled in time. The buyer is then refunded, unless the order is sealed. */
+export const isUndecided = ({ order, ruling, hearing }: Case) =>
+  order.status === 'COMPLAINED' && !ruling && hasPassed(hearing?.decision_deadline_ms);
 
 export const sittingPanel = ({ dispute }: Case) => (dispute?.appeal ? dispute.appeal_panel : dispute?.panel);
 

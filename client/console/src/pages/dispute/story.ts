@@ -2,7 +2,7 @@
 import type { decoded } from '@sanquan/client';
 import { money, percent, t } from '../../frame';
 import type { Beat } from '../../frame/story';
-import { hasPassed, outcomeOf, outcomeText, priceOf, refundOf, sittingPanel, stageOf, type Case } from './dispute';
+import { isUndecided, outcomeOf, outcomeText, priceOf, refundOf, sittingPanel, stageOf, type Case } from './dispute';
 
 export type Filing = decoded.StatementRecord;
 /** `evidence` is the fingerprint of a document that the party holds. */
@@ -16,7 +16,7 @@ const pleaBeat = (title: string, { organisation, reason, evidence, time_ms }: de
   ms: time_ms,
 });
 
-function opening({ order, ordered_content, dispute }: Case): CaseBeat[] {
+function opening({ order, ordered_content, dispute, sealed }: Case): CaseBeat[] {
   const comparison =
     order.delivered === ordered_content
       ? t(
@@ -30,7 +30,9 @@ function opening({ order, ordered_content, dispute }: Case): CaseBeat[] {
   const title = t('提出投诉', 'Complaint');
   return [
     { title: t('下单并付款至托管', 'Ordered and paid into escrow'), party: order.buyer, ms: order.placed_ms },
-    { title: t('交付', 'Delivered'), party: order.seller, detail: ordered_content && comparison },
+    sealed
+      ? { title: t('公布加密副本的密钥', 'Key of the sealed copy released'), party: order.seller }
+      : { title: t('交付', 'Delivered'), party: order.seller, detail: ordered_content && comparison },
     dispute?.complaint ? pleaBeat(title, dispute.complaint) : { title, party: order.buyer, evidence: order.complaint },
   ];
 }
@@ -116,7 +118,14 @@ function awaitedDecision(found: Case): Beat[] {
   const { order, dispute, hearing } = found;
   const panel = sittingPanel(found);
   const now = { state: 'now' } as const;
-  if (!dispute?.appeal && hasPassed(hearing?.decision_deadline_ms)) {
+  if (found.sealed && isUndecided(found)) {
+    const detail = t(
+      '期限内无人裁定，密封订单的价款归卖方。',
+      'Nobody ruled in time, so the price of this sealed order goes to the seller.',
+    );
+    return [{ ...now, title: t('结算', 'Settlement'), detail }];
+  }
+  if (isUndecided(found)) {
     const detail = t(
       '期限内无人裁定，买方可收回全部价款。',
       'Nobody ruled in time, so the buyer can take the whole price back.',
@@ -140,7 +149,15 @@ function awaitedDecision(found: Case): Beat[] {
     : t('等待裁定，或组成评审组', 'The exchange decides, or convenes a panel');
   const detail =
     ms &&
-    t('届时仍无裁定的，买方可收回全部价款。', 'Without a ruling by then, the buyer can take the whole price back.');
+    (found.sealed
+      ? t(
+          '此为密封订单，届时仍无裁定的，向卖方付款。',
+          'The order is sealed, so without a ruling by then, the seller is paid.',
+        )
+      : t(
+          '届时仍无裁定的，买方可收回全部价款。',
+          'Without a ruling by then, the buyer can take the whole price back.',
+        ));
   return [{ ...now, title, party: order.exchange, detail, ms }];
 }
 

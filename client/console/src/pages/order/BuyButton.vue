@@ -16,6 +16,7 @@ import {
   useLoad,
 } from '../../frame';
 import { myId, type Money } from '../desk/records';
+import HowToCall from './HowToCall.vue';
 import NoForwarder from './NoForwarder.vue';
 import { loadPurchase, placeOrder } from './purchase';
 import { reachesSellers } from './seller';
@@ -95,7 +96,8 @@ function withoutService(): string {
       </p>
       <template v-else-if="purchase.order">
         <a class="button primary large" :href="link('order', purchase.order)">{{ t('查看订单', 'Open your order') }}</a>
-        <p class="muted">
+        <HowToCall v-if="purchase.listing.calls" :listing="purchase.listing" />
+        <p v-else class="muted">
           {{ t('贵方已订购此数据，无需再次付款。', 'You have ordered this data, and need not pay again.') }}
         </p>
       </template>
@@ -116,6 +118,7 @@ function withoutService(): string {
           {{ t(`贵方余额尚差 ${money(purchase.shortfall)}。`, `Your balance is ${money(purchase.shortfall)} short.`) }}
         </p>
       </template>
+      <HowToCall v-else-if="purchase.listing.calls" :listing="purchase.listing" />
       <template v-else>
         <NoticeBar v-if="!isServed">{{ withoutService() }}</NoticeBar>
         <NoForwarder v-else-if="!downloads" />

@@ -20,16 +20,19 @@ import ActionButtons from '../desk/forms/ActionButtons.vue';
 import ActionDialog from '../desk/forms/ActionDialog.vue';
 import type { Action } from '../desk/forms/form';
 import HoldNotice from '../desk/HoldNotice.vue';
-import { isClosed, type Order } from '../desk/records';
+import { isClosed, loadListing, type Order } from '../desk/records';
 import OrdersTab from '../desk/OrdersTab.vue';
 import DisputeSummary from '../dispute/DisputeSummary.vue';
 import { arrivals } from './arrival';
 import FileCard from './FileCard.vue';
+import HowToCall from './HowToCall.vue';
 import MoneyCard from './MoneyCard.vue';
 import OrderBadge from './OrderBadge.vue';
 import OrderFacts from './OrderFacts.vue';
+import SealedCard from './SealedCard.vue';
+import UsageCard from './UsageCard.vue';
 import { loadTimes, story } from './story';
-import { deliveredAnother, isPast, loadContact, loadOrderView, wasDisputed } from './view';
+import { deliveredAnother, deliveryDeadline, isPast, loadContact, loadOrderView, wasDisputed } from './view';
 import { saveTradeVoucher } from './voucher';
 
 const { id } = route;
@@ -42,15 +45,18 @@ const extras = useLoad(async () => {
   const order = stage.value;
   if (!order) return undefined;
   const [times, contact] = await Promise.all([loadTimes(order), loadContact(order)]);
-  return { times, contact };
+  return { times, contact, listing: view.value?.calls && (await loadListing(order.listing)) };
 });
 
 const isBuyer = computed(() => view.value?.order.buyer === me.value?.id);
-const hasFile = computed(() => {
-  const order = view.value?.order;
-  const isLate = order?.status === 'FUNDED' && isPast(order.delivery_deadline_ms);
-  return isBuyer.value && order?.status !== 'REFUNDED' && !isLate;
+const isParty = computed(() => isBuyer.value || view.value?.order.seller === me.value?.id);
+const hasData = computed(() => {
+  const isLate = view.value?.order.status === 'FUNDED' && isPast(deliveryDeadline(view.value));
+  return isBuyer.value && orderStatus.value !== 'REFUNDED' && !isLate;
 });
+const needsCopy = computed(
+  () => view.value?.sealed && ['FUNDED', 'DELIVERED', 'COMPLAINED'].includes(orderStatus.value ?? ''),
+);
 
 const { failure, attempt } = useAttempt();
 let wantsVoucher = false;
@@ -82,6 +88,7 @@ const actions = computed(() => (view.value ? orderActions(view.value, verdicts()
       <div class="row">
         <h1 translate="no">{{ assetTitle(view.order.asset) }}</h1>
         <OrderBadge :order="view.order" />
+        <span v-if="view.sealed" class="badge">{{ t('密封交付', 'Sealed') }}</span>
       </div>
     </div>
     <LoadState :of="found" />
@@ -90,8 +97,14 @@ const actions = computed(() => (view.value ? orderActions(view.value, verdicts()
     <HoldNotice :hold="view.hold" />
     <div class="split">
       <div class="stack">
-        <LoadState v-if="hasFile" :of="extras">
-          <FileCard v-if="extras.data" :view="view" :contact="extras.data.contact" />
+        <UsageCard v-if="view.calls && isParty && orderStatus === 'SETTLED'" :asset="view.order.asset" :order="id" />
+        <LoadState v-if="hasData" :of="extras">
+          <section v-if="extras.data?.listing" class="card stack">
+            <h2>{{ t('如何调用', 'How to call') }}</h2>
+            <HowToCall :listing="extras.data.listing" />
+          </section>
+          <SealedCard v-else-if="needsCopy" :view="view" />
+          <FileCard v-else-if="extras.data" :view="view" :contact="extras.data.contact" />
         </LoadState>
         <section class="card stack">
           <h2>
@@ -109,7 +122,7 @@ const actions = computed(() => (view.value ? orderActions(view.value, verdicts()
         </section>
       </div>
       <div class="stack">
-        <MoneyCard :view="view" />
+        <MoneyCard v-if="view.order.price || !view.calls?.price" :view="view" />
         <OrderFacts :view="view" :contact="extras.data?.contact" />
       </div>
     </div>

@@ -3,7 +3,16 @@ import { get, money, t, type Beat } from '../../frame';
 import type { Order } from '../desk/records';
 import { nextBeats } from '../dispute/story';
 import { rowsOf, type JournalRow, type Sheet } from '../market/sheet';
-import { complaintDeadline, division, isPast, orderedPrice, wasDisputed, type OrderView } from './view';
+import { awaitedKey, sealedBeats } from './sealed-story';
+import {
+  complaintDeadline,
+  deliveryDeadline,
+  division,
+  isPast,
+  orderedPrice,
+  wasDisputed,
+  type OrderView,
+} from './view';
 
 /** When each step was taken, by the journal's kind of row. */
 export type Times = Partial<Record<string, string>>;
@@ -16,20 +25,35 @@ export async function loadTimes({ id, asset, buyer, placed_ms }: Order): Promise
   return Object.fromEntries(rows.flatMap((row) => (row.subject === id ? [[row.kind, row.time]] : [])).reverse());
 }
 
-function awaitedDelivery({ buyer, seller, delivery_deadline_ms }: Order): Beat {
-  if (isPast(delivery_deadline_ms))
-    return {
-      title: t('收回款项', 'Take the money back'),
-      party: buyer,
-      detail: t(
-        '卖方未按期交付，买方可取消订单。',
-        'The seller did not deliver in time, so the buyer can cancel the order.',
-      ),
-    };
+function lateDelivery({ order, sealed }: OrderView): Beat {
+  const sealedCause = sealed?.root
+    ? t(
+        '卖方未按期公布密钥，买方可取消订单。',
+        'The seller did not release the key in time, so the buyer can cancel the order.',
+      )
+    : t(
+        '加密副本未按期确认，买方可取消订单。',
+        'The sealed copy was not confirmed in time, so the buyer can cancel the order.',
+      );
+  return {
+    title: t('收回款项', 'Take the money back'),
+    party: order.buyer,
+    detail: sealed
+      ? sealedCause
+      : t('卖方未按期交付，买方可取消订单。', 'The seller did not deliver in time, so the buyer can cancel the order.'),
+  };
+}
+
+function awaitedDelivery({ order, calls }: OrderView): Beat {
+  const ms = order.delivery_deadline_ms;
+  if (calls) {
+    const detail = t('买方首次调用时，订单自动交付并结算。', 'The buyer’s first call delivers and settles the order.');
+    return { title: t('首次调用', 'First call'), party: order.buyer, ms, detail };
+  }
   return {
     title: t('交付', 'Delivery'),
-    party: seller,
-    ms: delivery_deadline_ms,
+    party: order.seller,
+    ms,
     detail: t(
       '卖方逾期未交付的，买方可收回款项。',
       'If the seller does not deliver in time, the buyer can take the money back.',
@@ -46,20 +70,24 @@ const settlement = (): Beat => ({
 });
 
 const acceptance = (view: OrderView): Beat => ({
-  title: t('验收或投诉', 'Accept or complain'),
+  title: view.sealed ? t('解密并核对文件', 'Open and check the file') : t('验收或投诉', 'Accept or complain'),
   party: view.order.buyer,
   ms: complaintDeadline(view),
-  detail: t('验收后不能再投诉，逾期视为验收。', 'Accepting ends the right to complain. Silence counts as acceptance.'),
+  detail: view.sealed
+    ? t(
+        '内容不符的，举证后立即退款。验收后不能再举证或投诉，逾期视为验收。',
+        'Wrong content is refunded as soon as it is proven. Accepting ends the right to prove or complain, and silence counts as acceptance.',
+      )
+    : t('验收后不能再投诉，逾期视为验收。', 'Accepting ends the right to complain. Silence counts as acceptance.'),
 });
 
 /** The steps that are left, the present one first. */
 export function stepsAhead(view: OrderView): Beat[] {
   switch (view.order.status) {
     case 'FUNDED':
-      return [
-        awaitedDelivery(view.order),
-        ...(isPast(view.order.delivery_deadline_ms) ? [] : [acceptance(view), settlement()]),
-      ];
+      if (isPast(deliveryDeadline(view))) return [lateDelivery(view)];
+      if (view.calls) return [awaitedDelivery(view)];
+      return [...(view.sealed ? awaitedKey(view) : [awaitedDelivery(view)]), acceptance(view), settlement()];
     case 'DELIVERED':
       return isPast(complaintDeadline(view)) ? [settlement()] : [acceptance(view), settlement()];
     case 'DELIVERY_ACCEPTED':
@@ -76,7 +104,8 @@ export function ending(view: OrderView, times: Times = {}): Beat | undefined {
   const { order } = view;
   const refund = division(view)?.back;
   const returned = refund ? t(`${money(refund)} 已退回买方。`, `${money(refund)} went back to the buyer. `) : '';
-  if (order.status === 'REFUNDED') return { title: t('已取消', 'Cancelled'), ms: times.refund, detail: returned };
+  const title = view.sealed?.proven_bad ? t('已退款', 'Refunded') : t('已取消', 'Cancelled');
+  if (order.status === 'REFUNDED') return { title, ms: times.refund, detail: returned };
   if (order.status !== 'SETTLED') return undefined;
   const paid = order.price ? t(`已支付 ${money(order.price)}。`, `${money(order.price)} was paid out. `) : '';
   return {
@@ -91,7 +120,8 @@ export function story(view: OrderView, times: Times = {}): Beat[] {
   const price = orderedPrice(view);
   const escrow = price && t(`${money(price)} 转入托管。`, `${money(price)} went into escrow.`);
   const beats: Beat[] = [{ title: t('已下单', 'Ordered'), party: order.buyer, ms: order.placed_ms, detail: escrow }];
-  if (order.delivered) beats.push({ title: t('已交付', 'Delivered'), party: order.seller, ms: times.delivery });
+  if (view.sealed) beats.push(...sealedBeats(view, times));
+  else if (order.delivered) beats.push({ title: t('已交付', 'Delivered'), party: order.seller, ms: times.delivery });
   if (wasDisputed(view)) {
     beats.push({
       title: t('已投诉', 'Complained'),

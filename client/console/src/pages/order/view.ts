@@ -1,14 +1,30 @@
 // What the node tells about one order, and what follows from it for the money.
 import type { decoded } from '@sanquan/client';
 import { get } from '../../frame';
-import type { Order, PaymentTerms } from '../desk/records';
+import { loadListing, type Order, type PaymentTerms } from '../desk/records';
 import { loadCase, outcomeOf, refundOf, WHOLE, type Case, type Outcome } from '../dispute/dispute';
 
-export type OrderView = Case & PaymentTerms;
+export type OrderView = Case & PaymentTerms & { calls?: decoded.CallOffer };
 
-export const loadOrderView: (id: string) => Promise<OrderView> = loadCase;
+/** A listing's calls never change, and an order's page reads the order at every block. */
+const knownCalls = new Map<string, decoded.CallOffer | undefined>();
+
+export async function loadOrderView(id: string): Promise<OrderView> {
+  const found = await loadCase(id);
+  const { listing } = found.order;
+  // A panel may read an order, but not its listing.
+  if (!knownCalls.has(listing))
+    await loadListing(listing).then(
+      ({ calls }) => knownCalls.set(listing, calls),
+      () => undefined,
+    );
+  return { ...found, calls: knownCalls.get(listing) };
+}
 
 export const isPast = (deadline: string) => Date.now() > Number(deadline);
+/** After it, the buyer of a funded order can take its money back. */
+export const deliveryDeadline = ({ order, sealed }: OrderView) =>
+  sealed?.root ? sealed.release_deadline_ms : order.delivery_deadline_ms;
 export const complaintDeadline = (view: OrderView) => view.complaint_deadline_ms ?? view.order.acceptance_deadline_ms;
 export const wasDisputed = ({ order }: OrderView) => Boolean(order.complaint);
 

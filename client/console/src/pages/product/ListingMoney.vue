@@ -26,9 +26,9 @@ const paidTo = (share: Listing['terms']['split'][number]) =>
 
 <template>
   <section class="card stack">
-    <h2>{{ t('订单与资金', 'Orders and money') }}</h2>
+    <h2>{{ listing.calls ? t('许可订单', 'Orders of licences') : t('订单与资金', 'Orders and money') }}</h2>
     <LoadState :of="loaded">
-      <div class="stats">
+      <div v-if="listing.terms.price || !listing.calls" class="stats">
         <div class="stat">
           <span>{{ t('订单', 'Orders') }}</span> <strong>{{ count(orders.length) }}</strong>
         </div>
@@ -39,6 +39,7 @@ const paidTo = (share: Listing['terms']['split'][number]) =>
           <span>{{ t('已结算', 'Paid out') }}</span> <strong>{{ sum(paid) }}</strong>
         </div>
       </div>
+      <p v-else-if="!orders.length" class="muted">{{ t('暂无订单。', 'There are no orders yet.') }}</p>
       <p v-if="Number(loaded.data?.length) >= RECORDS_MAX" class="muted">
         {{
           t(

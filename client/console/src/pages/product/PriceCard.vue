@@ -18,7 +18,7 @@ const isOpen = computed(() => listing.effective_status === 'LISTED');
 <template>
   <section class="card stack" :aria-label="t('价格', 'Price')">
     <div class="page-head">
-      <PriceTag :terms="listing.terms" large />
+      <PriceTag :terms="{ ...listing.terms, calls: listing.calls }" large />
       <span class="badge" :class="isOpen ? 'good' : isStopped(listing) ? 'bad' : 'warn'">{{
         isOpen ? t('在售', 'On sale') : word(listing.effective_status)
       }}</span>
@@ -33,7 +33,10 @@ const isOpen = computed(() => listing.effective_status === 'LISTED');
       <dt>{{ t('交易中心', 'Exchange') }}</dt>
       <dd><PartyName :id="listing.terms.exchange" /></dd>
     </dl>
-    <ActionButtons v-if="me && !manages && isOpen && listing.terms.price" :actions="[proposePrice(listing)]" />
+    <ActionButtons
+      v-if="me && !manages && isOpen && listing.terms.price && !listing.calls"
+      :actions="[proposePrice(listing)]"
+    />
     <ActionDialog />
   </section>
 </template>

@@ -4,7 +4,9 @@ import { computed } from 'vue';
 import { get, link, LoadState, me, route, sectorName, t, text, useLoad } from '../../frame';
 import type { Provenance } from '../asset/answers';
 import ProvenancePicture from '../asset/ProvenancePicture.vue';
+import UsageCard from '../order/UsageCard.vue';
 import SampleView from '../sell/SampleView.vue';
+import CallRoutes from './CallRoutes.vue';
 import DataFacts from './DataFacts.vue';
 import ListingMoney from './ListingMoney.vue';
 import ListingStory from './ListingStory.vue';
@@ -12,6 +14,7 @@ import PriceCard from './PriceCard.vue';
 import { loadProduct } from './product';
 import PublicityChoice from './PublicityChoice.vue';
 import QualityReport from './QualityReport.vue';
+import SealedOffer from './SealedOffer.vue';
 import { termsOf } from './terms';
 
 const id = route.id;
@@ -42,8 +45,11 @@ const manages = computed(() => sells.value || (!!me.value && product.value?.list
       </div>
       <div class="stack">
         <ListingStory v-if="manages" :listing="product.listing" />
+        <UsageCard v-if="sells && product.listing.calls" :asset="product.asset.code" :listing="id" />
         <ListingMoney v-if="manages" :listing="product.listing" />
         <DataFacts :product="product" />
+        <CallRoutes v-if="product.listing.calls" :calls="product.listing.calls" />
+        <SealedOffer v-if="product.about.sealed === 'OK'" :listing="product.listing" />
         <SampleView :asset="product.asset.code" :seller="product.listing.seller" />
         <section class="card">
           <h2>{{ t('许可条款', 'Terms') }}</h2>

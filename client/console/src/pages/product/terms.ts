@@ -1,6 +1,20 @@
 // The terms of a listing in plain words.
 import type { decoded } from '@sanquan/client';
-import { count, date, dateTime, duration, locale, me, money, partyName, regionName, rowTitle, t } from '../../frame';
+import {
+  callCount,
+  callPriceText,
+  count,
+  date,
+  dateTime,
+  duration,
+  locale,
+  me,
+  money,
+  partyName,
+  regionName,
+  rowTitle,
+  t,
+} from '../../frame';
 import type { Listing } from '../desk/records';
 
 export interface Term {
@@ -77,7 +91,39 @@ function rightsOf({ actions, licence_term_ms }: Listing['terms']): string {
   return own + onward;
 }
 
-function paymentOf({ terms: { price } }: Listing): string {
+function callPaymentOf(entry: decoded.Money | undefined, { price, per_calls }: decoded.CallOffer): string {
+  const once = entry ? t(`首次调用时一次性支付 ${money(entry)}。`, `${money(entry)}, once, at the first call. `) : '';
+  if (!price) return once || t('调用免费。', 'The calls are free.');
+  const each = callPriceText(price, per_calls);
+  return (
+    once +
+    t(
+      `${each}，从预存款中支付，合计金额向上取整。未用的预存款在关闭计量账户时退还。`,
+      `${each}, from your deposit. Only the sum is rounded up. The rest of the deposit comes back when you close the meter.`,
+    )
+  );
+}
+
+function remedyOf({ calls }: Listing): string {
+  if (!calls)
+    return t(
+      '卖方逾期未交付的，买方可取消订单并取回货款。数据不符的，买方可在验收前投诉。',
+      'If the data comes late, the buyer can cancel and get its money back. If it is wrong, the buyer can complain before accepting.',
+    );
+  const retry = t('失败的调用不计数，重试不重复计数。', 'A failed call is not counted, and a retry is counted once. ');
+  const most = callCount(calls.window);
+  return (
+    retry +
+    t(
+      `卖方不诚信时，每个计量账户至多被多计 ${most}。`,
+      `A dishonest seller can claim at most ${most} too many on each meter.`,
+    ) +
+    (calls.price ? '' : t('已付的许可价款不予退还。', ' The price of the licence is not refunded.'))
+  );
+}
+
+function paymentOf({ terms: { price }, calls }: Listing): string {
+  if (calls) return callPaymentOf(price, calls);
   return price?.currency
     ? t(
         `一次性支付 ${money(price)}。货款先行托管，买方验收或验收期满后才付给卖方。`,
@@ -106,13 +152,7 @@ export function termsOf(listing: Listing): Term[] {
     ...(repeats ? [] : [purposes]),
     ...limits,
     { label: t('付款', 'Payment'), sentence: paymentOf(listing) },
-    {
-      label: t('出现问题', 'If it goes wrong'),
-      sentence: t(
-        '卖方逾期未交付的，买方可取消订单并取回货款。数据不符的，买方可在验收前投诉。',
-        'If the data comes late, the buyer can cancel and get its money back. If it is wrong, the buyer can complain before accepting.',
-      ),
-    },
+    { label: t('出现问题', 'If it goes wrong'), sentence: remedyOf(listing) },
     { label: t('挂牌至', 'Offered until'), sentence: date(terms.valid_until_ms) },
   ];
 }

@@ -12,7 +12,9 @@ defineProps<{ offer: Offer }>();
     <div class="row">
       <span class="badge">{{ sectorName(offer.sector) }}</span>
       <span v-if="offer.exclusive" class="badge warn">{{ t('独占', 'Exclusive') }}</span>
-      <span class="muted format" translate="no">{{ formatName(offer.about.media_type) }}</span>
+      <span v-if="offer.calls" class="badge good">{{ t('按次调用', 'Calls') }}</span>
+      <span v-if="offer.about.sealed === 'OK'" class="badge good">{{ t('可密封交付', 'Sealed delivery') }}</span>
+      <span v-if="!offer.calls" class="muted format" translate="no">{{ formatName(offer.about.media_type) }}</span>
     </div>
     <h2 translate="no">
       <a :href="link('product', offer.id)">{{ text(offer.about.title) }}</a>

@@ -1,4 +1,5 @@
 // The node's answer for the shop (docs/QUERIES.md), and the offers of assets that other pages list.
+import type { decoded } from '@sanquan/client';
 import { getAll, type Money, type Text, useLoad } from '../../frame';
 
 export interface About {
@@ -7,6 +8,8 @@ export interface About {
   seller_name: Text;
   media_type: string;
   public: boolean;
+  /** OK if a buyer may ask for sealed delivery. */
+  sealed?: string;
 }
 
 export interface Offer {
@@ -15,6 +18,7 @@ export interface Offer {
   seller: string;
   sector: string;
   price?: Money;
+  calls?: decoded.CallOffer;
   licence_term_ms: string;
   exclusive: boolean;
   about: About;

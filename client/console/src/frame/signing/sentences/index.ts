@@ -7,10 +7,12 @@ import type { Deed, Wording, Wordings } from './deed';
 import { governanceWordings } from './governance';
 import { marketWordings } from './market';
 import { closed, quoted, when } from './marks';
+import { meterWordings } from './meters';
 import { moneyWordings } from './money';
 import { partyWordings } from './parties';
 import type { Reading } from './reading';
 import { rightWordings } from './rights';
+import { sealedWordings } from './sealed';
 import { statementWordings } from './statements';
 import { stopWordings } from './stops';
 import { summed } from './sums';
@@ -44,6 +46,8 @@ const WORDINGS: Wordings = {
   ...assetWordings,
   ...rightWordings,
   ...marketWordings,
+  ...meterWordings,
+  ...sealedWordings,
   ...stopWordings,
   ...statementWordings,
   async submit_draft({ signers, operations, expires_ms }, read) {

@@ -1,17 +1,29 @@
 // Listings, haggling, and the life of an order.
 import type { decoded } from '@sanquan/client';
 import { outcomeOf, type Case } from '../../../pages/dispute/dispute';
-import { money, percent } from '../../format';
+import { callPriceText, money, percent } from '../../format';
 import { t, text } from '../../language';
 import { caseNotes } from './assets';
 import type { Deed, Wordings } from './deed';
-import { listed, titled, when } from './marks';
+import { listed, quoted, titled, when } from './marks';
 import { actionsNote, isPaid, limitsNote, listingText, purposeNote, readOrder, term, useOf } from './phrases';
 import type { Reading } from './reading';
+import { undecidedNote } from './sealed';
+
+function callsNote(calls?: decoded.CallOffer): string | undefined {
+  if (!calls) return undefined;
+  const routes = listed(calls.routes.map(({ name }) => quoted(name)));
+  const price = isPaid(calls.price) && callPriceText(calls.price, calls.per_calls);
+  return (
+    t(`许可用于调用${routes}，不提供文件`, `The licence is for calls to ${routes}, and gives no file`) +
+    (price ? t(`；调用另行计费，${price}`, `. Calls cost ${price}`) : '')
+  );
+}
 
 function offerText(title: string, terms: decoded.CreateListing): string {
   const use = useOf(title, terms);
   if (isPaid(terms.price)) return t(`${use}，售价 ${money(terms.price)}`, `${use} for ${money(terms.price)}`);
+  if (isPaid(terms.calls?.price)) return t(`${use}，按次计费`, `${use}, paid by the call`);
   if (terms.mode === 'EXCHANGE_MODE') return t(`${use}，以换取其他数据`, `${use} in exchange for other data`);
   if (terms.mode === 'COOPERATION_MODE') return t(`${use}，以换取收益分成`, `${use} for a share of revenue`);
   return t(`${use}，不收费`, `${use} free of charge`);
@@ -24,6 +36,7 @@ async function offerNotes(terms: decoded.CreateListing, read: Reading): Promise<
   const [venue, end] = [await read.name(terms.exchange), when(terms.valid_until_ms)];
   return [
     t(`在${venue}挂牌，至 ${end} 止`, `It is on offer at ${venue} until ${end}`),
+    callsNote(terms.calls),
     split && t('价款分配：', 'The price goes to ') + split,
     actionsNote(terms.actions),
     purposeNote(...terms.purposes),
@@ -75,7 +88,7 @@ export const marketWordings = {
       notes: [t('下单之前不发生付款', 'Nothing is paid until an order is placed')],
     };
   },
-  async place_order({ listing, price, purpose, delivery_deadline_ms }, read) {
+  async place_order({ listing, price, purpose, delivery_deadline_ms, sealed_content }, read) {
     const { seller, terms } = await read.listing(listing);
     const [who, use, due] = [
       await read.party(seller),
@@ -84,14 +97,27 @@ export const marketWordings = {
     ];
     const does = isPaid(price)
       ? t(`向${who}支付 ${money(price)}，购买${use}`, `pay ${money(price)} to ${who} for ${use}`)
-      : t(`向${who}免费订购${use}`, `order ${use} from ${who}, free of charge`);
+      : isPaid(terms.calls?.price)
+        ? t(`向${who}订购${use}，按次计费`, `order ${use} from ${who}, paid by the call`)
+        : t(`向${who}免费订购${use}`, `order ${use} from ${who}, free of charge`);
     const escrow = t(
       `款项先行托管，结算时才付给卖方；到 ${due} 仍未交付的，可以退款`,
       `The money stays in escrow until the order is settled. It can be refunded if nothing is delivered by ${due}`,
     );
     return {
       does,
-      notes: [isPaid(price) && escrow, purposeNote(purpose), limitsNote(terms.constraints)],
+      notes: [
+        isPaid(price) && escrow,
+        callsNote(terms.calls),
+        sealed_content &&
+          t(
+            '采用密封交付：内容不符的，可举证并立即退款',
+            'The delivery is sealed: wrong content can be proven, and is refunded at once',
+          ),
+        sealed_content && undecidedNote(),
+        purposeNote(purpose),
+        limitsNote(terms.constraints),
+      ],
       money: price,
     };
   },
@@ -112,11 +138,13 @@ export const marketWordings = {
   },
   async complain({ order }, read) {
     const { title, seller, price } = await readOrder(order, read);
+    const { sealed } = await read.orderAnswer<Case>(order);
     return {
       does: t(`就${seller}交付的${title}提出投诉`, `complain about the delivery of ${title} by ${seller}`),
       notes: [
         isPaid(price) &&
           t(`处理期间，${money(price)} 继续托管`, `${money(price)} stays in escrow until the complaint is decided`),
+        sealed && undecidedNote(),
       ],
     };
   },

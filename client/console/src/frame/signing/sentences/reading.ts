@@ -117,8 +117,12 @@ export class Reading {
     return named(text((await (fresh ? reading.catch(unless([404], () => fresh)) : reading)).name));
   }
 
-  listing = async (id: string) =>
-    (await this.get<{ listing: Listing }>(t('挂牌', 'listing'), '/v1/market/listings/', id)).listing;
+  /** The ledger keeps a listing's calls apart from the other terms that its seller signed. */
+  async listing(id: string): Promise<Listing> {
+    type Answer = { listing: Listing & { calls?: decoded.CallOffer } };
+    const { listing } = await this.get<Answer>(t('挂牌', 'listing'), '/v1/market/listings/', id);
+    return { ...listing, terms: { ...listing.terms, calls: listing.calls } };
+  }
 
   orderAnswer = <More>(id: string) =>
     this.get<More & { order: decoded.OrderRecord }>(t('订单', 'order'), '/v1/market/orders/', id);

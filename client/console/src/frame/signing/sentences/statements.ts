@@ -61,6 +61,20 @@ const OWN = new Map<string, Own>(
       does: t(`同意向任何人展示${about}的样例`, `let anybody see the sample of ${about}`),
       notes: [t('此同意可随时撤回', 'This consent can be withdrawn')],
     }),
+    'sealed-consent': ({ about }) => ({
+      does: t(`同意以密封方式交付${about}`, `allow sealed delivery of ${about}`),
+      notes: [
+        t(
+          '买方举证时，文件的一块（16 KiB）将永久留在账本上，即使举证不成立',
+          'A buyer’s proof puts one chunk of the file (16 KiB) on the ledger for ever, even if the proof fails',
+        ),
+        t('此同意可随时撤回，已下的订单不受影响', 'This consent can be withdrawn, but placed orders stay sealed'),
+      ],
+    }),
+    'sealed-offer': ({ about }) => ({
+      does: t(`为${about}提供密封交付`, `offer sealed delivery for ${about}`),
+      notes: [t('买方证明内容不符的，订单立即退款', 'An order is refunded at once if its buyer proves wrong content')],
+    }),
     async 'alert-closure'(occasion) {
       const alert = await alertText(occasion);
       return t(`将${alert}结案，不再处理`, `close ${alert} without further action`);

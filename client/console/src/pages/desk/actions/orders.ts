@@ -2,11 +2,12 @@
 import { sha256 } from '@noble/hashes/sha2';
 import { toHex } from '@sanquan/client';
 import { assetTitle, duration, money, t } from '../../../frame';
-import { stageOf, WHOLE } from '../../dispute/dispute';
+import { isUndecided, stageOf, WHOLE } from '../../dispute/dispute';
 import { recall } from '../../order/notes';
 import {
   complaintDeadline,
   deliveredAnother,
+  deliveryDeadline,
   isPast,
   loadContact,
   loadOrderView,
@@ -106,7 +107,8 @@ function howToDeliver({ service }: Contact): string {
 
 export const deliver = (order: string) =>
   primary(t('交付', 'Deliver'), async () => {
-    const { order: record, ordered_content } = await loadOrderView(order);
+    const { order: record, ordered_content, calls } = await loadOrderView(order);
+    if (calls) return just({ deliver: { order, delivered: ordered_content } });
     const warn = (digest: string) =>
       Boolean(ordered_content && digest !== ordered_content) &&
       t(
@@ -140,7 +142,7 @@ export const accept = (order: string, { pays = false } = {}) =>
       { accept_delivery: { order, received } },
       ...(pays ? [{ settle_order: { order } }] : []),
     ];
-    if (recall('checked', order) === view.order.delivered) return { operations };
+    if (view.calls || recall('checked', order) === view.order.delivered) return { operations };
     const note = t('验收后不能再投诉。', 'Once you accept, you can no longer complain.');
     return { note, fields: [receivedField(view)], operations };
   });
@@ -202,14 +204,15 @@ export function orderActions(view: OrderView, verdicts = [accept(view.order.id),
   const refund = isBuyer && hold && !hold.until_ms ? [cancel(id)] : [];
   switch (order.status) {
     case 'FUNDED':
-      if (isPast(order.delivery_deadline_ms)) return isBuyer || isSeller ? [cancel(id)] : [];
-      return isSeller ? [deliver(id), cancel(id)] : [];
+      if (isPast(deliveryDeadline(view))) return isBuyer || isSeller ? [cancel(id)] : [];
+      return isSeller ? [...(view.sealed || view.calls ? [] : [deliver(id)]), cancel(id)] : [];
     case 'DELIVERED':
       if (isPast(complaintDeadline(view))) return [...settling, ...refund];
       return isBuyer ? [...verdicts, ...refund] : [];
     case 'DELIVERY_ACCEPTED':
       return [...settling, ...refund];
     case 'COMPLAINED':
+      if (view.sealed && isUndecided(view)) return [...settling, ...refund];
       if (stageOf(view) !== 'FINAL') return refund;
       if (ruling?.refund_basis_points === WHOLE) return isBuyer || isSeller || isExchange ? [cancel(id)] : [];
       return [...settling, ...refund];

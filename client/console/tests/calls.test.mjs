@@ -1,0 +1,125 @@
+// Goal: the console says what calls cost and what they have cost, tells a sealed order's story, and offers no refused step.
+// Method: the test sends the operations that the parties' programs would, and reads the pages in both languages.
+import assert from 'node:assert/strict';
+import { createHash, randomBytes } from 'node:crypto';
+import { after, before, test } from 'node:test';
+import { generateKey, toHex } from '../../typescript/dist/index.js';
+import { openDesk } from './clerk.mjs';
+import { barriers, sidewaysScrolling, watchReads, wrongWords } from './proofreader.mjs';
+import { startStage } from './stage.mjs';
+
+const SELLER = 'X-PLATFORM-COMPANY';
+const ROUTES = [
+  { name: 'forecast', method: 'POST', about: 'Tomorrow by city' },
+  { name: 'rain', method: 'GET' },
+];
+const sha256 = (...parts) => createHash('sha256').update(Buffer.concat(parts)).digest();
+const cny = (fen) => ({ currency: 'CNY', amount: String(fen) });
+let stage, owner, buyerId, buyer, seller, api, file;
+
+const act = (signer, operation, fields) => stage.play('do', [signer, operation], fields);
+const buttons = (clerk) => clerk.main.getByRole('button').allInnerTexts();
+
+async function listed(title, changes) {
+  const [{ dataset }, content] = [await stage.play('registration', [owner]), toHex(randomBytes(32))];
+  const asset = await stage.play('asset', [owner], { content, dataset: { ...dataset, title } });
+  const grant = await stage.play('operate', [owner, asset, SELLER]);
+  return { asset, content, listing: await stage.play('listing', [owner, asset, SELLER, grant], changes) };
+}
+
+async function clerkOf(id) {
+  const clerk = await openDesk(stage, id);
+  return Object.assign(clerk, { settled: watchReads(clerk.page) });
+}
+
+/** Opens a page afresh, and proofreads it in English on a desk and in Chinese on a phone. */
+async function read(clerk, hash, name, ...texts) {
+  const { page, settled } = clerk;
+  await page.evaluate(() => (location.hash = '#/verify'));
+  await page.evaluate((to) => (location.hash = to), hash);
+  for (const text of texts) await clerk.sees(text);
+  for (const [language, label, width] of [
+    ['en', '中文', 1280],
+    ['zh', 'English', 390],
+  ]) {
+    await page.setViewportSize({ width, height: 860 });
+    await settled();
+    await stage.shot(page, `calls-${name}-${language}`);
+    const faults = [await wrongWords(page, language), await sidewaysScrolling(page)];
+    if (process.env.SANQUAN_LONG) faults.push(await barriers(page));
+    await page.setViewportSize({ width: 1280, height: 860 });
+    await clerk.click(label);
+    assert.deepEqual(faults.flat(), [], `${name} in ${language}`);
+  }
+}
+
+before(async () => {
+  stage = await startStage();
+  [owner, buyerId] = [await stage.play('member', ['owner']), await stage.play('member', ['buyer', 50_000])];
+  const calls = { routes: ROUTES, price: cny(1), per_calls: 5, window: 100 };
+  api = await listed({ en: 'Live weather', zh: '实时天气' }, { mode: 'AUTHORISE_MODE', price: null, split: [], calls });
+  file = await listed({ en: 'Daily rainfall', zh: '逐日降雨量' });
+  await act(owner, 'make_statement', { form: 'sealed-consent', subject: `asset/${file.asset}` });
+  await act(SELLER, 'make_statement', { form: 'sealed-offer', subject: `listing/${file.listing}` });
+  [buyer, seller] = [await clerkOf(buyerId), await clerkOf(SELLER)];
+});
+
+after(() => stage.close());
+
+test('the shop and the products say what is sold, and what a buyer does next', async () => {
+  await read(buyer, '#/shop', 'shop', '¥0.002 / call', 'Sealed delivery');
+  await read(buyer, `#/product/${file.listing}`, 'sealed-product', 'the seller is paid if nobody decides');
+  await read(buyer, `#/product/${api.listing}`, 'product', 'Tomorrow by city', '¥0.002 per call', 'Your own program');
+  assert.deepEqual(await buttons(buyer), []);
+  const command = await buyer.main.locator('details .code').textContent();
+  assert.equal(command, `sanquan call ${api.listing} forecast --as ${buyerId} --limit 2.00:CNY`);
+});
+
+test('both parties see the usage, and closing returns the deposit', async () => {
+  const [order, key] = [await stage.play('order', [buyerId, api.listing], { price: null }), generateKey()];
+  await act(SELLER, 'deliver', { order, delivered: api.content });
+  await act(buyerId, 'settle_order', { order });
+  const terms = { order, calls: 5000, deposit: cny(1000), key: key.publicKey, until_ms: Date.now() + 3_600_000 };
+  const meter = await act(buyerId, 'open_meter', { reference: 'first', ...terms });
+  const { chain_id } = await stage.play('get', ['/v1/status']);
+  const total = [Buffer.from('sanquan/meter-total/v1\0'), Buffer.from(chain_id, 'hex'), Buffer.from(`${meter}\n1500`)];
+  await act(SELLER, 'claim_meter', {
+    meter,
+    calls: 1500,
+    total: 1500,
+    signature: toHex(key.sign(Buffer.concat(total))),
+  });
+
+  await read(buyer, `#/order/${order}`, 'order', '1,500', '¥3.00', '¥7.00', 'How to call');
+  await buyer.click('Stop calling');
+  assert.equal(await stage.sign(buyer.page), 'You stop calling Live weather.');
+  await buyer.sees('Ended; the seller can claim');
+  assert.deepEqual(await buyer.main.locator('[data-test=usage] button').count(), 0);
+  await read(seller, '#/desk/waiting', 'tasks', 'A meter has ended');
+  await read(seller, `#/product/${api.listing}`, 'seller', '1,500');
+  await seller.click('Close the meter');
+  assert.match(await stage.sign(seller.page), /close the meter for Live weather and return ¥7.00/);
+  await read(buyer, '#/desk/statement', 'statement', 'Deposit returned', '1,500', 'Deposit for calls returned');
+  await read(seller, `#/asset/${api.asset}`, 'asset', '1,500 calls', 'closed a meter');
+});
+
+test('a sealed order tells how a cheat was proven, and offers only steps that pass', async () => {
+  const order = await stage.play('order', [buyerId, file.listing], { sealed_content: file.content });
+  const [page, piece] = [`#/order/${order}`, randomBytes(100)];
+  await read(buyer, page, 'sealed-ordered', 'Fetch and confirm the sealed copy', 'A program on your computer');
+  const copy = { order, length: piece.length, root: toHex(sha256(Buffer.alloc(9), sha256(piece))) };
+  await act(buyerId, 'confirm_copy', copy);
+  await buyer.sees('Sealed copy confirmed');
+  assert.deepEqual(await buttons(buyer), []);
+  await read(seller, page, 'sealed-confirmed', 'Release of the key');
+  assert.deepEqual(await buttons(seller), ['Cancel and refund']);
+  await read(seller, '#/desk/orders', 'sealed-orders', 'Next: Release of the key');
+  assert(!(await buttons(seller)).includes('Deliver'));
+
+  await act(SELLER, 'release_key', { ...copy, key: toHex(randomBytes(32)) });
+  await read(buyer, '#/desk/waiting', 'sealed-tasks', 'Open and check the file');
+  await act(buyerId, 'prove_bad_chunk', { order, index: 0, piece: toHex(piece) });
+  await read(buyer, page, 'sealed-proven', 'Key released', 'Wrong content proven', '¥100.00 went back to the buyer');
+  assert.deepEqual(await buttons(buyer), []);
+  await read(seller, `#/asset/${file.asset}`, 'sealed-asset', 'proved that a delivery was wrong');
+});
