@@ -215,7 +215,9 @@ async function buysOwnership() {
   await ferry.sees('¥600.00 left of ¥600.00');
   await ferry.sees('Sale of ownership');
   await stage.shot(ferry.page, 'join-sale');
-  await ferry.act('Agree to the sale');
+  await ferry.click('Agree to the sale');
+  await ferry.sees('the sale does not deliver the file');
+  await stage.sign(ferry.page);
   await ferry.act('Revoke');
   assert.equal((await stage.play('get', [`/v1/assets/${waves}`])).asset.owners[0].organisation, BUYER);
   assert.equal(await balance(), 100_000);

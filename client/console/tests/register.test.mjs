@@ -67,7 +67,7 @@ test('a file becomes a listing', async (context) => {
   await owner.sees('The listing is open');
   await owner.sees('nodes keep no files');
 
-  const [{ status, terms }] = (await stage.play('get', ['/v1/market/listings'])).listings;
+  const [{ id, status, terms }] = (await stage.play('get', ['/v1/market/listings'])).listings;
   assert.deepEqual([status, terms.asset, terms.price.amount], ['LISTED', code, '125000']);
   assert.deepEqual(
     terms.split.map((share) => [share.organisation, share.basis_points]),
@@ -77,4 +77,9 @@ test('a file becomes a listing', async (context) => {
     ],
   );
   assert.equal(await owner.main.locator('img').count(), 0);
+
+  // A listing whose grant has ended must make way for a new one.
+  await stage.play('do', [[ownerId, partnerId], 'revoke_right'], { grant: terms.grant, reason: 'New terms.' });
+  await owner.act('Delist');
+  assert.equal((await stage.play('get', [`/v1/market/listings/${id}`])).listing.status, 'DELISTED');
 });

@@ -88,6 +88,24 @@ test('a visitor sees the sample until its owner withdraws it, and a buyer receiv
   assert(readFileSync(await file.path()).equals(DATA.buffer));
 });
 
+test('terms that lead nowhere do not keep an asset off the market', async () => {
+  const asset = await stage.play('asset', [sellerId]);
+  const key = `sanquan.sale.${(await stage.play('get', ['/v1/status'])).chain_id}.${sellerId}.${asset}`;
+  async function returnWith(amount, days) {
+    const plan = JSON.stringify({ price: { currency: 'CNY', amount }, termMs: days * 86_400_000 });
+    await visit(seller.page, '#/desk');
+    await seller.sees('Waiting');
+    await seller.page.evaluate((entry) => globalThis.localStorage.setItem(...entry), [key, plan]);
+    await visit(seller.page, `#/sell/${asset}`);
+  }
+  await returnWith('500', 3650);
+  await seller.sees('This asset cannot be listed now');
+  await seller.click('Drop these terms');
+  await seller.sees('Appoint an operator');
+  await returnWith('9'.repeat(45), 90);
+  await seller.sees('Appoint an operator');
+});
+
 test('the console takes files only from its own pages, and only with their fingerprint', async () => {
   const post = (path, Origin = new URL(stage.url).origin) =>
     codeOf(`delivery/${sellerId}/${path}`, { method: 'POST', body: 'six by', headers: Origin ? { Origin } : {} });

@@ -22,6 +22,7 @@ import StopList from '../asset/StopList.vue';
 import ActionButtons from '../desk/forms/ActionButtons.vue';
 import { action } from '../desk/forms/form';
 import { myId } from '../desk/records';
+import { keepPlan } from '../sell/plan';
 import { isMyTurn, listActions, stepActions, type Progress, type Step } from './steps';
 
 const STATES = { done: 'done', ready: 'now', waiting: 'later', later: 'later', blocked: 'failed' } as const;
@@ -66,6 +67,7 @@ const awaited = computed(() => [...new Map(due.value.map((step) => [signerOf(ste
           `Your terms: ${money(progress.plan.price)} for ${duration(progress.plan.termMs)}. This page asks for your signature when your turn comes.`,
         )
       }}
+      <button class="button" @click="keepPlan(way.code)">{{ t('放弃这些条件', 'Drop these terms') }}</button>
     </p>
     <NoticeBar v-if="obstacle" kind="bad" :title="t('该资产目前不能挂牌', 'This asset cannot be listed now')">
       {{ explain(obstacle) }}

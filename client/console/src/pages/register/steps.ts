@@ -1,6 +1,6 @@
 // The steps from a registration to a sale. The node says which they are; this file adds the buttons.
 import type { decoded, RawSale } from '@sanquan/client';
-import { get, t, text, type Text } from '../../frame';
+import { get, Problem, t, text, type Text } from '../../frame';
 import { loadParameter } from '../../frame/parameters';
 import type { CopyAndOfficer } from '../asset/answers';
 import { certify, grade, review } from '../desk/actions/decisions';
@@ -9,7 +9,7 @@ import { approve } from '../desk/actions/offers';
 import { action, just, primary, type Action } from '../desk/forms/form';
 import { loadGrants, myId, type Asset } from '../desk/records';
 import { nextMove } from '../sell/moves';
-import { planOf } from '../sell/plan';
+import { keepPlan, planOf } from '../sell/plan';
 import { addFile, list, prepare } from './operating';
 
 export interface Step {
@@ -37,7 +37,11 @@ export async function loadProgress(code: string) {
   const planned = plan && { price: `${plan.price.amount}:${plan.price.currency}`, term_ms: plan.termMs };
   const [entry, way, grants, leastShare] = await Promise.all([
     get<Asset & CopyAndOfficer>(path),
-    get<Way>(`${path}/steps`, planned),
+    get<Way>(`${path}/steps`, planned).catch((error) => {
+      // Terms that the node cannot read would keep this page shut for good. It loads again without them.
+      if (plan && error instanceof Problem && error.code === 'BAD_REQUEST') keepPlan(code);
+      throw error;
+    }),
     loadGrants(code),
     loadParameter('market.owners_share_min_basis_points'),
   ]);
@@ -87,6 +91,10 @@ export function stepActions(progress: Progress, step: Step): Action[] {
       return listActions(progress);
     case 'approve':
       return change ? [approve(change.listing)] : [];
+    case 'withdraw':
+      return change
+        ? [primary(t('摘牌', 'Delist'), () => just({ change_listing: { ...change, change: 'DELIST' } }))]
+        : [];
     case 'unpause':
       return change
         ? [primary(text(step.title), () => just({ change_listing: { ...change, change: 'UNPAUSE' } }))]

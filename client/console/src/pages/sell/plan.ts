@@ -22,7 +22,7 @@ export function planOf(code: string): Plan | undefined {
 
 /** Without a plan, it forgets the earlier one. */
 export function keepPlan(code: string, plan?: Plan): void {
-  plans.value[keyOf(code)] = plan;
+  plans.value = { ...plans.value, [keyOf(code)]: plan };
   try {
     if (plan) localStorage.setItem(keyOf(code), JSON.stringify(plan));
     else localStorage.removeItem(keyOf(code));

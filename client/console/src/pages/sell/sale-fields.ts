@@ -8,6 +8,9 @@ import { addressField, canDeliver } from './delivery';
 /** The form answers these itself. */
 const IMPLIED = ['translation', 'access', 'catalogue', 'publisher', 'media_type'];
 
+/** The seller's own grant must outlast the term, and usually lasts ten years at most. */
+const TERM_DAYS_MAX = 3600;
+
 function termFields(): Field[] {
   const price = priceField('CNY');
   return [
@@ -19,7 +22,7 @@ function termFields(): Field[] {
           ? t('价格须大于零。', 'The price must be above zero.')
           : (price.check?.(answer) ?? false),
     },
-    daysField('term', t('买方使用期', 'Licence term'), 90),
+    daysField('term', t('买方使用期', 'Licence term'), 90, TERM_DAYS_MAX),
   ];
 }
 

@@ -79,7 +79,13 @@ export const moneyWordings = {
     const title = await read.title(sale.asset);
     return {
       does: await saleText(t(`${title}的所有权`, `the ownership of ${title}`), money(sale.price), sale, read),
-      notes: await burdenNotes(sale.asset, sale.grants, read),
+      notes: [
+        t(
+          '价款不经托管，成交即付；数据文件不会随之送达，须另行交接',
+          'The price is paid without escrow, and the sale does not deliver the file. Agree on its handover separately',
+        ),
+        ...((await burdenNotes(sale.asset, sale.grants, read)) ?? []),
+      ],
       money: sale.price,
     };
   },
