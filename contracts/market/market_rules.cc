@@ -239,7 +239,7 @@ Outcome refund(Overlay& overlay, wire::OrderRecord order, const Context& context
     if (!held.is_zero()) {
         credit(overlay, order.buyer(), order.price().currency(), held);
     }
-    if (order.status() != wire::FUNDED) {
+    if (!order.delivered().empty()) {
         release(promised_licence(overlay, order), overlay);
     }
     order.set_status(wire::REFUNDED);

@@ -9,6 +9,8 @@
 #include "contracts/market/fair_split.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/order_terms.h"
+#include "contracts/market/sealed_offer.h"
+#include "contracts/market/sealed_orders.h"
 #include "contracts/money/balances.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -88,6 +90,9 @@ Verdict PlaceOrderContract::preflight(const Operation& operation, const Context&
         return refuse(Code::kOrderDeadlines,
                       {{"block_time_ms", std::to_string(context.time.value)}});
     }
+    if (!operation.sealed_content().empty()) {
+        SANQUAN_TRY_PASS(check_digest("content", operation.sealed_content()));
+    }
     return operation.has_price() ? check_price(operation.price()) : kPass;
 }
 
@@ -137,6 +142,9 @@ Verdict PlaceOrderContract::check(const Preflighted<Operation>& stage, const Rea
     if (operation.has_price()) {
         SANQUAN_TRY_PASS(require_funds(view, context.sender, operation.price()));
     }
+    if (!operation.sealed_content().empty()) {
+        SANQUAN_TRY_PASS(check_sealed_offer(view, context, listing, operation.sealed_content()));
+    }
     return require_new(view, keys::order(id));
 }
 
@@ -170,6 +178,9 @@ Outcome PlaceOrderContract::apply(const Checked<Operation>& stage, Overlay& over
         hold_negotiation(overlay, stage.context, order.id(), operation.negotiation());
     }
     store(overlay, keys::order(order.id()), order);
+    if (!operation.sealed_content().empty()) {
+        seal_order(overlay, order, operation.sealed_content());
+    }
     note_offer(overlay, stage.context, order.asset(), order.seller(),
                TimeMs{order.delivery_deadline_ms()});
     use_reference(overlay, stage.context, "order", operation.client_reference(), order.id());

@@ -1,8 +1,9 @@
 // SettleOrder 清结算: pays the escrow out by the listing's split and gives the buyer its usage right.
 //
-// Open once the buyer has accepted, or when it stayed silent past the acceptance deadline. Sender: a party, an owner, the
-// exchange, or who stands in for it, so that nobody's silence locks the money or binds the owners. Only a stop of the
-// use holds it up. The parts sum to the price exactly (contracts/money/portions.h).
+// Open once the buyer has accepted, or when it stayed silent past the acceptance deadline, or when nobody decided its complaint
+// about a sealed order. Sender: a party, an owner, the exchange, or who stands in for it, so that nobody's silence locks the
+// money or binds the owners. Only a stop of the use holds it up.
+// The parts sum to the price exactly (contracts/money/portions.h).
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
@@ -11,6 +12,7 @@
 #include "contracts/market/disputes.h"
 #include "contracts/market/fair_split.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/sealed_orders.h"
 #include "contracts/market/stranded_orders.h"
 #include "contracts/money/balances.h"
 #include "contracts/rights/asset_records.h"
@@ -31,8 +33,13 @@ Verdict check_ripe(const ReadView& view, const Context& context, const wire::Ord
     if (order.status() == wire::DELIVERY_ACCEPTED || is_gift) {
         return kPass;
     }
-    SANQUAN_TRY_PASS(require_order_status(order, wire::DELIVERED));
-    if (const TimeMs deadline = complaint_deadline(view, context, order); time <= deadline) {
+    const bool is_undecided = order.status() == wire::COMPLAINED && find_seal(view, order.id());
+    if (!is_undecided) {
+        SANQUAN_TRY_PASS(require_order_status(order, wire::DELIVERED));
+    }
+    const TimeMs deadline = is_undecided ? decision_deadline(view, context, order)
+                                         : complaint_deadline(view, context, order);
+    if (time <= deadline) {
         return refuse(Code::kOrderTooEarly, {fact("block_time", time)},
                       {fact("block_time after", deadline)});
     }

@@ -9,6 +9,7 @@
 #include "contracts/market/complaint_time.h"
 #include "contracts/market/disputes.h"
 #include "contracts/market/price_hold.h"
+#include "contracts/market/sealed_orders.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/stops.h"
@@ -22,6 +23,10 @@ std::optional<TimeMs> refundable_without_hold(const ReadView& view, const Contex
     if (!context.has(Change::kStrandedOrdersRefunded) || order.status() == wire::SETTLED ||
         order.status() == wire::REFUNDED) {
         return std::nullopt;
+    }
+    // SECURITY: whoever sees the key on its way to a block must not be able to cancel first, whatever became of the asset.
+    if (const auto deadline = release_deadline(view, order)) {
+        return context.sender == order.seller() ? TimeMs{0} : *deadline;
     }
     if (const auto asset = load_asset(view, order.asset()); has_ended(asset.status())) {
         if (order.status() == wire::FUNDED || context.sender == order.seller()) {
@@ -39,6 +44,10 @@ std::optional<TimeMs> refundable_without_hold(const ReadView& view, const Contex
         return ruling->refund_basis_points == kBasisPointsWhole
                    ? std::optional(TimeMs{ruling->final_from.value - 1})
                    : std::nullopt;
+    }
+    // Wrong bytes could have been proven, so a complaint alone must not give the buyer both data and money.
+    if (find_seal(view, order.id())) {
+        return std::nullopt;
     }
     // The seller chose the exchange, so it bears the risk of the exchange's silence.
     return decision_deadline(view, context, order);

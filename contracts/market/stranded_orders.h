@@ -24,7 +24,8 @@ TimeMs decision_deadline(const ReadView& view, const Context& context,
 Verdict require_usable(const ReadView& view, const Context& context,
                        const wire::OrderRecord& order);
 
-// The moment after which a stranded order, or one that a panel refunds in full, can be refunded; nothing for any other order.
+// The moment after which a stranded order, a confirmed copy without its key, or an order that a panel refunds in full can be
+// refunded; nothing for any other order.
 std::optional<TimeMs> refundable_after(const ReadView& view, const Context& context,
                                        const wire::OrderRecord& order);
 

@@ -288,6 +288,13 @@ std::string SigningTerms::text_of(const wire::PlaceOrder& order) {
         }
         text = record_text(context_, bought, 6);
     }
+    if (!order.sealed_content().empty()) {
+        text += term_line(paint(
+            context_, 'y',
+            context_.say(
+                "sealed: if nobody decides a complaint, even about quality, the seller is paid",
+                "密封交付：投诉（含质量投诉）逾期无人裁定的，价款归卖方")));
+    }
     return text + total_line(context_, order.price());
 }
 

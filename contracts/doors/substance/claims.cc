@@ -7,6 +7,7 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rows.h"
 #include "contracts/doors/substance/substance.h"
+#include "contracts/market/sealed_orders.h"
 #include "contracts/policy/statements.h"
 #include "contracts/policy/subjects.h"
 
@@ -22,7 +23,10 @@ bool was_chosen_or_paid(const ReadView& view, const std::string& deal) {
         return peek_existing<wire::GrantRecord>(view, deal)->order().empty();
     }
     const auto order = peek_existing<wire::OrderRecord>(view, deal);
-    return !amount_of(order->price()).is_zero() && !order->delivered().empty();
+    // A sealed copy without its key is not a delivery.
+    const auto seal = find_seal(view, order->id());
+    return !amount_of(order->price()).is_zero() && !order->delivered().empty() &&
+           (!seal || !seal->key().empty());
 }
 
 Verdict check_open_claims(const Passage& passage, const wire::StatementRecord& claim) {

@@ -26,7 +26,10 @@ OperationEntry place_order() {
              "Delivery deadline, such as +1d", "交付期限，如 +1d"},
             {"accept-by", "acceptance_deadline_ms", K::kTime, kMust,
              "Acceptance deadline, such as +2d", "验收期限，如 +2d"},
-            {"purpose", "purpose", K::kText, kMust, "Intended use of the data", "用途"}}};
+            {"purpose", "purpose", K::kText, kMust, "Intended use of the data", "用途"},
+            {"sealed-content", "sealed_content", K::kText, kMay,
+             "Fingerprint to deliver sealed. An undecided complaint then pays the seller",
+             "要求密封交付的内容指纹；此时投诉逾期未裁定的，价款归卖方"}}};
 }
 
 OperationEntry record_collection() {
@@ -55,6 +58,65 @@ OperationEntry deliver() {
                        {"delivered", "delivered", K::kContent, kMust,
                         "SHA-256 of the data, hexadecimal; or use --file",
                         "交付内容的 SHA-256，十六进制；也可改用 --file"}}};
+}
+
+constexpr FieldFlag kSealedOrder = {
+    "order", "order", K::kText, kMust, "Id of a sealed order", "密封交付订单的编号"};
+constexpr FieldFlag kCopyRoot = {"root",
+                                 "root",
+                                 K::kText,
+                                 kMust,
+                                 "Root of the sealed copy, hexadecimal",
+                                 "加密副本的默克尔根，十六进制"};
+constexpr FieldFlag kCopyLength = {
+    "length", "length", K::kText, kMust, "Bytes of the salt and the file", "盐值与文件的总字节数"};
+
+OperationEntry confirm_copy() {
+    constexpr auto kExample = R"({
+        "order": "ORDER", "length": "4",
+        "root": "c12eab030bb58b6817f55830dabade67d665f2db01e3f21d68c99934a4030ed1"})";
+    return {.sample = {"confirm_copy", kInformatisation, "", kExample},
+            .command = "confirm-copy",
+            .about = "Buyer: confirm a sealed copy, as `sanquan buy` does",
+            .about_zh = "买方：确认加密副本（`sanquan buy` 会自动完成）",
+            .fields = {kSealedOrder, kCopyRoot, kCopyLength}};
+}
+
+OperationEntry release_key() {
+    constexpr auto kExample = R"({
+        "order": "ORDER", "length": "4",
+        "root": "c12eab030bb58b6817f55830dabade67d665f2db01e3f21d68c99934a4030ed1",
+        "key": "60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752"})";
+    return {.sample = {"release_key", kPlatform, "", kExample},
+            .command = "release-key",
+            .about = "Seller: release a sealed copy's key, as `sanquan serve` does",
+            .about_zh = "卖方：公布加密副本的密钥（`sanquan serve` 会自动完成）",
+            .fields = {kSealedOrder,
+                       kCopyRoot,
+                       kCopyLength,
+                       {"copy-key", "key", K::kText, kMust,
+                        "The copy's key, hexadecimal. The node sees it even if it refuses",
+                        "副本的密钥，十六进制；即使被拒绝，节点也能看到"}}};
+}
+
+OperationEntry prove_bad_chunk() {
+    constexpr auto kExample = R"({"order": "ORDER", "index": "0", "piece": "74657374"})";
+    return {
+        .sample = {"prove_bad_chunk", kInformatisation, "", kExample},
+        .command = "prove-bad-chunk",
+        .about = "Buyer: prove that a sealed copy is wrong, as `sanquan buy` does",
+        .about_zh = "买方：举证加密副本内容不符（`sanquan buy` 会自动完成）",
+        .fields = {kSealedOrder,
+                   {"index", "index", K::kText, kMust, "Number of the chunk, from 0",
+                    "数据块的序号，从 0 起"},
+                   {"piece", "piece", K::kText, kMay, "The sealed chunk and its state, hexadecimal",
+                    "加密的数据块及其哈希状态，十六进制"},
+                   {"path", "path", K::kTexts, kMay, "Hashes from its leaf to the root",
+                    "从该叶节点到根的哈希"},
+                   {"previous-leaf", "previous_leaf", K::kText, kMay,
+                    "The leaf before it, hexadecimal", "前一叶节点，十六进制"},
+                   {"previous-path", "previous_path", K::kTexts, kMay,
+                    "Hashes from that leaf to the root", "从前一叶节点到根的哈希"}}};
 }
 
 OperationEntry accept_delivery() {
@@ -220,9 +282,10 @@ OperationGroup trade() {
     return {"trade",
             "Orders, delivery, settlement, ownership sales",
             "订单、交付、结算、所有权买卖",
-            {place_order(), record_collection(), deliver(), accept_delivery(), complain(),
-             resolve_complaint(), settle_order(), cancel_order(), record_application(),
-             issue_voucher(), trade_ownership(), transfer_shares()}};
+            {place_order(), record_collection(), deliver(), confirm_copy(), release_key(),
+             prove_bad_chunk(), accept_delivery(), complain(), resolve_complaint(), settle_order(),
+             cancel_order(), record_application(), issue_voucher(), trade_ownership(),
+             transfer_shares()}};
 }
 
 }  // namespace sanquan::cli::groups

@@ -1,0 +1,135 @@
+#include "contracts/market/sealed_offer.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
+#include "contracts/money/meter_records.h"
+#include "contracts/policy/statements.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/content_claims.h"
+#include "contracts/rights/content_verdicts.h"
+#include "contracts/rights/rights_query.h"
+#include "contracts/rights/sources.h"
+#include "ledger/model/sealed_keys.h"
+
+namespace sanquan::contracts {
+namespace {
+
+// BOUND: each source costs an order several more reads.
+constexpr std::size_t kSealedSourcesMax = 16;
+
+bool is_among_signers(const std::vector<wire::StatementMark>& marks, const std::string& signer) {
+    return std::ranges::any_of(
+        marks, [&](const auto& mark) { return mark.signer() == signer && !mark.negative(); });
+}
+
+std::vector<std::string> asset_and_sources(const ReadView& view, const std::string& code) {
+    std::vector<std::string> codes{code};
+    if (const auto derivation = peek<wire::DerivationRecord>(view, keys::derivation(code))) {
+        for (const wire::AggregationInput& source :
+             sources_of(view, derivation->inputs())
+                 .value_or(std::vector<wire::AggregationInput>())) {
+            codes.push_back(source.asset());
+        }
+    }
+    return codes;
+}
+
+bool has_no_persons(const wire::AssetRecord& asset) {
+    return asset.source_class() == wire::ENTERPRISE_DATA ||
+           asset.source_class() == wire::PUBLIC_DATA;
+}
+
+// A product's level already follows its sources.
+// SECURITY: the refusals name no source and no owner, because any member may try an order out.
+Verdict require_harmless(const ReadView& view, const Context& context,
+                         const std::vector<std::string>& codes) {
+    const auto is_impersonal = [&](const std::string& code) {
+        return has_no_persons(load_asset(view, code));
+    };
+    return is_general_without_persons(view, context, codes.front(),
+                                      load_asset(view, codes.front())) &&
+                   std::ranges::all_of(codes, is_impersonal)
+               ? kPass
+               : refuse(Code::kSealedNotAllowed, {},
+                        {fact("level", "GENERAL"),
+                         fact("source_class", "ENTERPRISE_DATA, PUBLIC_DATA")});
+}
+
+Verdict require_owners_consent(const ReadView& view, const Context& context,
+                               const std::string& code) {
+    const Bytes subject = keys::asset(code);
+    const auto consents = live_statements(view, context.time, {kSealedConsentForm, subject});
+    const wire::AssetRecord asset = load_asset(view, code);
+    for (const wire::OwnershipShare& owner : asset.owners()) {
+        if (!is_among_signers(consents, owner.organisation())) {
+            return refuse(Code::kSealedConsentMissing, {}, {fact("form", kSealedConsentForm)});
+        }
+    }
+    return kPass;
+}
+
+Verdict require_sealable_content(const ReadView& view, const std::string& code,
+                                 const Bytes& content) {
+    if (!content.empty() && content == load_asset(view, code).content()) {
+        return kPass;
+    }
+    const auto batches = peek<wire::CollectionRecord>(view, keys::collection(code));
+    if (!batches || std::ranges::count(batches->contents(), content) == 0) {
+        return refuse(Code::kContentNotRegistered,
+                      {fact("asset", code), hex_fact("content", content)});
+    }
+    // A batch that is another asset's content has owners and a level of its own.
+    const bool is_foreign = std::ranges::any_of(
+        holders_of(view, content), [&](const auto& holder) { return holder.asset() != code; });
+    return is_foreign || exists(view, keys::content_verdicts(content))
+               ? refuse(Code::kSealedNotAllowed, {hex_fact("content", content)})
+               : kPass;
+}
+
+}  // namespace
+
+bool is_general_without_persons(const ReadView& view, const Context& context,
+                                const std::string& code, const wire::AssetRecord& asset) {
+    return has_no_persons(asset) &&
+           with_all_verdicts(view, context, code, asset).level() == wire::GENERAL;
+}
+
+Verdict check_sealed_offer(const ReadView& view, const Context& context,
+                           const wire::ListingRecord& listing, const Bytes& content) {
+    const Bytes subject = keys::listing(listing.id());
+    if (!is_among_signers(live_statements(view, context.time, {kSealedOfferForm, subject}),
+                          listing.seller()) ||
+        find_call_offer(view, listing.id())) {
+        return refuse(Code::kSealedNotOffered, {fact("listing", listing.id())},
+                      {fact("form", kSealedOfferForm)});
+    }
+    // A free delivery can be settled at once, which would leave no time for a proof. An agreement delivers as it is signed.
+    if (listing.terms().mode() != wire::TRADE_MODE || !listing.terms().has_price()) {
+        return refuse(Code::kSealedNotAllowed, {fact("price", "none")});
+    }
+    const std::vector<std::string> codes = asset_and_sources(view, listing.terms().asset());
+    if (codes.size() - 1 > kSealedSourcesMax) {
+        return refuse(Code::kSealedNotAllowed, {fact("sources", codes.size() - 1)},
+                      {fact("at_most", kSealedSourcesMax)});
+    }
+    SANQUAN_TRY_PASS(require_harmless(view, context, codes));
+    for (const std::string& code : codes) {
+        SANQUAN_TRY_PASS(require_owners_consent(view, context, code));
+    }
+    return require_sealable_content(view, codes.front(), content);
+}
+
+Code decide_sealed_offer(const ReadView& view, const BlockContext& block,
+                         const wire::ListingRecord& listing) {
+    const auto asset = peek<wire::AssetRecord>(view, keys::asset(listing.terms().asset()));
+    const Verdict verdict = check_sealed_offer(view, question_context(block), listing,
+                                               asset ? asset->content() : Bytes());
+    return verdict.refused() ? verdict.refusal().code : Code::kOk;
+}
+
+}  // namespace sanquan::contracts
