@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "client/lib/ledger_client.h"
+#include "client/lib/take_text.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/strict_json.h"
 #include "ledger/crypto/digest.h"
@@ -19,8 +20,11 @@ constexpr std::size_t kDownloadNameBytesMax = 256;
 constexpr std::string_view kRangeUnit = "bytes=";
 
 using DownloadParameter = std::pair<std::string_view, std::string Download::*>;
-constexpr std::array<DownloadParameter, 3> kDownloadParameters{
-    {{"order", &Download::order}, {"grant", &Download::grant}, {"use", &Download::use}}};
+constexpr std::array<DownloadParameter, 5> kDownloadParameters{{{"order", &Download::order},
+                                                                {"grant", &Download::grant},
+                                                                {"use", &Download::use},
+                                                                {"sealed", &Download::sealed},
+                                                                {"calls", &Download::calls}}};
 
 Bytes download_message(const ChainId& chain, const DownloadText& text, TimeMs time,
                        ByteView nonce) {
@@ -28,20 +32,6 @@ Bytes download_message(const ChainId& chain, const DownloadText& text, TimeMs ti
     body.append(text.seller).append("\n").append(text.target).append("\n");
     body.append(text.range).append("\n").append(std::to_string(time.value)).append("\n");
     return domain_message("download", chain, body.append(to_hex(nonce)));
-}
-
-// Removes the text up to and including `separator` from `rest`, and returns what stood before the separator.
-std::string_view take_until(std::string_view& rest, std::string_view separator) {
-    const std::size_t end = std::min(rest.find(separator), rest.size());
-    const std::string_view taken = rest.substr(0, end);
-    rest.remove_prefix(std::min(end + separator.size(), rest.size()));
-    return taken;
-}
-
-// The value of the next "NAME=VALUE, " of an Authorization header; empty if another name stands there.
-std::string_view take_credential(std::string_view& rest, std::string_view prefix) {
-    const std::string_view field = take_until(rest, ", ");
-    return field.starts_with(prefix) ? field.substr(prefix.size()) : std::string_view();
 }
 
 Result<std::string> decode_download_name(std::string_view encoded) {
@@ -142,7 +132,8 @@ Result<Download> parse_download(const DownloadText& text) {
         const auto* known = std::ranges::find(kDownloadParameters, take_until(value, "="),
                                               &DownloadParameter::first);
         if (known == kDownloadParameters.end() || !(download.*known->second).empty()) {
-            return fail(Code::kBadRequest, "the parameters are order, grant and use, once each");
+            return fail(Code::kBadRequest,
+                        "the parameters are order, grant, use, sealed and calls, once each");
         }
         SANQUAN_TRY_ASSIGN(download.*known->second, decode_download_name(value));
     }

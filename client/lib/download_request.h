@@ -1,6 +1,6 @@
 // The signed request for a file: buyers make it, and `sanquan serve` reads it. docs/DELIVERY.md describes the protocol.
 //
-// grammar: GET /v1/files/ASSET [?order=ORDER | ?grant=GRANT] [&use=REFERENCE]
+// grammar: GET /v1/files/ASSET [?order=ORDER | ?grant=GRANT] [&use=REFERENCE] [&sealed=true] [&calls=1]
 //          Authorization: Sanquan-Download key=HEX(encoded public key), ts=MILLISECONDS, nonce=HEX(16 bytes), signature=HEX
 //          signed = domain_message("download", chain, "GET" LF SELLER LF TARGET LF RANGE LF TS LF NONCE)
 // Stateless; any thread.
@@ -22,6 +22,7 @@ constexpr std::string_view kFilesPath = "/v1/files/";
 constexpr std::string_view kSizeHeader = "X-Sanquan-Size";
 constexpr std::string_view kContentHeader = "X-Sanquan-Content";
 constexpr std::string_view kSaltHeader = "X-Sanquan-Salt";
+constexpr std::string_view kSaltBytesHeader = "X-Sanquan-Salt-Bytes";
 
 struct ByteRange {
     std::uint64_t first = 0;
@@ -36,6 +37,8 @@ struct Download {
     std::string grant;
     std::string use;  // reference of the recorded use, if the licence counts or prices its uses
     std::optional<ByteRange> range;
+    std::string sealed = {};  // "true" asks for the order's sealed copy
+    std::string calls = {};   // "1" asks only for the delivery of an order of calls
 };
 
 // The target and the headers, with a fresh nonce. Without a key, the request is unsigned.

@@ -29,7 +29,8 @@ bool states_other_text(const Sale& sale, const std::string& option, const json::
 
 Status check_content(const Context& context, const Sale& sale) {
     const std::string content = member_text(member_object(sale.way, "asset"), "content");
-    if (content.empty() || content == to_hex(sale.fingerprint)) {
+    // An API has no file that could differ.
+    if (sale.is_api() || content.empty() || content == to_hex(sale.fingerprint)) {
         return {};
     }
     return fail(
@@ -73,8 +74,7 @@ Status check_declarations(const Context& context, const SellingParty& party,
         return "sanquan asset revise --asset " + code + " --" + flag + " --reason TEXT" +
                flag_with("as", party.as);
     };
-    const std::string anew = "sanquan sell " + shell_word(sale.name) + " --identifier NEW-NAME" +
-                             flag_with("as", party.as);
+    const std::string anew = sale.command() + " --identifier NEW-NAME" + flag_with("as", party.as);
     const std::string level = member_text(asset, "level");
     // An authority may have raised the level, and the line that registered the file must still work then.
     if (level != "GENERAL" && states_other(sale, "level", level)) {
@@ -159,6 +159,9 @@ Status check_operators_terms(const Context& context, const SellingParty& party, 
     }
     SANQUAN_TRY_ASSIGN(auto planned, planned_listing(context, sale));
     *planned.mutable_price() = sale.listed->price();
+    if (!sale.listed->has_price()) {
+        planned.clear_price();
+    }
     if (planned.SerializeAsString() == sale.listed->SerializeAsString()) {
         return {};
     }

@@ -4,6 +4,7 @@
 
 #include "client/cli/queries/steps_text.h"
 #include "client/cli/sell/publicity.h"
+#include "client/cli/sell/sealed_offer.h"
 #include "client/cli/shell/record_json.h"
 #include "ledger/base/amount.h"
 #include "ledger/codec/json_format.h"
@@ -73,7 +74,8 @@ Status require_price_and_term(const Context& context, const Sale& sale, const Sa
     const bool sets_least_price = std::ranges::any_of(
         moves.operations, [](const auto& move) { return move.grant_right().has_price_min(); });
     if ((sale.listed && !sets_least_price) ||
-        (sale.choices.contains("price") && sale.terms.term_ms != 0)) {
+        ((sale.choices.contains("price") || sale.choices.contains("call-price")) &&
+         sale.terms.term_ms != 0)) {
         return {};
     }
     return fail(Code::kBadRequest,
@@ -103,7 +105,10 @@ void add_grant(const SellingParty& party, const Sale& sale, SaleMoves& moves) {
     if (terms.seller != party.id || is_co_owned(sale)) {
         grant.set_owners_basis_points(terms.seller == party.id ? co_owners_share(terms)
                                                                : terms.owners_share);
-        *grant.mutable_price_min() = terms.price;
+        // Calls alone have a free licence, which a least price would forbid.
+        if (!sale.is_api() || sale.choices.contains("price")) {
+            *grant.mutable_price_min() = terms.price;
+        }
     }
 }
 
@@ -120,7 +125,8 @@ void add_stages(const Sale& sale, SaleMoves& moves) {
             auto& skipping = *add_move(moves, step).mutable_declare_stage_not_needed();
             skipping.set_asset(sale.file.asset);
             skipping.set_stage(stage);
-            skipping.set_reason("The file is sold as it was registered.");
+            skipping.set_reason(sale.is_api() ? "The data is sold as it was registered."
+                                              : "The file is sold as it was registered.");
         }
     }
 }
@@ -170,6 +176,28 @@ void set_uses(std::uint64_t uses, wire::CreateListing& listing) {
         count.set_left_operand("count");
         count.set_operator_("lteq");
         count.add_right_operand(std::to_string(uses));
+    }
+}
+
+void set_calls(const Sale& sale, wire::CreateListing& listing) {
+    const wire::CallOffer& chosen = sale.terms.calls;
+    const bool is_new = !listing.has_calls();
+    wire::CallOffer& offer = *listing.mutable_calls();
+    if (is_new || is_chosen(sale, "route")) {
+        *offer.mutable_routes() = chosen.routes();
+    }
+    if (is_new || is_chosen(sale, "window")) {
+        offer.set_window(chosen.window());
+    }
+    if (is_chosen(sale, "call-price")) {
+        *offer.mutable_price() = chosen.price();
+        offer.set_per_calls(chosen.per_calls());
+    }
+    listing.set_mode(listing.has_price() ? wire::TRADE_MODE : wire::AUTHORISE_MODE);
+    if (!listing.has_price()) {
+        listing.clear_split();
+    } else if (listing.split().empty()) {
+        set_split(sale, listing);
     }
 }
 
@@ -333,6 +361,9 @@ Result<wire::CreateListing> planned_listing(const Context& context, const Sale& 
         is_chosen(sale, "exchange")) {
         set_split(sale, listing);
     }
+    if (sale.is_api()) {
+        set_calls(sale, listing);
+    }
     return listing;
 }
 
@@ -353,6 +384,9 @@ Result<SaleMoves> next_moves(const Context& context, const SellingParty& party, 
     // Each owner consents for itself, so this never joins the moves that the co-owners must sign.
     if (auto consent = missing_consent(party, sale)) {
         add_move(moves, "sample") = *std::move(consent);
+    }
+    SANQUAN_TRY(add_sealed_moves(context, party, sale, moves));
+    if (!moves.steps.empty()) {
         return moves;
     }
     const OwnerShares owners = owners_of(sale);

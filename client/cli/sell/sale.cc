@@ -7,13 +7,16 @@
 
 #include "client/cli/operations/file_digest.h"
 #include "client/cli/operations/operation_fields.h"
+#include "client/cli/sell/api_sale.h"
 #include "client/cli/sell/publicity.h"
+#include "client/cli/sell/sealed_offer.h"
 #include "client/cli/serve/fingerprints.h"
 #include "client/cli/serve/open_file.h"
 #include "client/cli/serve/samples.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
+#include "client/cli/shell/shell_word.h"
 #include "client/cli/shell/write_file.h"
 #include "client/formats/catalogues/vocabulary.h"
 #include "client/formats/sheets/cell_values.h"
@@ -279,7 +282,7 @@ void place_text(const std::string& text, const std::string& chinese, wire::Text&
 
 void describe_dataset(const SellingParty& party, Sale& sale) {
     const std::filesystem::path name =
-        (sale.file.store.empty() ? sale.file.path : std::filesystem::path(sale.file.object))
+        (sale.file.object.empty() ? sale.file.path : std::filesystem::path(sale.file.object))
             .filename();
     sale.choices.emplace("identifier", name.string());
     wire::Dataset& dataset = *sale.registration.mutable_dataset();
@@ -296,7 +299,8 @@ void describe_dataset(const SellingParty& party, Sale& sale) {
     dataset.set_publisher(member_text(names, member_text(names, "en").empty() ? "zh" : "en"));
     const std::string type =
         name.has_extension() ? forms::usual_media_type(name.extension().string().substr(1)) : "";
-    dataset.set_media_type(type.empty() ? "application/octet-stream" : type);
+    const char* usual_type = sale.is_api() ? "application/json" : "application/octet-stream";
+    dataset.set_media_type(type.empty() ? usual_type : type);
     wire::AccessLevel access = wire::PUBLIC;
     wire::AccessLevel_Parse(sale.choice("access"), &access);
     dataset.set_access(access);
@@ -321,19 +325,24 @@ Status name_owners(Context& context, const SellingParty& party, Sale& sale) {
 
 }  // namespace
 
+std::string Sale::command() const {
+    return (is_api() ? "sanquan sell --api " : "sanquan sell ") + shell_word(name);
+}
+
 Status describe_sale(Context& context, const SellingParty& party, Sale& sale) {
     std::string missing;
     const bool is_government = member_text(party.record, "kind") == "GOVERNMENT_BODY";
     // A government body's data is mostly public data, which the law treats differently, so it must say which it is.
     for (const std::string option : {"sector", "price", "term", "source"}) {
-        if (!sale.choices.contains(option) && (option != "source" || is_government)) {
+        if (!sale.choices.contains(option) && (option != "source" || is_government) &&
+            (option != "price" || !sale.is_api())) {
             missing += " --" + option;
         }
     }
     if (!missing.empty()) {
         return fail(Code::kBadRequest,
-                    context.say("the first sale of a file needs{0}; see `sanquan sell --help`",
-                                "首次出售该文件须指定{0}；见 `sanquan sell --help`", missing));
+                    context.say("the first sale needs{0}; see `sanquan sell --help`",
+                                "首次出售须指定{0}；见 `sanquan sell --help`", missing));
     }
     wire::RegisterAsset& registration = sale.registration;
     registration.Clear();
@@ -375,11 +384,13 @@ Status prepare_sale(Context& context, const SellingParty& party, const LostFiles
     sale.file.asset = sale.choice("asset");
     SANQUAN_TRY(settle_words(context, sale));
     SANQUAN_TRY(read_terms(context, party, sale));
+    SANQUAN_TRY(read_api_terms(context, party, sale));
     SANQUAN_TRY(read_sample(context, sale));
     // Hashing may take minutes, so every choice is checked first.
     SANQUAN_TRY(sale.file.asset.empty() ? describe_sale(context, party, sale)
                                         : name_owners(context, party, sale));
-    SANQUAN_TRY(take_fingerprint(context, party, sale));
+    SANQUAN_TRY(sale.is_api() ? Status() : take_fingerprint(context, party, sale));
+    SANQUAN_TRY(prepare_sealed_offer(context, party, sale));
     sale.registration.set_content(sale.fingerprint);
     return {};
 }
@@ -416,7 +427,10 @@ Status save_sale(const SellingParty& party, const Sale& sale) {
     if (is_served_here && !sale.sample.empty()) {
         SANQUAN_TRY(save_sample(party.folder, sale.file.asset, sale.sample));
     }
-    return is_served_here ? add_served_files(party.folder, {sale.file}) : Status();
+    if (!is_served_here) {
+        return {};
+    }
+    return sale.is_api() ? save_api(party, sale) : add_served_files(party.folder, {sale.file});
 }
 
 }  // namespace sanquan::cli

@@ -1,4 +1,4 @@
-// One file on its way to a listing: what the user chose, what that means, and how far the ledger has come.
+// One file or API on its way to a listing: what the user chose, what that means, and how far the ledger has come.
 #pragma once
 
 #include <boost/json/object.hpp>
@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "client/cli/serve/served_apis.h"
 #include "client/cli/serve/served_files.h"
 #include "client/cli/shell/command.h"
 #include "ledger/codec/state_asset.pb.h"
@@ -16,7 +17,7 @@
 
 namespace sanquan::cli {
 
-// As typed, by the name of the option. Lists are joined by commas.
+// As typed, by the name of the option. Lists are joined by commas, and routes by line breaks.
 using SaleChoices = std::map<std::string, std::string>;
 
 // The organisation that runs the command.
@@ -42,6 +43,14 @@ struct SaleTerms {
     std::string exchange;
     std::uint32_t fee = 0;
     wire::SplitShare tax;
+    wire::CallOffer calls;
+};
+
+// What the ledger says about sealed delivery.
+struct SealedOffer {
+    std::string state;  // the listing's: OK, or the code that refuses a sealed order
+    bool was_offered = false;
+    std::set<std::string> consenting;
 };
 
 struct Sale {
@@ -54,18 +63,23 @@ struct Sale {
     SaleTerms terms = {};
     wire::RegisterAsset registration = {};  // only the owners, unless the file may be new
     std::filesystem::path moved_from = {};
+    ApiText api = {};  // if the party serves calls; `file.object` is then the API's name
 
     boost::json::object way = {};  // the node's answer about its steps
     std::optional<wire::CreateListing> listed = {};
     std::optional<wire::RevenueTermsRecord> granted = {};  // of a grant that binds other parties
     bool is_public = false;                                // visitors see its listing
     std::set<std::string> consenting = {};  // the owners who have consented to the sample
+    SealedOffer sealed = {};
     std::string same_content_as = {};
     std::string draft = {};  // waits for the other owners
     std::vector<std::string> signed_steps = {};
     std::optional<Error> failure = {};
     boost::json::object refusal = {};  // the result of the refused operation
 
+    [[nodiscard]] bool is_api() const { return choices.contains("api"); }
+    // How `sanquan sell` is told of it.
+    [[nodiscard]] std::string command() const;
     [[nodiscard]] std::string choice(const std::string& option) const {
         const auto found = choices.find(option);
         return found == choices.end() ? std::string() : found->second;

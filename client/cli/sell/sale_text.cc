@@ -4,8 +4,10 @@
 #include <boost/json/array.hpp>
 
 #include "client/cli/queries/steps_text.h"
+#include "client/cli/sell/api_sale.h"
 #include "client/cli/sell/moves.h"
 #include "client/cli/sell/publicity.h"
+#include "client/cli/sell/sealed_offer.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/money_text.h"
 #include "client/cli/shell/record_json.h"
@@ -27,6 +29,9 @@ std::string percent_text(std::uint32_t basis_points) {
 }
 
 std::string price_text(const Context& context, const wire::Money& price) {
+    if (price.currency().empty()) {
+        return context.say("no charge", "免费");
+    }
     return context.directory().money(member_text(to_json(price), "amount"), price.currency());
 }
 
@@ -106,11 +111,16 @@ void add_offer_lines(const Context& context, const SellingParty& party, const Sa
     if (sale.terms.seller != party.id) {
         lines.emplace_back(
             context.say("operator", "经营方"),
-            context.say("{0} sells it for at least {1}; the owners get {2} (--owners-share)",
-                        "由 {0} 以不低于 {1} 的价格出售；所有权人分得 {2}（--owners-share）",
-                        directory.organisation(sale.terms.seller),
-                        price_text(context, sale.terms.price),
-                        percent_text(sale.terms.owners_share)));
+            sale.terms.price.currency().empty()
+                ? context.say("{0} sets the price; the owners get {1} (--owners-share)",
+                              "由 {0} 定价出售；所有权人分得 {1}（--owners-share）",
+                              directory.organisation(sale.terms.seller),
+                              percent_text(sale.terms.owners_share))
+                : context.say("{0} sells it for at least {1}; the owners get {2} (--owners-share)",
+                              "由 {0} 以不低于 {1} 的价格出售；所有权人分得 {2}（--owners-share）",
+                              directory.organisation(sale.terms.seller),
+                              price_text(context, sale.terms.price),
+                              percent_text(sale.terms.owners_share)));
         return;
     }
     if (sale.listed) {
@@ -121,6 +131,7 @@ void add_offer_lines(const Context& context, const SellingParty& party, const Sa
                                        price_text(context, sale.listed->price())));
     }
     lines.emplace_back(context.say("licence", "许可"), licence_text(context, sale, listing));
+    std::ranges::move(api_preview(context, sale, listing.calls()), std::back_inserter(lines));
     std::string split;
     for (const wire::SplitShare& share : listing.split()) {
         split += (split.empty() ? "" : ", ") +
@@ -133,7 +144,7 @@ void add_offer_lines(const Context& context, const SellingParty& party, const Sa
     if (stage != "PROCESSED" && stage != "TRADED" && stage != "APPLIED" &&
         sale.choice("source") != "PERSONAL_DATA") {
         lines.emplace_back(context.say("processing", "处理加工"),
-                           context.say("none: the file is sold as it is", "无：文件按原样出售"));
+                           context.say("none: the data is sold as it is", "无：数据按原样出售"));
     }
 }
 
@@ -170,8 +181,7 @@ json::object with_own_commands(const SellingParty& party, const Sale& sale) {
         if (member_text(step, "command").starts_with("sanquan sell ")) {
             const bool is_own =
                 sale.terms.seller == party.id || member_text(step, "role") == "owner";
-            step["command"] =
-                is_own ? "sanquan sell " + shell_word(sale.name) : operators_command(sale);
+            step["command"] = is_own ? sale.command() : operators_command(sale);
         }
         steps.push_back(std::move(step));
     }
@@ -221,7 +231,12 @@ std::string what_follows(Context& context, const SellingParty& party, const Sale
         shown.name = "FILE";
     }
     std::string text = steps_text(context, with_own_commands(party, shown));
-    if (!party.server.empty() && sale.listed && sale.terms.seller == party.id) {
+    const bool needs_server = !party.server.empty() && sale.listed && sale.terms.seller == party.id;
+    if (needs_server && sale.is_api()) {
+        text += context.say("  Nobody can call it until your server {0} has a copy of {1}.\n",
+                            "  须先将 {1} 复制到服务器 {0}，买方才能调用。\n",
+                            visible(party.server), visible((party.folder / kApisFolder).string()));
+    } else if (needs_server) {
         text += context.say(
             "  Nobody can buy it until your server {0} has the file, and its entry from {1}.\n",
             "  须先将该文件及其在 {1} 中的条目复制到服务器 {0}，买方才能购买。\n",
@@ -233,13 +248,14 @@ std::string what_follows(Context& context, const SellingParty& party, const Sale
 }  // namespace
 
 std::string operators_command(const Sale& sale) {
-    std::string command = "sanquan sell " + shell_word(sale.name);
-    for (const std::string option :
-         {"price", "term", "purpose", "uses", "fee", "tax", "exchange", "until", "salt"}) {
+    std::string command = sale.command();
+    for (const std::string option : {"price", "term", "purpose", "uses", "fee", "tax", "exchange",
+                                     "until", "salt", "call-price", "window"}) {
         command += flag_with(option, sale.choice(option));
     }
     return command + flag_with("asset", sale.file.asset) +
-           (sale.choices.contains("public") ? " --public" : "");
+           (sale.choices.contains("public") ? " --public" : "") +
+           (sale.choices.contains("sealed") ? " --sealed" : "");
 }
 
 bool is_on_sale(const Sale& sale) {
@@ -265,6 +281,7 @@ std::string sales_preview(Context& context, const SellingParty& party,
         }
         add_offer_lines(context, party, sale, lines);
         add_publicity_lines(context, sale, lines);
+        lines.emplace_back(context.say("sealed", "密封交付"), sealed_preview(context, sale));
         PreviewLines news = lines;
         std::erase_if(news, [&](const auto& line) { return std::ranges::count(above, line) > 0; });
         text += paint(context, 'b', visible(sale.name)) +
@@ -280,7 +297,9 @@ std::string sales_report(Context& context, const SellingParty& party,
     std::vector<std::pair<std::string, std::string>> groups;  // what follows, and for which files
     for (const Sale& sale : sales) {
         const std::string next = what_follows(context, party, sale, sales.size() > 1) +
-                                 (sale.failure ? "" : sample_advice(context, party, sale));
+                                 (sale.failure ? ""
+                                               : sample_advice(context, party, sale) +
+                                                     sealed_offer_advice(context, sale));
         auto group =
             std::ranges::find_if(groups, [&](const auto& one) { return one.first == next; });
         if (group == groups.end()) {
@@ -306,6 +325,7 @@ json::object sales_json(const std::vector<Sale>& sales) {
             {"steps", json::array(steps.begin(), steps.end())}};
         for (const auto& [name, id] :
              {std::pair{"asset", sale.file.asset}, std::pair{"draft", sale.draft},
+              std::pair{"sealed", sale.choices.contains("sealed") ? sale.sealed.state : ""},
               std::pair{"listing", member_text(sale.way, "listing")}}) {
             if (!id.empty()) {
                 shown[name] = id;

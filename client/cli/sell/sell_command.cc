@@ -6,6 +6,7 @@
 #include <memory>
 #include <thread>
 
+#include "client/cli/sell/api_sale.h"
 #include "client/cli/sell/sale_files.h"
 #include "client/cli/sell/sale_text.h"
 #include "client/cli/sell/selling.h"
@@ -38,6 +39,7 @@ struct SellFlags {
     bool dry_run = false;
     bool again = false;
     bool is_public = false;
+    bool is_sealed = false;
 };
 
 struct SellOption {
@@ -80,6 +82,19 @@ constexpr auto kSellOptions = std::to_array<SellOption>({
      "样例表格（至多 64 KiB），全体所有权人同意后向任何人展示"},
     {"salt", "Salt of the fingerprint, hexadecimal; personal data gets a random one",
      "指纹的盐值，十六进制；个人数据自动生成"},
+    {"api", "Sell calls to your HTTP service under this name, instead of a file",
+     "以此名称出售本方 HTTP 服务的调用，而非文件"},
+    {"url", "Where `sanquan serve` reaches that service; buyers never see it",
+     "`sanquan serve` 访问该服务的地址，买方不可见"},
+    {"route", "'[NAME=]GET /PATH [ABOUT]', or with POST; may be repeated",
+     "'[名称=]GET /路径 [说明]'，也可用 POST；可多次指定", true},
+    {"call-price", "Price of one call, such as 0.002:CNY", "每次调用的价格，如 0.002:CNY"},
+    {"window", "Calls that a buyer signs for ahead, and may run at once (default: 100)",
+     "买方可预签并同时发起的调用次数（默认 100）"},
+    {"header-file", "Secret headers for the service, a NAME: VALUE on each line",
+     "发给该服务的保密请求头，每行一条 名称: 值"},
+    {"ca-file", "Authority of the service's certificate (default: the system's)",
+     "该服务证书的签发机构（默认用系统信任的机构）"},
 });
 
 Result<SellingParty> load_party(Context& context, const SellFlags& flags) {
@@ -122,27 +137,40 @@ Status check_named_parties(Context& context, const SaleChoices& choices) {
     return {};
 }
 
+Result<std::vector<Sale>> named_sales(Context& context, const SellFlags& flags,
+                                      const SaleChoices& choices) {
+    const std::array given{!flags.files.empty(), !flags.table.empty(), choices.contains("api")};
+    if (std::ranges::count(given, true) != 1) {
+        return fail(Code::kBadRequest,
+                    context.say("give files, a folder, --table or --api; see `sanquan sell --help`",
+                                "请指定文件、目录、--table 或 --api；见 `sanquan sell --help`"));
+    }
+    if (choices.contains("api")) {
+        SANQUAN_TRY_ASSIGN(auto sale, sale_of_api(context, choices));
+        return std::vector{std::move(sale)};
+    }
+    return flags.table.empty()
+               ? sales_of_files(context, flags.files, choices)
+               : sales_of_table(context, flags.table, flags.encoding, flags.sheet, choices);
+}
+
 Result<std::vector<Sale>> load_sales(Context& context, const SellingParty& party,
                                      const SellFlags& flags) {
-    if (flags.files.empty() == flags.table.empty()) {
-        return fail(Code::kBadRequest,
-                    context.say("give files, a folder or --table; see `sanquan sell --help`",
-                                "请指定文件、目录或 --table；见 `sanquan sell --help`"));
-    }
     SaleChoices choices;
     for (const auto& [option, values] : flags.choices) {
+        const char* separator = option == "route" ? "\n" : ",";
         for (const std::string& value : values) {
-            choices[option] += (choices[option].empty() ? "" : ",") + value;
+            choices[option] += (choices[option].empty() ? "" : separator) + value;
         }
+    }
+    if (flags.is_sealed) {
+        choices["sealed"] = "yes";
     }
     if (flags.is_public) {
         choices["public"] = "yes";
     }
     SANQUAN_TRY(check_named_parties(context, choices));
-    SANQUAN_TRY_ASSIGN(auto sales, flags.table.empty()
-                                       ? sales_of_files(context, flags.files, choices)
-                                       : sales_of_table(context, flags.table, flags.encoding,
-                                                        flags.sheet, choices));
+    SANQUAN_TRY_ASSIGN(auto sales, named_sales(context, flags, choices));
     const LostFiles lost = load_lost_files(party);
     for (Sale& sale : sales) {
         if (const Status prepared = prepare_sale(context, party, lost, sale); !prepared) {
@@ -300,6 +328,9 @@ void add_sell_switches(Subcommand& command, const Context& context, SellFlags& f
     command.add_flag(
         "--public", flags.is_public,
         context.say("Show the offer to visitors of the shop", "向商城的访客展示此挂牌"));
+    command.add_flag("--sealed", flags.is_sealed,
+                     context.say("Offer sealed delivery; a proof discloses 16 KiB of the file",
+                                 "提供密封交付；举证会披露文件中的 16 KiB 内容"));
     command.add_flag("--wait", flags.wait,
                      context.say("Go on until the listing is open", "持续办理，直至挂牌生效"));
     command.add_flag(
@@ -316,8 +347,8 @@ void add_sell_switches(Subcommand& command, const Context& context, SellFlags& f
 void add_sell_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<SellFlags>();
     auto* command = app.add_subcommand(
-        "sell", context.say("Offer licences for a file; run it again to continue",
-                            "出售文件的使用许可；再次执行即可继续办理"));
+        "sell", context.say("Offer licences for a file or an API; run it again to continue",
+                            "出售文件或接口的使用许可；再次执行即可继续办理"));
     command->add_option(
         "files", flags->files,
         context.say("Files, a folder, or s3://STORE/OBJECT", "文件、目录或 s3://存储名/对象名"));
@@ -338,15 +369,20 @@ void add_sell_command(Subcommand& app, Context& context) {
             "replace your listing;\nwhat cannot change is refused.\nA table has the column file, "
             "and may have title, title_zh, "
             "description, description_zh, sector, price,\ncurrency, term, purpose, uses, source, "
-            "level, access, identifier and asset. Its prices are in whole units.\n",
+            "level, access, identifier and asset. Its prices are in whole units.\n"
+            "An API costs --call-price for each call, or --price for a package of --uses calls.\n",
             "首次出售须指定 --sector、--price 与 "
             "--term，此后无须重复；给出新条件即重新挂牌，无法变更的将予拒绝。\n"
             "表格须有“文件”列，可有名称、描述、行业、价格、币种、期限、用途、次数、数据类别、级别、"
-            "标识、资产编码等列；价格以元为单位。\n") +
-        example_footer(context,
-                       "sanquan sell rain.csv --title 'Daily rainfall' --sector Tourism --price "
-                       "500.00:CNY --term 90d --as platform-company\n"
-                       "  sanquan sell rain.csv --as platform-company"));
+            "标识、资产编码等列；价格以元为单位。\n"
+            "接口可按 --call-price 逐次计费，或以 --price 出售含 --uses 次调用的套餐。\n") +
+        example_footer(
+            context,
+            "sanquan sell rain.csv --title 'Daily rainfall' --sector Tourism --price "
+            "500.00:CNY --term 90d --as platform-company\n"
+            "  sanquan sell rain.csv --as platform-company\n"
+            "  sanquan sell --api weather --url http://127.0.0.1:8080 --route 'GET /v1/rain' "
+            "--call-price 0.002:CNY --sector Tourism --term 30d --as platform-company"));
     on_call(command, context, [&context, flags] { return sell_files(context, *flags); });
 }
 

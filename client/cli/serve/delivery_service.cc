@@ -1,46 +1,18 @@
 #include "client/cli/serve/delivery_service.h"
 
 #include <algorithm>
+#include <boost/json/serialize.hpp>
 
+#include "client/cli/serve/ledger_office.h"
 #include "client/cli/serve/samples.h"
-#include "client/cli/shell/problem_document.h"
+#include "client/cli/serve/served_apis.h"
+#include "client/cli/serve/service_problem.h"
 
 namespace sanquan::cli {
 namespace {
 
 // Anybody may ask whether the service is ready, so the ledger is asked at most this often.
 constexpr std::chrono::milliseconds kReadyInterval{250};
-
-unsigned delivery_status(Code code) {
-    static const std::map<Code, unsigned> statuses{
-        {Code::kBadRequest, 400},      {Code::kAuthenticationRequired, 401},
-        {Code::kRequestStale, 401},    {Code::kAuthenticationFailed, 401},
-        {Code::kRequestReplayed, 401}, {Code::kNoSuchResource, 404},
-        {Code::kFileNotServed, 404},   {Code::kMethodNotAllowed, 405},
-        {Code::kFileChanged, 409},     {Code::kRangeInvalid, 416},
-        {Code::kRateLimited, 429}};
-    if (const auto found = statuses.find(code); found != statuses.end()) {
-        return found->second;
-    }
-    return info(code).group == CodeGroup::kOperating ? 503 : 403;
-}
-
-ServerResponse delivery_problem(const ServerRequest& request, const Error& error,
-                                boost::json::object members = {}) {
-    const unsigned status = delivery_status(error.code);
-    ServerResponse response{
-        status,
-        {{"Content-Type", "application/problem+json"}},
-        problem_document(error, status, request.language.starts_with("zh"), std::move(members))};
-    if (status == 429 || status == 503) {
-        response.headers.emplace_back("Retry-After", "1");
-    } else if (status == 401) {
-        response.headers.emplace_back("WWW-Authenticate", "Sanquan-Download");
-    } else if (status == 405) {
-        response.headers.emplace_back("Allow", "GET");
-    }
-    return response;
-}
 
 ServerResponse plain_response(std::string text) {
     return {200, {{"Content-Type", "text/plain; charset=utf-8"}}, std::move(text)};
@@ -70,6 +42,10 @@ DeliveryService::DeliveryService(DeliverySettings settings, const SigningKey& de
       limits_(settings_.downloads_per_buyer),
       shelf_(settings_.folder, log) {}
 
+std::unique_ptr<CallOffice> DeliveryService::make_call_office() {
+    return make_ledger_office(settings_.folder, ledger_, limits_, log_);
+}
+
 ServerResponse DeliveryService::answer(const ServerRequest& request) {
     if (request.method != "GET") {
         return delivery_problem(request, {Code::kMethodNotAllowed, "use GET"});
@@ -86,7 +62,11 @@ ServerResponse DeliveryService::answer(const ServerRequest& request) {
     auto response = answer_download(attempt);
     if (response) {
         attempt.parts.logged.status = response->status;
-        response->body = make_file_body(std::move(attempt.parts), ledger_, log_);
+        if (attempt.parts.source) {
+            response->body = make_file_body(std::move(attempt.parts), ledger_, log_);
+        } else {
+            log_.record(attempt.parts.logged);
+        }
         return *std::move(response);
     }
     attempt.parts.logged.status = delivery_status(response.error().code);
@@ -139,6 +119,10 @@ Status DeliveryService::check_offered(std::string_view query) {
     const std::string target = std::string(client::kFilesPath).append(query.substr(0, end));
     SANQUAN_TRY_ASSIGN(const auto download, client::parse_download({{}, target, {}}));
     const std::string content(query.substr(std::min(end + kContent.size(), query.size())));
+    if (content.empty() && has_served_api(settings_.folder, download.asset)) {
+        SANQUAN_TRY(load_served_api(settings_.folder, download.asset, log_));
+        return {};
+    }
     SANQUAN_TRY(shelf_.open(download.asset, content));
     return {};
 }
@@ -210,7 +194,9 @@ Result<ServerResponse> DeliveryService::answer_download(Attempt& attempt) {
     SANQUAN_TRY_ASSIGN(
         parts.place,
         limits_.take_download(access.signer.empty() ? attempt.request.peer : access.signer));
-    SANQUAN_TRY_ASSIGN(auto response, prepare_file(attempt, access));
+    const client::Download& download = parts.question.download;
+    SANQUAN_TRY_ASSIGN(auto response, download.calls.empty() ? prepare_file(attempt, access)
+                                                             : prepare_api(download, access));
     // ORDER: the delivery is recorded after the file has proved readable, and before its first byte is sent.
     if (access.must_deliver) {
         SANQUAN_TRY_ASSIGN(access, ledger_.deliver(parts.question, parts.logged.recorded_delivery));
@@ -222,10 +208,25 @@ Result<ServerResponse> DeliveryService::answer_download(Attempt& attempt) {
     return response;
 }
 
+// An API has no file. Delivering it means that the service is ready for its calls.
+Result<ServerResponse> DeliveryService::prepare_api(const client::Download& download,
+                                                    const AccessAnswer& access) {
+    SANQUAN_TRY(load_served_api(settings_.folder, download.asset, log_));
+    return ServerResponse{200,
+                          {{"Content-Type", "application/json"}},
+                          boost::json::serialize(boost::json::object{
+                              {"order", download.order}, {"fingerprint", access.fingerprint}})};
+}
+
 Result<ServerResponse> DeliveryService::prepare_file(Attempt& attempt, const AccessAnswer& access) {
     const client::Download& download = attempt.parts.question.download;
     SANQUAN_TRY_ASSIGN(auto file, shelf_.open(download.asset, access.fingerprint));
+    const std::size_t salt_bytes = file.salt.size();
+    SANQUAN_TRY(download.sealed.empty() ? Status() : sealed_.seal(download, access, file));
     ServerResponse response = file_head(file, access.fingerprint);
+    if (salt_bytes > file.salt.size()) {  // it is inside the sealed copy
+        response.headers.emplace_back(client::kSaltBytesHeader, std::to_string(salt_bytes));
+    }
     const std::uint64_t size = file.source->facts().size;
     const std::uint64_t first = download.range ? download.range->first : 0;
     if (download.range) {

@@ -9,6 +9,7 @@
 #include "client/cli/serve/file_body.h"
 #include "client/cli/serve/file_shelf.h"
 #include "client/cli/serve/replay_guard.h"
+#include "client/cli/serve/sealed/sealed_service.h"
 
 namespace sanquan::cli {
 
@@ -24,6 +25,9 @@ class DeliveryService {
     DeliveryService(DeliverySettings settings, const SigningKey& delivery_key, ServiceLog& log);
 
     ServerResponse answer(const ServerRequest& request);
+
+    // Paid calls share the service's ledger link, limits and log. The service must outlive the office.
+    std::unique_ptr<CallOffice> make_call_office();
 
   private:
     // A download on its way through the checks.
@@ -42,6 +46,8 @@ class DeliveryService {
 
     Result<ServerResponse> answer_download(Attempt& attempt);
     Status identify(Attempt& attempt);
+    Result<ServerResponse> prepare_api(const client::Download& download,
+                                       const AccessAnswer& access);
     Result<ServerResponse> prepare_file(Attempt& attempt, const AccessAnswer& access);
 
     DeliverySettings settings_;
@@ -50,6 +56,7 @@ class DeliveryService {
     ReplayGuard replays_;
     BuyerLimits limits_;
     FileShelf shelf_;
+    SealedService sealed_{settings_.folder, ledger_, shelf_, log_};
     std::mutex ready_mutex_;
     SteadyTime ready_checked_;
     Status ready_;

@@ -18,11 +18,16 @@ constexpr std::chrono::minutes kDeliveryReuse{4};
 constexpr int kStaleHeartbeats = 3;
 
 std::string access_target(const AccessQuestion& question) {
+    if (!question.meter.empty()) {
+        return "/v1/access?meter=" + client::encode_segment(question.meter);
+    }
     const client::Download& download = question.download;
     std::string target = "/v1/access?asset=" + client::encode_segment(download.asset);
     for (const auto& [name, value] : {std::pair("order", download.order),
                                       {"grant", download.grant},
                                       {"use", download.use},
+                                      {"sealed", download.sealed},
+                                      {"calls", download.calls},
                                       {"sample", question.is_sample ? "true" : ""},
                                       {"key", question.key ? question.key->hex() : ""}}) {
         if (!value.empty()) {
@@ -40,6 +45,9 @@ bool is_true_member(const boost::json::object& object, std::string_view name) {
 // SECURITY: whoever is not the holder learns nothing about the order, not even that this seller has it.
 Code access_code(const boost::json::object& body, const AccessQuestion& question,
                  const std::string& seller) {
+    if (!question.meter.empty() && member_text(body, "seller") != seller) {
+        return Code::kMeterUnknown;
+    }
     if (!question.download.order.empty() || !question.download.grant.empty()) {
         const std::string signer = member_text(member_object(body, "signer"), "organisation");
         if (signer.empty()) {
@@ -140,6 +148,9 @@ Result<AccessAnswer> LedgerLink::ask(const AccessQuestion& question) {
                         is_true_member(body, "deliver"),
                         is_true_member(body, "metered"),
                         asked + kAnswerLifetime};
+    if (answer.code != Code::kMeterUnknown) {
+        answer.meter = member_object(body, "meter");
+    }
     if (const std::uint64_t until_ms = member_number(body, "until_ms"); until_ms != 0) {
         const std::uint64_t left_ms = std::min<std::uint64_t>(
             until_ms - std::min(until_ms, asked_ms), kAnswerLifetime.count());
@@ -160,6 +171,39 @@ Status LedgerLink::check_ready() {
     return {};
 }
 
+Result<client::SignedTransaction> LedgerLink::sign_all(std::vector<wire::Operation> operations,
+                                                       std::optional<TimeMs> until) {
+    client::TransactionBuilder builder(settings_.chain, settings_.seller);
+    {
+        const std::scoped_lock lock(mutex_);
+        builder.ledger_time(block_time_);
+    }
+    if (until) {
+        builder.valid_until(*until);
+    }
+    if (operations.size() > 1) {
+        builder.mode(wire::ATOMIC);
+    }
+    for (wire::Operation& operation : operations) {
+        builder.add(std::move(operation));
+    }
+    SANQUAN_TRY_ASSIGN(const auto built, builder.build());
+    return client::sign_transaction(built, {&key_});
+}
+
+Result<client::SubmitAnswer> LedgerLink::submit(const client::SignedTransaction& transaction) {
+    client::SubmitAnswer outcome;
+    SANQUAN_TRY(try_nodes([&](client::LedgerClient& node) -> Status {
+        auto answer = node.submit(transaction, client::Stage::kFinal, kDeliveryTimeout);
+        if (!answer || answer->stage == "admitted") {
+            return ledger_unavailable(answer ? Code::kTimeout : answer.error().code);
+        }
+        outcome = *std::move(answer);
+        return {};
+    }));
+    return outcome;
+}
+
 Status LedgerLink::sign_delivery(Delivery& delivery, const std::string& order,
                                  const std::string& fingerprint) {
     const auto now = std::chrono::steady_clock::now();
@@ -169,13 +213,7 @@ Status LedgerLink::sign_delivery(Delivery& delivery, const std::string& order,
     wire::Operation operation;
     operation.mutable_deliver()->set_order(order);
     SANQUAN_TRY_ASSIGN(*operation.mutable_deliver()->mutable_delivered(), from_hex(fingerprint));
-    client::TransactionBuilder builder(settings_.chain, settings_.seller);
-    {
-        const std::scoped_lock lock(mutex_);
-        builder.ledger_time(block_time_);
-    }
-    SANQUAN_TRY_ASSIGN(const auto built, builder.add(std::move(operation)).build());
-    SANQUAN_TRY_ASSIGN(delivery.transaction, client::sign_transaction(built, {&key_}));
+    SANQUAN_TRY_ASSIGN(delivery.transaction, sign(std::move(operation)));
     delivery.order = order;
     delivery.reusable_until = now + kDeliveryReuse;
     return {};
@@ -190,15 +228,8 @@ Result<AccessAnswer> LedgerLink::deliver(const AccessQuestion& question, bool& r
         return before;
     }
     SANQUAN_TRY(sign_delivery(delivery, order, before->fingerprint));
-    SANQUAN_TRY(try_nodes([&](client::LedgerClient& node) -> Status {
-        const auto answer =
-            node.submit(delivery.transaction, client::Stage::kFinal, kDeliveryTimeout);
-        if (!answer) {
-            return ledger_unavailable(answer.error().code);
-        }
-        recorded = answer->accepted;
-        return {};
-    }));
+    SANQUAN_TRY_ASSIGN(const auto outcome, submit(delivery.transaction));
+    recorded = outcome.accepted;
     delivery.order.clear();
     auto after = ask(question);
     if (after && after->code == Code::kOk && after->must_deliver) {

@@ -1,4 +1,4 @@
-// The delivery service's questions to the ledger, and the deliveries that it records. Calls block; any thread.
+// The delivery service's questions to the ledger, and the transactions that it sends. Calls block; any thread.
 //
 // It believes only a node whose newest block is recent, and not older than one that it has already seen.
 #pragma once
@@ -24,6 +24,7 @@ struct AccessQuestion {
     client::Download download;
     std::optional<KeyId> key;  // that signed the request
     bool is_sample = false;
+    std::string meter = {};  // instead of a download
 };
 
 // The answer of /v1/access.
@@ -35,6 +36,7 @@ struct AccessAnswer {
     bool must_deliver = false;
     bool is_metered = false;
     SteadyTime good_until;  // no byte may be sent on this answer after that
+    boost::json::object meter = {};
 };
 
 struct LedgerLinkSettings {
@@ -59,6 +61,20 @@ class LedgerLink {
     // Whether a current ledger accepts the delivery key. kLedgerUnavailable.
     Status check_ready();
 
+    // What a current node answers. kLedgerUnavailable.
+    Result<boost::json::object> get_current(const std::string& target);
+
+    // A transaction of the delivery key. Its operations take effect together.
+    Result<client::SignedTransaction> sign_all(std::vector<wire::Operation> operations,
+                                               std::optional<TimeMs> until = {});
+    Result<client::SignedTransaction> sign(wire::Operation operation,
+                                           std::optional<TimeMs> until = {}) {
+        return sign_all({std::move(operation)}, until);
+    }
+
+    // Waits until it is final. kLedgerUnavailable leaves the outcome open.
+    Result<client::SubmitAnswer> submit(const client::SignedTransaction& transaction);
+
   private:
     using Clients = std::vector<client::LedgerClient>;  // one for each node
 
@@ -72,7 +88,6 @@ class LedgerLink {
 
     // Calls `attempt` for one node after the other, until it succeeds.
     Status try_nodes(const std::function<Status(client::LedgerClient&)>& attempt);
-    Result<boost::json::object> get_current(const std::string& target);
     Status check_current(const boost::json::object& stamp, std::uint64_t height_min);
     Status sign_delivery(Delivery& delivery, const std::string& order,
                          const std::string& fingerprint);

@@ -1,13 +1,10 @@
 #include "client/cli/serve/open_file.h"
 
 #include <fcntl.h>
-#include <sys/file.h>
 #include <unistd.h>
 
 #include <cerrno>
 #include <system_error>
-
-#include "client/cli/shell/wait_notice.h"
 
 namespace sanquan::cli {
 
@@ -28,6 +25,38 @@ OpenFile::~OpenFile() {
     }
 }
 
+Result<std::size_t> OpenFile::read_at(std::uint64_t offset, std::span<char> buffer) const {
+    std::size_t done = 0;
+    for (ssize_t step = 1; step > 0 && done < buffer.size();) {
+        const std::span<char> rest = buffer.subspan(done);
+        step = ::pread(descriptor_, rest.data(), rest.size(), static_cast<off_t>(offset + done));
+        if (step < 0) {
+            return fail(Code::kIo, "cannot read the file: " + last_system_error());
+        }
+        done += static_cast<std::size_t>(step);
+    }
+    return done;
+}
+
+Status OpenFile::write_at(std::uint64_t offset, ByteView bytes) const {
+    while (!bytes.empty()) {
+        const ssize_t step =
+            ::pwrite(descriptor_, bytes.data(), bytes.size(), static_cast<off_t>(offset));
+        if (step <= 0) {
+            return fail(Code::kIo, "cannot write the file: " + last_system_error());
+        }
+        bytes.remove_prefix(static_cast<std::size_t>(step));
+        offset += static_cast<std::uint64_t>(step);
+    }
+    return {};
+}
+
+Status OpenFile::sync() const {
+    return ::fsync(descriptor_) == 0
+               ? Status()
+               : fail(Code::kIo, "cannot sync the file: " + last_system_error());
+}
+
 Status make_private_folder(const std::filesystem::path& folder) {
     std::error_code error;
     if (std::filesystem::create_directories(folder, error)) {
@@ -35,20 +64,6 @@ Status make_private_folder(const std::filesystem::path& folder) {
     }
     return error ? fail(Code::kIo, "cannot create " + folder.string() + ": " + error.message())
                  : Status();
-}
-
-Result<OpenFile> lock_file(const std::filesystem::path& file, bool wait) {
-    auto lock = OpenFile::open(file, O_RDWR | O_CREAT);
-    if (!lock) {
-        return fail(Code::kIo, file.string() + ": " + lock.error().context);
-    }
-    const Wait waiting("waiting for another command to unlock " + file.string(),
-                       "正在等待另一条命令解锁 " + file.string());
-    if (::flock(lock->descriptor(), wait ? LOCK_EX : LOCK_EX | LOCK_NB) != 0) {
-        const Code code = errno == EWOULDBLOCK ? Code::kAddressInUse : Code::kIo;
-        return fail(code, "cannot lock " + file.string() + ": " + last_system_error());
-    }
-    return lock;
 }
 
 }  // namespace sanquan::cli

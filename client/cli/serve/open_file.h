@@ -1,10 +1,13 @@
 // A file descriptor that closes itself, with the few calls that the delivery service needs. Any thread.
 #pragma once
 
+#include <cstdint>
 #include <filesystem>
+#include <span>
 #include <string>
 #include <utility>
 
+#include "ledger/base/bytes.h"
 #include "ledger/base/result.h"
 
 namespace sanquan::cli {
@@ -21,6 +24,11 @@ class OpenFile {
     ~OpenFile();
 
     [[nodiscard]] int descriptor() const { return descriptor_; }
+
+    // Fills the buffer unless the file ends first, and returns the count. These three fail with kIo.
+    Result<std::size_t> read_at(std::uint64_t offset, std::span<char> buffer) const;
+    Status write_at(std::uint64_t offset, ByteView bytes) const;
+    Status sync() const;
 
   private:
     explicit OpenFile(int descriptor) : descriptor_(descriptor) {}

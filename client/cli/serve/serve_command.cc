@@ -4,13 +4,17 @@
 #include <iostream>
 
 #include "client/cli/processes/free_ports.h"
+#include "client/cli/serve/calls/call_desk.h"
 #include "client/cli/serve/delivery_service.h"
+#include "client/cli/serve/ledger_office.h"
 #include "client/cli/serve/open_file.h"
+#include "client/cli/serve/served_apis.h"
 #include "client/cli/serve/service_keys.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/shell_word.h"
 #include "ledger/crypto/tls_certificate.h"
+#include "ledger/display/time_text.h"
 #include "ledger/model/genesis.h"
 
 namespace sanquan::cli {
@@ -24,6 +28,8 @@ struct ServeFlags {
     std::string address;
     std::string listen;
     std::uint32_t downloads_per_buyer = 64;
+    std::string claim_every = "5s";
+    std::uint32_t claim_calls = 10'000;
 };
 
 // Publishes whatever is missing, and returns the keys that the ledger then lists.
@@ -98,12 +104,15 @@ Result<std::size_t> count_served_files(const std::filesystem::path& folder) {
 }
 
 void announce_service(const Context& context, const ServeFlags& flags,
-                      const PublishedService& service, std::size_t files) {
+                      const PublishedService& service, std::size_t files, std::size_t apis) {
     std::string text =
         context.say("Serving the files of {0} at {1} (listed files: {2}). Press Ctrl-C to stop.\n",
                     "正在 {1} 交付 {0} 的文件（清单中共 {2} 个）。按 Ctrl-C 停止。\n",
                     visible(service.seller), visible(service.address), files);
-    if (files == 0) {
+    if (apis > 0) {
+        text += context.say("It also takes paid calls (APIs: {0}).\n",
+                            "同时受理按次付费的调用（共 {0} 个接口）。\n", apis);
+    } else if (files == 0) {
         text += context.say("Files appear here as soon as `sanquan sell` has registered them.\n",
                             "文件经 `sanquan sell` 登记后即可交付。\n");
     }
@@ -118,7 +127,8 @@ void announce_service(const Context& context, const ServeFlags& flags,
           {"seller", service.seller},
           {"address", service.address},
           {"tls_pin", service.tls_pin},
-          {"files", files}},
+          {"files", files},
+          {"apis", apis}},
          text);
     std::cout.flush();
 }
@@ -149,6 +159,13 @@ Status run_serve(Context& context, const ServeFlags& flags) {
                        make_self_signed_certificate(keys.tls, "sanquan-serve", now - 86'400,
                                                     now + kCertificateSeconds));
     const SecretBytes tls_key = keys.tls.plain_pem();
+    SANQUAN_TRY_ASSIGN(const Bytes tls_pin, from_hex(published.tls_pin));
+    const CallSettings calls{
+        folder / kCallsFolder,
+        ledger.chain.id,
+        tls_pin,
+        {std::chrono::milliseconds(parse_duration_ms(flags.claim_every).value_or(0)),
+         flags.claim_calls}};
     ServiceLog log(context);
     // It is made only after the announcement, which scripts expect as the first line.
     std::optional<DeliveryService> service;
@@ -157,9 +174,12 @@ Status run_serve(Context& context, const ServeFlags& flags) {
          [&service](const ServerRequest& request) { return service.value().answer(request); },
          [&] {
              const TimeMs start = client::now_ms();
-             announce_service(context, flags, published, files);
+             announce_service(context, flags, published, files, count_served_apis(folder));
              service.emplace(DeliverySettings{folder, ledger, flags.downloads_per_buyer, start},
                              keys.delivery, log);
+         },
+         [&](NetworkThread& network) {
+             return make_call_desk(calls, service.value().make_call_office(), network);
          }});
     if (!served && served.error().code == Code::kAddressInUse) {
         served.error().context +=
@@ -167,6 +187,26 @@ Status run_serve(Context& context, const ServeFlags& flags) {
                         "；请用 --address 主机:端口 公布其他地址，或指定 --listen");
     }
     return served;
+}
+
+void add_claim_options(Subcommand& serve, const Context& context, ServeFlags& flags) {
+    const auto problem = [&context](const std::string& text) -> std::string {
+        constexpr std::uint64_t kIntervalMsMax = 86'400'000;
+        const std::uint64_t interval_ms = parse_duration_ms(text).value_or(0);
+        return interval_ms > 0 && interval_ms <= kIntervalMsMax
+                   ? ""
+                   : context.say("write a time of at most a day, such as 5s",
+                                 "请填写不超过一天的时长，如 5s");
+    };
+    serve
+        .add_option("--claim-every", flags.claim_every,
+                    context.say("Claim paid calls after this time", "每隔此时长结算一次调用费"))
+        ->check(problem, "DURATION");
+    serve
+        .add_option("--claim-calls", flags.claim_calls,
+                    context.say("Claim earlier if a meter has this many calls",
+                                "某计量账户积累到此调用次数时提前结算"))
+        ->in_range(1U, 1'000'000'000U);
 }
 
 }  // namespace
@@ -185,8 +225,8 @@ Option* add_host_port_option(Subcommand& command, const Context& context, const 
 void add_serve_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<ServeFlags>();
     auto* serve = app.add_subcommand(
-        "serve", context.say("Deliver your files to those whom the ledger allows",
-                             "向账本许可的买方交付文件"));
+        "serve", context.say("Deliver your files and API calls to those whom the ledger allows",
+                             "向账本许可的买方交付文件、提供接口调用"));
     serve->add_option("--as", flags->as, context.say("The seller", "卖方"));
     add_host_port_option(*serve, context, "--address", flags->address,
                          context.say("Publish this address for buyers (default: the published "
@@ -202,6 +242,7 @@ void add_serve_command(Subcommand& app, Context& context) {
             "--downloads-per-buyer", flags->downloads_per_buyer,
             context.say("Downloads that one buyer may run at once", "每个买方可同时进行的下载数"))
         ->in_range(1U, 1'024U);
+    add_claim_options(*serve, context, *flags);
     serve->footer(
         example_footer(context,
                        "sanquan serve --as lake-weather\n"

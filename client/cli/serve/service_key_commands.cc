@@ -3,6 +3,7 @@
 
 #include "client/cli/serve/open_file.h"
 #include "client/cli/serve/serve_command.h"
+#include "client/cli/serve/served_apis.h"
 #include "client/cli/serve/served_files.h"
 #include "client/cli/serve/service_keys.h"
 #include "client/cli/shell/record_json.h"
@@ -21,11 +22,11 @@ struct ServiceKeyFlags {
     fs::path out;
 };
 
-// Copies a file unless there is none, or the copy exists already.
+// Copies a file, or the files of a folder, and keeps the copies that exist already.
 Status copy_if_absent(const fs::path& from, const fs::path& to) {
     std::error_code error;
     if (fs::exists(from, error)) {
-        fs::copy_file(from, to, fs::copy_options::skip_existing, error);
+        fs::copy(from, to, fs::copy_options::skip_existing | fs::copy_options::recursive, error);
     }
     return error ? fail(Code::kIo, "cannot copy " + from.string() + ": " + error.message())
                  : Status();
@@ -106,6 +107,7 @@ Status prepare_server(Context& context, const ServiceKeyFlags& flags) {
     SANQUAN_TRY(make_private_folder(folder));
     SANQUAN_TRY(write_server_profile(*profile, flags.directory, service.seller));
     SANQUAN_TRY(copy_if_absent(own_folder / kFileListName, folder / kFileListName));
+    SANQUAN_TRY(copy_if_absent(own_folder / kApisFolder, folder / kApisFolder));
     return renew_service(
         context, flags, service, folder,
         context.say("{0} holds no key that can sell or pay. Copy it to the server, check the "

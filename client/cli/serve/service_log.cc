@@ -70,6 +70,66 @@ void ServiceLog::record(const LoggedRequest& request) {
                       request.bytes, took.count(), detail.empty() ? "" : ": ", detail));
 }
 
+void ServiceLog::record_calls(const CallReport& report) {
+    {
+        const std::scoped_lock lock(mutex_);
+        meters_ = report.meters;
+        unclaimed_calls_ = report.unclaimed;
+        for (const CallSums& sums : report.sums) {
+            for (const auto& [outcome, sum] : sums.by_outcome) {
+                calls_[outcome] += sum.calls;
+            }
+        }
+    }
+    const std::string time = format_rfc3339(std::time(nullptr));
+    for (const CallSums& sums : report.sums) {
+        for (const auto& [outcome, sum] : sums.by_outcome) {
+            print({{"event", "calls"},
+                   {"time", time},
+                   {"buyer", sums.buyer},
+                   {"asset", sums.asset},
+                   {"meter", sums.meter},
+                   {"code", outcome},
+                   {"detail", sum.last_detail},
+                   {"calls", sum.calls}},
+                  context_.say("{0} {1} {2} {3} {4} calls: {5}{6}{7}",
+                               "{0} {1} {2} {3} {4} 调用 {5} 次{6}{7}", time, log_word(sums.buyer),
+                               log_word(sums.asset), log_word(sums.meter), outcome, sum.calls,
+                               sum.last_detail.empty() ? "" : "; ", sum.last_detail));
+        }
+    }
+}
+
+void ServiceLog::record_claim(const MeterTerms& meter, std::uint64_t calls) {
+    {
+        const std::scoped_lock lock(mutex_);
+        claimed_calls_ += calls;
+    }
+    const std::string time = format_rfc3339(std::time(nullptr));
+    const bool is_closed = meter.stage == MeterStage::kClosed;
+    print({{"event", "claim"},
+           {"time", time},
+           {"buyer", meter.buyer},
+           {"asset", meter.asset},
+           {"meter", meter.id},
+           {"calls", meter.claimed},
+           {"closed", is_closed}},
+          context_.say("{0} {1} {2} {3} calls claimed: {4}, in all {5}{6}",
+                       "{0} {1} {2} {3} 结算调用 {4} 次，累计 {5} 次{6}", time,
+                       log_word(meter.buyer), log_word(meter.asset), log_word(meter.id), calls,
+                       meter.claimed, is_closed ? context_.say("; closed", "；已关闭") : ""));
+}
+
+void ServiceLog::record_order(const std::string& event, const std::string& order) {
+    {
+        const std::scoped_lock lock(mutex_);
+        deliveries_ += event == "released" ? 1U : 0U;
+    }
+    const std::string time = format_rfc3339(std::time(nullptr));
+    print({{"event", event}, {"time", time}, {"order", order}},
+          fmt::format("{} {} {}", time, log_word(order), event));
+}
+
 void ServiceLog::warn(const std::string& subject, const Error& error) {
     const std::string time = format_rfc3339(std::time(nullptr));
     const CodeInfo& code = info(error.code);
@@ -88,6 +148,14 @@ std::string ServiceLog::metrics(const ServiceGauges& gauges) const {
     for (const auto& [code, count] : requests_) {
         page += fmt::format("sanquan_serve_requests_total{{code=\"{}\"}} {}\n", text(code), count);
     }
+    page += metric_head("calls_total", "counter", "Ended calls, by outcome; only OK is charged.");
+    for (const auto& [outcome, count] : calls_) {
+        page += fmt::format("sanquan_serve_calls_total{{code=\"{}\"}} {}\n", outcome, count);
+    }
+    page +=
+        plain_metric("claimed_calls_total", "Calls claimed on the ledger.", claimed_calls_) +
+        plain_metric("unclaimed_calls", "Charged calls that wait for a claim.", unclaimed_calls_) +
+        plain_metric("meters", "Meters that are not closed.", meters_);
     return page + plain_metric("sent_bytes_total", "Bytes of ended downloads.", bytes_) +
            plain_metric("deliveries_total", "Deliveries recorded on the ledger.", deliveries_) +
            plain_metric("downloads", "Running downloads.", gauges.downloads) +

@@ -6,6 +6,9 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/write.hpp>
 #include <boost/beast/http/status.hpp>
+#include <cstring>
+
+#include "client/lib/call_protocol.h"
 
 namespace sanquan::cli {
 namespace {
@@ -17,6 +20,7 @@ using std::chrono::steady_clock;
 using SocketError = boost::system::error_code;
 
 constexpr std::size_t kRequestBytesMax = 8'192;
+constexpr std::size_t kUsualHeadBytes = 384;
 constexpr std::uint64_t kPieceBytes = 64U << 10U;
 // BOUND: what the kernel holds unsent. It is still sent if a permission ends just after the last piece.
 constexpr int kUnsentBytesMax = 256 << 10;
@@ -28,22 +32,41 @@ constexpr seconds kRenewalGrace{3};
 
 std::string response_head(const ServerResponse& response, bool keep_alive) {
     const auto reason = http::obsolete_reason(http::int_to_status(response.status));
-    std::string head = "HTTP/1.1 " + std::to_string(response.status) + " ";
+    std::string head;
+    head.reserve(kUsualHeadBytes + response.text.size());
+    head.append("HTTP/1.1 ").append(std::to_string(response.status)).append(" ");
     head.append(reason.data(), reason.size()).append("\r\n");
     for (const auto& [name, value] : response.headers) {
         head.append(name).append(": ").append(value).append("\r\n");
     }
     head.append("Cache-Control: no-store\r\nX-Content-Type-Options: nosniff\r\nContent-Length: ");
     head.append(std::to_string(response.body ? response.body_bytes : response.text.size()));
-    return head.append(keep_alive ? "\r\n\r\n" : "\r\nConnection: close\r\n\r\n");
+    head.append(keep_alive ? "\r\n\r\n" : "\r\nConnection: close\r\n\r\n");
+    return head;
+}
+
+bool is_call(const http::request<http::string_body>& message) {
+    return std::string_view(message.target()).starts_with(client::kCallsPath);
 }
 
 }  // namespace
 
+void ServerParts::offload(Workers workers, std::function<void()> work, std::function<void()> done) {
+    asio::thread_pool* pool = &readers;
+    if (workers != Workers::kDisk) {
+        pool = workers == Workers::kHandlers ? &handlers : &renewals;
+    }
+    asio::post(*pool, [this, work = std::move(work), done = std::move(done)]() mutable {
+        work();
+        work = nullptr;
+        asio::post(network, std::exchange(done, nullptr));
+    });
+}
+
 BuyerConnection::BuyerConnection(ServerParts& parts, Socket socket, std::string peer)
     : parts_(parts), stream_(std::move(socket), parts.tls), peer_(std::move(peer)) {}
 
-std::function<void(const SocketError&, std::size_t)> BuyerConnection::then(Step next) {
+auto BuyerConnection::then(Step next) {
     return [self = shared_from_this(), next](const SocketError& error, std::size_t /*count*/) {
         if (error) {
             self->close({Code::kUnreachable, "the buyer closed the connection"});
@@ -53,23 +76,18 @@ std::function<void(const SocketError&, std::size_t)> BuyerConnection::then(Step 
     };
 }
 
-void BuyerConnection::offload(asio::thread_pool& workers, std::function<void()> work,
+void BuyerConnection::offload(NetworkThread::Workers workers, std::function<void()> work,
                               std::function<void()> done) {
-    asio::post(workers, [self = shared_from_this(), work = std::move(work),
-                         done = std::move(done)]() mutable {
-        work();
-        work = nullptr;
-        auto& network = self->parts_.network;
-        asio::post(network, [self = std::move(self), done = std::move(done)] {
-            if (!self->closed_) {
-                done();
-            }
-        });
+    parts_.offload(workers, std::move(work), [self = shared_from_this(), done = std::move(done)] {
+        if (!self->closed_) {
+            done();
+        }
     });
 }
 
 void BuyerConnection::write(Step next) {
-    deadline_ = steady_clock::now() + (body_ ? kStalledTimeout : kRequestTimeout);
+    const bool is_long = body_ || output_bytes_ > kPieceBytes;
+    deadline_ = steady_clock::now() + (is_long ? kStalledTimeout : kRequestTimeout);
     asio::async_write(stream_, asio::buffer(output_, output_bytes_), then(next));
 }
 
@@ -87,16 +105,22 @@ void BuyerConnection::start() {
 void BuyerConnection::await_request() {
     deadline_ = steady_clock::now() + kRequestTimeout;
     parser_.emplace().header_limit(kRequestBytesMax);
+    parser_->body_limit(client::kCallBodyBytesMax);
     input_.resize(kRequestBytesMax);
     parse_request();
 }
 
 void BuyerConnection::parse_request() {
     SocketError error = http::error::need_more;
-    if (input_bytes_ > 0 && parser_) {
+    while (input_bytes_ > 0 && parser_) {
         const std::size_t used = parser_->put(asio::buffer(input_, input_bytes_), error);
-        input_.erase(0, used).resize(kRequestBytesMax);
         input_bytes_ -= used;
+        std::memmove(input_.data(), &input_[used], input_bytes_);
+        // Only a call's body is read.
+        if (error || parser_->is_done() || !is_call(parser_->get())) {
+            break;
+        }
+        error = http::error::need_more;
     }
     if (error == http::error::need_more && input_bytes_ < kRequestBytesMax) {
         stream_.async_read_some(asio::buffer(input_) + input_bytes_,
@@ -107,7 +131,7 @@ void BuyerConnection::parse_request() {
                                 });
     } else if (error) {
         keep_alive_ = false;
-        respond({.status = 400});
+        respond({.status = error == http::error::body_limit ? 413U : 400U});
     } else {
         handle_request();
     }
@@ -115,8 +139,10 @@ void BuyerConnection::parse_request() {
 
 void BuyerConnection::handle_request() {
     const auto& message = parser_.value().get();
-    // No request has a body, and the answer to HEAD must not be read as the start of the next one.
-    keep_alive_ = message.keep_alive() && parser_->is_done() && message.method() == http::verb::get;
+    // Neither an unread body nor the answer to HEAD must be taken for the start of the next message.
+    keep_alive_ = message.keep_alive() && parser_->is_done() &&
+                  (message.method() == http::verb::get ||
+                   (message.method() == http::verb::post && is_call(message)));
     ServerRequest request{peer_,
                           message.method_string(),
                           message.target(),
@@ -125,11 +151,29 @@ void BuyerConnection::handle_request() {
                           message[http::field::accept_language]};
     handling_ = true;
     deadline_ = steady_clock::now() + kStalledTimeout;
+    if (is_call(message)) {
+        handle_call(std::move(request));
+        return;
+    }
     const auto response = std::make_shared<ServerResponse>();
     offload(
-        parts_.handlers,
+        NetworkThread::Workers::kHandlers,
         [this, response, request = std::move(request)] { *response = parts_.handler(request); },
         [this, response] { respond(std::move(*response)); });
+}
+
+void BuyerConnection::handle_call(ServerRequest request) {
+    auto& message = parser_.value().get();
+    request.call_id = message[client::kCallHeader];
+    request.retry = message[client::kRetryHeader];
+    request.content_type = message[http::field::content_type];
+    request.accept = message[http::field::accept];
+    request.body = std::move(message.body());
+    parts_.calls->answer(std::move(request), [self = shared_from_this()](ServerResponse response) {
+        if (!self->closed_) {
+            self->respond(std::move(response));
+        }
+    });
 }
 
 void BuyerConnection::respond(ServerResponse response) {
@@ -158,7 +202,8 @@ void BuyerConnection::read_piece() {
     }
     const auto count = std::make_shared<Result<std::size_t>>();
     offload(
-        parts_.readers, [this, count, body = body_] { *count = body->read(output_); },
+        NetworkThread::Workers::kDisk,
+        [this, count, body = body_] { *count = body->read(output_); },
         [this, count] { accept_piece(*count); });
 }
 
@@ -199,7 +244,7 @@ void BuyerConnection::renew() {
     renewal_due_ = SteadyTime::max();
     const auto until = std::make_shared<Result<SteadyTime>>();
     offload(
-        parts_.renewals, [until, body = body_] { *until = body->renew(); },
+        NetworkThread::Workers::kRenewals, [until, body = body_] { *until = body->renew(); },
         [this, until, asked, renewed = std::weak_ptr(body_)] {
             // The answer may belong to an earlier download on this connection.
             if (!body_ || renewed.lock() != body_) {

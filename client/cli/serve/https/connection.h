@@ -1,4 +1,4 @@
-// One buyer's connection: it reads a request, hands it to a worker, and sends the answer.
+// One buyer's connection: it reads a request, hands it to its handler, and sends the answer.
 //
 // Only the network thread touches it. It has no timers of its own; the server calls tick() several times a second.
 #pragma once
@@ -8,22 +8,29 @@
 #include <boost/asio/ssl/context.hpp>
 #include <boost/asio/ssl/stream.hpp>
 #include <boost/asio/thread_pool.hpp>
-#include <boost/beast/http/empty_body.hpp>
 #include <boost/beast/http/parser.hpp>
+#include <boost/beast/http/string_body.hpp>
 #include <functional>
 #include <memory>
 #include <optional>
 #include <string>
 
-#include "client/cli/serve/https/server.h"
+#include "client/cli/serve/https/call_handler.h"
+#include "client/cli/serve/https/origin_pool.h"
 
 namespace sanquan::cli {
 
 // What all connections share.
-struct ServerParts {
+struct ServerParts final : NetworkThread {
     static constexpr std::size_t kHandlerThreads = 16;
     static constexpr std::size_t kRenewalThreads = 4;
     static constexpr std::size_t kReaderThreads = 16;
+
+    void offload(Workers workers, std::function<void()> work, std::function<void()> done) override;
+    void forward(const Origin& origin, std::string request, std::chrono::milliseconds timeout,
+                 OriginReply reply) override {
+        origins.forward(origin, std::move(request), timeout, std::move(reply));
+    }
 
     std::function<ServerResponse(const ServerRequest&)> handler;
     boost::asio::ssl::context tls{boost::asio::ssl::context::tls_server};
@@ -31,6 +38,8 @@ struct ServerParts {
     boost::asio::thread_pool handlers{kHandlerThreads};
     boost::asio::thread_pool renewals{kRenewalThreads};
     boost::asio::thread_pool readers{kReaderThreads};
+    OriginPool origins{network};
+    std::unique_ptr<CallHandler> calls;
 };
 
 class BuyerConnection : public std::enable_shared_from_this<BuyerConnection> {
@@ -55,15 +64,16 @@ class BuyerConnection : public std::enable_shared_from_this<BuyerConnection> {
     using Step = void (BuyerConnection::*)();
 
     // The completion of a network operation: it goes on with `next`, or closes the connection.
-    std::function<void(const boost::system::error_code&, std::size_t)> then(Step next);
+    auto then(Step next);
     // Runs `work` on a worker, and then `done` on the network thread unless the connection has closed.
-    void offload(boost::asio::thread_pool& workers, std::function<void()> work,
+    void offload(NetworkThread::Workers workers, std::function<void()> work,
                  std::function<void()> done);
     void write(Step next);
 
     void await_request();
     void parse_request();
     void handle_request();
+    void handle_call(ServerRequest request);
     void respond(ServerResponse response);
     void read_piece();
     void accept_piece(const Result<std::size_t>& count);
@@ -76,7 +86,7 @@ class BuyerConnection : public std::enable_shared_from_this<BuyerConnection> {
     ServerParts& parts_;
     boost::asio::ssl::stream<Socket> stream_;
     std::string peer_;
-    std::optional<boost::beast::http::request_parser<boost::beast::http::empty_body>> parser_;
+    std::optional<boost::beast::http::request_parser<boost::beast::http::string_body>> parser_;
     std::string input_;
     std::size_t input_bytes_ = 0;
     std::string output_;

@@ -140,6 +140,10 @@ class Listener {
             connection->tick(now);
         }
         forget_closed();
+        parts_.origins.tick(now);
+        if (parts_.calls) {
+            parts_.calls->tick(now);
+        }
         if (stop_at_ && connections_.empty()) {
             parts_.network.stop();
             return;
@@ -167,16 +171,21 @@ Status run_https_server(const ServerSettings& settings) {
     raise_descriptor_limit();
     // A log reader or a store that goes away must not end the service.
     std::ignore = std::signal(SIGPIPE, SIG_IGN);
-    ServerParts parts{settings.handler};
+    ServerParts parts;
+    parts.handler = settings.handler;
     SANQUAN_TRY(configure_tls(parts.tls, settings));
     Listener listener(parts);
     SANQUAN_TRY(listener.listen(settings.listen));
     settings.on_listening();
+    parts.calls = settings.make_call_handler(parts);
     parts.network.run();
     // Requests and renewals that have not begun are dropped. The readers still have to end the bodies.
     parts.handlers.stop();
     parts.renewals.stop();
     parts.readers.join();
+    parts.handlers.join();
+    parts.renewals.join();
+    parts.calls->stop();
     return {};
 }
 

@@ -28,6 +28,12 @@ struct ServerRequest {
     std::string authorization = {};
     std::string range = {};
     std::string language = {};
+    // Only paid calls have these.
+    std::string call_id = {};
+    std::string retry = {};
+    std::string content_type = {};
+    std::string accept = {};
+    std::string body = {};
 };
 
 // A body that is sent piece by piece. Its destructor may block.
@@ -57,15 +63,20 @@ struct ServerResponse {
     SteadyTime permitted_until = {};
 };
 
+class CallHandler;
+class NetworkThread;
+
 struct ServerSettings {
     client::HostPort listen;
     ByteView certificate_pem;
     ByteView key_pem;
     std::function<ServerResponse(const ServerRequest&)> handler;
     std::function<void()> on_listening;
+    // Makes the handler of everything below /v1/calls/. It is called after on_listening.
+    std::function<std::unique_ptr<CallHandler>(NetworkThread&)> make_call_handler;
 };
 
-// Serves until SIGTERM or SIGINT. Running downloads then get two more seconds. kAddressInUse, kKeyInvalid.
+// Serves until SIGTERM or SIGINT. Running downloads and calls then get two more seconds. kAddressInUse, kKeyInvalid.
 Status run_https_server(const ServerSettings& settings);
 
 }  // namespace sanquan::cli

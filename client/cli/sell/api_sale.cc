@@ -1,0 +1,237 @@
+#include "client/cli/sell/api_sale.h"
+
+#include <algorithm>
+#include <array>
+#include <numeric>
+
+#include "client/cli/queries/call_price.h"
+#include "client/cli/serve/served_apis.h"
+#include "client/cli/shell/directory.h"
+#include "client/cli/shell/money_text.h"
+#include "client/cli/shell/record_json.h"
+#include "client/lib/take_text.h"
+#include "ledger/base/number.h"
+#include "ledger/model/meter_messages.h"
+
+namespace sanquan::cli {
+namespace {
+
+constexpr std::uint32_t kUsualWindow = 100;
+// The ledger's own bounds. Checking them here saves the seller the reviews of an asset that it cannot list.
+constexpr std::uint32_t kWindowMax = 100'000;
+constexpr std::size_t kApiRoutesMax = 32;
+constexpr std::size_t kApiRouteNameBytesMax = 64;
+constexpr std::size_t kApiAboutBytesMax = 200;
+// A call may cost a millionth of a minor unit.
+constexpr unsigned kCallPriceDigits = 6;
+constexpr std::uint64_t kCallPriceScale = 1'000'000;
+
+constexpr std::array kApiOptions{"url", "route", "call-price", "window", "header-file", "ca-file"};
+constexpr std::array kFileOptions{"salt", "sealed"};
+
+struct TypedRoute {
+    wire::CallRoute offered;
+    std::string path;
+};
+
+bool is_api_route_name(std::string_view name) {
+    return !name.empty() && name.size() <= kApiRouteNameBytesMax && name.front() != '-' &&
+           name.front() != '_' &&
+           name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-_") == std::string::npos;
+}
+
+// One line for each route: [NAME=]METHOD /PATH [ABOUT].
+Result<std::vector<TypedRoute>> typed_routes(const Context& context, std::string_view lines) {
+    std::vector<TypedRoute> routes;
+    std::set<std::string> names;
+    while (!lines.empty()) {
+        const std::string line(client::take_until(lines, "\n"));
+        std::string_view rest = line;
+        std::string_view method = client::take_until(rest, " ");
+        const std::string_view path = client::take_until(rest, " ");
+        const std::string name(method.find('=') == std::string_view::npos
+                                   ? path.substr(path.rfind('/') + 1)
+                                   : client::take_until(method, "="));
+        if (!is_api_route_name(name) || !names.insert(name).second ||
+            names.size() > kApiRoutesMax || rest.size() > kApiAboutBytesMax) {
+            return fail(Code::kBadRequest,
+                        context.say("--route '{0}': write 'NAME=GET /PATH' or 'NAME=POST /PATH', "
+                                    "perhaps with a short description. Give at most 32 routes, "
+                                    "each with its own NAME of a-z, 0-9, - and _",
+                                    "--route '{0}'：请写作 '名称=GET /路径' 或 '名称=POST /路径'，"
+                                    "其后可加简短说明。路由至多 32 条，名称不得重复，"
+                                    "限用 a-z、0-9、- 和 _",
+                                    line));
+        }
+        TypedRoute& route = routes.emplace_back();
+        route.offered.set_name(name);
+        route.offered.set_method(std::string(method));
+        route.offered.set_about(std::string(rest));
+        route.path = path;
+    }
+    return routes;
+}
+
+// "0.002:CNY" becomes one fen for five calls.
+Status read_call_price(Context& context, const std::string& typed, wire::CallOffer& offer) {
+    std::string_view currency = typed;
+    const std::string_view number = client::take_until(currency, ":");
+    const auto exponent = context.directory().exponent(std::string(currency));
+    const auto scaled = parse_decimal(number, exponent.value_or(0) + kCallPriceDigits);
+    const std::uint64_t parts =
+        scaled ? parse_whole<std::uint64_t>(scaled->to_string()).value_or(0) : 0;
+    if (!exponent || parts == 0 || (*exponent > 0 && number.find('.') == std::string_view::npos)) {
+        return fail(
+            Code::kBadAmount,
+            context.say("--call-price '{0}': write an amount above zero with a decimal "
+                        "point, such as 0.002:CNY",
+                        "--call-price '{0}'：请写作带小数点的正数金额，如 0.002:CNY", typed));
+    }
+    const std::uint64_t common = std::gcd(parts, kCallPriceScale);
+    offer.mutable_price()->set_currency(std::string(currency));
+    offer.mutable_price()->set_amount(Amount(parts / common).encode());
+    offer.set_per_calls(static_cast<std::uint32_t>(kCallPriceScale / common));
+    return {};
+}
+
+Status check_api_prices(const Context& context, const Sale& sale) {
+    const bool has_price = sale.choices.contains("price");
+    if (!has_price && (sale.choices.contains("fee") || sale.choices.contains("tax"))) {
+        return fail(Code::kBadRequest,
+                    context.say("--fee and --tax are shares of --price; calls pay only the owners "
+                                "and the operator",
+                                "--fee 与 --tax 从 --price 中分出；调用费只分给所有权人和经营方"));
+    }
+    if (!sale.choices.contains("call-price") && (!has_price || sale.terms.uses == 0) &&
+        sale.file.asset.empty()) {
+        return fail(Code::kBadRequest,
+                    context.say("give --call-price 0.002:CNY, or a package: --price 50.00:CNY "
+                                "--uses 1000",
+                                "请指定 --call-price 0.002:CNY，或按套餐出售：--price 50.00:CNY "
+                                "--uses 1000"));
+    }
+    return {};
+}
+
+// The served API's text, with this run's choices in it.
+Result<ApiText> planned_api(const Context& context, const SellingParty& party, const Sale& sale) {
+    const bool is_listed = has_served_api(party.folder, sale.file.asset);
+    SANQUAN_TRY_ASSIGN(ApiText text,
+                       is_listed ? load_api_text(party.folder, sale.file.asset) : ApiText());
+    const auto applies = [&](const char* option) {
+        return is_listed ? sale.stated.contains(option) : sale.choices.contains(option);
+    };
+    for (const auto& [option, member] : {std::pair{"url", &ApiText::url},
+                                         {"header-file", &ApiText::header_file},
+                                         {"ca-file", &ApiText::ca_file}}) {
+        if (applies(option)) {
+            text.*member = sale.choice(option);
+        }
+    }
+    // Earlier buyers keep the routes of their own listing, so none is removed.
+    SANQUAN_TRY_ASSIGN(const auto routes,
+                       typed_routes(context, applies("route") ? sale.choice("route") : ""));
+    for (const TypedRoute& route : routes) {
+        text.routes[route.offered.name()] = route.offered.method() + ' ' + route.path;
+    }
+    if (text.url.empty() || text.routes.empty()) {
+        return fail(Code::kBadRequest,
+                    context.say("a new API needs --url and --route; see `sanquan sell --help`",
+                                "首次出售接口须指定 --url 与 --route；见 `sanquan sell --help`"));
+    }
+    SANQUAN_TRY(open_api(party.folder, text));
+    return text;
+}
+
+}  // namespace
+
+Result<Sale> sale_of_api(const Context& context, const SaleChoices& choices) {
+    Sale sale{choices.at("api"), {}, choices};
+    if (sale.name.find('/') != std::string::npos) {
+        return fail(Code::kBadRequest,
+                    context.say("--api takes a name, and --url the address: --api weather --url "
+                                "http://127.0.0.1:8080",
+                                "--api 后写名称，--url 后写地址：--api weather --url "
+                                "http://127.0.0.1:8080"));
+    }
+    sale.file.object = sale.name;
+    for (const char* option : {"header-file", "ca-file"}) {
+        if (std::error_code ignored; choices.contains(option)) {
+            sale.choices[option] = std::filesystem::absolute(choices.at(option), ignored).string();
+        }
+    }
+    return sale;
+}
+
+Status read_api_terms(Context& context, const SellingParty& party, Sale& sale) {
+    const auto is_chosen = [&sale](const char* option) { return sale.choices.contains(option); };
+    if (!sale.is_api()) {
+        const auto* option = std::ranges::find_if(kApiOptions, is_chosen);
+        return option == kApiOptions.end()
+                   ? Status()
+                   : fail(Code::kBadRequest,
+                          context.say("--{0} needs --api", "--{0} 须与 --api 同时使用", *option));
+    }
+    if (const auto* option = std::ranges::find_if(kFileOptions, is_chosen);
+        option != kFileOptions.end()) {
+        return fail(Code::kBadRequest,
+                    context.say("--{0} is for files", "--{0} 只适用于文件", *option));
+    }
+    wire::CallOffer& offer = sale.terms.calls;
+    SANQUAN_TRY_ASSIGN(const auto routes, typed_routes(context, sale.choice("route")));
+    for (const TypedRoute& route : routes) {
+        *offer.add_routes() = route.offered;
+    }
+    offer.set_window(is_chosen("window")
+                         ? parse_whole<std::uint32_t>(sale.choice("window")).value_or(0)
+                         : kUsualWindow);
+    if (offer.window() == 0 || offer.window() > kWindowMax) {
+        return fail(Code::kBadRequest,
+                    context.say("--window: write 1 to 100000", "--window：请填写 1 至 100000"));
+    }
+    if (is_chosen("call-price")) {
+        SANQUAN_TRY(read_call_price(context, sale.choice("call-price"), offer));
+    }
+    SANQUAN_TRY(check_api_prices(context, sale));
+    // An owner that leaves the selling to an operator serves nothing itself.
+    if (sale.terms.seller == party.id) {
+        SANQUAN_TRY_ASSIGN(sale.api, planned_api(context, party, sale));
+    }
+    sale.fingerprint = api_fingerprint(party.id, sale.name);
+    return {};
+}
+
+Status save_api(const SellingParty& party, const Sale& sale) {
+    const auto present = load_api_text(party.folder, sale.file.asset);
+    return present && *present == sale.api ? Status()
+                                           : save_api_text(party.folder, sale.file.asset, sale.api);
+}
+
+std::vector<std::pair<std::string, std::string>> api_preview(const Context& context,
+                                                             const Sale& sale,
+                                                             const wire::CallOffer& offer) {
+    std::vector<std::pair<std::string, std::string>> lines;
+    for (const wire::CallRoute& route : offer.routes()) {
+        const auto served = sale.api.routes.find(route.name());
+        lines.emplace_back(
+            context.say("route", "路由"),
+            visible(route.name() + " = " +
+                    (served == sale.api.routes.end() ? route.method() : served->second)));
+    }
+    if (!sale.api.url.empty()) {
+        lines.emplace_back(context.say("your service", "本方服务"),
+                           context.say("{0}; its address and paths stay on this machine",
+                                       "{0}；地址和路径只保存在本机", visible(sale.api.url)));
+    }
+    if (offer.has_price()) {
+        lines.emplace_back(context.say("calls", "调用"), per_call_words(context, offer));
+    }
+    if (offer.window() > 0) {
+        lines.emplace_back(context.say("window", "预付窗口"),
+                           context.say("a buyer signs for at most {0} calls ahead",
+                                       "买方至多预签 {0} 次调用", offer.window()));
+    }
+    return lines;
+}
+
+}  // namespace sanquan::cli

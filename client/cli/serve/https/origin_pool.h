@@ -1,0 +1,43 @@
+// Keep-alive connections to the seller's own HTTP services. Only the network thread touches them.
+//
+// SECURITY: it connects to the origin that it is given. It knows no proxies, and a redirect is an answer like any other.
+#pragma once
+
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ssl/context.hpp>
+#include <map>
+#include <memory>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "client/cli/serve/https/call_handler.h"
+
+namespace sanquan::cli {
+
+class OriginConnection;
+
+// The connections to one origin.
+struct OriginLine {
+    Origin origin;
+    std::shared_ptr<boost::asio::ssl::context> tls = {};
+    std::vector<std::shared_ptr<OriginConnection>> all = {};
+    std::vector<std::shared_ptr<OriginConnection>> idle = {};  // the most recently used is last
+};
+
+class OriginPool {
+  public:
+    explicit OriginPool(boost::asio::io_context& network) : network_(network) {}
+
+    void forward(const Origin& origin, std::string request, std::chrono::milliseconds timeout,
+                 OriginReply reply);
+    // Enforces the deadlines, and closes connections that have long been idle.
+    void tick(SteadyTime now);
+
+  private:
+    boost::asio::io_context& network_;
+    std::map<std::tuple<bool, std::string, std::uint16_t, std::string>, OriginLine, std::less<>>
+        lines_;
+};
+
+}  // namespace sanquan::cli
