@@ -2,6 +2,7 @@
 """Measures `sanquan serve` and `sanquan buy` on loopback, beside curl from nginx with TLS into sha256sum.
 
 It needs nginx (Debian's nginx-light), and room for two copies of the large file in TMPDIR. Figures are medians.
+`--part sealed` compares a sealed purchase with a plain one instead. It needs no nginx, and room for three copies.
 """
 
 import argparse
@@ -76,11 +77,11 @@ def time_curl(url: str) -> tuple[float, str]:
     return time.monotonic() - began, digest
 
 
-def time_buy(trade: Trade, listing: str) -> tuple[float, int, str]:
+def time_buy(trade: Trade, listing: str, *flags: str) -> tuple[float, int, str]:
     """Seconds from the command to the voucher, the peak memory in bytes, and the fingerprint."""
     log = trade.network.directory / "buy.log"
     began = time.monotonic()
-    child = trade.start(BUYER, "--json", "buy", listing, "-o", "bought", "--reference", trade.reference(), log=log)
+    child = trade.start(BUYER, "--json", "buy", listing, "-o", "bought", "--reference", trade.reference(), *flags, log=log)
     _, status, usage = os.wait4(child.pid, 0)
     seconds = time.monotonic() - began
     child.returncode = os.waitstatus_to_exitcode(status)
@@ -138,6 +139,26 @@ def measure(trade: Trade, options: argparse.Namespace) -> dict[str, float]:
                       "serve_crowd_memory_mb": peak_memory(service) / MEGABYTE}
 
 
+def measure_sealed(trade: Trade, options: argparse.Namespace) -> dict[str, float]:
+    write_file(trade.home(SELLER) / "large.bin", options.megabytes)
+    listing = trade.sell("large.bin", "--sealed")["listing"]
+    service = trade.serve()
+    plain, sealed = [], []
+    for _ in range(options.runs):
+        plain.append(time_buy(trade, listing))
+        sealed.append(time_buy(trade, listing, "--sealed"))
+        print(f"plain {plain[-1][0]:.2f} s, sealed {sealed[-1][0]:.2f} s", file=sys.stderr, flush=True)
+    expect("each sealed purchase had its key released", len(service.log("released")) == options.runs)
+    speed, ceiling = (options.megabytes / statistics.median(run[0] for run in runs) for runs in (sealed, plain))
+    return {"megabytes": options.megabytes, "sealed_mb_per_second": speed, "plain_mb_per_second": ceiling, "ratio": speed / ceiling,
+            "buy_memory_mb": statistics.median(run[1] for run in sealed) / MEGABYTE, "serve_memory_mb": peak_memory(service) / MEGABYTE}
+
+
+SEALED_REPORT = """\
+{megabytes} MB, from the order to the plain file and its voucher: sealed {sealed_mb_per_second:.0f} MB/s; \
+plain {plain_mb_per_second:.0f} MB/s; ratio {ratio:.2f} (goal: 0.5)
+peak memory: buy {buy_memory_mb:.0f} MB, serve {serve_memory_mb:.0f} MB"""
+
 REPORT = """\
 {megabytes} MB through serve and buy: {buy_mb_per_second:.0f} MB/s; nginx, curl and sha256sum: {nginx_mb_per_second:.0f} MB/s; \
 ratio {ratio:.2f} (goal: 0.7)
@@ -149,19 +170,22 @@ a small file, from the command to the voucher: {small_seconds:.2f} s (goal: 1)
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("bin", help="folder of the programs")
-    parser.add_argument("--megabytes", type=int, default=5_000)
+    parser.add_argument("--part", choices=("plain", "sealed"), default="plain")
+    parser.add_argument("--megabytes", type=int, help="default: 5000, or 1000 for the sealed part")
     parser.add_argument("--runs", type=int, default=3)
     parser.add_argument("--downloads", type=int, default=200)
     parser.add_argument("--validators", type=int, default=4)
     parser.add_argument("--nginx", default=shutil.which("nginx") or "/usr/sbin/nginx")
     parser.add_argument("--json", action="store_true")
     options = parser.parse_args()
-    if not os.access(options.nginx, os.X_OK):
+    is_sealed = options.part == "sealed"
+    options.megabytes = options.megabytes or (1_000 if is_sealed else 5_000)
+    if not is_sealed and not os.access(options.nginx, os.X_OK):
         parser.error("install nginx-light, or name the program with --nginx")
     with Trade(options.bin, options.validators) as trade:
-        figures = measure(trade, options)
-    print(json.dumps(figures) if options.json else REPORT.format(**figures))
-    return 0 if figures["complete"] == options.downloads else 1
+        figures = (measure_sealed if is_sealed else measure)(trade, options)
+    print(json.dumps(figures) if options.json else (SEALED_REPORT if is_sealed else REPORT).format(**figures))
+    return 0 if is_sealed or figures["complete"] == options.downloads else 1
 
 
 if __name__ == "__main__":

@@ -20,6 +20,8 @@ import bench_cases
 import books_cases
 import buy_cases
 import buy_fault_cases
+import call_cases
+import call_fault_cases
 import catalogue_import_cases
 import cli_cases
 import clock_cases
@@ -49,9 +51,12 @@ import query_cases
 import refusal_cases
 import report_cases
 import s3_cases
+import sealed_cases
+import sealed_kill_cases
 import search_cases
 import sell_cases
 import serve_cases
+import serve_call_cases
 import service_cases
 import sheet_cases
 import statement_cases
@@ -63,9 +68,9 @@ CASES = [*process_cases.CASES, *refusal_cases.CASES, *outcome_cases.CASES, *faul
          *follower_cases.CASES,
          *notation_cases.CASES, *journal_cases.CASES, *books_cases.CASES, *alert_cases.CASES, *approve_cases.CASES, *report_cases.CASES, *desk_cases.CASES,
          *import_cases.CASES, *sheet_cases.CASES, *trade_doubt_cases.CASES, *catalogue_import_cases.CASES, *inventory_cases.CASES, *search_cases.CASES, *statement_cases.CASES, *console_cases.CASES, *health_cases.CASES,
-         *plan_cases.CASES, *key_cases.CASES, *service_cases.CASES, *sell_cases.CASES, *serve_cases.CASES, *s3_cases.CASES,
+         *plan_cases.CASES, *key_cases.CASES, *service_cases.CASES, *sell_cases.CASES, *serve_cases.CASES, *serve_call_cases.CASES, *s3_cases.CASES,
          *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES, *query_cases.CASES, guarantee.guarantees,
-         *backup_cases.CASES, *buy_cases.CASES, *buy_fault_cases.CASES, *bench_cases.CASES,
+         *backup_cases.CASES, *buy_cases.CASES, *buy_fault_cases.CASES, *call_cases.CASES, *call_fault_cases.CASES, *sealed_cases.CASES, *sealed_kill_cases.CASES, *bench_cases.CASES,
          *disk_cases.CASES, *clock_cases.CASES, *crash_cases.CASES, *http_cases.CASES, policy_walk.policy]
 MOUNTING = (*fault_cases.MOUNTING, *http_cases.MOUNTING)
 

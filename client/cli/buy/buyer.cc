@@ -17,6 +17,13 @@
 
 namespace sanquan::cli::buy {
 
+wire::Operation cancellation(const Order& order) {
+    wire::Operation operation;
+    operation.mutable_cancel_order()->set_order(order.record.id());
+    operation.mutable_cancel_order()->set_reason("not delivered in time");
+    return operation;
+}
+
 Result<Buyer> Buyer::open(Context& context, const std::string& as,
                           std::chrono::milliseconds patience) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
@@ -66,12 +73,17 @@ Result<Order> Buyer::load_order(const std::string& id) {
     SANQUAN_TRY_ASSIGN(order.content, from_hex(member_text(answer, "ordered_content")));
     order.complaint_deadline = {std::max(member_number(answer, "complaint_deadline_ms"),
                                          order.record.acceptance_deadline_ms())};
+    boost::json::object seal = member_object(answer, "sealed");
+    seal.erase("step");
+    SANQUAN_TRY(from_json(seal, order.seal));
+    order.time = {member_number(member_object(answer, "stamp"), "time_ms")};
     return order;
 }
 
-Result<std::string> Buyer::find_order(const std::string& reference) {
-    const auto answer = get("/v1/records?key=" +
-                            client::percent_encode("reference/" + id_ + "/order/" + reference));
+Result<std::string> Buyer::find_by_reference(const std::string& kind,
+                                             const std::string& reference) {
+    const auto answer = get("/v1/records?key=" + client::percent_encode("reference/" + id_ + '/' +
+                                                                        kind + '/' + reference));
     if (!answer) {
         return answer.error().code == Code::kNotFound ? Result<std::string>(std::string())
                                                       : tl::unexpected(answer.error());
@@ -99,9 +111,9 @@ Result<DownloadPlan> Buyer::plan_download(const client::Download& what) {
     return plan;
 }
 
-Result<Sent> Buyer::send(const std::vector<wire::Operation>& operations) {
+Result<Sent> Buyer::send(const std::vector<wire::Operation>& operations, wire::Mode mode) {
     client::TransactionBuilder builder(chain_, id_);
-    builder.ledger_time(context_->ledger_time());
+    builder.mode(mode).ledger_time(context_->ledger_time());
     for (const wire::Operation& operation : operations) {
         builder.add(operation);
     }

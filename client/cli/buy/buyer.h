@@ -11,6 +11,7 @@
 #include "client/cli/buy/download.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/ledger_client.h"
+#include "ledger/codec/sealed.pb.h"
 #include "ledger/codec/state_market.pb.h"
 
 namespace sanquan::cli::buy {
@@ -19,7 +20,15 @@ struct Order {
     wire::OrderRecord record;
     Bytes content;  // the fingerprint that was registered when it was placed
     TimeMs complaint_deadline;
+    wire::SealedOrderRecord seal;  // empty unless the order is sealed
+    TimeMs time;                   // of the block that all this was read from
+
+    [[nodiscard]] bool is_sealed() const { return !seal.content().empty(); }
+    [[nodiscard]] bool is_confirmed() const { return !seal.root().empty(); }
 };
+
+// Takes the money back from a seller that is late.
+wire::Operation cancellation(const Order& order);
 
 // What the ledger did with a transaction.
 struct Sent {
@@ -42,12 +51,16 @@ class Buyer {
     Result<boost::json::object> get(const std::string& target);
     Result<Order> load_order(const std::string& id);
     // The id of the order with this reference; empty if there is none.
-    Result<std::string> find_order(const std::string& reference);
+    Result<std::string> find_order(const std::string& reference) {
+        return find_by_reference("order", reference);
+    }
+    Result<std::string> find_by_reference(const std::string& kind, const std::string& reference);
     // A plan for the service that `what.seller` has published; kNoService.
     Result<DownloadPlan> plan_download(const client::Download& what);
 
-    // Each operation stands alone. After a failure it sends the same bytes again, which the ledger executes once.
-    Result<Sent> send(const std::vector<wire::Operation>& operations);
+    // After a failure it sends the same bytes again, which the ledger executes once.
+    Result<Sent> send(const std::vector<wire::Operation>& operations,
+                      wire::Mode mode = wire::INDEPENDENT);
     // Shows why the ledger refused, and returns that as an error.
     [[nodiscard]] Error refusal_of(const Sent& sent) const;
 

@@ -26,6 +26,12 @@ void add_order_flags(Subcommand& command, const Context& context, PurchaseFlags&
         context.say("Your time to accept or complain (default: 7d, or what the listing allows)",
                     "验收或投诉的期限（默认 7d，且不超过挂牌的规定）"),
         flags.accept_within);
+    command.add_flag(
+        "--sealed", flags.sealed,
+        context.say("Have wrong bytes refunded by a proof. A complaint that nobody "
+                    "decides, even about quality, then pays the seller",
+                    "密封交付：数据有误可举证退款；但投诉（含质量投诉）逾期无人裁定的，"
+                    "价款付给卖方"));
     command.add_flag("--order-anyway", flags.order_anyway,
                      context.say("Order even if the file cannot be downloaded or saved now",
                                  "即使目前无法下载或保存文件，也照常下单"));

@@ -24,18 +24,6 @@ constexpr milliseconds kLongestPause{1'000};
 constexpr int kClockRoundsMax = 3;
 constexpr std::size_t kDetailBytesMax = 400;
 
-// SECURITY: the seller chooses this text, so it stays on one line and is marked as the seller's.
-Error service_refusal(const Service& service, const client::HttpResponse& response) {
-    const Error error = client::problem_error(response);
-    if (error.code == Code::kBadAnswer || response.status < 400) {
-        return {Code::kSellerAnswerInvalid,
-                fmt::format("{0} answered HTTP {1}", service.address, response.status)};
-    }
-    const bool is_shown = !error.context.empty() && error.context.size() <= kDetailBytesMax;
-    return {error.code, "the seller's service refused" +
-                            (is_shown ? ": " + visible(error.context) : std::string())};
-}
-
 bool is_busy(const client::HttpResponse& response) {
     return response.status == 429 || response.status == 503;
 }
@@ -44,7 +32,9 @@ Result<FileShape> read_shape(unsigned status, const HeaderOf& header,
                              const client::ByteRange& range) {
     const std::uint64_t first = range.first;
     const auto size = parse_whole<std::uint64_t>(header(client::kSizeHeader).value_or(""));
-    const auto salt = from_hex(header(client::kSaltHeader).value_or(""));
+    const auto salt = header(client::kSaltBytesHeader) == std::to_string(kDigestBytes)
+                          ? Result<Bytes>(Bytes(kDigestBytes, '\0'))
+                          : from_hex(header(client::kSaltHeader).value_or(""));
     // SECURITY: a salt of any length would let the seller move the file's first bytes into it.
     if (!size || *size < first || !salt || (!salt->empty() && salt->size() != kDigestBytes)) {
         return fail(Code::kSellerAnswerInvalid, "the file's size or salt is missing or malformed");
@@ -131,7 +121,36 @@ Result<client::HttpResponse> ask_for(const DownloadPlan& plan, const client::Byt
     }
 }
 
+// For a request whose answer says all with its status.
+template <typename Ask>
+Status ask_while_busy(const DownloadPlan& plan, const Ask& ask) {
+    Attempts attempts(plan);
+    const TransferHooks hooks{[](unsigned, const HeaderOf&) { return Status(); },
+                              [](ByteView) { return Status(); }, [&] { return attempts.tick(); }};
+    while (true) {
+        SANQUAN_TRY_ASSIGN(const auto response, ask(hooks));
+        if (response.status == 200) {
+            return {};
+        }
+        const Error refusal = service_refusal(plan.service, response);
+        SANQUAN_TRY(is_busy(response) ? attempts.pause_after(refusal)
+                                      : Status(tl::unexpected(refusal)));
+    }
+}
+
 }  // namespace
+
+// SECURITY: the seller chooses this text, so it stays on one line and is marked as the seller's.
+Error service_refusal(const Service& service, const client::HttpResponse& response) {
+    const Error error = client::problem_error(response);
+    if (error.code == Code::kBadAnswer || response.status < 400) {
+        return {Code::kSellerAnswerInvalid,
+                fmt::format("{0} answered HTTP {1}", service.address, response.status)};
+    }
+    const bool is_shown = !error.context.empty() && error.context.size() <= kDetailBytesMax;
+    return {error.code, "the seller's service refused" +
+                            (is_shown ? ": " + visible(error.context) : std::string())};
+}
 
 Status download(const DownloadPlan& plan, Receiver& receiver) {
     Attempts attempts(plan);
@@ -180,21 +199,16 @@ Status download(const DownloadPlan& plan, Receiver& receiver) {
 }
 
 Status check_service(const DownloadPlan& plan, const Bytes& content) {
-    Attempts attempts(plan);
-    const TransferHooks hooks{[](unsigned, const HeaderOf&) { return Status(); },
-                              [](ByteView) { return Status(); }, [&] { return attempts.tick(); }};
     client::HttpRequest request;
     request.target =
         "/readyz?asset=" + client::percent_encode(plan.what.asset) + "&content=" + to_hex(content);
-    while (true) {
-        SANQUAN_TRY_ASSIGN(const auto response, transfer(plan.service, request, hooks));
-        if (response.status == 200) {
-            return {};
-        }
-        const Error refusal = service_refusal(plan.service, response);
-        SANQUAN_TRY(is_busy(response) ? attempts.pause_after(refusal)
-                                      : Status(tl::unexpected(refusal)));
-    }
+    return ask_while_busy(
+        plan, [&](const TransferHooks& hooks) { return transfer(plan.service, request, hooks); });
+}
+
+Status request_delivery(const DownloadPlan& plan) {
+    return ask_while_busy(plan,
+                          [&](const TransferHooks& hooks) { return ask_for(plan, {}, hooks); });
 }
 
 }  // namespace sanquan::cli::buy

@@ -42,14 +42,6 @@ fs::path folder_of(const fs::path& file) {
     return file.has_parent_path() ? file.parent_path() : ".";
 }
 
-void sync_folder_of(const fs::path& file) {
-    const int folder = ::open(folder_of(file).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (folder >= 0) {
-        ::fsync(folder);
-        ::close(folder);
-    }
-}
-
 struct stat status_of(int descriptor) {
     struct stat status = {};
     ::fstat(descriptor, &status);
@@ -57,6 +49,27 @@ struct stat status_of(int descriptor) {
 }
 
 }  // namespace
+
+Status check_room(const Context& context, const fs::path& path, std::uint64_t size,
+                  std::uint64_t needed, std::uint64_t size_max) {
+    std::error_code ignored;  // space() then answers the largest number
+    const std::uint64_t room = fs::space(folder_of(path), ignored).available;
+    if (size <= size_max && needed <= room) {
+        return {};
+    }
+    return fail(Code::kDownloadTooLarge,
+                context.say("the seller announces {0} bytes, and there is room for {1}",
+                            "卖方声明文件有 {0} 字节，但只能容纳 {1} 字节", size,
+                            std::min(needed > size ? room / 2 : room, size_max)));
+}
+
+void sync_folder_of(const fs::path& file) {
+    const int folder = ::open(folder_of(file).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (folder >= 0) {
+        ::fsync(folder);
+        ::close(folder);
+    }
+}
 
 IncomingFile::IncomingFile(const Context& context, fs::path path, std::uint64_t size_max)
     : context_(context), path_(std::move(path)), size_max_(size_max) {}
@@ -207,6 +220,11 @@ Status IncomingFile::resume(const Bytes& content) {
     return hash_part(length);
 }
 
+Status IncomingFile::restart(const Bytes& content) {
+    content_ = content;
+    return drop_bytes();
+}
+
 Status IncomingFile::drop_bytes() {
     shape_.reset();
     start_hash();
@@ -217,14 +235,7 @@ Status IncomingFile::begin(const FileShape& shape) {
     if (received_ > 0 && shape != shape_) {
         return fail(Code::kSellerAnswerInvalid, "the file's size or salt has changed");
     }
-    std::error_code ignored;  // space() then answers the largest number
-    const std::uint64_t room = fs::space(folder_of(path_), ignored).available;
-    if (shape.size > size_max_ || shape.size - received_ > room) {
-        return fail(Code::kDownloadTooLarge,
-                    context_.say("the seller announces {0} bytes, and there is room for {1}",
-                                 "卖方声明文件有 {0} 字节，但只能容纳 {1} 字节", shape.size,
-                                 std::min(room, size_max_)));
-    }
+    SANQUAN_TRY(check_room(context_, path_, shape.size, shape.size - received_, size_max_));
     if (received_ > 0) {
         return {};
     }
@@ -234,6 +245,11 @@ Status IncomingFile::begin(const FileShape& shape) {
 }
 
 Status IncomingFile::write(ByteView piece) {
+    digest_.add(piece);
+    return write_unhashed(piece);
+}
+
+Status IncomingFile::write_unhashed(ByteView piece) {
     while (!piece.empty()) {
         const ssize_t step =
             ::pwrite(part_, piece.data(), piece.size(), static_cast<off_t>(received_));
@@ -241,7 +257,6 @@ Status IncomingFile::write(ByteView piece) {
             return cannot_write(beside(".part"));
         }
         const auto count = static_cast<std::size_t>(step);
-        digest_.add(piece.substr(0, count));
         piece.remove_prefix(count);
         received_ += count;
         if (received_ % kWriteBackBytes < count) {

@@ -16,6 +16,12 @@
 
 namespace sanquan::cli::buy {
 
+// kDownloadTooLarge if a file of `size` bytes is not wanted, or `needed` more bytes do not fit beside `path`.
+Status check_room(const Context& context, const std::filesystem::path& path, std::uint64_t size,
+                  std::uint64_t needed, std::uint64_t size_max);
+
+void sync_folder_of(const std::filesystem::path& file);
+
 class IncomingFile final : public Receiver {
   public:
     // Waits while another command receives the same file. kIo, kBadRequest (`path` is not a regular file).
@@ -40,14 +46,17 @@ class IncomingFile final : public Receiver {
 
     // Keeps and hashes the bytes so far if they belong to `content`, and drops them otherwise.
     Status resume(const Bytes& content);
+    Status restart(const Bytes& content);
     Status drop_bytes();
 
     [[nodiscard]] std::uint64_t received() const override { return received_; }
     // kDownloadTooLarge; kSellerAnswerInvalid if the bytes so far had another shape.
     Status begin(const FileShape& shape) override;
     Status write(ByteView piece) override;
+    // For a caller that checks the fingerprint itself.
+    Status write_unhashed(ByteView piece);
 
-    [[nodiscard]] std::uint64_t size() const { return shape_ ? shape_->size : 0; }
+    [[nodiscard]] std::uint64_t size() const override { return shape_ ? shape_->size : 0; }
     [[nodiscard]] bool is_complete() const { return shape_ && shape_->size == received_; }
     // The fingerprint of the bytes so far.
     [[nodiscard]] Bytes fingerprint() const { return Bytes(digest_.digest().view()); }

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "client/cli/buy/call_offer.h"
 #include "client/cli/queries/answer_text.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/receipt_text.h"
@@ -95,7 +96,9 @@ std::string offer_text(const Context& context, const Offer& offer) {
          {"licence_term_ms", "actions", "exclusive", "purposes", "constraints"}) {
         add_member(terms, field);
     }
-    add("price", paint(context, 'b', price_words(context, offer.terms.price())));
+    add("price", paint(context, 'b',
+                       sells_calls(offer.listing) ? calls_price_words(context, offer.listing)
+                                                  : price_words(context, offer.terms.price())));
     return text;
 }
 
@@ -108,6 +111,13 @@ Result<wire::PlaceOrder> make_order(Context& context, const PurchaseFlags& flags
     order.set_client_reference(reference);
     order.set_listing(flags.listing);
     order.set_purpose(purpose);
+    if (flags.sealed) {
+        if (const std::string code = member_text(offer.about, "sealed"); code != "OK") {
+            return fail(find_code(code).value_or(Code::kSealedNotOffered),
+                        context.say("nothing was ordered", "未下单"));
+        }
+        order.set_sealed_content(offer.content);
+    }
     if (offer.terms.has_price()) {
         *order.mutable_price() = offer.terms.price();
     }

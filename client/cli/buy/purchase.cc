@@ -10,8 +10,10 @@
 #include <utility>
 #include <vector>
 
+#include "client/cli/buy/call_offer.h"
 #include "client/cli/buy/offer.h"
 #include "client/cli/buy/purchase_text.h"
+#include "client/cli/buy/sealed/sealed_order.h"
 #include "client/cli/operations/file_digest.h"
 #include "client/cli/proofs/trade_proof.h"
 #include "client/cli/shell/confirm.h"
@@ -47,6 +49,10 @@ class Purchase {
         SANQUAN_TRY_ASSIGN(order_, buyer_.load_order(id));
         if (order_.record.listing() != flags_.listing) {
             SANQUAN_TRY(take_terms_of_order());
+        }
+        if (flags_.sealed && !order_.is_sealed()) {
+            tell(context_.say("Order {0} was placed without --sealed, and keeps the usual rules.",
+                              "订单 {0} 下单时未指定 --sealed，仍按普通规则处理。", visible(id)));
         }
         const Status outcome = flags_.complaint.empty() ? finish() : complain(flags_.complaint);
         return outcome ? outcome : explain(outcome.error());
@@ -100,6 +106,9 @@ class Purchase {
     void show_terms() {
         tell(paint(context_, 'y', acceptance_notice(context_, flags_)) + "\n\n" +
              offer_text(context_, offer_));
+        if (order_.record.id().empty() ? flags_.sealed : order_.is_sealed()) {
+            tell(paint(context_, 'y', sealed_notice(context_)) + '\n');
+        }
         has_shown_terms_ = true;
     }
 
@@ -173,14 +182,14 @@ class Purchase {
     }
 
     Status cancel_if_overdue() {
-        if (status() != wire::FUNDED ||
-            context_.ledger_time().value <= order_.record.delivery_deadline_ms()) {
+        if (status() != wire::FUNDED) {
             return {};
         }
-        wire::Operation operation;
-        operation.mutable_cancel_order()->set_order(order_.record.id());
-        operation.mutable_cancel_order()->set_reason("not delivered in time");
-        return advance({operation}, wire::REFUNDED);
+        const bool is_overdue =
+            order_.is_confirmed()
+                ? order_.time.value > order_.seal.release_deadline_ms()
+                : context_.ledger_time().value > order_.record.delivery_deadline_ms();
+        return is_overdue ? advance({cancellation(order_)}, wire::REFUNDED) : Status();
     }
 
     // A service records the delivery when it is asked, so a funded order downloads even if the file is here.
@@ -188,6 +197,9 @@ class Purchase {
         SANQUAN_TRY_ASSIGN(IncomingFile * incoming, file());
         SANQUAN_TRY_ASSIGN(const bool is_present,
                            check_output(context_, flags_, *incoming, order_.content));
+        if (order_.is_sealed()) {
+            return receive_sealed(buyer_, flags_, *incoming, is_present, order_);
+        }
         return is_present && status() != wire::FUNDED
                    ? Status()
                    : receive_file(buyer_, flags_, *incoming, request(), order_.content);
@@ -224,6 +236,9 @@ class Purchase {
     }
 
     Status check_not_ended() const {
+        if (status() == wire::REFUNDED && order_.is_sealed()) {
+            return tl::unexpected(end_refunded(context_, flags_, order_));
+        }
         if (status() == wire::REFUNDED || status() == wire::COMPLAINED) {
             return fail(status() == wire::REFUNDED ? Code::kOrderRefunded : Code::kOrderDisputed);
         }
@@ -244,6 +259,8 @@ class Purchase {
 
     Status finish() {
         SANQUAN_TRY(cancel_if_overdue());
+        // A proof needs no panel, so it ends a complaint too.
+        SANQUAN_TRY(order_.is_sealed() && status() == wire::COMPLAINED ? obtain_file() : Status());
         SANQUAN_TRY(check_not_ended());
         if (status() == wire::SETTLED) {
             SANQUAN_TRY_ASSIGN(const std::string trade, save_voucher());
@@ -362,6 +379,9 @@ class Purchase {
             {"seller", order.seller()},   {"order", order.id()},
             {"reference", reference_},    {"status", wire::OrderStatus_Name(order.status())},
             {"ordered", has_ordered_},    {"content", to_hex(order_.content)}};
+        if (order_.is_sealed()) {
+            result["sealed"] = true;
+        }
         if (order.has_price()) {
             result["price"] = to_json(order.price());
         }
@@ -397,6 +417,14 @@ class Purchase {
 Status purchase(Context& context, const PurchaseFlags& flags) {
     SANQUAN_TRY_ASSIGN(Buyer buyer, Buyer::open(context, flags.as, flags.patience));
     SANQUAN_TRY_ASSIGN(Offer offer, load_offer(buyer, flags.listing));
+    if (sells_calls(offer.listing)) {
+        return fail(Code::kAccessCallsOnly,
+                    context.say("this listing sells calls ({0}), so nothing was ordered. To "
+                                "call:\n    {1}",
+                                "该挂牌出售接口调用（{0}），未下单。调用命令：\n    {1}",
+                                calls_price_words(context, offer.listing),
+                                call_command(context, offer.listing, flags.as)));
+    }
     OwnPurchase own;
     own.reference = flags.reference;
     if (own.reference.empty()) {

@@ -19,6 +19,7 @@ struct PurchaseFlags : ReceiveFlags {
     std::filesystem::path voucher;
     std::chrono::milliseconds deliver_within = std::chrono::hours(1);
     std::chrono::milliseconds accept_within{};  // 0: a week, or what the listing allows
+    bool sealed = false;
     bool inspect = false;
     bool order_anyway = false;
 };

@@ -14,7 +14,8 @@ std::string buy_command(const Context& context, const PurchaseFlags& flags,
         flag_with("profile", context.profile_dir == "." ? "" : context.profile_dir.string()) +
         " buy " + shell_word(listing) + flag_with("out", flags.out.string()) +
         flag_with("as", flags.as) + flag_with("purpose", flags.purpose) +
-        flag_with("reference", reference) + flag_with("voucher", flags.voucher.string()));
+        flag_with("reference", reference) + flag_with("voucher", flags.voucher.string()) +
+        (flags.sealed ? " --sealed" : ""));
 }
 
 // The earlier purchase's id makes a reference that no earlier purchase has used, and that is the same whenever it is suggested.
@@ -97,6 +98,15 @@ std::string order_advice(Context& context, const PurchaseFlags& flags, const Ord
     const std::string command =
         buy_command(context, flags, order.record.listing(), flags.reference);
     const wire::OrderStatus status = order.record.status();
+    if (status == wire::FUNDED && order.is_confirmed()) {
+        return context.say(
+            "Order {0} waits for the seller's key until {1}. Run this command again to check the "
+            "copy or to get your money back. If a key comes and you stay silent, the seller is "
+            "paid.\n    {2}",
+            "订单 {0} 等待卖方公布密钥，期限为 {1}。请再次运行本命令以核对副本或取回价款。"
+            "若密钥已公布而本方未予理会，卖方将获得价款。\n    {2}",
+            id, time_text({order.seal.release_deadline_ms()}, context.zone), command);
+    }
     if (status == wire::FUNDED &&
         context.ledger_time().value > order.record.delivery_deadline_ms()) {
         return context.say("Order {0} was not delivered in time. To get your money back:\n    {1}",
@@ -125,12 +135,17 @@ std::string order_advice(Context& context, const PurchaseFlags& flags, const Ord
     }
     if (status == wire::COMPLAINED) {
         return context.say(
-            "You have complained about order {0}. Its price stays in escrow until the "
-            "decision. To follow the case:\n    sanquan trade show {0}{1}\n    sanquan "
-            "waiting{1}",
-            "本方已就订单 {0} 提出投诉，裁定前价款继续托管。查看进展：\n    sanquan trade "
-            "show {0}{1}\n    sanquan waiting{1}",
-            id, flag_with("as", flags.as));
+                   "You have complained about order {0}. Its price stays in escrow until the "
+                   "decision. To follow the case:\n    sanquan trade show {0}{1}\n    sanquan "
+                   "waiting{1}",
+                   "本方已就订单 {0} 提出投诉，裁定前价款继续托管。查看进展：\n    sanquan trade "
+                   "show {0}{1}\n    sanquan waiting{1}",
+                   id, flag_with("as", flags.as)) +
+               (order.is_sealed()
+                    ? context.say(
+                          "\n  The order is sealed, so without a decision the seller is paid.",
+                          "\n  该订单为密封交付，逾期无人裁定的，价款付给卖方。")
+                    : "");
     }
     if (status == wire::REFUNDED) {
         return context.say("Order {0} was refunded. {1}", "订单 {0} 已退款。{1}", id,

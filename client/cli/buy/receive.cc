@@ -58,8 +58,9 @@ std::string size_words(double bytes) {
     return words;
 }
 
-// Shows how far the download is, or what it waits for.
-Status download_with_progress(const Context& context, DownloadPlan plan, IncomingFile& file) {
+}  // namespace
+
+Status download_with_progress(const Context& context, DownloadPlan plan, Receiver& file) {
     Progress progress(context, context.say("downloading", "正在下载"));
     const std::uint64_t before = file.received();
     const auto start = std::chrono::steady_clock::now();
@@ -79,10 +80,12 @@ Status download_with_progress(const Context& context, DownloadPlan plan, Incomin
                               size_words(static_cast<double>(file.size())),
                               size_words(static_cast<double>(file.received() - before) / seconds)));
     };
-    return file.is_complete() ? Status() : download(plan, file);
+    return download(plan, file);
 }
 
-}  // namespace
+bool doubts_earlier_bytes(const Error& error) {
+    return error.code == Code::kSellerAnswerInvalid || error.code == Code::kRangeInvalid;
+}
 
 void add_duration_flag(Subcommand& command, const std::string& name, const std::string& about,
                        std::chrono::milliseconds& value) {
@@ -201,11 +204,10 @@ Status receive_file(Buyer& buyer, const ReceiveFlags& flags, IncomingFile& file,
     plan.bytes_per_second_max = flags.bytes_per_second_max;
     SANQUAN_TRY(file.resume(content));
     const bool is_resumed = file.received() > 0;
-    Status status = download_with_progress(context, plan, file);
+    Status status = file.is_complete() ? Status() : download_with_progress(context, plan, file);
     // The earlier bytes may have been damaged on this disk, and the seller must not be blamed for that.
-    const bool is_doubtful = status ? file.fingerprint() != content
-                                    : status.error().code == Code::kSellerAnswerInvalid ||
-                                          status.error().code == Code::kRangeInvalid;
+    const bool is_doubtful =
+        status ? file.fingerprint() != content : doubts_earlier_bytes(status.error());
     if (is_resumed && is_doubtful) {
         SANQUAN_TRY(file.drop_bytes());
         status = download_with_progress(context, plan, file);

@@ -41,6 +41,10 @@ Result<bool> check_output(const Context& context, const ReceiveFlags& flags, Inc
                           const Bytes& content);
 // Whether the file could be downloaded now. Ask before paying.
 Status check_seller(Buyer& buyer, const client::Download& what, const Bytes& content);
+// Shows how far the download is, or what it waits for.
+Status download_with_progress(const Context& context, DownloadPlan plan, Receiver& file);
+// Whether a resumed download that failed so should start again.
+bool doubts_earlier_bytes(const Error& error);
 // Downloads, checks and names the file. kWrongContent leaves the bytes in FILE.rejected.
 Status receive_file(Buyer& buyer, const ReceiveFlags& flags, IncomingFile& file,
                     const client::Download& what, const Bytes& content);

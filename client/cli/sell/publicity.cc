@@ -17,14 +17,48 @@ constexpr const char* kConsentForm = "sample-consent";
 // BOUND: each page reads a bounded part of the asset's statements.
 constexpr int kConsentPagesMax = 100;
 
-wire::Operation statement_about(const Sale& sale, const std::string& form) {
-    wire::Operation operation;
-    operation.mutable_make_statement()->set_form(form);
-    operation.mutable_make_statement()->set_subject("asset/" + sale.file.asset);
-    return operation;
+// What the ledger has, or else what is about to be registered.
+std::string declared_as(const Sale& sale, const char* field, const std::string& registering) {
+    return sale.way.empty() ? registering : member_text(member_object(sale.way, "asset"), field);
 }
 
 }  // namespace
+
+wire::Operation statement_about(const std::string& subject, const std::string& form) {
+    wire::Operation operation;
+    operation.mutable_make_statement()->set_form(form);
+    operation.mutable_make_statement()->set_subject(subject);
+    return operation;
+}
+
+Result<std::vector<boost::json::object>> load_statements(client::LedgerClient& ledger,
+                                                         const std::string& subject,
+                                                         const std::string& form,
+                                                         const std::string& status) {
+    const std::string target =
+        fmt::format("/v1/statements?subject={}&form={}{}", client::percent_encode(subject), form,
+                    status.empty() ? "" : "&status=" + status);
+    std::vector<boost::json::object> statements;
+    std::string cursor;
+    for (int pages = 0; pages < kConsentPagesMax; ++pages) {
+        SANQUAN_TRY_ASSIGN(const auto page, get_page(ledger, target + cursor));
+        for (const auto& entry : member_objects(page, "statements")) {
+            statements.push_back(member_object(entry, "statement"));
+        }
+        if (member_text(page, "next_cursor").empty()) {
+            break;
+        }
+        cursor = "&cursor=" + client::percent_encode(member_text(page, "next_cursor"));
+    }
+    return statements;
+}
+
+bool is_general_and_impersonal(const Sale& sale) {
+    const wire::RegisterAsset& asset = sale.registration;
+    return declared_as(sale, "level", wire::Level_Name(asset.level())) == "GENERAL" &&
+           declared_as(sale, "source_class", wire::SourceClass_Name(asset.source_class())) !=
+               "PERSONAL_DATA";
+}
 
 Status read_sample(const Context& context, Sale& sale) {
     if (!sale.choices.contains("sample")) {
@@ -41,21 +75,14 @@ Status read_sample(const Context& context, Sale& sale) {
 }
 
 Status check_publicity(const Context& context, const Sale& sale) {
-    const auto declared = [&](const char* field, const std::string& registering) {
-        return sale.way.empty() ? registering
-                                : member_text(member_object(sale.way, "asset"), field);
-    };
     const wire::RegisterAsset& asset = sale.registration;
     const bool is_public =
-        declared("access", wire::AccessLevel_Name(asset.dataset().access())) == "PUBLIC";
+        declared_as(sale, "access", wire::AccessLevel_Name(asset.dataset().access())) == "PUBLIC";
     if (sale.stated.contains("public") && !is_public) {
         return fail(Code::kBadRequest, context.say("--public needs --access public",
                                                    "--public 须与 --access public 同用"));
     }
-    const bool may_have_sample =
-        is_public && declared("level", wire::Level_Name(asset.level())) == "GENERAL" &&
-        declared("source_class", wire::SourceClass_Name(asset.source_class())) != "PERSONAL_DATA";
-    if (!sale.sample.empty() && !may_have_sample) {
+    if (!sale.sample.empty() && !(is_public && is_general_and_impersonal(sale))) {
         return fail(Code::kSampleNotAllowed, context.say("leave out --sample", "请去掉 --sample"));
     }
     if (!sale.sample.empty() && sample_digest(sale.sample) == sale.fingerprint) {
@@ -68,23 +95,16 @@ Status check_publicity(const Context& context, const Sale& sale) {
 
 Status read_consents(client::LedgerClient& ledger, Sale& sale) {
     sale.consenting.clear();
-    const std::string target =
-        fmt::format("/v1/statements?subject={}&form={}&status=IN_FORCE",
-                    client::percent_encode("asset/" + sale.file.asset), kConsentForm);
-    std::string cursor;
-    for (int pages = 0; !sale.sample.empty() && pages < kConsentPagesMax; ++pages) {
-        SANQUAN_TRY_ASSIGN(const auto page, get_page(ledger, target + cursor));
-        for (const auto& entry : member_objects(page, "statements")) {
-            const auto& statement = member_object(entry, "statement");
-            if (member_text(member_object(statement, "terms"), "evidence") ==
-                to_hex(sample_digest(sale.sample))) {
-                sale.consenting.insert(member_text(statement, "signer"));
-            }
+    if (sale.sample.empty()) {
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(const auto consents, load_statements(ledger, "asset/" + sale.file.asset,
+                                                            kConsentForm, "IN_FORCE"));
+    for (const auto& consent : consents) {
+        if (member_text(member_object(consent, "terms"), "evidence") ==
+            to_hex(sample_digest(sale.sample))) {
+            sale.consenting.insert(member_text(consent, "signer"));
         }
-        if (member_text(page, "next_cursor").empty()) {
-            break;
-        }
-        cursor = "&cursor=" + client::percent_encode(member_text(page, "next_cursor"));
     }
     return {};
 }
@@ -96,13 +116,13 @@ std::optional<wire::Operation> missing_consent(const SellingParty& party, const 
         std::ranges::count(sale.signed_steps, "sample") > 0 || !sale.stated.contains("sample")) {
         return std::nullopt;
     }
-    wire::Operation operation = statement_about(sale, kConsentForm);
+    wire::Operation operation = statement_about("asset/" + sale.file.asset, kConsentForm);
     operation.mutable_make_statement()->set_evidence(sample_digest(sale.sample));
     return operation;
 }
 
 wire::Operation public_listing(const Sale& sale) {
-    wire::Operation operation = statement_about(sale, "public-listing");
+    wire::Operation operation = statement_about("asset/" + sale.file.asset, "public-listing");
     wire::Fact& value = *operation.mutable_make_statement()->add_values();
     value.set_name("public");
     value.set_value("yes");

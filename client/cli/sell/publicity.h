@@ -3,11 +3,23 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "client/cli/sell/sale.h"
 #include "client/lib/ledger_client.h"
 
 namespace sanquan::cli {
+
+wire::Operation statement_about(const std::string& subject, const std::string& form);
+
+// The statements of one form about a subject. An empty `status` matches any.
+Result<std::vector<boost::json::object>> load_statements(client::LedgerClient& ledger,
+                                                         const std::string& subject,
+                                                         const std::string& form,
+                                                         const std::string& status);
+
+// Only of such data may a part be disclosed.
+bool is_general_and_impersonal(const Sale& sale);
 
 // Reads the file that --sample names. kBadRequest.
 Status read_sample(const Context& context, Sale& sale);

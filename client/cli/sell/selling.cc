@@ -7,6 +7,7 @@
 #include "client/cli/queries/pages.h"
 #include "client/cli/sell/later_choices.h"
 #include "client/cli/sell/publicity.h"
+#include "client/cli/sell/sealed_offer.h"
 #include "client/cli/shell/patience.h"
 #include "client/cli/shell/receipt_text.h"
 #include "client/cli/shell/record_json.h"
@@ -116,19 +117,25 @@ Status Selling::read_way(Sale& sale) {
         std::this_thread::sleep_for(kRetryPause);
     }
     sale.listed.reset();
+    sale.sealed = {};
     if (const std::string id = member_text(sale.way, "listing"); !id.empty()) {
         SANQUAN_TRY_ASSIGN(const auto answer,
                            get_page(ledger_, "/v1/market/listings/" + client::percent_encode(id)));
         const json::object& listing = member_object(answer, "listing");
         SANQUAN_TRY(from_json(member_object(listing, "terms"), sale.listed.emplace()));
+        if (listing.contains("calls")) {
+            SANQUAN_TRY(from_json(member_object(listing, "calls"), *sale.listed->mutable_calls()));
+        }
         const json::value* is_public = member_object(answer, "about").if_contains("public");
         sale.is_public = is_public != nullptr && *is_public == true;
+        sale.sealed.state = member_text(member_object(answer, "about"), "sealed");
     }
     sale.granted.reset();
     if (const std::string grant = binding_grant(party_, sale); !grant.empty()) {
         SANQUAN_TRY_ASSIGN(const auto record, record_at("revenue/" + grant));
         SANQUAN_TRY(record.empty() ? Status() : from_json(record, sale.granted.emplace()));
     }
+    SANQUAN_TRY(read_sealed_offer(ledger_, sale));
     return read_consents(ledger_, sale);
 }
 

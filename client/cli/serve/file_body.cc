@@ -20,7 +20,7 @@ class FileBody final : public StreamedBody {
     }
 
     [[nodiscard]] bool next_read_blocks() const override {
-        return parts_.source->facts().is_remote ||
+        return parts_.source->next_read_blocks() ||
                (parts_.budget && parts_.budget->available() == 0);
     }
 

@@ -32,6 +32,8 @@ class Source {
 
     // Prepares to read `length` bytes from `first` on, and makes sure that the storage gives them.
     virtual Status start(std::uint64_t first, std::uint64_t length) = 0;
+    // Whether the next read() may wait or work for long.
+    [[nodiscard]] virtual bool next_read_blocks() const { return facts_.is_remote; }
     // Reads at least one byte. kFileChanged if the bytes may belong to another version; kStoreUnavailable.
     virtual Result<std::size_t> read(std::span<char> buffer) = 0;
 

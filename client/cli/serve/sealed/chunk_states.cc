@@ -1,0 +1,98 @@
+#include "client/cli/serve/sealed/chunk_states.h"
+
+#include <fcntl.h>
+
+#include <algorithm>
+#include <system_error>
+
+#include "client/cli/serve/open_file.h"
+#include "ledger/crypto/random.h"
+
+namespace sanquan::cli {
+namespace {
+
+Status write_chunk_states(const std::filesystem::path& path, const std::string& fingerprint,
+                          const OfferedFile& file,
+                          const std::function<bool(std::uint64_t)>& go_on) {
+    SANQUAN_TRY_ASSIGN(const OpenFile out, OpenFile::open(path, O_WRONLY | O_CREAT | O_EXCL));
+    const SealedLayout layout = layout_of(file);
+    ChunkReader reader(file);
+    SANQUAN_TRY(reader.start(0, layout.chunks()));
+    Sha256State state = sha256_start();
+    while (!reader.is_done()) {
+        const std::uint64_t first = reader.next();
+        if (!go_on(first * kSealedChunkBytes)) {
+            return fail(Code::kFileNotReady, "the service is stopping");
+        }
+        SANQUAN_TRY_ASSIGN(const ByteView batch, reader.read_batch());
+        Bytes states;
+        for (std::uint64_t index = first; index < reader.next(); ++index) {
+            state =
+                state_after(layout, index, state,
+                            batch.substr((index - first) * kSealedChunkBytes, kSealedChunkBytes));
+            states += state.view();
+        }
+        SANQUAN_TRY(out.write_at(first * kDigestBytes, states));
+    }
+    return state.hex() == fingerprint
+               ? out.sync()
+               : fail(Code::kFileChanged, "the file no longer has the registered fingerprint");
+}
+
+}  // namespace
+
+SealedLayout layout_of(const OfferedFile& file) {
+    return {file.salt.size() + file.source->facts().size};
+}
+
+std::uint64_t ChunkReader::offset_of(std::uint64_t chunk) const {
+    return std::min(chunk * kSealedChunkBytes, layout_.length);
+}
+
+Status ChunkReader::start(std::uint64_t first, std::uint64_t end) {
+    next_ = first;
+    end_ = end;
+    const std::uint64_t salt = file_.salt.size();
+    const std::uint64_t begin = std::max(offset_of(first), salt);
+    return file_.source->start(begin - salt, offset_of(end) - begin);
+}
+
+Result<ByteView> ChunkReader::read_batch() {
+    const std::uint64_t end = std::min(next_ + kChunksPerBatch, end_);
+    batch_.resize(offset_of(end) - offset_of(next_));
+    std::size_t filled = next_ == 0 ? file_.salt.copy(batch_.data(), batch_.size()) : 0;
+    while (filled < batch_.size()) {
+        SANQUAN_TRY_ASSIGN(const std::size_t count,
+                           file_.source->read(std::span(batch_).subspan(filled)));
+        filled += count;
+    }
+    next_ = end;
+    return ByteView(batch_);
+}
+
+std::filesystem::path chunk_states_path(const std::filesystem::path& folder,
+                                        const std::string& fingerprint) {
+    return folder / "sealed" / "states" / fingerprint;
+}
+
+Status save_chunk_states(const std::filesystem::path& folder, const std::string& fingerprint,
+                         const OfferedFile& file, const std::function<bool(std::uint64_t)>& go_on) {
+    const auto path = chunk_states_path(folder, fingerprint);
+    std::error_code error;
+    if (std::filesystem::exists(path, error)) {
+        return {};
+    }
+    SANQUAN_TRY(make_private_folder(folder));
+    SANQUAN_TRY(make_private_folder(path.parent_path()));
+    // `sell` and `serve` may both be at it.
+    const std::string draft = fmt::format("{}.{}.tmp", path.string(), random_number());
+    Status saved = write_chunk_states(draft, fingerprint, file, go_on);
+    if (saved) {
+        std::filesystem::rename(draft, path, error);
+        saved = error ? fail(Code::kIo, "cannot save the states: " + error.message()) : Status();
+    }
+    std::filesystem::remove(draft, error);
+    return saved;
+}
+
+}  // namespace sanquan::cli
