@@ -10,8 +10,9 @@ import shlex
 import subprocess
 import tempfile
 
-from manual import as_reader, blocks
+from manual import DOCS, as_reader, blocks
 from network import Network, expect
+from ports import free_ports
 
 SHOWS = "# shows: "
 MARK = "--- next command ---"
@@ -19,7 +20,8 @@ MARK = "--- next command ---"
 
 def run_commands(bin_dir, name, script):
     """Runs a script in one shell and an empty folder, and returns what it printed."""
-    environment = {**os.environ, "PATH": f"{pathlib.Path(bin_dir).resolve()}:{os.environ['PATH']}", "LC_ALL": "C.UTF-8"}
+    environment = {**os.environ, "PATH": f"{pathlib.Path(bin_dir).resolve()}:{os.environ['PATH']}", "LC_ALL": "C.UTF-8",
+                   "SOURCES": str(DOCS.parent), "no_proxy": "127.0.0.1"}
     with tempfile.TemporaryDirectory(prefix="sanquan-e2e-") as folder:
         def bash(text):
             return subprocess.run(["bash", "-euxo", "pipefail", "-c", text], cwd=folder, env=environment, text=True,
@@ -32,10 +34,13 @@ def run_commands(bin_dir, name, script):
     return done.stdout
 
 
-def follow_guide(bin_dir, name):
-    """Runs all `sh` blocks in one shell. A line `# shows: TEXT` must hold for the command above it."""
+def follow_guide(bin_dir, name, ports=()):
+    """Runs all `sh` blocks in one shell, with free ports for `ports`. A line `# shows: TEXT` must hold for the command above it."""
+    commands = "".join(blocks(f"guides/{name}"))
+    for port in ports:
+        commands = commands.replace(port, str(free_ports(1)[0]))
     script, promised = [], []
-    for line in re.split(r"(?<!\\)\n", "".join(blocks(f"guides/{name}"))):
+    for line in re.split(r"(?<!\\)\n", commands):
         if line.startswith(SHOWS):
             script[-1] = f"echo '{MARK}'\n{script[-1]}\necho '{MARK}'"
             promised.append(line.removeprefix(SHOWS))
@@ -66,6 +71,11 @@ def guides(bin_dir):
     """Every command of the three working days and of the integration guide succeeds and shows what its guide says."""
     for name in ("member.md", "regulator.md", "owner.md", "integrate.md"):
         follow_guide(bin_dir, name)
+
+
+def calls_and_sealed_guide(bin_dir):
+    """The guide sells calls and a sealed file, and catches a cheat, as it says."""
+    follow_guide(bin_dir, "calls-and-sealed.md", ports=("8080", "7390"))
 
 
 def whole_answers(ask, references):
@@ -102,4 +112,4 @@ def desk(bin_dir):
             expect(f"{flags} is refused: {done.stdout}", done.returncode != 0 and done.stderr and not done.stdout)
 
 
-CASES = [quick_start, guides, desk]
+CASES = [quick_start, guides, calls_and_sealed_guide, desk]

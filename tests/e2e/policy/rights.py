@@ -35,7 +35,7 @@ def operation_right(walk):
     walk.sees(f"right list {shop.asset}", shop.grant, reader=shop.seller)
 
 
-@row(11, "5.2", "data user", word="The user reports its own uses and their purposes.")
+@row(11, "5.2", "data user", word="The user states its purposes, and reports its uses of a copy that it holds.")
 def usage_right(walk):
     """A user keeps to its licence, and cannot pass it on without permission."""
     shop = Shop(walk)
@@ -82,7 +82,7 @@ def revenue_split(walk):
     expect("the shares arrive", [walk.balance(shop.seller), walk.balance(shop.owner)] == [4_699, 5_000])
 
 
-@row(36, "5.8", "data user", word="The user reports its own uses.")
+@row(36, "5.8", "data user", word="Downloads and calls are counted, but the user reports its uses of a copy that it holds.")
 def counted_uses(walk):
     """A use beyond the licensed count is refused, and a refused use costs no quota."""
     shop = Shop(walk)
