@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "contracts/core/explain.h"
@@ -14,10 +15,13 @@
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/rights_query.h"
 #include "contracts/rights/sources.h"
-#include "ledger/model/sealed_keys.h"
+#include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 namespace {
+
+constexpr std::string_view kSealedOfferForm = "sealed-offer";
+constexpr std::string_view kSealedConsentForm = "sealed-consent";
 
 // BOUND: each source costs an order several more reads.
 constexpr std::size_t kSealedSourcesMax = 16;

@@ -107,10 +107,15 @@ Check wrong_data_delivered() {
 }
 
 Check seller_kept_waiting() {
-    return [](Board& board, const Move&) -> std::string {
+    return [](Board& board, const Move& move) -> std::string {
         const auto order = order_entering(board, wire::DELIVERED);
         if (!order || !board.is_honest(order->seller()) ||
             can_end(board, order->seller(), *order, kSellersPatienceMs)) {
+            return "";
+        }
+        // An office may cancel the asset while the key of a sealed order is on its way.
+        if (move.operation.has_release_key() && board.asset(order->asset()).appeal_ends_ms() != 0 &&
+            board.waives(Waiver::kRuledRefund)) {
             return "";
         }
         return fill("% delivered % and cannot settle it 31 days later.",

@@ -19,7 +19,7 @@ std::set<std::string> goods_of(const Board& board, const std::string& asset) {
     }
     for (const std::string& id : board.ids("order")) {
         const auto order = board.order(id);
-        if (order.asset() == asset && order.status() != wire::FUNDED &&
+        if (order.asset() == asset && !order.delivered().empty() &&
             order.status() != wire::REFUNDED) {
             goods.insert(id);
         }
@@ -44,7 +44,8 @@ class Purchases {
                         {sale.buyer(), sale.asset()});
         }
         // A buyer cannot be harmed by a grant or a delivery that it signs itself, or by a grant that it holds.
-        const bool delivers = move.operation.has_deliver() || move.operation.has_sign_agreement();
+        const bool delivers = move.operation.has_deliver() || move.operation.has_confirm_copy() ||
+                              move.operation.has_sign_agreement();
         const bool is_burden = move.operation.has_grant_right() || delivers;
         for (auto& [purchase, goods] : seen_) {
             if (is_burden && (move.signers.contains(purchase.first) ||

@@ -1,6 +1,8 @@
 // The guide for sellers, buyers and the exchange.
+#include "tests/game/calls.h"
 #include "tests/game/deals.h"
 #include "tests/game/guide.h"
+#include "tests/game/sealed.h"
 
 namespace sanquan::game {
 
@@ -10,6 +12,9 @@ Guide::Step Guide::list() {
     if (right.right() != wire::OPERATION_MANAGEMENT || right.revoked_ms() != 0 ||
         board_.asset(right.asset()).reviews().empty()) {
         return {};
+    }
+    if (board_.setup().rules >= kFirstRulesWithCalls && dice_.one_in(4)) {
+        return make_call_listing(board_, dice_, id);
     }
     const std::string mode = !is_first_version() && dice_.one_in(8)
                                  ? "mode: COOPERATION_MODE"
@@ -44,6 +49,9 @@ Guide::Step Guide::buy_licence() {
 Guide::Step Guide::fulfil_order() {
     const std::string id = any("order");
     const auto order = board_.order(id);
+    if (Step step = next_sealed_step(board_, dice_, order)) {
+        return step;
+    }
     const Bytes content = board_.asset(order.asset()).content();
     if (order.status() == wire::FUNDED) {
         return in(0) > order.delivery_deadline_ms()

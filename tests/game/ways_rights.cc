@@ -1,8 +1,10 @@
 // Every way in which a right is given or used.
 #include <array>
 
+#include "tests/game/calls.h"
 #include "tests/game/plot.h"
 #include "tests/game/routine.h"
+#include "tests/game/sealed.h"
 
 namespace sanquan::game {
 namespace {
@@ -152,7 +154,48 @@ bool contribute_licence(Plot& plot) {
          valuation.subject, plot.target, plot.in(kYearMs)}));
 }
 
+// The meter stays open while the plot goes on. A hostile seller tries to claim more than was signed.
+bool sell_calls(Plot& plot) {
+    const std::string seller = plot.operator_of(plot.target);
+    const std::string right = plot.right_on(plot.target, seller);
+    if (right.empty()) {
+        return false;
+    }
+    commission(plot, seller);
+    const Trial::Answer listing = plot.play(make_call_listing(plot.board, plot.dice, right));
+    plot.play("EX: change_listing { listing: '%' change: APPROVE }", {listing.subject});
+    const Trial::Answer order =
+        plot.play(make_order(plot.board, any_licensee(plot), listing.subject));
+    if (!order) {
+        return false;
+    }
+    const std::string content = literal(plot.board.asset(plot.target).content());
+    plot.play("%: deliver { order: '%' delivered: % }", {seller, order.subject, content});
+    Move opening = make_meter(plot.board, order.subject, 600);
+    plot.play("%: accept_delivery { order: '%' received: % }",
+              {opening.sender, order.subject, content});
+    plot.play("%: settle_order { order: '%' }", {opening.sender, order.subject});
+    if (plot.board.is_hostile(opening) && plot.dice.one_in(2)) {
+        opening.operation.mutable_open_meter()->set_spatial("LA");
+    }
+    const Trial::Answer meter = plot.play(opening);
+    if (!meter) {
+        return false;
+    }
+    Move claim = make_claim(plot.board, meter_on(plot.board, meter.subject), 5, 10);
+    plot.play(claim);
+    if (plot.board.is_hostile(claim)) {
+        claim.operation.mutable_claim_meter()->set_calls(600);
+        claim.operation.mutable_claim_meter()->set_total(plot.dice.number({10, 600}));
+        plot.play(claim);
+    }
+    return true;
+}
+
 bool use_again(Plot& plot) {
+    if (plot.board.setup().rules >= kFirstRulesWithCalls && plot.dice.one_in(2)) {
+        return sell_calls(plot);
+    }
     const std::string licence = plot.record_on("grant", plot.target);
     return plot.board.grant(licence).right() == wire::USAGE &&
            use_licence(plot, licence, plot.dice.number({0, 4'900}));
@@ -160,6 +203,7 @@ bool use_again(Plot& plot) {
 
 constexpr auto kWaysToRights = std::to_array<Way>({{"order", sell_by_order},
                                                    {"order", sell_by_order},
+                                                   {"sealed order", sell_sealed},
                                                    {"agreement", sell_by_agreement},
                                                    {"direct licence", license_directly},
                                                    {"sublicence", sublicense},

@@ -68,6 +68,12 @@ const std::map<std::string, std::size_t> kBytes = {
     {"assets", kId},
     {"BatchesOfDay.day", 10},
     {"broker", kId},
+    {"CallRoute.name", 64},
+    {"CallRoute.method", 4},
+    {"CallRoute.about", 200},
+    {"MeterRecord.recipient", kId},
+    {"MeterRecord.spatial", kReference},
+    {"MeterRounding.payee", kId},
     {"buyer", kId},
     {"by", kId},
     {"certificate", kId},
@@ -128,6 +134,7 @@ const std::map<std::string, std::size_t> kBytes = {
     {"parent", kId},
     {"platform", kId},
     {"possession", 128},
+    {"SealedOrderRecord.root", kDigest},
     {"profile", 10},
     {"PilotRecord.plan", kDigest},
     {"FranchiseEndRecord.proposal", kId},
@@ -231,6 +238,8 @@ const std::map<std::string, std::size_t> kCounts = {
     {"NetworkRecord.key_algorithms", 3},
     {"OrganisationRecord.keys", 64},  // the most that parameter party.keys_max may be
     {"DeliveryKeysRecord.keys", 16},
+    {"CallOffer.routes", 32},
+    {"MeterRecord.rounding", (2 * limits::kOwnersMax) + 1},
     {"GovernanceRecord.members", 64},
     {"NodeRecord.tls_keys", 2},
     {"NodesRecord.names", limits::kValidatorsMax + 1'000},  // ledger/model/genesis_checks.cc
@@ -381,7 +390,8 @@ TEST_CASE("the largest record of each kind fits into a state value", "[contracts
          {wire::OrganisationRecord::descriptor()->file(), wire::AssetRecord::descriptor()->file(),
           wire::PledgeRecord::descriptor()->file(), wire::OrderRecord::descriptor()->file(),
           wire::AgreementRecord::descriptor()->file(), wire::StatementRecord::descriptor()->file(),
-          wire::PilotRecord::descriptor()->file(), wire::ServiceRecord::descriptor()->file()}) {
+          wire::PilotRecord::descriptor()->file(), wire::ServiceRecord::descriptor()->file(),
+          wire::MeterRecord::descriptor()->file()}) {
         for (int i = 0; i < file->message_type_count(); ++i) {
             const auto* type = file->message_type(i);
             if (!type->name().ends_with("Record")) {

@@ -51,6 +51,9 @@ TEST_CASE("a refusal does not tell strangers who trades", "[contracts][market]")
     const std::string digest = "'" + Bytes(32, 'd') + "' ";
     const std::pair<std::string, std::string> tries[] = {
         {"NOT_THE_SELLER", "deliver { order: 'O' delivered: " + digest + "}"},
+        {"NOT_THE_BUYER", "confirm_copy { order: 'O' root: " + digest + "}"},
+        {"NOT_THE_SELLER", "release_key { order: 'O' root: " + digest + "key: " + digest + "}"},
+        {"NOT_THE_BUYER", "prove_bad_chunk { order: 'O' }"},
         {"NOT_THE_BUYER", "accept_delivery { order: 'O' received: " + digest + "}"},
         {"NOT_THE_BUYER", "complain { order: 'O' reason: 'r' evidence: " + digest + "}"},
         {"NOT_THE_EXCHANGE", "resolve_complaint { order: 'O' reason: 'r' }"},

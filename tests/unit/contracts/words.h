@@ -8,6 +8,8 @@ namespace sanquan::contracts::testing {
 Vocabulary party_words();
 Vocabulary asset_words();
 Vocabulary market_words();
+Vocabulary sealed_words();
 Vocabulary server_words();
+Vocabulary meter_words();
 
 }  // namespace sanquan::contracts::testing
