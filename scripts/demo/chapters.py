@@ -1,9 +1,11 @@
 """The chapters in order, with what a person reads of each; the figures are counted on the way."""
 
 from . import amounts, cast, catalogue, crash, desk, governance, market_replay, money, policy, production, proofs, refusals, stages
+from .calls import Calls
 from .licences import Licences
 from .network import code_of, facts_of
 from .progress import Step, bold
+from .sealed import SealedSale
 from .waiting import wait_for_block_time
 
 VICTIM = "platform-company"
@@ -19,6 +21,7 @@ class Stage:
         self.networks = networks
         self.network, self.production, self.load = networks
         self.licences = Licences(self.network, out)
+        self.calls = Calls(self.licences)
         self.load_money = {}
         self.short = short
         self.story = stages.Story(market.plot)
@@ -62,6 +65,14 @@ def buy(stage, step, figures):
 
 def freeze(stage, step, figures):
     stage.licences.freeze(step, figures)
+
+
+def sell_calls(stage, step, figures):
+    stage.calls.play(step, figures)
+
+
+def catch_cheat(stage, step, figures):
+    SealedSale(stage.licences).play(step, figures)
 
 
 def govern(stage, step, figures):
@@ -332,6 +343,8 @@ CHAPTERS = (
     ("Companies offer their files 出售数据", sell),
     ("Members buy licences, and the files arrive 购买许可，取得数据", buy),
     ("A freeze stops a running download 冻结即中止下载", freeze),
+    ("An HTTP service is paid by the call 接口按次计费", sell_calls),
+    ("A cheating seller is caught, and the buyer refunded 卖方作弊，自动退款", catch_cheat),
     ("Platform companies bid for franchises 治理与招标", govern),
     ("Catalogue entries become registered assets 目录导入", import_catalogues),
     ("Two datasets become a product in five stages 数据资产化的五个阶段", five_stages),

@@ -32,11 +32,11 @@ def on_terminal(network: Any, command: str) -> str:
 
 
 def check_reports(network: Any, money: dict[str, Any]) -> None:
-    """The reports must agree with what the demo counted from receipts and balances."""
+    """The reports must agree with what the demo counted from receipts and balances. It does not count the claims for calls."""
     def rows(name: str) -> list[dict[str, str]]:
         return list(network.json("report", name, "--as", cast.REGULATOR)["tables"][0]["rows"])
 
-    trades = sum(int(row["trades"]) for row in rows("market-day"))
+    trades = sum(int(row["trades"]) - int(row["paid_uses"]) for row in rows("market-day"))
     held = {row["currency"]: row["held"] for row in rows("money")}
     if (trades, held) != (network.tally.settled, money["money_accounted_for"]):
         raise AssertionError(f"the reports count {trades} trades and balances of {held}, unlike the receipts")

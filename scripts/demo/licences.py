@@ -5,7 +5,7 @@ import json
 import subprocess
 import time
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 from random import Random
 from typing import Any
@@ -127,14 +127,20 @@ class Licences:
         self.bought.append((dataset, answer))
         return answer
 
+    def read_balances(self, holders: Iterable[str]) -> list[int]:
+        answers = self.network.get_many([f"/v1/balances/{holder}" for holder in holders], cast.REGULATOR)
+        return [int(answer["balances"]["CNY"]) for answer in answers]
+
+    def balances(self, *companies: Company) -> list[int]:
+        return self.read_balances(self.ids[company] for company in companies)
+
     def count(self, figures: Json) -> None:
         """Checks that each seller and the exchange hold exactly their parts of the prices."""
         due: Counter[str] = Counter()
         for dataset, _ in self.bought:
             fee = dataset.price * FEE // 10_000
             due.update({cast.EXCHANGE: fee, self.ids[dataset.seller]: dataset.price - fee})
-        answers = self.network.get_many([f"/v1/balances/{payee}" for payee in due], cast.REGULATOR)
-        held = {payee: int(answer["balances"]["CNY"]) for payee, answer in zip(due, answers, strict=True)}
+        held = dict(zip(due, self.read_balances(due), strict=True))
         if held != dict(due):
             raise AssertionError(f"the sellers and the exchange hold {held}, not {dict(due)}")
         figures.update(licences_bought=len(self.bought), licence_value=str(due.total()))

@@ -129,6 +129,7 @@ def play(options, stage):
         if options.keep:
             network.start()
             sellers = [seller.alias for seller in stage.licences.sellers]
+            stage.calls.start_service()
             services.serve(network.sanquan, network.directory, [*sellers, stages.PLATFORM_ALIAS])
             running = True
         finished = True

@@ -55,7 +55,7 @@ class Tally:
             self.settled += accepted and ("trade_ownership" in operation or "settle_order" in operation)
 
     def add(self, submitted, settled):
-        """Trades that `sanquan buy` or `sanquan bench` sent, in transactions that were all admitted."""
+        """Trades that `sanquan buy`, `call` or `bench` sent, in transactions that were all admitted."""
         self.submitted += submitted
         self.settled += settled
         self.denied += submitted - settled
@@ -86,6 +86,22 @@ class Network:
                 if stream:
                     stream.close()
             self.children.discard(child)
+
+    @contextlib.contextmanager
+    def listening(self, command):
+        """Runs a server for the length of a block. Yields its first line, the JSON object that says it is ready."""
+        with tempfile.TemporaryFile("w+") as errors, self.started(
+                command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors) as child:
+            try:
+                line = child.stdout.readline()
+                ready = json.loads(line or "{}")
+                if "event" not in ready:
+                    errors.seek(0)
+                    raise CommandFailed(f"{' '.join(command)} did not start\n{line}{errors.read()}")
+                yield ready
+            finally:
+                child.terminate()
+                child.communicate(timeout=services.STOP_SECONDS)
 
     def command(self, arguments, profile=True):
         return [self.sanquan, *arguments] + (["--profile", self.directory] if profile else [])

@@ -1,10 +1,11 @@
-"""The programs that run beside the nodes: each seller's `sanquan serve`, and the `sanquan console` of `./demo --keep`."""
+"""The programs that run beside the nodes: the sellers' `sanquan serve`, one HTTP service, and the console of `./demo --keep`."""
 
 import contextlib
 import json
 import os
 import signal
 import subprocess
+import sys
 import time
 from collections.abc import Iterable
 from pathlib import Path
@@ -13,6 +14,7 @@ from typing import IO, Any
 DEADLINE_SECONDS = 60
 STOP_SECONDS = 10
 POLL_SECONDS = 0.02
+FORECAST_SERVICE = Path(__file__).resolve().with_name("forecast_service.py")
 
 
 def profile_option(directory: str) -> str:
@@ -31,6 +33,25 @@ def start_console(sanquan: str, directory: str) -> str:
     assert child.stdout
     with child.stdout:
         return str(json.loads(child.stdout.readline() or "{}").get("url", ""))
+
+
+def forecast_log(directory: str) -> Path:
+    return Path(directory).resolve() / "forecast-service.log"
+
+
+def start_forecasts(directory: str) -> str:
+    """Returns the address of the HTTP service whose calls are sold."""
+    child = subprocess.Popen([sys.executable, FORECAST_SERVICE, forecast_log(directory)], stdin=subprocess.DEVNULL,
+                             stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, start_new_session=True)  # fmt: skip
+    assert child.stdout
+    with child.stdout:
+        if url := child.stdout.readline().decode().strip():
+            return url
+    raise AssertionError(f"the forecast service did not start; see {forecast_log(directory)}")
+
+
+def forecasts_given(directory: str) -> int:
+    return forecast_log(directory).read_text().count('" 200 ')
 
 
 def log_of(directory: str, seller: str) -> Path:
@@ -62,12 +83,13 @@ def serve(sanquan: str, directory: str, sellers: Iterable[str]) -> dict[str, dic
 
 
 def running(directory: str) -> list[int]:
-    """The programs that `spawn` started for this network. They are known by their arguments, since process ids are reused."""
+    """The programs that were started here for this network. They are known by their arguments, since process ids are reused."""
     profile, found = os.fsencode(profile_option(directory)), []
+    forecasts = [bytes(FORECAST_SERVICE), bytes(forecast_log(directory))]
     for process in filter(str.isdigit, os.listdir("/proc")):
         with contextlib.suppress(OSError):
             words = Path("/proc", process, "cmdline").read_bytes().split(b"\0")[1:-1]
-            if words[:2] in ([b"console", b"--json"], [b"serve", b"--json"]) and words[-1] == profile:
+            if words == forecasts or (words[:2] in ([b"console", b"--json"], [b"serve", b"--json"]) and words[-1] == profile):
                 found.append(int(process))
     return found
 

@@ -2,6 +2,7 @@
 
 import json
 import os
+import shlex
 
 from . import amounts
 from .progress import SCREEN, bold, table
@@ -11,6 +12,7 @@ EXACT = {
     "validators": 4, "audit_nodes": 1, "state_roots_equal": True,
     "voucher_verified": True, "tampered_voucher_refused": True, "kill9_lost_transactions": 0,
     "licence_listings": 55, "licences_bought": 73, "trades_not_admitted": 0, "requirement_refused": "price-quality",
+    "calls_paid": 250, "sealed_settled": 1, "sealed_refunded": 1,
 }
 LEAST = {"denials_explained": 10, "denial_kinds": 10, "production_refusals": 2, "kill9_acknowledged": 300}
 
@@ -46,6 +48,9 @@ def rows(figures):
         ("licences", "许可", f"{figures['licence_listings']} files on sale; {figures['licences_bought']} bought, downloaded and checked, "
                             f"for {amounts.shown('CNY', figures['licence_value'])}"),
         ("freeze", "冻结", f"stopped a download after {figures['frozen_download_bytes']:,} bytes; it resumed when lifted"),
+        ("calls", "接口调用", f"{figures['calls_paid']} answered and paid once each, for {amounts.shown('CNY', figures['calls_value'])}; "
+                          "a retry and a failure cost nothing"),
+        ("sealed", "密封交付", f"a cheat was proven, and the contracts refunded {amounts.shown('CNY', figures['sealed_refund_value'])}"),
         ("catalogue", "目录", f"{figures['datasets_imported']:,} {figures['market']} datasets registered, "
                              f"{figures['datasets_revised']} revised by a second import"),
         ("ownership", "所有权", f"{figures['replay_settled']:,} {figures['market']} sales settled for {value}; "
@@ -93,8 +98,8 @@ def show(figures, stage, out, sanquan, running):
            (f"{out}/import-*.report.jsonl", "how each catalogue entry was imported"),
            (f"{out}/proofs/", "the voucher and the other proofs, for anyone to verify"),
            (f"{out}/network/nodes/*/node.log", "what each node did"),
-           (f"{out}/network/serve-*.log", "who downloaded what"),
-           ("docs/guides/", "a working day of a member, a regulator and an owner")])
+           (f"{out}/network/serve-*.log", "who downloaded or called what"),
+           ("docs/guides/", "a working day of a member, a regulator and an owner; calls and sealed delivery")])
     SCREEN.print()
     SCREEN.print(bold("Try next 下一步"))
     SCREEN.print(f"  {sanquan} verify {out}/{os.path.relpath(stage.files['purchase'], stage.out)} --genesis-digest {figures['genesis_digest']}")
@@ -102,6 +107,7 @@ def show(figures, stage, out, sanquan, running):
         buyer, listing = stage.licences.next_purchase()
         SCREEN.print(f"  {sanquan} --profile {out}/network market search solar")
         SCREEN.print(f"  {sanquan} --profile {out}/network buy {listing} -o {out}/files/mine.csv --as {buyer}")
+        SCREEN.print(f"  {sanquan} --profile {out}/network {shlex.join(stage.calls.call_command('Lijiang'))}")
         SCREEN.print("  ./demo stop")
     else:
         SCREEN.print(f"  {sanquan} explain LEVEL_CORE --lang zh")

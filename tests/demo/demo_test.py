@@ -25,6 +25,7 @@ EXACT = {
     "validators": 4, "audit_nodes": 1, "state_roots_equal": True, "datasets_imported": 256,
     "market": "invented", "replay_currency": "CNY", "replay_settled": 47, "replay_refused": 3, "replay_value": "413746000",
     "licence_listings": 55, "licences_bought": 73, "licence_value": "16010000",
+    "calls_paid": 250, "calls_value": "50", "sealed_settled": 1, "sealed_refunded": 1,
     "voucher_verified": True, "tampered_voucher_refused": True, "kill9_lost_transactions": 0,
     "kill9_acknowledged": 300, "replay_signed_by_both": 22, "trades_not_admitted": 0, "denials_explained": 15,
     "denial_kinds": 15, "production_refusals": 2, "requirement_refused": "price-quality", "datasets_revised": 3,
@@ -71,6 +72,7 @@ def story(build, out):
     assert console_answers(text) == pathlib.Path(build, "share/sanquan/console/index.html").exists()
     assert five_nodes_run(out) and not processes_under(f"{out}/load"), processes_under(out)
     market_is_clean(build, out)
+    calls_and_cheat_are_on_the_ledger(build, out, text)
     subprocess.run(command(build, out, "--stop", "1"), cwd=ROOT, check=True)
     assert not processes_under(out), processes_under(out)
     assert not console_answers(text)
@@ -96,17 +98,33 @@ def story(build, out):
     assert "大理州景区实时客流" in text.partition("Provenance of the sold asset")[2], "the ledger holds no Chinese title"
 
 
+def ask_regulator(build, out, *words):
+    command = [f"{build}/bin/sanquan", *words, "--json", "--profile", f"{out}/network", "--as", "regulator"]
+    return json.loads(subprocess.run(command, cwd=ROOT, capture_output=True, check=True).stdout)
+
+
+def calls_and_cheat_are_on_the_ledger(build, out, told):
+    """The first meter paid for 250 calls, and the only refund came from the buyer's own proof."""
+    def rows(kind):
+        return ask_regulator(build, out, "journal", "--kind", kind)["tables"][0]["rows"]
+
+    meter = ask_regulator(build, out, "get", f"/v1/meters/{rows('meter')[0]['subject']}")["meter"]
+    assert (meter["status"], meter["claimed"], meter["paid"]["amount"]) == ("METER_CLOSED", "250", "50"), meter
+    [refund] = rows("refund")
+    assert (refund["operation"], refund["sender"]) == ("prove_bad_chunk", refund["buyer"]), refund
+    assert "rain_mm_tomorrow" in told and "CHEAT_PROVEN" in told
+
+
 def market_is_clean(build, out):
     """The network that is left holds neither the load tests' money nor their alerts. Its shop is full, and every listing has a service."""
     def get(path):
-        words = [f"{build}/bin/sanquan", "get", path, "--profile", f"{out}/network", "--as", "regulator"]
-        return json.loads(subprocess.run(words, cwd=ROOT, capture_output=True, check=True).stdout)
+        return ask_regulator(build, out, "get", path)
 
     assert list(get("/v1/supply")["supply"]) == ["CNY"]
     assert len(get("/v1/reports/alerts")["tables"][0]["rows"]) < 20
     listings = get("/v1/market/listings?open=true&details=true&limit=100")["listings"]
-    assert len(listings) == 56 and all(listing["about"]["has_service"] for listing in listings), listings
-    assert sum(listing["about"]["public"] for listing in listings) == 55, listings
+    assert len(listings) == 57 and all(listing["about"]["has_service"] for listing in listings), listings
+    assert sum(listing["about"]["public"] for listing in listings) == 56, listings
     assert len(get("/v1/statements?form=sample-consent&limit=100")["statements"]) == 54
 
 
@@ -116,7 +134,7 @@ def try_next(told):
     All but the last one, `./demo stop`, which would end the network of a user who played the demo before.
     """
     commands = [line for line in told.partition("Try next")[2].splitlines()[1:] if line.startswith("  ")]
-    assert len(commands) == 4 and commands[-1] == "  ./demo stop", told
+    assert len(commands) == 5 and commands[-1] == "  ./demo stop", told
     for line in commands[:-1]:
         done = subprocess.run(line, shell=True, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
                               check=False)
