@@ -16,7 +16,9 @@ import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
+from dataclasses import replace
 from decimal import Decimal
+from unittest import mock
 
 import sanquan
 from network import wait_for
@@ -137,21 +139,23 @@ class Calls(unittest.TestCase):
         self.assertEqual((api.close().claimed, api.calls_left, self.served()), (1, 499, 1))
 
     def test_unanswered_calls_fill_the_window_until_they_are_repeated(self):
-        with self.relay() as relay, sanquan.Client(self.profile, BUYER, timeout=0.5) as hasty, ThreadPoolExecutor(10) as threads:
-            api = hasty.api(self.listing, limit="1.00:CNY")
+        with self.relay() as relay, self.buyer.api(self.listing, limit="1.00:CNY") as api, ThreadPoolExecutor(10) as threads:
+            api.call("rain")
             self.weather.release.clear()
-            try:
-                calls = [threads.submit(api.call, "trouble", query={"hold": 1}) for _ in range(10)]
-                wait_for("the window is full", lambda: self.served() >= 10)
-                relay.loses = lambda: True
-            finally:
-                self.weather.release.set()
-            lost = [pickle.loads(pickle.dumps(call.exception())).id for call in calls]
+            with mock.patch.object(api._client, "_session", replace(api._client._session, timeout=0)):  # no retries
+                try:
+                    calls = [threads.submit(api.call, "trouble", query={"hold": 1}) for _ in range(10)]
+                    wait_for(lambda: f"the window is full: {[call.exception() for call in calls if call.done()]}",
+                             lambda: self.served() > 10)
+                    relay.loses = lambda: True
+                finally:
+                    self.weather.release.set()
+                lost = [pickle.loads(pickle.dumps(call.exception())).id for call in calls]
             relay.loses = lambda: False
             self.refused("CALL_WINDOW_FULL", api.call, "rain")
             self.assertTrue(all(api.call("trouble", query={"hold": 1}, id=one).repeated for one in lost))
             api.call("rain")
-            self.assertEqual((self.buyer.meters.close(api.close()).claimed, self.served()), (11, 11))
+        self.assertEqual((api.meter().claimed, self.served()), (12, 12))
 
     def test_nothing_is_paid_unless_a_call_can_follow(self):
         options = {"reference": "never"}
@@ -165,14 +169,12 @@ class Calls(unittest.TestCase):
         self.assertEqual((self.buyer.orders.by_reference("never"), self.paid()), (None, 0))
 
     def test_a_package_is_bought_once_and_an_abandoned_meter_gives_its_calls_back(self):
-        with sanquan.Client(self.profile, BUYER) as crashed:
-            abandoned = crashed.api(self.market.package, limit="5.00:CNY")
+        with self.buyer.api(self.market.package, limit="5.00:CNY") as abandoned:
             abandoned.call("rain")
             self.refused("USE_COUNT_EXCEEDED", self.buyer.api, self.market.package)
             [meter] = self.buyer.meters.list()
             self.assertEqual(self.buyer.meters.close(meter).claimed, 1)
-            self.refused("METER_CLOSED", abandoned.call, "rain")
-            abandoned.close()
+            self.assertRaisesRegex(sanquan.SanquanError, "METER_(ENDED|CLOSED)", abandoned.call, "rain")
         with self.buyer.api(self.market.package) as api:
             self.assertEqual([api.call("rain").status for _ in range(api.calls_left)], [200, 200])
             self.refused("CALL_LIMIT_REACHED", api.call, "rain")

@@ -9,6 +9,7 @@ from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from datetime import date, datetime
+from types import SimpleNamespace
 from urllib.parse import quote, urlencode
 
 import aiohttp
@@ -82,6 +83,7 @@ class Request:
     headers: Mapping[str, str] = field(default_factory=dict)
     method: str = ""  # by default, the body decides
     answer_header: str = ""  # a response with this header is an answer, whatever its status
+    sends: int = 0  # how often it has left; aiohttp repeats a GET by itself when its connection is cut
 
 
 class _KeyPin(aiohttp.Fingerprint):
@@ -92,6 +94,10 @@ class _KeyPin(aiohttp.Fingerprint):
         found = tls_pin(x509.load_der_x509_certificate(certificate).public_key())
         if found != self.fingerprint:
             raise aiohttp.ServerFingerprintMismatch(self.fingerprint, found, *transport.get_extra_info("peername")[:2])
+
+
+async def _count_send(_session: object, context: SimpleNamespace, _details: object) -> None:
+    context.trace_request_ctx["request"].sends += 1
 
 
 async def read_body(response: aiohttp.ClientResponse) -> bytes:
@@ -164,14 +170,18 @@ class Transport:
     async def open(self, node: Node, request: Request, seconds: float | None) -> AsyncIterator[aiohttp.ClientResponse]:
         """A successful response. Every failure, even while the caller reads it, becomes a SanquanError."""
         if self._session is None:
+            trace = aiohttp.TraceConfig()
+            trace.on_request_headers_sent.append(_count_send)
             self._session = aiohttp.ClientSession(connector=aiohttp.TCPConnector(limit=CONNECTIONS_MAX), auto_decompress=False,
-                                                  cookie_jar=aiohttp.DummyCookieJar(), skip_auto_headers=["Accept-Encoding"])
+                                                  cookie_jar=aiohttp.DummyCookieJar(), skip_auto_headers=["Accept-Encoding"],
+                                                  trace_configs=[trace])
         method = request.method or ("POST" if request.body else "GET")
         timeout = aiohttp.ClientTimeout(total=seconds, sock_connect=_CONNECT_SECONDS, sock_read=None if seconds else _SILENCE_SECONDS)
         try:
             async with self._session.request(method, URL(f"https://{node.address}{request.target}", encoded=True),
                                              data=request.body or None, headers=self._headers(method, request),
-                                             ssl=self._tls[node], timeout=timeout, allow_redirects=False) as response:
+                                             ssl=self._tls[node], timeout=timeout, allow_redirects=False,
+                                             trace_request_ctx={"request": request}) as response:
                 if response.status not in (200, 202, 206) and request.answer_header not in response.headers:
                     raise problem_of(await read_body(response), response.status)
                 yield response

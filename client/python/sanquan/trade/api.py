@@ -130,14 +130,14 @@ class AsyncApi:
                            "Authorization": f"Sanquan-Call pass={self._pass}, total={place.total}, signature={signature}",
                            **({"X-Sanquan-Retry": str(int((time.monotonic() - place.since) * 1000))} if was_in_doubt else {})}
         # The doubt comes first, so that it also covers a task that is cancelled.
-        place.in_doubt, request.in_doubt = True, False
+        place.in_doubt, request.sends = True, 0
         try:
             with seller_errors(self._meter.seller, transport.nodes[0]):
                 async with transport.open(transport.nodes[0], request, _ANSWER_SECONDS) as response:
                     body, kind = await read_body(response), response.headers.get(_ANSWER_HEADER)
                     require(kind in ("charged", "repeated", "free"), "BAD_ANSWER", "without saying whether it charged the call")
         except SanquanError as error:
-            place.in_doubt = error.code not in _NEVER_CHARGED and (was_in_doubt or (request.in_doubt and not error.problem))
+            place.in_doubt = error.code not in _NEVER_CHARGED and (was_in_doubt or request.sends > (1 if error.problem else 0))
             raise
         place.in_doubt, place.is_paid = False, kind != "free" and response.headers.get("X-Sanquan-Meter") == self._meter.id
         return Answer(call, response.status, response.headers.get("Content-Type", ""), body, kind != "free", kind == "repeated")

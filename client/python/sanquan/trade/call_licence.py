@@ -72,15 +72,17 @@ class MeterOpener:
             left = limit.minor - (price.minor if price else 0) if limit.currency == offer.price.currency else 0
             require(left * offer.per_calls >= offer.price.minor, "PRICE_ABOVE_LIMIT", f"your limit of {limit} pays for no call")
             bounds.append(left * offer.per_calls // offer.price.minor)
-        counts = [int(one["right_operand"][0]) - (one["operator"] == "lt") for one in self._listing.raw["terms"]["constraints"]
-                  if one["left_operand"] == "count" and one["operator"] in ("lt", "lteq", "eq")]
-        if counts:
-            usage = await self._session.record(f"use/{order.grant}") if order and order.grant else None
-            bounds.append(min(counts) - int((usage or {}).get("count", 0)))
-            require(bounds[-1] > 0, "USE_COUNT_EXCEEDED", "the licence's calls are spent, or an open meter holds them; "
-                                                          "use meters.close, or pass a new `reference` to buy again")
+        bounds.append(await self._calls_of_licence(order.grant if order else None))
+        require(bounds[-1] > 0, "USE_COUNT_EXCEEDED", "the licence's calls are spent, or an open meter holds them; "
+                                                      "use meters.close, or pass a new `reference` to buy again")
         require(bounds[0] > 0, "METER_TERMS", "a meter needs at least one call")
         return min(bounds)
+
+    async def _calls_of_licence(self, grant: str | None) -> int:
+        if grant:
+            return int((await self._session.client.get("/v1/access", grant=grant, calls=1)).get("uses_left", _CALLS_MAX))
+        return min((int(one["right_operand"][0]) - (one["operator"] == "lt") for one in self._listing.raw["terms"]["constraints"]
+                    if one["left_operand"] == "count" and one["operator"] in ("lt", "lteq", "eq")), default=_CALLS_MAX)
 
     async def _check_funds(self, *costs: Money | None) -> None:
         for currency in {cost.currency for cost in costs if cost}:

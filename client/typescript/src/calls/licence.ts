@@ -4,7 +4,6 @@ import { generateKey, type Signer } from "../crypto/signer.js";
 import { check } from "../error.js";
 import { awaitedDelivery, stillRunning } from "../files/purchase.js";
 import { Errand } from "../files/service.js";
-import type { UsageRecord } from "../generated/decoded.js";
 import { type CallOffer, costOf } from "../trade/call_offer.js";
 import type { Listing } from "../trade/listings.js";
 import { Money, type Price } from "../trade/money.js";
@@ -50,8 +49,8 @@ async function callsOfLicence(session: Session, listing: Listing, grant?: string
   const counts = listing.raw.terms.constraints
     .filter(({ left_operand, operator }) => left_operand === "count" && ["lt", "lteq", "eq"].includes(operator))
     .map(({ operator, right_operand }) => Number(right_operand[0]) - Number(operator === "lt"));
-  const usage = grant && counts.length > 0 ? await session.record<UsageRecord>(`use/${grant}`) : undefined;
-  const left = Math.min(...counts) - Number(usage?.count ?? 0);
+  const access = grant ? await session.get<{ uses_left?: string }>("/v1/access", { grant, calls: 1 }) : {};
+  const left = Number(access.uses_left ?? Math.min(...counts));
   const advice = "use meters.close, or pass a new `reference` to buy again";
   check(left > 0, "USE_COUNT_EXCEEDED", `the licence's calls are spent, or an open meter holds them; ${advice}`);
   return left;
