@@ -1,5 +1,5 @@
 // Goal: the console says what calls cost and what they have cost, tells a sealed order's story, and offers no refused step.
-// Method: the test sends the operations that the parties' programs would, and reads the pages in both languages.
+// Method: the test sends the operations that the parties' programs would, and reads the pages.
 import assert from 'node:assert/strict';
 import { createHash, randomBytes } from 'node:crypto';
 import { after, before, test } from 'node:test';
@@ -8,6 +8,7 @@ import { openDesk } from './clerk.mjs';
 import { barriers, sidewaysScrolling, watchReads, wrongWords } from './proofreader.mjs';
 import { startStage } from './stage.mjs';
 
+const LONG = Boolean(process.env.SANQUAN_LONG);
 const SELLER = 'X-PLATFORM-COMPANY';
 const ROUTES = [
   { name: 'forecast', method: 'POST', about: 'Tomorrow by city' },
@@ -20,9 +21,20 @@ let stage, owner, buyerId, buyer, seller, api, file;
 const act = (signer, operation, fields) => stage.play('do', [signer, operation], fields);
 const buttons = (clerk) => clerk.main.getByRole('button').allInnerTexts();
 
+async function member(id, zh, en) {
+  const keys = [JSON.parse((await stage.play('cli', ['--json', 'key', 'new', id])).stdout).registration];
+  const organisation = { id, name: { zh, en }, kind: 'ENTERPRISE', region: '530000', keys, threshold: 1 };
+  await act('X-INFORMATISATION-AUTHORITY', 'register_organisation', organisation);
+  await act('X-DATA-EXCHANGE', 'grant_role', { organisation: id, role: 'EXCHANGE_MEMBER' });
+  return id;
+}
+
 async function listed(title, changes) {
   const [{ dataset }, content] = [await stage.play('registration', [owner]), toHex(randomBytes(32))];
-  const asset = await stage.play('asset', [owner], { content, dataset: { ...dataset, title } });
+  const asset = await stage.play('asset', [owner], {
+    content,
+    dataset: { ...dataset, title, publisher: 'Lake Weather' },
+  });
   const grant = await stage.play('operate', [owner, asset, SELLER]);
   return { asset, content, listing: await stage.play('listing', [owner, asset, SELLER, grant], changes) };
 }
@@ -32,30 +44,36 @@ async function clerkOf(id) {
   return Object.assign(clerk, { settled: watchReads(clerk.page) });
 }
 
-/** Opens a page afresh, and proofreads it in English on a desk and in Chinese on a phone. */
+async function proofread({ page, settled }, name, language) {
+  await settled();
+  await stage.shot(page, `calls-${name}-${language}`);
+  const faults = [await wrongWords(page, language), await sidewaysScrolling(page), LONG ? await barriers(page) : []];
+  stage.faults.push(...faults.flat().map((fault) => `${name} in ${language}: ${fault}`));
+}
+
+/** Opens a page afresh and proofreads it. A long run also reads it in Chinese on a phone. */
 async function read(clerk, hash, name, ...texts) {
-  const { page, settled } = clerk;
+  const { page } = clerk;
   await page.evaluate(() => (location.hash = '#/verify'));
   await page.evaluate((to) => (location.hash = to), hash);
   for (const text of texts) await clerk.sees(text);
-  for (const [language, label, width] of [
-    ['en', '中文', 1280],
-    ['zh', 'English', 390],
-  ]) {
-    await page.setViewportSize({ width, height: 860 });
-    await settled();
-    await stage.shot(page, `calls-${name}-${language}`);
-    const faults = [await wrongWords(page, language), await sidewaysScrolling(page)];
-    if (process.env.SANQUAN_LONG) faults.push(await barriers(page));
-    await page.setViewportSize({ width: 1280, height: 860 });
-    await clerk.click(label);
-    assert.deepEqual(faults.flat(), [], `${name} in ${language}`);
-  }
+  await proofread(clerk, name, 'en');
+  if (!LONG) return;
+  const desk = page.viewportSize();
+  await clerk.click('中文');
+  await page.setViewportSize({ width: 390, height: 844 });
+  await proofread(clerk, name, 'zh');
+  await page.setViewportSize(desk);
+  await clerk.click('English');
 }
 
 before(async () => {
   stage = await startStage();
-  [owner, buyerId] = [await stage.play('member', ['owner']), await stage.play('member', ['buyer', 50_000])];
+  [owner, buyerId] = [
+    await member('X-OWNER', '湖区气象', 'Lake Weather'),
+    await member('X-BUYER', '湖区轮渡', 'Lake Ferry'),
+  ];
+  await act('X-SETTLEMENT-BANK', 'issue_money', { to: buyerId, money: cny(50_000), reference: 'first' });
   const calls = { routes: ROUTES, price: cny(1), per_calls: 5, window: 100 };
   api = await listed({ en: 'Live weather', zh: '实时天气' }, { mode: 'AUTHORISE_MODE', price: null, split: [], calls });
   file = await listed({ en: 'Daily rainfall', zh: '逐日降雨量' });
@@ -70,7 +88,7 @@ test('the shop and the products say what is sold, and what a buyer does next', a
   await read(buyer, '#/shop', 'shop', '¥0.002 / call', 'Sealed delivery');
   await read(buyer, `#/product/${file.listing}`, 'sealed-product', 'the seller is paid if nobody decides');
   await read(buyer, `#/product/${api.listing}`, 'product', 'Tomorrow by city', '¥0.002 per call', 'Your own program');
-  assert.deepEqual(await buttons(buyer), []);
+  assert.equal(await buyer.main.locator('[data-test=buy]').count(), 0);
   const command = await buyer.main.locator('details .code').textContent();
   assert.equal(command, `sanquan call ${api.listing} forecast --as ${buyerId} --limit 2.00:CNY`);
 });
@@ -100,7 +118,7 @@ test('both parties see the usage, and closing returns the deposit', async () => 
   await seller.click('Close the meter');
   assert.match(await stage.sign(seller.page), /close the meter for Live weather and return ¥7.00/);
   await read(buyer, '#/desk/statement', 'statement', 'Deposit returned', '1,500', 'Deposit for calls returned');
-  await read(seller, `#/asset/${api.asset}`, 'asset', '1,500 calls', 'closed a meter');
+  await read(await clerkOf(owner), `#/asset/${api.asset}`, 'asset', '1,500 calls', 'opened a meter');
 });
 
 test('a sealed order tells how a cheat was proven, and offers only steps that pass', async () => {

@@ -13,6 +13,10 @@ from network import Failure, Network
 
 
 class Stage(Play):
+    def attempt(self, signers, operation, /, **fields):
+        """A field that is null takes the place of a default, and is left out."""
+        return super().attempt(signers, operation, **{name: value for name, value in fields.items() if value is not None})
+
     def franchise(self, sector, platform):
         award_franchise(self, sector, platform)
 

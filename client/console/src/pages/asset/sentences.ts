@@ -61,8 +61,8 @@ const SENTENCES: Record<string, [string, string]> = {
     'opened a meter[ for up to {calls}][, with a deposit of {deposit}]',
   ],
   claim_meter: [
-    '结算了调用[：{buyer}为 {claimed}支付 {price}][（累计 {calls}）]',
-    'claimed calls[: {buyer} paid {price} for {claimed}][ ({calls} so far)]',
+    '结算了调用[：本次 {claimed}][，{buyer}支付 {price}][（累计 {calls}）]',
+    'claimed calls[: {claimed} this time][, for which {buyer} paid {price}][ ({calls} in all)]',
   ],
   close_meter: ['终止了计量账户', 'ended a meter'],
   'close_meter true': [

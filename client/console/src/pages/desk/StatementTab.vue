@@ -96,6 +96,9 @@ function entryName({ kind, debit }: Line): string {
 </template>
 
 <style scoped>
+.card + .card {
+  margin-top: 16px;
+}
 .table td {
   vertical-align: top;
 }

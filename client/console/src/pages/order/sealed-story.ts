@@ -1,5 +1,5 @@
 // The steps of a sealed order that take the place of a delivery.
-import { count, t, type Beat } from '../../frame';
+import { t, type Beat } from '../../frame';
 import type { Times } from './story';
 import type { OrderView } from './view';
 
@@ -17,15 +17,14 @@ export function sealedBeats({ order, sealed }: OrderView, times: Times): Beat[] 
     });
   if (sealed?.key) beats.push({ title: t('已公布密钥', 'Key released'), party: order.seller, ms: times.delivery });
   if (sealed?.proven_bad) {
-    const number = count(BigInt(sealed.bad_chunk) + 1n);
     beats.push({
       title: t('已证明内容不符', 'Wrong content proven'),
       party: order.buyer,
       ms: times.refund,
       state: 'failed',
       detail: t(
-        `账本核验了副本的第 ${number} 块，认定它不是登记的内容，无需评审组裁定。`,
-        `The ledger checked chunk ${number} of the copy, and found that it is not the registered content. No panel was needed.`,
+        '账本核验了副本中的一块，认定它不是登记的内容，无需评审组裁定。',
+        'The ledger checked one chunk of the copy, and found that it is not the registered content. No panel was needed.',
       ),
     });
   }

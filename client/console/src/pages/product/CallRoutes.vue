@@ -7,7 +7,7 @@ defineProps<{ calls: decoded.CallOffer }>();
 </script>
 
 <template>
-  <section class="card">
+  <section class="card stack">
     <h2>{{ t('可调用的接口', 'What you can call') }}</h2>
     <p class="muted">
       {{
@@ -26,3 +26,10 @@ defineProps<{ calls: decoded.CallOffer }>();
     </dl>
   </section>
 </template>
+
+<style scoped>
+.card > .facts {
+  align-items: baseline;
+  margin-top: 12px;
+}
+</style>

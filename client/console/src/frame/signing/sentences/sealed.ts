@@ -1,5 +1,5 @@
 // The steps of a sealed order.
-import { count, money } from '../../format';
+import { money } from '../../format';
 import { t } from '../../language';
 import type { Wordings } from './deed';
 import { isPaid, readOrder } from './phrases';
@@ -28,14 +28,14 @@ export const sealedWordings = {
       notes: [t('即使提交被拒绝，节点运营方也能看到密钥', 'Node operators can see the key even if this is refused')],
     };
   },
-  async prove_bad_chunk({ order, index }, read) {
-    const [{ title, seller, price }, number] = [await readOrder(order, read), count(BigInt(index) + 1n)];
+  async prove_bad_chunk({ order }, read) {
+    const { title, seller, price } = await readOrder(order, read);
     const refund = isPaid(price) ? t(`，收回 ${money(price)}`, ` and take ${money(price)} back`) : '';
     return {
       does:
         t(`证明${seller}交付的不是登记的${title}`, `prove that ${seller} did not deliver ${title} as registered`) +
         refund,
-      notes: [t(`文件的第 ${number} 块将永久留在账本上`, `Chunk ${number} of the file stays on the ledger for ever`)],
+      notes: [t('文件中的一块将永久留在账本上', 'One chunk of the file stays on the ledger for ever')],
       money: price,
     };
   },
