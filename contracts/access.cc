@@ -10,6 +10,11 @@
 #include "contracts/core/records.h"
 #include "contracts/doors/content/guards.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/meters.h"
+#include "contracts/market/sealed_offer.h"
+#include "contracts/market/sealed_orders.h"
+#include "contracts/money/balances.h"
+#include "contracts/money/meter_records.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/parties/key_records.h"
 #include "contracts/policy/statements.h"
@@ -22,6 +27,7 @@
 #include "contracts/rights/grants.h"
 #include "contracts/rights/rights_query.h"
 #include "contracts/rights/use_chain.h"
+#include "ledger/model/meter_keys.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -51,6 +57,10 @@ AccessTerms terms_of_grant(const ReadView& view, const Context& now, const std::
     terms.fingerprint = grant.order().empty() ? load_asset(view, grant.asset()).content()
                                               : find_order(view, grant.order()).record.delivered();
     terms.until_ms = running_term(view, now, id).until;
+    if (!grant.order().empty()) {
+        terms.calls = find_call_offer(view, find_order(view, grant.order()).record.listing());
+        terms.seal = find_seal(view, grant.order());
+    }
     for (const GrantLink& link : counting_links(view, grant_chain(view, id))) {
         const Constraints& constraints = link.record.constraints();
         terms.is_paid_by_use = terms.is_paid_by_use || has_operand(constraints, "payAmount");
@@ -77,11 +87,34 @@ AccessTerms terms_of_order(const ReadView& view, const wire::OrderRecord& order)
                                          TimeMs{order.placed_ms()})
                             : order.delivered();
     terms.until_ms = promised_licence(view, order).valid_until_ms();
+    terms.calls = find_call_offer(view, order.listing());
+    terms.seal = find_seal(view, order.id());
+    if (terms.seal) {
+        terms.must_deliver = false;
+        terms.fingerprint = terms.seal->content();
+    }
+    return terms;
+}
+
+std::optional<AccessTerms> terms_of_meter(const ReadView& view, const Context& now,
+                                          const std::string& id) {
+    const auto meter = peek<wire::MeterRecord>(view, keys::meter(id));
+    if (!meter) {
+        return std::nullopt;
+    }
+    AccessTerms terms = terms_of_grant(view, now, meter->grant());
+    terms.basis = AccessBasis::kMeter;
+    terms.seller = meter->seller();
+    terms.until_ms = std::min(terms.until_ms, meter->until_ms());
+    terms.meter = meter;
     return terms;
 }
 
 std::optional<AccessTerms> terms_of_licence(const ReadView& view, const Context& now,
                                             const AccessQuestion& question) {
+    if (!question.meter.empty()) {
+        return terms_of_meter(view, now, question.meter);
+    }
     if (question.order.empty()) {
         return require_grant(view, question.grant).passed()
                    ? std::optional(terms_of_grant(view, now, question.grant))
@@ -175,6 +208,24 @@ Verdict try_use(const std::string& grant, const Context& now, Overlay& scratch) 
     return try_out(operation, chain.front().record.holder(), now, scratch);
 }
 
+// Takes the steps that a sealed order still lacks. Without a real copy, any root and key will do.
+Verdict try_release(const AccessTerms& terms, const Context& now, Overlay& scratch) {
+    const Bytes anything(kDigestBytes, '\0');
+    wire::Operation operation;
+    if (terms.seal->root().empty()) {
+        operation.mutable_confirm_copy()->set_order(terms.order);
+        operation.mutable_confirm_copy()->set_root(anything);
+        SANQUAN_TRY_PASS(try_out(operation, terms.holder, now, scratch));
+    }
+    const auto seal = find_seal(scratch, terms.order);
+    wire::ReleaseKey& release = *operation.mutable_release_key();
+    release.set_order(terms.order);
+    release.set_root(seal->root());
+    release.set_length(seal->length());
+    release.set_key(anything);
+    return try_out(operation, terms.seller, now, scratch);
+}
+
 // The licence exists only from the settlement on, so a download under an order is judged by the licence that it would give.
 Verdict try_order(const AccessTerms& terms, const Context& now, Overlay& scratch) {
     if (terms.must_deliver) {
@@ -182,6 +233,8 @@ Verdict try_order(const AccessTerms& terms, const Context& now, Overlay& scratch
         operation.mutable_deliver()->set_order(terms.order);
         operation.mutable_deliver()->set_delivered(terms.fingerprint);
         SANQUAN_TRY_PASS(try_out(operation, terms.seller, now, scratch));
+    } else if (terms.seal && terms.seal->key().empty()) {
+        SANQUAN_TRY_PASS(try_release(terms, now, scratch));
     }
     const wire::OrderRecord order = find_order(scratch, terms.order).record;
     if (order.status() != wire::DELIVERY_ACCEPTED) {
@@ -222,6 +275,53 @@ Verdict check_licensed_file(const ReadView& view, const Context& now, const Acce
     return terms.is_metered ? require_recorded_use(view, terms, use) : kPass;
 }
 
+// A call is allowed while the buyer could close its meter and open one for that call.
+Verdict try_call(const wire::MeterRecord& meter, const wire::CallOffer& offer, const Context& now,
+                 Overlay& scratch) {
+    if (meter.status() != wire::METER_OPEN) {
+        return refuse(Code::kMeterClosed);
+    }
+    if (has_ended(meter, now.time)) {
+        return refuse(Code::kMeterEnded);
+    }
+    release_meter(scratch, meter, now.time);
+    wire::Operation operation;
+    wire::OpenMeter& opening = *operation.mutable_open_meter();
+    opening.set_reference("trial");
+    scratch.erase(keys::reference(meter.buyer(), kMeterReference, opening.reference()));
+    opening.set_order(meter.order());
+    opening.set_calls(1);
+    *opening.mutable_key() = meter.key();
+    opening.set_until_ms(now.time.value + 1);
+    opening.set_purpose(meter.purpose());
+    opening.set_recipient(meter.recipient());
+    opening.set_spatial(meter.spatial());
+    if (offer.has_price()) {
+        *opening.mutable_deposit() = price_of_one_call(offer);
+        // An earlier claim may have paid for this call by its rounding.
+        if (require_funds(scratch, meter.buyer(), opening.deposit()).refused()) {
+            credit(scratch, meter.buyer(), offer.price().currency(), amount_of(opening.deposit()));
+        }
+    }
+    return try_out(operation, meter.buyer(), now, scratch);
+}
+
+Verdict check_calls(const ReadView& view, const Context& now, const AccessTerms& terms) {
+    if (!terms.calls) {
+        return refuse(Code::kCallsNotOffered);
+    }
+    SANQUAN_TRY_PASS(require_active(view, now, terms.seller));
+    if (terms.fingerprint.empty()) {
+        return refuse(Code::kAccessNoContent);
+    }
+    Overlay scratch(view);
+    if (terms.meter) {
+        return try_call(*terms.meter, *terms.calls, now, scratch);
+    }
+    return terms.basis == AccessBasis::kOrder ? try_order(terms, now, scratch)
+                                              : try_use(terms.grant, now, scratch);
+}
+
 Verdict check_open_file(const ReadView& view, const Context& now, const AccessTerms& terms,
                         const std::string& server) {
     SANQUAN_TRY_PASS(require_active(view, now, server));
@@ -249,10 +349,7 @@ Bytes consented_sample(const ReadView& view, const Context& now, const std::stri
 
 bool may_have_sample(const ReadView& view, const Context& now, const std::string& code,
                      const wire::AssetRecord& asset) {
-    return asset.access() == wire::PUBLIC &&
-           (asset.source_class() == wire::ENTERPRISE_DATA ||
-            asset.source_class() == wire::PUBLIC_DATA) &&
-           with_all_verdicts(view, now, code, asset).level() == wire::GENERAL;
+    return asset.access() == wire::PUBLIC && is_general_without_persons(view, now, code, asset);
 }
 
 // Anybody gets a sample, so it needs all that a file in the open channel needs.
@@ -287,7 +384,7 @@ Verdict judge_access(const ReadView& view, const Context& now, const AccessQuest
     if (question.is_sample) {
         return judge_sample(view, now, question, access);
     }
-    if (question.order.empty() && question.grant.empty()) {
+    if (question.order.empty() && question.grant.empty() && question.meter.empty()) {
         if (!is_in_open_channel(view, question.asset)) {
             return refuse(Code::kAccessNotOpen);
         }
@@ -302,6 +399,20 @@ Verdict judge_access(const ReadView& view, const Context& now, const AccessQuest
     access.terms = terms;
     if (question.key && (!access.signer || access.signer->organisation() != terms->holder)) {
         return refuse(Code::kAccessWrongKey);
+    }
+    if (question.is_for_calls || terms->meter) {
+        return check_calls(view, now, *terms);
+    }
+    // SECURITY: the licence for calls may be free, and the asset may have a file as well.
+    if (terms->calls) {
+        return refuse(Code::kAccessCallsOnly);
+    }
+    if (question.is_sealed && !terms->seal) {
+        return refuse(Code::kOrderNotSealed);
+    }
+    // SECURITY: plain bytes before the key would cost the buyer nothing, because it could cancel the order.
+    if (!question.is_sealed && terms->seal && terms->seal->key().empty()) {
+        return refuse(Code::kOrderSealed);
     }
     return check_licensed_file(view, now, *terms, question.use);
 }

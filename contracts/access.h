@@ -1,4 +1,4 @@
-// Whether a seller's server may send an asset's file: the answer behind /v1/access.
+// Whether a seller's server may send an asset's file or answer a call: the answer behind /v1/access.
 //
 // It tries the delivery and a use out on a scratch state, so every contract, requirement and door has its say. It adds only
 // what concerns files. No block depends on it. Pure.
@@ -10,6 +10,8 @@
 
 #include "contracts/core/block_context.h"
 #include "ledger/base/error.h"
+#include "ledger/codec/calls.pb.h"
+#include "ledger/codec/sealed.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/state/read_view.h"
@@ -23,12 +25,15 @@ struct AccessQuestion {
     std::string asset;  // may be empty beside an order or a grant
     std::string order;  // at most one of these two; neither for the open channel
     std::string grant;
-    std::string use;           // the reference of the use that pays for this download
-    std::optional<Bytes> key;  // the id of the key that signed the request
-    bool is_sample = false;    // asks about the asset's sample instead of its file
+    std::string use;            // the reference of the use that pays for this download
+    std::optional<Bytes> key;   // the id of the key that signed the request
+    bool is_sample = false;     // asks about the asset's sample instead of its file
+    bool is_for_calls = false;  // asks about an order of calls instead of a file
+    std::string meter = {};     // asks about its calls, instead of an order or a grant
+    bool is_sealed = false;     // asks about an order's sealed copy instead of its file
 };
 
-enum class AccessBasis : std::uint8_t { kOrder, kGrant, kOpen, kSample };
+enum class AccessBasis : std::uint8_t { kOrder, kGrant, kOpen, kSample, kMeter };
 
 struct AccessTerms {
     AccessBasis basis = AccessBasis::kOpen;
@@ -42,7 +47,10 @@ struct AccessTerms {
     bool is_metered = false;    // each download spends a use
     bool is_paid_by_use = false;
     std::optional<std::uint64_t> uses_left;
-    std::uint64_t until_ms = 0;  // 0: no end
+    std::uint64_t until_ms = 0;     // 0: no end
+    Shared<wire::CallOffer> calls;  // null when the licence is for a file
+    Shared<wire::MeterRecord> meter;
+    Shared<wire::SealedOrderRecord> seal;  // null unless it rests on a sealed order
 };
 
 // SECURITY: it holds a code but no facts, because a refusal's facts are meant for the operation's sender alone.

@@ -64,6 +64,16 @@ Verdict pass_doors(Passage passage) {
     return pass_payment_door(passage);
 }
 
+// A frozen seller keeps what its calls have earned. It cannot spend the money, but the buyer would take it back.
+bool settles_meter(const wire::Operation& operation) {
+    return operation.has_claim_meter() || operation.close_meter().all_claimed();
+}
+
+// A refused release would give the data away, and a refused proof would pay for wrong bytes.
+bool ends_sealed_delivery(const wire::Operation& operation) {
+    return operation.has_release_key() || operation.has_prove_bad_chunk();
+}
+
 Execution run_contract(const wire::Operation& operation, const Context& context, Overlay& overlay) {
     const Registration* contract = find_contract(operation.kind_case());
     if (contract == nullptr) {
@@ -74,7 +84,8 @@ Execution run_contract(const wire::Operation& operation, const Context& context,
     const bool may_complain = verdict.refused() && verdict.refusal().code == Code::kPartyFrozen;
     const bool complains = operation.has_complain() || operation.has_appeal_stop() ||
                            operation.make_statement().form() == "dispute-appeal";
-    if (verdict.refused() && !(may_complain && complains)) {
+    if (verdict.refused() && !(may_complain && (complains || settles_meter(operation) ||
+                                                ends_sealed_delivery(operation)))) {
         return {kSenderRule, std::move(verdict.refusal())};
     }
     Verdict unmet = check_requirements_before(operation, context, overlay);

@@ -5,6 +5,7 @@
 #include "contracts/money/balances.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_payment.pb.h"
+#include "ledger/model/meter_keys.h"
 #include "ledger/model/payment_keys.h"
 #include "ledger/model/trade_leaves.h"
 #include "ledger/proof/merkle.h"
@@ -31,6 +32,22 @@ std::vector<TradeCredit> credits_in(const Overlay& overlay) {
     return credits;
 }
 
+// Nothing when the claimed calls complete no further minor unit.
+std::optional<wire::RecordUse> use_paid_by(const wire::ClaimMeter& claim, const Overlay& overlay,
+                                           Overlay::Position start) {
+    const Bytes key = keys::meter(claim.meter());
+    const auto meter = peek_existing<wire::MeterRecord>(overlay, key);
+    const Amount before = amount_of(overlay.value_at(start, key)->as<wire::MeterRecord>()->paid());
+    if (amount_of(meter->paid()) == before) {
+        return std::nullopt;
+    }
+    wire::RecordUse use;
+    use.set_grant(meter->grant());
+    *use.mutable_paid() =
+        make_money(meter->paid().currency(), *amount_of(meter->paid()).minus(before));
+    return use;
+}
+
 }  // namespace
 
 void TradeLog::begin_transaction(std::uint32_t index, ByteView nonce) {
@@ -41,7 +58,11 @@ void TradeLog::begin_transaction(std::uint32_t index, ByteView nonce) {
 void TradeLog::note(const wire::Operation& operation, const Context& context,
                     const Overlay& overlay, Overlay::Position start) {
     const bool is_sale = operation.has_trade_ownership();
-    if (&overlay != &overlay_ || (!is_sale && !operation.record_use().has_paid())) {
+    const auto claimed = operation.has_claim_meter()
+                             ? use_paid_by(operation.claim_meter(), overlay, start)
+                             : std::nullopt;
+    const wire::RecordUse& use = claimed ? *claimed : operation.record_use();
+    if (&overlay != &overlay_ || (!is_sale && !use.has_paid())) {
         return;
     }
     // The index of a drafted operation also counts its step (drafts.cc).
@@ -58,7 +79,6 @@ void TradeLog::note(const wire::Operation& operation, const Context& context,
         terms_.set_buyer(sale.buyer());
         terms_.clear_grant();
     } else {
-        const wire::RecordUse& use = operation.record_use();
         const auto grant = peek_existing<wire::GrantRecord>(overlay, keys::grant(use.grant()));
         terms_.set_kind(wire::TRADE_PAID_USE);
         terms_.set_asset(grant->asset());

@@ -107,6 +107,10 @@ std::string order_used_by(const wire::RecordApplication& application, const Read
     return application.order();
 }
 
+std::string order_used_by(const wire::OpenMeter& opening, const ReadView& /*view*/) {
+    return opening.order();
+}
+
 Verdict require_not_suspended(const std::string& order, const Context& context,
                               const ReadView& view) {
     const auto link = order.empty()

@@ -9,6 +9,7 @@
 #include "ledger/base/amount.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
+#include "ledger/model/meter_keys.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -23,6 +24,9 @@ bool same_money(const wire::Money& a, const wire::Money& b) {
 }
 
 std::optional<std::string> flaw_of(const ReadView& view, const std::string& id) {
+    if (id.starts_with(keys::kMeterPrefix)) {
+        return std::nullopt;  // escrow_of_meters looks at it
+    }
     const auto order = peek<wire::OrderRecord>(view, keys::order(id));
     const auto escrow = load<wire::EscrowRecord>(view, keys::escrow(id));
     const bool is_held = order && is_open(*order) && order->has_price();

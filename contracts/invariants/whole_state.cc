@@ -3,6 +3,7 @@
 #include <array>
 
 #include "contracts/invariants/all.h"
+#include "ledger/codec/calls.pb.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
@@ -23,6 +24,7 @@ constexpr auto kChecks = std::to_array<WholeCheck>({
     {"grant_within_parent", &whole_grant_within_parent},  // before the next
     {"exclusive_grants", &whole_exclusive_grants},
     {"escrow_of_orders", &whole_escrow_of_orders},
+    {"escrow_of_meters", &whole_escrow_of_meters},
     {"one_settlement", &whole_one_settlement},
     {"legs_together", &whole_legs_together},
     {"objections_counted", &whole_objections_counted},
@@ -46,6 +48,8 @@ constexpr auto kReadByName = std::to_array<MaybeFlaw (*)(const WholeState&)>({
     [](const WholeState& state) { return all_parse<wire::GrantIndexRecord>(state, "grants/"); },
     [](const WholeState& state) { return all_parse<wire::OrderRecord>(state, "order/"); },
     [](const WholeState& state) { return all_parse<wire::EscrowRecord>(state, "escrow/"); },
+    [](const WholeState& state) { return all_parse<wire::MeterRecord>(state, "meter/"); },
+    [](const WholeState& state) { return all_parse<wire::CallOffer>(state, "call-offer/"); },
 });
 
 // Keys are readable text, but for what somebody else wrote.

@@ -9,6 +9,7 @@
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/market/call_offer.h"
 #include "contracts/market/fair_split.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/order_terms.h"
@@ -179,7 +180,8 @@ Verdict CreateListingContract::preflight(const Operation& operation, const Conte
     for (const auto& purpose : operation.purposes()) {
         SANQUAN_TRY_PASS(check_reference(purpose));
     }
-    return check_constraints(operation.constraints());
+    SANQUAN_TRY_PASS(check_constraints(operation.constraints()));
+    return check_call_offer(operation);
 }
 
 Verdict CreateListingContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
@@ -217,6 +219,7 @@ Outcome CreateListingContract::apply(const Checked<Operation>& stage, Overlay& o
     listing.set_sector(std::string(sector_of(operation.asset())));
     listing.set_created_ms(stage.context.time.value);
     store_acceptance_limit(overlay, listing);
+    store_call_offer(overlay, listing);
     store(overlay, keys::listing(listing.id()), listing);
     note_offer(overlay, stage.context, operation.asset(), listing.seller(),
                TimeMs{operation.valid_until_ms()});

@@ -3,12 +3,14 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/operation_rows.h"
 #include "contracts/core/records.h"
+#include "contracts/money/meter_records.h"
 #include "contracts/policy/places.h"
 #include "contracts/rights/content_ties.h"
 #include "contracts/rights/content_verdicts.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_policy.pb.h"
 #include "ledger/model/asset_code.h"
+#include "ledger/model/meter_keys.h"
 #include "ledger/model/policy_keys.h"
 #include "ledger/model/state_keys.h"
 
@@ -155,6 +157,10 @@ void Occasion::describe(const wire::RecordUse& use) {
     }
 }
 
+void Occasion::describe(const wire::OpenMeter&) {
+    describe(use_of(view_, record_or_blank<wire::MeterRecord>(view_, keys::meter(created_))));
+}
+
 void Occasion::describe(const wire::RegisterAsset&) { set("asset", created_); }
 
 void Occasion::describe(const wire::AggregateAssets&) { set("asset", created_); }
@@ -194,6 +200,12 @@ void Occasion::describe(const wire::PlaceOrder& order) {
 }
 
 void Occasion::describe(const wire::Deliver& delivery) { set_order(delivery.order()); }
+
+// A row about the sender of a delivery means the seller, although the buyer signs here.
+void Occasion::describe(const wire::ConfirmCopy& confirmation) {
+    set_order(confirmation.order());
+    set("sender", first("seller"));
+}
 
 void Occasion::describe(const wire::RecordApplication& application) {
     set_order(application.order());

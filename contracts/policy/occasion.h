@@ -40,6 +40,7 @@ class Occasion {
 
     // One overload for each operation whose row names a gate.
     void describe(const wire::RecordUse& use);
+    void describe(const wire::OpenMeter& opening);
     void describe(const wire::RegisterAsset&);
     void describe(const wire::AggregateAssets&);
     void describe(const wire::ReviseDataset&);
@@ -54,6 +55,7 @@ class Occasion {
     void describe(const wire::ChangeListing& change);
     void describe(const wire::PlaceOrder& order);
     void describe(const wire::Deliver& delivery);
+    void describe(const wire::ConfirmCopy& confirmation);
     void describe(const wire::RecordApplication& application);
     void describe(const wire::SubmitBid& bid);
     void describe(const wire::MakeStatement&);

@@ -80,13 +80,13 @@ Verdict check_payout(const Payout& payout, const Context& context, const ReadVie
     return kPass;
 }
 
-std::vector<Fact> make_payout(const Payout& payout, const Context& context, Overlay& overlay) {
-    const wire::AssetRecord asset = load_asset(overlay, payout.asset);
-    std::map<std::string, Amount> paid;
+PayoutParts payout_parts(const Payout& payout, const Context& context, const ReadView& view) {
+    const wire::AssetRecord asset = load_asset(view, payout.asset);
+    PayoutParts paid;
     for (const auto& [seller, dues] : dues_by_seller(
-             payout, asset, stakes_in(overlay, payout.asset, payout.grant), context, overlay)) {
+             payout, asset, stakes_in(view, payout.asset, payout.grant), context, view)) {
         add_parts(paid, amount_of(payout.price),
-                  portions_of(overlay, context, dues, payee_for(payout, seller)));
+                  portions_of(view, context, dues, payee_for(payout, seller)));
     }
     if (const auto together = paid.extract("")) {
         std::vector<Portion> owners;
@@ -101,8 +101,12 @@ std::vector<Fact> make_payout(const Payout& payout, const Context& context, Over
         }
         add_parts(paid, together.mapped(), owners);
     }
+    return paid;
+}
+
+std::vector<Fact> make_payout(const Payout& payout, const Context& context, Overlay& overlay) {
     std::vector<Fact> facts;
-    for (const auto& [payee, amount] : paid) {
+    for (const auto& [payee, amount] : payout_parts(payout, context, overlay)) {
         credit(overlay, payee, payout.price.currency(), amount);
         facts.push_back(fact("payee " + payee, payout.price.currency() + " " + amount.to_string()));
     }

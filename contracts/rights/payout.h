@@ -1,11 +1,13 @@
 // Pays a price that has no listing to its sellers and owners: a use, or a product sold whole. Pure.
 #pragma once
 
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "contracts/rights/revenue_terms.h"
+#include "ledger/base/amount.h"
 
 namespace sanquan::contracts {
 
@@ -19,6 +21,10 @@ struct Payout {
 
 // kBelowLeastPrice, kSharesExceedPrice, kShareRoundedAway, and kNoOwnerShare for too many owners.
 Verdict check_payout(const Payout& payout, const Context& context, const ReadView& view);
+
+// What each payee gets, for a payout that check_payout has passed.
+using PayoutParts = std::map<std::string, Amount>;
+PayoutParts payout_parts(const Payout& payout, const Context& context, const ReadView& view);
 
 // Credits everybody, and returns one fact per payee. The caller debits the payer.
 std::vector<Fact> make_payout(const Payout& payout, const Context& context, Overlay& overlay);

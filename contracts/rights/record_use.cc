@@ -4,6 +4,8 @@
 // Uses are counted at each grant of the chain that limits them, so ten sublicences of a licence for
 // ten uses still allow ten, and at the asset when it was derived for so many; those of a licence that was
 // sold were taken from the seller's at the delivery. A refused use changes nothing. What it costs is paid in the same operation (use_payment.h).
+#include "contracts/rights/record_use.h"
+
 #include <algorithm>
 #include <limits>
 
@@ -103,7 +105,40 @@ std::uint64_t add_use(const wire::RecordUse& operation, const Context& context,
     return usage.count();
 }
 
+// `check_paid` judges the payment, if there is one.
+template <typename CheckPaid>
+Verdict check_use(const wire::RecordUse& operation, const Context& context, const ReadView& view,
+                  const CheckPaid& check_paid) {
+    SANQUAN_TRY_PASS(require_grant(view, operation.grant()));
+    const auto chain = grant_chain(view, operation.grant());
+    SANQUAN_TRY_PASS(may_act_under(view, context, operation.grant(), context.sender,
+                                   chain.front().record.asset(), operation.action()));
+    SANQUAN_TRY_PASS(check_use_total(operation, chain, context));
+    const wire::RecordUse use = per_payee(operation, chain, context);
+    const auto links = counting_links(view, chain);
+    for (const GrantLink& link : links) {
+        SANQUAN_TRY_PASS(check_link(use, context, view, link));
+    }
+    SANQUAN_TRY_PASS(check_purpose(operation, context, view, links.back()));
+    SANQUAN_TRY_PASS(
+        check_paid(use, chain, context, LicenseeView(view, context, chain.front().record)));
+    return operation.action() == wire::USE ? verdicts_allow_use(view, context, chain.front().record)
+                                           : kPass;
+}
+
 }  // namespace
+
+Verdict check_use_words(std::string_view purpose, std::string_view recipient,
+                        std::string_view spatial) {
+    SANQUAN_TRY_PASS(check_optional_name("purpose", purpose, limits::kReferenceBytesMax));
+    SANQUAN_TRY_PASS(check_optional_name("recipient", recipient, limits::kIdentifierBytesMax));
+    return check_optional_name("spatial", spatial, limits::kReferenceBytesMax);
+}
+
+Verdict check_metered_use(const wire::RecordUse& use, const Context& context,
+                          const ReadView& view) {
+    return check_use(use, context, view, check_metered_payment);
+}
 
 Verdict RecordUseContract::preflight(const Operation& operation, const Context& context) {
     if (!is_known(context.rules, operation.action()) ||
@@ -111,11 +146,7 @@ Verdict RecordUseContract::preflight(const Operation& operation, const Context& 
         return refuse(Code::kBadChoice, {fact("field", "action")});
     }
     SANQUAN_TRY_PASS(
-        check_optional_name("purpose", operation.purpose(), limits::kReferenceBytesMax));
-    SANQUAN_TRY_PASS(
-        check_optional_name("recipient", operation.recipient(), limits::kIdentifierBytesMax));
-    SANQUAN_TRY_PASS(
-        check_optional_name("spatial", operation.spatial(), limits::kReferenceBytesMax));
+        check_use_words(operation.purpose(), operation.recipient(), operation.spatial()));
     if (!operation.reference().empty()) {
         SANQUAN_TRY_PASS(check_reference(operation.reference()));
     }
@@ -130,21 +161,7 @@ Verdict RecordUseContract::check(const Preflighted<Operation>& stage, const Read
         SANQUAN_TRY_PASS(
             require_unused_reference(view, context, kUseReference, operation.reference()));
     }
-    SANQUAN_TRY_PASS(require_grant(view, operation.grant()));
-    const auto chain = grant_chain(view, operation.grant());
-    SANQUAN_TRY_PASS(may_act_under(view, context, operation.grant(), context.sender,
-                                   chain.front().record.asset(), operation.action()));
-    SANQUAN_TRY_PASS(check_use_total(operation, chain, context));
-    const Operation use = per_payee(operation, chain, context);
-    const auto links = counting_links(view, chain);
-    for (const GrantLink& link : links) {
-        SANQUAN_TRY_PASS(check_link(use, context, view, link));
-    }
-    SANQUAN_TRY_PASS(check_purpose(operation, context, view, links.back()));
-    SANQUAN_TRY_PASS(
-        check_payment(use, chain, context, LicenseeView(view, context, chain.front().record)));
-    return operation.action() == wire::USE ? verdicts_allow_use(view, context, chain.front().record)
-                                           : kPass;
+    return check_use(operation, context, view, check_payment);
 }
 
 Outcome RecordUseContract::apply(const Checked<Operation>& stage, Overlay& overlay) {

@@ -187,10 +187,15 @@ void pay_with_pooled_share(const wire::RecordUse& operation, const std::vector<G
     }
 }
 
-Payout payout_of(const wire::RecordUse& operation, const std::vector<GrantLink>& chain,
-                 const ReadView& view) {
-    return {chain.front().record.asset(), chain.back().id, payees_of(chain), operation.paid(),
-            former_sellers(view, chain)};
+Verdict require_may_pay(const wire::Money& paid, const Context& context, const ReadView& view) {
+    if (context.has(Change::kBankBuysNothing) &&
+        holds_role(view, context, context.sender, wire::SETTLEMENT_BANK)) {
+        return refuse(
+            Code::kRolesIncompatible,
+            {fact("payer", context.sender), fact("role", keys::word(wire::SETTLEMENT_BANK))},
+            {fact("payer", "an organisation that does not issue money")});
+    }
+    return require_currency(view, paid.currency());
 }
 
 // The holder's own licence lies within all above it, so it alone decides the price.
@@ -255,14 +260,7 @@ Verdict check_payment(const wire::RecordUse& operation, const std::vector<GrantL
     if (!operation.has_paid()) {
         return kPass;
     }
-    if (context.has(Change::kBankBuysNothing) &&
-        holds_role(view, context, context.sender, wire::SETTLEMENT_BANK)) {
-        return refuse(
-            Code::kRolesIncompatible,
-            {fact("payer", context.sender), fact("role", keys::word(wire::SETTLEMENT_BANK))},
-            {fact("payer", "an organisation that does not issue money")});
-    }
-    SANQUAN_TRY_PASS(require_currency(view, operation.paid().currency()));
+    SANQUAN_TRY_PASS(require_may_pay(operation.paid(), context, view));
     const Result<Payment> payment = payment_of(operation, chain, view);
     if (!payment) {
         return refuse(payment.error(), "paid");
@@ -271,9 +269,32 @@ Verdict check_payment(const wire::RecordUse& operation, const std::vector<GrantL
         require_funds(view, context.sender, make_money(operation.paid().currency(), payment->now)));
     SANQUAN_TRY_PASS(check_sale(operation, chain, context, view));
     if (context.has(Change::kOwnShares)) {
-        return check_payout(payout_of(operation, chain, view), context, view);
+        return check_payout(payout_of(operation.paid(), chain, view), context, view);
     }
     return check_other_owners(chain.front().record.asset(), payees_of(chain), view);
+}
+
+Verdict check_metered_payment(const wire::RecordUse& operation, const std::vector<GrantLink>& chain,
+                              const Context& context, const ReadView& view) {
+    if (!operation.has_paid()) {
+        return kPass;
+    }
+    SANQUAN_TRY_PASS(require_may_pay(operation.paid(), context, view));
+    SANQUAN_TRY_PASS(check_sale(operation, chain, context, view));
+    const wire::Money nothing = make_money(operation.paid().currency(), Amount());
+    return check_payout(payout_of(nothing, chain, view), context, view);
+}
+
+Payout payout_of(const wire::Money& each, const std::vector<GrantLink>& chain,
+                 const ReadView& view) {
+    return {chain.front().record.asset(), chain.back().id, payees_of(chain), each,
+            former_sellers(view, chain)};
+}
+
+void note_paid(wire::UsageRecord& usage, const wire::Money& paid) {
+    if (const Result<Amount> sum = paid_before(usage, paid.currency()).plus(amount_of(paid))) {
+        set_paid(usage, make_money(paid.currency(), *sum));
+    }
 }
 
 Verdict check_price_of_derived(const std::string& code, const wire::Money& price,
@@ -313,7 +334,8 @@ std::vector<Fact> pay(const wire::RecordUse& operation, const std::vector<GrantL
         pay_with_pooled_share(operation, chain, context, overlay);
         return {};
     }
-    std::vector<Fact> facts = make_payout(payout_of(operation, chain, overlay), context, overlay);
+    std::vector<Fact> facts =
+        make_payout(payout_of(operation.paid(), chain, overlay), context, overlay);
     facts.insert(facts.begin(), fact("paid", currency + " " + payment->now.to_string()));
     return facts;
 }

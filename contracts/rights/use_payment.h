@@ -10,6 +10,7 @@
 
 #include "contracts/core/contract.h"
 #include "contracts/rights/grant_chain.h"
+#include "contracts/rights/payout.h"
 #include "ledger/codec/operations_asset.pb.h"
 
 namespace sanquan::contracts {
@@ -28,6 +29,17 @@ Verdict check_use_total(const wire::RecordUse& operation, const std::vector<Gran
 // kInsufficientFunds, kNoOwnerShare, codes of tradable().
 Verdict check_payment(const wire::RecordUse& operation, const std::vector<GrantLink>& chain,
                       const Context& context, const ReadView& view);
+
+// As above, for the price of one call. The deposit is checked apart, and rounding on a meter's sum leaves no owner out.
+Verdict check_metered_payment(const wire::RecordUse& operation, const std::vector<GrantLink>& chain,
+                              const Context& context, const ReadView& view);
+
+// Who is paid `each` for a use of the first grant of `chain`.
+Payout payout_of(const wire::Money& each, const std::vector<GrantLink>& chain,
+                 const ReadView& view);
+
+// Adds to what was paid under a grant, unless the sum would overflow.
+void note_paid(wire::UsageRecord& usage, const wire::Money& paid);
 
 // The price of a derived asset that is sold whole goes to its owners, but for the part of those who own a
 // source of it alone. check_: kNoOwnerShare.

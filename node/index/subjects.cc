@@ -9,10 +9,12 @@
 
 #include "contracts/agreements/agreement_rules.h"
 #include "ledger/base/limits.h"
+#include "ledger/codec/calls.pb.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
+#include "ledger/model/meter_keys.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::node {
@@ -22,9 +24,9 @@ using google::protobuf::FieldDescriptor;
 using google::protobuf::Message;
 
 constexpr std::size_t kSubjectBytesMax = 64;
-constexpr std::array<std::string_view, 9> kSubjectFields = {"asset",   "grant",       "order",
-                                                            "listing", "negotiation", "mandate",
-                                                            "tender",  "franchise",   "proposal"};
+constexpr std::array<std::string_view, 10> kSubjectFields = {
+    "meter",       "asset",   "grant",  "order",     "listing",
+    "negotiation", "mandate", "tender", "franchise", "proposal"};
 
 // Every text in a field whose name says that it holds an id.
 void collect_subjects(const Message& message, std::set<std::string>& subjects) {
@@ -90,6 +92,9 @@ std::set<std::string> subjects_of(const ReadView& view, const Message& message,
             }
         }
         for (const auto& asset : {asset_of<wire::GrantRecord>(view, keys::grant(subject)),
+                                  subject.starts_with(keys::kMeterPrefix)
+                                      ? asset_of<wire::MeterRecord>(view, keys::meter(subject))
+                                      : std::string(),
                                   asset_of<wire::OrderRecord>(view, keys::order(subject)),
                                   asset_of<wire::ListingRecord>(view, keys::listing(subject))}) {
             if (is_subject(asset)) {

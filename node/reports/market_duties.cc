@@ -9,11 +9,15 @@
 #include "contracts/market/dispute_steps.h"
 #include "contracts/market/disputes.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/meters.h"
 #include "contracts/market/price_hold.h"
+#include "contracts/market/sealed_orders.h"
 #include "contracts/market/stranded_orders.h"
 #include "contracts/policy/stand_ins.h"
+#include "contracts/rights/rights_query.h"
 #include "contracts/rights/sources.h"
 #include "ledger/model/agreement_keys.h"
+#include "ledger/model/meter_keys.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/agenda.h"
 #include "node/reports/census.h"
@@ -114,6 +118,27 @@ void add_dispute(Agenda& agenda, const wire::OrderRecord& order,
     }
 }
 
+// Adds the step that a sealed order waits for in place of a plain delivery or acceptance. False if it waits for none.
+bool add_sealed_step(Agenda& agenda, const wire::OrderRecord& order, TimeMs complaint_ends) {
+    Item item{keys::order(order.id()), order.id(),   order.asset(), 0,
+              order.listing(),         order.price()};
+    const auto add = [&](Duty duty, const std::string& party, std::uint64_t deadline_ms) {
+        item.deadline_ms = deadline_ms;
+        if (agenda.now_ms <= deadline_ms) {
+            agenda.add(duty, party, item);
+        }
+        return agenda.now_ms <= deadline_ms;
+    };
+    if (const auto deadline = contracts::release_deadline(agenda.state, order)) {
+        return add(Duty::kReleaseKey, order.seller(), deadline->value);
+    }
+    if (order.status() == wire::FUNDED) {
+        return add(Duty::kConfirmCopy, order.buyer(), order.delivery_deadline_ms());
+    }
+    return order.status() == wire::DELIVERED &&
+           add(Duty::kCheckCopy, order.buyer(), complaint_ends.value);
+}
+
 void add_order(Agenda& agenda, const std::string& id, const wire::OrderRecord& order) {
     if (order.status() == wire::SETTLED || order.status() == wire::REFUNDED) {
         return;
@@ -133,18 +158,25 @@ void add_order(Agenda& agenda, const std::string& id, const wire::OrderRecord& o
     }
     const auto ruling = pending_ruling(agenda.state, now, order);
     const TimeMs complaint_ends = complaint_deadline(agenda.state, now, order);
+    const bool is_sealed = contracts::find_seal(agenda.state, id) != nullptr;
     const bool is_disputed =
-        order.status() == wire::COMPLAINED && (!ruling || now.time < ruling->final_from);
+        order.status() == wire::COMPLAINED &&
+        (ruling ? now.time < ruling->final_from
+                : !is_sealed || now.time <= decision_deadline(agenda.state, now, order));
     if (is_disputed && needs_panel(agenda.state, now, order)) {
         add_dispute(agenda, order, ruling);
     } else if (is_disputed) {
         for (const std::string& party :
              std::set{order.exchange(), agenda.governance.informatisation_authority()}) {
             if (require_arbiter(agenda.state, agenda.as(party), order).passed()) {
-                add(Duty::kComplaint, {party}, refundable.value_or(TimeMs{}).value);
+                add(Duty::kComplaint, {party},
+                    refundable
+                        .value_or(is_sealed ? decision_deadline(agenda.state, now, order)
+                                            : TimeMs{})
+                        .value);
             }
         }
-    } else if (is_stranded) {
+    } else if (is_stranded || (is_sealed && add_sealed_step(agenda, order, complaint_ends))) {
         return;
     } else if (order.status() == wire::FUNDED && agenda.now_ms <= order.delivery_deadline_ms()) {
         add(Duty::kDeliver, {order.seller()}, order.delivery_deadline_ms());
@@ -156,6 +188,34 @@ void add_order(Agenda& agenda, const std::string& id, const wire::OrderRecord& o
                !price_hold(agenda.state, now, order) &&
                !active_freeze(agenda.state, now, keys::asset(order.asset()))) {
         add(Duty::kSettle, {order.buyer(), order.seller(), order.exchange()}, 0);
+    }
+}
+
+void add_meter(Agenda& agenda, const std::string& id, const wire::MeterRecord& meter) {
+    if (meter.status() != wire::METER_OPEN) {
+        return;
+    }
+    Item item{keys::meter(id), id, meter.asset()};
+    if (meter.has_deposit()) {
+        item.price =
+            contracts::make_money(meter.deposit().currency(), contracts::rest_of_deposit(meter));
+    }
+    const bool is_running = agenda.now_ms < meter.until_ms();
+    const bool is_used_up = meter.claimed() == meter.calls();
+    const auto has_lost_licence = [&] {
+        const Code state =
+            contracts::describe_grant(agenda.state, agenda.source.context.block(), meter.grant())
+                .state;
+        return state == Code::kGrantRevoked || state == Code::kGrantExpired ||
+               state == Code::kParentGrantEnded;
+    };
+    if (is_used_up || agenda.now_ms > meter.claim_until_ms() ||
+        (is_running && has_lost_licence())) {
+        agenda.add(Duty::kCloseMeter, meter.buyer(), item);
+    }
+    if (!is_running && !is_used_up) {
+        item.deadline_ms = meter.claim_until_ms();
+        agenda.add(Duty::kClaimMeter, meter.seller(), item);
     }
 }
 
@@ -200,6 +260,7 @@ Status add_market_duties(Agenda& agenda) {
     SANQUAN_TRY(add_each(agenda, "listing/", add_listing));
     SANQUAN_TRY(add_each(agenda, "negotiation/", add_negotiation));
     SANQUAN_TRY(add_each(agenda, "agreement/", add_agreement));
+    SANQUAN_TRY(add_each(agenda, "meter/", add_meter));
     return add_each(agenda, "order/", add_order);
 }
 

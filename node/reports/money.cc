@@ -5,6 +5,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
+#include "contracts/market/meters.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/figures.h"
@@ -30,6 +31,12 @@ Status locate_money(const Source& source, std::map<std::string, Supply>& supplie
         }
     };
     SANQUAN_TRY(source.each<wire::OrganisationRecord>("organisation/", add_balances));
+    SANQUAN_TRY(
+        source.each<wire::MeterRecord>("meter/", [&](const std::string&, const auto& meter) {
+            if (meter.has_deposit() && meter.status() == wire::METER_OPEN) {
+                supplies[meter.deposit().currency()].escrow.add(contracts::rest_of_deposit(meter));
+            }
+        }));
     return source.each<wire::OrderRecord>("order/", [&](const std::string&, const auto& order) {
         if (order.has_price() && order.status() != wire::SETTLED &&
             order.status() != wire::REFUNDED) {

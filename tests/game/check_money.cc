@@ -233,6 +233,7 @@ std::uint64_t named_by(const Board& board, const Move& move, const std::string& 
         named +=
             fen(operation.record_use().paid().amount()) +
             fen(operation.place_order().price().amount()) +
+            fen(operation.open_meter().deposit().amount()) +
             fen(operation.make_counter_entry().money().amount()) +
             fen(operation.share_revenue().revenue().amount()) / 5;  // the guide agrees to a fifth
     }

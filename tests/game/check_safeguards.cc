@@ -109,6 +109,9 @@ Check exported_unassessed() {
         if (const auto& use = move.operation.record_use(); use.spatial() == "LA") {
             exported.push_back(board.grant(use.grant()).asset());
         }
+        if (const auto& opening = move.operation.open_meter(); opening.spatial() == "LA") {
+            exported.push_back(board.order(opening.order()).asset());
+        }
         for (const std::string& id : board.changed("grant")) {
             if (const auto grant = board.grant(id);
                 grant.holder() == kAbroad && grant.order().empty() && grant.revoked_ms() == 0) {

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "tests/game/checks.h"
+#include "tests/game/sealed.h"
 
 namespace sanquan::game {
 namespace {
@@ -47,6 +48,11 @@ constexpr auto kChecks = std::to_array<Kind>({
     {"withdrawal-ignored", withdrawal_ignored, 2},
     {"exported-unassessed", exported_unassessed, 2},
     {"no-time-to-complain", no_time_to_complain, 2},
+    {"wrong-bytes-stand", wrong_bytes_stand, 3},
+    {"key-given-away", key_given_away, 3},
+    {"calls-overcharged", calls_overcharged, 3},
+    {"calls-unpaid", calls_unpaid, 3},
+    {"deposit-stuck", deposit_stuck, 3},
 });
 
 std::string cause_of(const Move& move) {
@@ -133,6 +139,12 @@ std::optional<wire::OrderRecord> order_entering(const Board& board, wire::OrderS
 }
 
 std::optional<wire::OrderRecord> order_delivered(const Board& board, const Move& move) {
+    if (move.operation.has_release_key()) {
+        return std::nullopt;
+    }
+    if (move.operation.has_confirm_copy()) {
+        return board.order(move.operation.confirm_copy().order());
+    }
     return order_entering(board,
                           move.operation.has_sign_agreement() ? wire::SETTLED : wire::DELIVERED);
 }

@@ -9,6 +9,10 @@ namespace sanquan::game {
 Check charged_more_than_signed();
 Check mandate_exceeded();
 Check share_too_low();
+// check_calls.cc
+Check calls_overcharged();
+Check calls_unpaid();
+Check deposit_stuck();
 // check_orders.cc
 Check wrong_data_delivered();
 Check seller_kept_waiting();
@@ -54,7 +58,8 @@ bool is_in_game(const Board& board, const Move& move);
 Move make_use(const Board& board, const std::string& grant);
 // The order that the last move brought into that status, if any.
 std::optional<wire::OrderRecord> order_entering(const Board& board, wire::OrderStatus status);
-// The order that the move has delivered. Signing an agreement delivers and settles at once.
+// The order that the move has delivered. Signing an agreement delivers and settles at once, and a sealed order is
+// handed over when its copy is confirmed.
 std::optional<wire::OrderRecord> order_delivered(const Board& board, const Move& move);
 // Whether an authority signs the move.
 bool is_official(const Move& move);

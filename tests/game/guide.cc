@@ -2,6 +2,7 @@
 
 #include <array>
 
+#include "tests/game/calls.h"
 #include "tests/game/deals.h"
 
 namespace sanquan::game {
@@ -60,6 +61,11 @@ Move Guide::next() {
                                                           {&Guide::buy_shares, 2, 2},
                                                           {&Guide::propose_agreement, 10, 2},
                                                           {&Guide::fulfil_agreement, 30, 2}});
+    if (board_.setup().rules >= kFirstRulesWithCalls && dice_.one_in(6)) {
+        if (Step step = call()) {
+            return std::move(*step);
+        }
+    }
     while (!dice_.one_in(100)) {
         const Habit habit = dice_.pick(kHabits);
         const bool is_due = habit.since <= board_.setup().rules && dice_.below(100) < habit.percent;

@@ -42,6 +42,8 @@ class Guide {
     Step buy_asset();
     Step sign_draft();
     Step lend();
+    // calls.cc
+    Step call();
     // guide_policy.cc
     Step buy_shares();
     Step propose_agreement();

@@ -9,6 +9,7 @@
 #include <iostream>
 
 #include "ledger/base/number.h"
+#include "tests/game/calls.h"
 #include "tests/game/table.h"
 
 namespace sanquan::game {
@@ -165,6 +166,9 @@ bool has_traded(Tally& tally, const Options& options) {
     if (options.rules > kFirstRules && !options.upgrade) {
         operations.insert(operations.end(),
                           {"transfer_shares", "sign_agreement", "make_statement"});
+    }
+    if (options.rules >= kFirstRulesWithCalls && !options.upgrade) {
+        operations.insert(operations.end(), {"open_meter", "claim_meter", "close_meter"});
     }
     for (const char* operation : operations) {
         if (tally.answers[operation][Code::kOk] == 0) {

@@ -11,9 +11,9 @@ namespace sanquan::cli {
 namespace {
 
 constexpr std::string_view kPlaceholders[] = {
-    "AGREEMENT-ID", "CONTENT",      "DRAFT",     "GRANT",      "KEY-ID",
-    "LISTING",      "MANDATE",      "ORDER",     "POSSESSION", "PROPOSAL",
-    "PUBLIC-KEY",   "SECOND-GRANT", "STATEMENT", "TENDER",     "TLS-PIN"};
+    "AGREEMENT-ID", "CONTENT",      "DRAFT",     "GRANT",  "KEY-ID",     "LISTING",
+    "MANDATE",      "METER",        "SIGNATURE", "ORDER",  "POSSESSION", "PROPOSAL",
+    "PUBLIC-KEY",   "SECOND-GRANT", "STATEMENT", "TENDER", "TLS-PIN"};
 
 // The field at the dotted path; nullptr when there is none.
 const google::protobuf::FieldDescriptor* field_at(const OperationCommand& command,

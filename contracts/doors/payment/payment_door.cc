@@ -22,8 +22,15 @@ Verdict pass_payment_door(Passage& passage) {
         }));
     SANQUAN_TRY_PASS(passage.each<wire::ObjectionRecord>("objection", payment::note_objection));
     SANQUAN_TRY_PASS(passage.each<wire::ParameterRecord>("parameter", payment::note_parameter));
-    // An order takes each of its steps once.
-    return has_order_moved ? kPass : payment::require_paid_once(passage);
+    bool has_meter_moved = false;
+    SANQUAN_TRY_PASS(passage.each<wire::MeterRecord>(
+        "meter", [&](Passage&, const Written<wire::MeterRecord>& meter) -> Verdict {
+            has_meter_moved = meter.before && (meter.before->claimed() < meter.after->claimed() ||
+                                               meter.before->status() != meter.after->status());
+            return kPass;
+        }));
+    // An order takes each of its steps once. A meter pays for each call once, and closes once.
+    return has_order_moved || has_meter_moved ? kPass : payment::require_paid_once(passage);
 }
 
 }  // namespace sanquan::contracts

@@ -16,6 +16,7 @@ Verdict guard_new_grant(Passage& passage, const Written<wire::GrantRecord>& gran
 
 // uses.cc: a payment for a use is a sale, and a use outside the mainland is an export.
 Verdict guard_use(Passage& passage, const Written<wire::UsageRecord>& usage);
+Verdict guard_meter(Passage& passage, const Written<wire::MeterRecord>& meter);
 
 // bought_rights.cc: what was paid for is not narrowed afterwards.
 Verdict guard_changed_grant(Passage& passage, const Written<wire::GrantRecord>& grant);

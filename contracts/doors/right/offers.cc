@@ -6,8 +6,10 @@
 #include "contracts/core/explain.h"
 #include "contracts/doors/right/guards.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/money/meter_records.h"
 #include "contracts/odrl/odrl_usable.h"
 #include "contracts/policy/requirements.h"
+#include "contracts/rights/channels.h"
 #include "contracts/rights/consideration.h"
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/grants.h"
@@ -50,7 +52,13 @@ Verdict require_usable_offer(const Passage& passage, const wire::CreateListing& 
 Verdict check_fee_per_use(const Passage& passage, const wire::ListingRecord& listing,
                           std::string_view gate, const wire::OrderRecord& order) {
     const wire::CreateListing& terms = listing.terms();
-    const auto fee = least_payment(terms.constraints());
+    auto fee = least_payment(terms.constraints());
+    if (const auto calls = find_call_offer(passage.overlay, listing.id());
+        calls && calls->has_price()) {
+        SANQUAN_TRY_PASS(require_channel_allows(passage.overlay, passage.context, terms.asset(),
+                                                Consideration::kMoney));
+        fee = price_of_one_call(*calls);
+    }
     if (!fee) {
         return kPass;
     }
@@ -85,17 +93,14 @@ Verdict guard_listing(Passage& passage, const Written<wire::ListingRecord>& list
 // of these moments and the delivery for the first. A settlement is never refused, because that would trap the price.
 Verdict guard_order(Passage& passage, const Written<wire::OrderRecord>& written) {
     if (written.before &&
-        (written.before->status() != wire::FUNDED || written.after->status() != wire::DELIVERED)) {
+        (!written.before->delivered().empty() || written.after->delivered().empty())) {
         return kPass;
     }
     const wire::OrderRecord& order = *written.after;
     const auto listing =
         peek_existing<wire::ListingRecord>(passage.overlay, keys::listing(order.listing()));
     const wire::CreateListing& terms = listing->terms();
-    if (terms.constraints().empty()) {
-        return kPass;
-    }
-    if (order.has_price() || needs_agreement(terms)) {
+    if (!terms.constraints().empty() && (order.has_price() || needs_agreement(terms))) {
         const TimeMs from =
             written.before ? passage.context.time : TimeMs{order.acceptance_deadline_ms()};
         const TimeMs until{usage_terms(*listing, order.buyer(), from).valid_until_ms()};

@@ -14,6 +14,7 @@ Verdict pass_right_door(Passage& passage) {
     SANQUAN_TRY_PASS(passage.each<wire::OrderRecord>("order", right_door::guard_order));
     SANQUAN_TRY_PASS(passage.each<wire::GrantRecord>("grant", guard_grant));
     SANQUAN_TRY_PASS(passage.each<wire::UsageRecord>("use", right_door::guard_use));
+    SANQUAN_TRY_PASS(passage.each<wire::MeterRecord>("meter", right_door::guard_meter));
     SANQUAN_TRY_PASS(passage.each<wire::ChannelRecord>("channel", right_door::guard_channel));
     return passage.each<wire::DatasetRecord>("dataset", right_door::note_narrowed_access);
 }

@@ -5,6 +5,7 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/doors/right/guards.h"
+#include "contracts/money/meter_records.h"
 #include "contracts/policy/places.h"
 #include "contracts/policy/requirements.h"
 #include "contracts/rights/asset_records.h"
@@ -107,9 +108,42 @@ Verdict check_recipient_channel(const Passage& passage, const Use& use) {
     return check_channel_of_grant(passage.overlay, passage.context, onward, recipient);
 }
 
+// A package was paid in advance, but each of its calls hands over new data.
+Verdict check_calls_as_delivery(const Passage& passage, const Use& use,
+                                const wire::MeterRecord& meter) {
+    const auto order =
+        peek_existing<wire::OrderRecord>(passage.overlay, keys::order(meter.order()));
+    Licensing licensing = licensing_of_use(use, meter.seller(), meter.buyer());
+    licensing.mode = order->has_price() ? wire::TRADE_MODE : wire::AUTHORISE_MODE;
+    licensing.price = order->price();
+    licensing.listing = meter.listing();
+    licensing.order = meter.order();
+    return check_licensing(licensing, {"deliver"}, passage.operation, passage.context,
+                           passage.overlay);
+}
+
 }  // namespace
 
+Verdict guard_meter(Passage& passage, const Written<wire::MeterRecord>& meter) {
+    if (meter.before) {
+        return kPass;
+    }
+    const wire::RecordUse stated = use_of(passage.overlay, *meter.after);
+    const auto chain = grant_chain(passage.overlay, stated.grant());
+    const wire::GrantRecord& grant = chain.front().record;
+    const Use use{stated, chain, grant,
+                  is_bought_licence(passage.overlay, passage.context, stated.grant(), grant)};
+    SANQUAN_TRY_PASS(stated.has_paid() ? check_use_as_sale(passage, use, stated.paid())
+                                       : check_calls_as_delivery(passage, use, *meter.after));
+    SANQUAN_TRY_PASS(check_recipient_channel(passage, use));
+    return check_use_as_export(passage, use);
+}
+
 Verdict guard_use(Passage& passage, const Written<wire::UsageRecord>& usage) {
+    // A claim pays for calls that guard_meter has judged.
+    if (passage.operation.has_claim_meter()) {
+        return kPass;
+    }
     const wire::RecordUse& stated = passage.operation.record_use();
     const auto paid = payment_in(usage);
     // Counts also move at the grants above a licence, and when a delivery reserves uses.

@@ -127,6 +127,9 @@ std::optional<json::object> offer_json(const StateSnapshot& state, const Chain& 
     if (terms.has_price()) {
         offer["price"] = to_json(terms.price());
     }
+    if (const json::value* calls = standing.if_contains("calls")) {
+        offer["calls"] = *calls;
+    }
     return offer;
 }
 

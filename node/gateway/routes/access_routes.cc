@@ -11,6 +11,8 @@
 #include "ledger/model/delivery_keys.h"
 #include "ledger/model/organisation_id.h"
 #include "node/gateway/routes/routes.h"
+#include "node/gateway/views/meter_view.h"
+#include "node/gateway/views/sealed_view.h"
 
 namespace sanquan::node {
 namespace {
@@ -31,7 +33,18 @@ Result<contracts::AccessQuestion> read_access_question(const Call& call, const V
     if (!question.order.empty() && !question.grant.empty()) {
         return fail(Code::kBadRequest, "give order or grant, not both");
     }
-    if (question.order.empty() && question.grant.empty() && question.asset.empty()) {
+    const bool names_licence = !question.order.empty() || !question.grant.empty();
+    question.meter = call.parameter("meter").value_or("");
+    if (!question.meter.empty() && (names_licence || call.parameter("sample"))) {
+        return fail(Code::kBadRequest, "give meter without order, grant or sample");
+    }
+    if (const auto calls = call.parameter("calls")) {
+        if ((*calls != "true" && *calls != "1") || !names_licence) {
+            return fail(Code::kBadRequest, "give calls=true with an order or a grant");
+        }
+        question.is_for_calls = true;
+    }
+    if (!names_licence && question.meter.empty() && question.asset.empty()) {
         return fail(Code::kBadRequest, "give order or grant, or the asset for the open channel");
     }
     if (const auto sample = call.parameter("sample")) {
@@ -39,6 +52,12 @@ Result<contracts::AccessQuestion> read_access_question(const Call& call, const V
             return fail(Code::kBadRequest, "give sample=true with the asset alone");
         }
         question.is_sample = true;
+    }
+    if (const auto sealed = call.parameter("sealed")) {
+        if (*sealed != "true" || !names_licence || question.is_for_calls) {
+            return fail(Code::kBadRequest, "give sealed=true with the order of a file");
+        }
+        question.is_sealed = true;
     }
     if (const auto text = call.parameter("key")) {
         const auto id = KeyId::parse(*text);
@@ -56,6 +75,9 @@ std::string_view basis_name(contracts::AccessBasis basis) {
     }
     if (basis == contracts::AccessBasis::kSample) {
         return "SAMPLE";
+    }
+    if (basis == contracts::AccessBasis::kMeter) {
+        return "METER";
     }
     return basis == contracts::AccessBasis::kOrder ? "ORDER" : "GRANT";
 }
@@ -75,6 +97,10 @@ void add_access_terms(const contracts::AccessTerms& terms, json::object& body) {
         body["uses_left"] = std::to_string(*terms.uses_left);
     }
     body["until_ms"] = std::to_string(terms.until_ms);
+    add_seal(terms.seal, body);
+    if (terms.calls && !terms.meter) {
+        body["calls"] = to_json(*terms.calls);
+    }
 }
 
 // An idle ledger's newest block is old, and a licence must end on time all the same.
@@ -98,6 +124,9 @@ Result<Answer> show_access(const RouteContext& context, const Call& call, const 
     }
     if (access.terms) {
         add_access_terms(*access.terms, body);
+        if (access.terms->meter) {
+            body["meter"] = meter_json(*state.view, *access.terms->meter, block.time);
+        }
     }
     Answer answer = json_answer(stamp_of(state), std::move(body));
     answer.work = kAccessWork;
@@ -135,7 +164,8 @@ Result<Answer> show_service(const RouteContext& context, const Call& call) {
 }  // namespace
 
 void add_access_routes(Router& router, const RouteContextPtr& context) {
-    router.add("GET", "/v1/access", {"asset", "order", "grant", "use", "key", "sample"},
+    router.add("GET", "/v1/access",
+               {"asset", "order", "grant", "use", "key", "meter", "calls", "sample", "sealed"},
                member_read(context, [context](const Call& call, const Viewer& viewer) {
                    return show_access(*context, call, viewer);
                }));

@@ -24,6 +24,7 @@
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/listing_about.h"
 #include "node/gateway/views/own_purchase.h"
+#include "node/gateway/views/sealed_view.h"
 #include "node/reports/public_listing.h"
 
 namespace sanquan::node {
@@ -273,6 +274,7 @@ Result<Answer> show_record(const RouteContext& context, const Bytes& key, const 
     if constexpr (std::is_same_v<Record, wire::OrderRecord>) {
         add_dispute(state, context.ledger.chain().profile, record, body);
         add_hearing(state, record, viewer, body);
+        add_seal(contracts::find_seal(*state.view, record.id()), body);
         if (const auto asset = load_asset(state, record.asset())) {
             body["ordered_content"] = to_hex(contracts::content_at(
                 *state.view, record.asset(), *asset, TimeMs{record.placed_ms()}));

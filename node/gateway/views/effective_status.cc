@@ -9,6 +9,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/order_terms.h"
+#include "contracts/money/meter_records.h"
 #include "contracts/policy/rule_book.h"
 #include "contracts/policy/trade_stops.h"
 #include "contracts/rights/asset_records.h"
@@ -17,6 +18,7 @@
 #include "contracts/rights/rights_query.h"
 #include "contracts/rights/sources.h"
 #include "contracts/rights/standing.h"
+#include "ledger/codec/json_format.h"
 #include "ledger/model/state_keys.h"
 #include "node/gateway/views/record_access.h"
 #include "node/gateway/views/stop_view.h"
@@ -173,6 +175,9 @@ void EffectiveStatus::add(const StateSnapshot& state, const wire::ListingRecord&
     if (asked.context.has(contracts::Change::kAcceptanceBounded)) {
         shown["acceptance_ms_max"] =
             std::to_string(contracts::longest_acceptance_ms(asked, asked.context, listing.id()));
+    }
+    if (const auto calls = contracts::find_call_offer(asked, listing.id())) {
+        shown["calls"] = to_json(*calls);
     }
 }
 

@@ -199,7 +199,7 @@ struct StatementPage {
                                      .after = account.last};
         SANQUAN_TRY(rows.walk(filter, [&](const journal::Row& row) {
             ++examined;
-            if (!account.is_moved_by(row)) {
+            if (!account.lists(row)) {
                 if (examined >= kRowsExaminedMax) {
                     end_after(row.place, account);
                 }

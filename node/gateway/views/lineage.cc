@@ -35,6 +35,9 @@ json::object lineage_trade_json(const journal::Row& row) {
             shown[name] = *value;
         }
     }
+    if (row.operation == "claim_meter" && !row.detail.empty()) {
+        shown["calls"] = row.detail.substr(0, row.detail.find(' '));
+    }
     if (row.amount) {
         shown["price"] = money(*row.amount);
     }

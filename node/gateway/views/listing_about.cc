@@ -2,6 +2,8 @@
 
 #include "contracts/access.h"
 #include "contracts/core/records.h"
+#include "contracts/market/sealed_offer.h"
+#include "contracts/money/meter_records.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/delivery_keys.h"
@@ -19,8 +21,12 @@ bool is_public_listing(const StateSnapshot& state, const wire::ListingRecord& li
 boost::json::object listing_about(const StateSnapshot& state, const Chain& chain,
                                   const wire::ListingRecord& listing) {
     const ReadView& view = *state.view;
-    const Code download = contracts::decide_listed_file(
-        view, contracts::block_on(view, chain, state.height.next(), state.time), listing.terms());
+    const Code download =
+        contracts::find_call_offer(view, listing.id())
+            ? Code::kAccessCallsOnly
+            : contracts::decide_listed_file(
+                  view, contracts::block_on(view, chain, state.height.next(), state.time),
+                  listing.terms());
     const CatalogueEntry entry = load_entry(view, listing.terms().asset());
     const auto seller =
         contracts::load<wire::OrganisationRecord>(view, keys::organisation(listing.seller()))
@@ -32,6 +38,9 @@ boost::json::object listing_about(const StateSnapshot& state, const Chain& chain
             {"content", to_hex(entry.asset.content())},
             {"public", is_public_listing(state, listing)},
             {"download", text(download)},
+            {"sealed", text(contracts::decide_sealed_offer(
+                           view, contracts::block_on(view, chain, state.height.next(), state.time),
+                           listing))},
             {"has_service", view.get(keys::service(listing.seller())).has_value()}};
 }
 

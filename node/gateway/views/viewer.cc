@@ -91,9 +91,11 @@ Result<ActiveKey> active_key(const StateSnapshot& state, const KeyId& id) {
 
 // SECURITY: every other route, also one that is added later, takes a delivery key for an anonymous caller.
 bool knows_delivery_keys(std::string_view path) {
-    constexpr std::string_view kOneOrder = "/v1/market/orders/";
-    return path == "/v1/access" || path == "/v1/market/orders" ||
-           (path.starts_with(kOneOrder) && path.find('/', kOneOrder.size()) == path.npos);
+    const auto is_list_or_item = [path](std::string_view list) {
+        return path == list || path.substr(0, path.rfind('/')) == list;
+    };
+    return path == "/v1/access" || is_list_or_item("/v1/market/orders") ||
+           is_list_or_item("/v1/meters");
 }
 
 MaybeViewer viewer_of(const Call& call, const StateSnapshot& state, const ActiveKey& key) {

@@ -7,12 +7,15 @@
 
 #include "contracts/agreements/agreement_rules.h"
 #include "contracts/agreements/settlement.h"
+#include "contracts/core/checks.h"
 #include "contracts/core/records.h"
 #include "contracts/drafts.h"
+#include "contracts/market/market_rules.h"
 #include "contracts/money/balances.h"
 #include "contracts/policy/rule_book.h"
 #include "contracts/registry.h"
 #include "ledger/codec/state_asset.pb.h"
+#include "ledger/model/meter_keys.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/model/transaction.h"
 #include "ledger/state/read_cache.h"
@@ -46,6 +49,23 @@ std::vector<Movement> movements_in(const Overlay& overlay) {
         movements.push_back({std::move(change.party), change.amount, change.is_debit});
     }
     return movements;
+}
+
+// A claim names only totals, so its own calls and price are what the meter gained.
+void count_claimed_calls(const wire::MeterRecord& before, const ReadView& state, Row& row) {
+    const auto after = contracts::load_existing<wire::MeterRecord>(state, keys::meter(before.id()));
+    row.detail = std::to_string(after.claimed() - before.claimed()) + " calls";
+    const Amount paid =
+        *contracts::amount_of(after.paid()).minus(contracts::amount_of(before.paid()));
+    if (paid.is_zero()) {
+        row.kind = Kind::kUse;
+    } else {
+        row.amount = paid;
+    }
+    // A statement lists the calls of a package under the currency that bought it.
+    row.currency = after.has_deposit()
+                       ? after.deposit().currency()
+                       : contracts::find_order(state, after.order()).record.price().currency();
 }
 
 class BlockRows {
@@ -117,6 +137,10 @@ class BlockRows {
     }
 
     Status replay(const wire::Operation& operation, const contracts::Context& context, Row& row) {
+        const auto claimed = operation.has_claim_meter()
+                                 ? contracts::load<wire::MeterRecord>(
+                                       overlay_, keys::meter(operation.claim_meter().meter()))
+                                 : std::nullopt;
         overlay_.begin();
         const auto execution = contracts::execute(operation, context, overlay_);
         // The rows of a draft's or an agreement's steps carry its money.
@@ -131,6 +155,9 @@ class BlockRows {
         }
         row.subject = outcome->subject;
         describe(operation, overlay_, row);
+        if (claimed) {
+            count_claimed_calls(*claimed, overlay_, row);
+        }
         // A use costs its price once for each seller in the chain of grants.
         if (const Movement* paid = row.movement_of(row.sender);
             row.kind == Kind::kPaidUse && paid != nullptr) {

@@ -10,10 +10,12 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
 #include "contracts/drafts.h"
+#include "contracts/market/meters.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_policy.pb.h"
 #include "ledger/model/asset_code.h"
+#include "ledger/model/meter_keys.h"
 #include "ledger/model/organisation_id.h"
 #include "ledger/model/policy_keys.h"
 #include "ledger/model/state_keys.h"
@@ -89,7 +91,7 @@ void read_text(const FieldDescriptor& field, std::string value, Row& row) {
         row.reference = std::move(value);
     } else if (row.subject.empty() &&
                is_named(field, {"order", "listing", "negotiation", "grant", "draft", "proposal",
-                                "tender", "mandate", "subject", "agreement"})) {
+                                "tender", "mandate", "subject", "agreement", "meter"})) {
         row.subject = std::move(value);
     }
 }
@@ -186,6 +188,37 @@ void read_agreement(const wire::Operation& operation, const ReadView& state, Row
     add_party(row, agreement.counterparty());
 }
 
+wire::MeterRecord read_meter(const ReadView& state, Row& row) {
+    auto meter = record_at<wire::MeterRecord>(state, keys::meter(row.subject));
+    row.asset = meter.asset();
+    row.seller = meter.seller();
+    row.buyer = meter.buyer();
+    return meter;
+}
+
+// The amount is what entered or left the escrow.
+void read_opening_or_closing(const wire::Operation& operation, const ReadView& state, Row& row) {
+    const wire::MeterRecord meter = read_meter(state, row);
+    const bool is_closed = meter.status() == wire::METER_CLOSED;
+    row.until.value = is_closed ? 0 : meter.until_ms();
+    if (operation.has_open_meter()) {
+        row.detail = "OPEN";
+    } else {
+        row.detail = is_closed ? "CLOSED" : "ENDED";
+    }
+    if (operation.has_open_meter() || is_closed) {
+        set_money(row, contracts::make_money(meter.deposit().currency(),
+                                             contracts::rest_of_deposit(meter)));
+    }
+}
+
+// A claim is a use of the licence, and has its meter as the reference. count_claimed_calls() adds the figures.
+void read_claim(const ReadView& state, Row& row) {
+    const wire::MeterRecord meter = read_meter(state, row);
+    row.subject = meter.grant();
+    row.reference = meter.id();
+}
+
 // SECURITY: anybody can name any record in a refused operation, so its row tells the sender nothing new.
 std::string asset_known_to_sender(const ReadView& state, const Row& row) {
     if (const auto listing = load<wire::ListingRecord>(state, keys::listing(row.subject))) {
@@ -251,6 +284,10 @@ void describe_any(const wire::Operation& operation, const ReadView& state, Row& 
         row.seller = operation.transfer_shares().seller();
         row.buyer = operation.transfer_shares().buyer();
         row.detail = std::to_string(operation.transfer_shares().basis_points()) + "/10000";
+    } else if (row.kind == Kind::kMeter) {
+        read_opening_or_closing(operation, state, row);
+    } else if (row.kind == Kind::kPaidUse && operation.has_claim_meter()) {
+        read_claim(state, row);
     } else if (row.kind == Kind::kFreeze) {
         read_frozen(row);
     } else if (row.kind == Kind::kAttestation) {

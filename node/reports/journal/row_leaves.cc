@@ -6,7 +6,9 @@
 namespace sanquan::journal {
 
 bool has_leaves(const Row& row) {
-    return row.kind == Kind::kSale || (row.kind == Kind::kPaidUse && row.operation == "record_use");
+    return row.kind == Kind::kSale ||
+           (row.kind == Kind::kPaidUse &&
+            (row.operation == "record_use" || row.operation == "claim_meter"));
 }
 
 std::vector<Bytes> leaves_of(const Row& row, HashAlgorithm algorithm, ByteView nonce) {

@@ -111,7 +111,9 @@ std::vector<Cell> Account::opening_cells(Height height) const {
 }
 
 Result<std::vector<Cell>> Account::book(const Row& row) {
-    const Movement& moved = *row.movement_of(party);
+    const Movement* movement = row.movement_of(party);
+    const Movement moved = movement == nullptr ? Movement() : *movement;
+    const Cell amount = movement == nullptr ? Cell() : Cell(moved.amount);
     Amount& total = moved.is_debit ? debits : credits;
     SANQUAN_TRY_ASSIGN(total, total.plus(moved.amount));
     SANQUAN_TRY_ASSIGN(balance,
@@ -120,9 +122,10 @@ Result<std::vector<Cell>> Account::book(const Row& row) {
     return line_of(id_of(row.place), row.place.height, row.time, kind_cell(row.kind), party,
                    unless_hidden(row.is_partial, counterparty_of(row, party)), row.asset,
                    unless_hidden(row.is_partial, row.subject),
-                   unless_hidden(row.hides_origin, row.reference), currency,
-                   moved.is_debit ? Cell(moved.amount) : Cell(),
-                   moved.is_debit ? Cell() : Cell(moved.amount), balance, row.transaction.hex());
+                   unless_hidden(row.hides_origin,
+                                 is_claim(row) ? row.reference + ": " + row.detail : row.reference),
+                   currency, moved.is_debit ? amount : Cell(), moved.is_debit ? Cell() : amount,
+                   balance, row.transaction.hex());
 }
 
 std::vector<Cell> Account::closing_cells(Height height, TimeMs time) const {

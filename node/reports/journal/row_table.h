@@ -16,6 +16,10 @@ Table statement_table();
 
 std::vector<Cell> journal_cells(const Row& row);
 
+inline bool is_claim(const Row& row) {
+    return row.kind != Kind::kRefusal && row.operation == "claim_meter";
+}
+
 // A party's money in one currency, part of the way through a statement.
 struct Account {
     std::string party;
@@ -25,11 +29,14 @@ struct Account {
     Amount credits = {};
     std::optional<Place> last = {};  // the row that was booked last
 
-    [[nodiscard]] bool is_moved_by(const Row& row) const {
-        return row.currency == currency && row.movement_of(party) != nullptr;
+    // Calls are paid from a deposit or in advance. They move no balance of the buyer, but both parties' statements list them.
+    [[nodiscard]] bool lists(const Row& row) const {
+        return row.currency == currency &&
+               (row.movement_of(party) != nullptr ||
+                (is_claim(row) && (party == row.buyer || party == row.seller)));
     }
     [[nodiscard]] std::vector<Cell> opening_cells(Height height) const;
-    // Books a row that moves the account, and returns its line; kAmountOverflow, kAmountUnderflow.
+    // Books a row that the account lists, and returns its line; kAmountOverflow, kAmountUnderflow.
     Result<std::vector<Cell>> book(const Row& row);
     [[nodiscard]] std::vector<Cell> closing_cells(Height height, TimeMs time) const;
 };

@@ -85,8 +85,19 @@ TEST_CASE("a delivery key signs no other operation", "[contracts][delivery_key]"
                                           sanquan::testing::key_of("server").id().view(), 1,
                                           duo.block().time, duo.state);
         CHECK((key ? Code::kOk : key.error().code) ==
-              (other.has_deliver() ? Code::kOk : Code::kDeliveryKeyOnly));
+              (other.has_deliver() || other.has_release_key() || other.has_claim_meter()
+                   ? Code::kOk
+                   : Code::kDeliveryKeyOnly));
     }
+}
+
+TEST_CASE("a delivery key closes a meter only as its seller", "[contracts][delivery_key]") {
+    const DuoServer duo;
+    wire::Operation close;
+    close.mutable_close_meter()->set_meter("MT-1");
+    CHECK(duo.admit(duo.body({close})) == Code::kDeliveryKeyOnly);
+    close.mutable_close_meter()->set_all_claimed(true);
+    CHECK(duo.admit(duo.body({close})) == Code::kOk);
 }
 
 TEST_CASE("a delivery key signs alone, and for its own organisation", "[contracts][delivery_key]") {

@@ -13,10 +13,12 @@
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/block.h"
+#include "ledger/model/meter_messages.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/model/transaction.h"
 #include "ledger/model/weight.h"
 #include "tests/support/catch.h"
+#include "tests/support/sample_genesis.h"
 #include "tests/unit/contracts/script.h"
 #include "tests/unit/contracts/world.h"
 
@@ -483,6 +485,37 @@ TEST_CASE("the market's operations on an asset with all sources stay within thei
         deep.run("OW2", "record_application { " + order +
                             "title { en: 'T' } purpose: 'credit-scoring' output: " + digest + "}"),
         "OK");
+}
+
+TEST_CASE("a meter on an asset with all sources stays within its weight", "[contracts][weight]") {
+    Deep deep(kSourcesMax, kDepth);
+    const std::string grant = deep.chain(0, kDepth, wire::OPERATION_MANAGEMENT, "PC");
+    const auto run = [&](const std::string& sender, const std::string& text) {
+        within_weight(deep.run(sender, text), "OK");
+        return "'" + deep.subject() + "' ";
+    };
+    const std::string price = "{ currency: 'CNY' amount: '2' } ";
+    const std::string listing = run(
+        "PC", "create_listing { reference: 'l' asset: '" + Deep::code(0) + "' grant: '" + grant +
+                  "' mode: AUTHORISE_MODE actions: USE licence_term_ms: 1000 exchange: 'EX' "
+                  "valid_until_ms: 1800000900000 calls { routes { name: 'r' method: 'GET' } "
+                  "window: 1 per_calls: 1 price " +
+                  price + "} }");
+    run("EX", "change_listing { listing: " + listing + "change: APPROVE }");
+    const std::string order = run(
+        "OW2", "place_order { client_reference: 'o' listing: " + listing +
+                   "delivery_deadline_ms: 1800000001000 acceptance_deadline_ms: 1800000002000 }");
+    run("PC", "deliver { order: " + order + "delivered: '" + Bytes(32, 'd') + "' }");
+    run("OW2", "settle_order { order: " + order + "}");
+    const SigningKey key = sanquan::testing::key_of("meter");
+    const std::string meter =
+        run("OW2", "open_meter { reference: 'm' order: " + order + "calls: 1 deposit " + price +
+                       "until_ms: 1800000001000 key { algorithm: ED25519 key: \"" +
+                       escaped(key.public_key().bytes) + "\" } }");
+    const Bytes signature = key.sign(total_message(World().chain().id, deep.subject(), 1));
+    run("PC", "claim_meter { meter: " + meter + "calls: 1 total: 1 signature: \"" +
+                  escaped(signature) + "\" }");
+    run("OW2", "close_meter { meter: " + meter + "}");
 }
 
 namespace {

@@ -88,6 +88,8 @@ Row deal(const char* seller, const char* price, Kind kind = Kind::kSale,
 
 TEST_CASE("Reports follow the ledger step by step", "[reports]") {
     Vocabulary words = party_words();
+    words.functions.merge(market_words().functions);
+    words.functions.merge(meter_words().functions);
     // ask due DAYS [PARTY]
     words.questions["due"] = [](const World& world, const Words& given) {
         const reports::Options options{.party = given.size() > 1 ? given[1] : "",

@@ -19,6 +19,9 @@ Access ask_access(const World& world, const std::vector<std::string>& arguments)
                             named["order"],  named["grant"],          named["use"],
                             std::nullopt};
     question.is_sample = named.contains("sample");
+    question.is_sealed = named.contains("sealed");
+    question.is_for_calls = named.contains("calls");
+    question.meter = named["meter"];
     if (named.contains("key")) {
         question.key = sanquan::testing::key_of(named["key"]).id().bytes();
     }
@@ -29,6 +32,7 @@ std::string access_terms_text(const AccessTerms& terms) {
     const std::map<AccessBasis, std::string> bases = {{AccessBasis::kOrder, "ORDER"},
                                                       {AccessBasis::kGrant, "GRANT"},
                                                       {AccessBasis::kOpen, "OPEN"},
+                                                      {AccessBasis::kMeter, "METER"},
                                                       {AccessBasis::kSample, "SAMPLE"}};
     return bases.at(terms.basis) + ":" + terms.fingerprint.substr(0, 1) +
            (terms.must_deliver ? ":deliver" : "") + (terms.is_metered ? ":metered" : "") +

@@ -78,13 +78,74 @@ OperationEntry record_use() {
                  "本方业务编号，重复提交不会重复付款（需规则版本 3；付费使用默认随机生成）"}}};
 }
 
+constexpr FieldFlag kMeter = {"meter", "meter", K::kText, kMust, "Meter id", "计量账户编号"};
+
+OperationEntry open_meter() {
+    constexpr auto kExample = R"({
+        "reference": "meter-1", "order": "ORDER", "calls": "1000",
+        "deposit": {"currency": "CNY", "amount": "200"},
+        "key": {"algorithm": "ED25519", "key": "PUBLIC-KEY"}, "until_ms": "+1d"})";
+    return {
+        .sample = {"open_meter", kInformatisation, "", kExample},
+        .command = "open-meter",
+        .about = "Set a deposit aside for calls; `sanquan call` does this by itself",
+        .about_zh = "为按次调用预存款项；`sanquan call` 会自动完成",
+        .fields = {kReference,
+                   {"order", "order", K::kText, kMust, "Settled order of the calls",
+                    "按次调用的已结算订单"},
+                   {"calls", "calls", K::kText, kMust, "Most calls on this meter", "最多调用次数"},
+                   {"deposit", "deposit", K::kMoney, kMay,
+                    "Price of these calls, rounded up; none for a package",
+                    "这些调用的价款，向上取整；套餐不填"},
+                   {"algorithm", "key.algorithm", K::kText, kMust, "Algorithm of the meter key",
+                    "计量密钥的算法"},
+                   {"public-key", "key.key", K::kText, kMust,
+                    "Public key that signs the totals, hexadecimal", "签署累计数的公钥，十六进制"},
+                   {"until", "until_ms", K::kTime, kMust, "End, such as +1d", "截止时间，如 +1d"},
+                   {"purpose", "purpose", K::kText, kMay, "ODRL purpose (default: the order's)",
+                    "用途（默认同订单）"},
+                   {"recipient", "recipient", K::kText, kMay, "ODRL recipient",
+                    "接收方（ODRL recipient）"},
+                   {"spatial", "spatial", K::kText, kMay, "ODRL spatial", "地域（ODRL spatial）"}}};
+}
+
+OperationEntry claim_meter() {
+    constexpr auto kExample = R"({
+        "meter": "METER", "calls": "480", "total": "500", "signature": "SIGNATURE"})";
+    return {.sample = {"claim_meter", kPlatform, "", kExample},
+            .command = "claim-meter",
+            .about = "Be paid for answered calls; `sanquan serve` does this by itself",
+            .about_zh = "结算已应答的调用；`sanquan serve` 会自动完成",
+            .fields = {kMeter,
+                       {"calls", "calls", K::kText, kMust,
+                        "Calls answered since the meter was opened", "自开立以来已应答的调用次数"},
+                       {"total", "total", K::kText, kMust, "Total that the buyer signed",
+                        "买方签署的累计数"},
+                       {"signature", "signature", K::kText, kMust,
+                        "The meter key's signature of that total, hexadecimal",
+                        "计量密钥对该累计数的签名，十六进制"}}};
+}
+
+OperationEntry close_meter() {
+    return {
+        .sample = {"close_meter", kInformatisation, "", R"({"meter": "METER"})"},
+        .command = "close-meter",
+        .about = "End a meter; after the seller's time to claim, take the rest of the deposit back",
+        .about_zh = "终止计量账户；卖方结算期届满后取回剩余预存款",
+        .fields = {kMeter,
+                   {"all-claimed", "all_claimed", K::kFlag, kMay,
+                    "As the seller: close now, and give up calls that are not claimed",
+                    "由卖方立即关闭，并放弃尚未结算的调用"}}};
+}
+
 }  // namespace
 
 OperationGroup right() {
-    return {"right",
-            "Grants of operation-management and usage rights",
-            "经营管理权与使用权的授予",
-            {grant_right(), revoke_right(), record_use()}};
+    return {
+        "right",
+        "Grants of operation-management and usage rights",
+        "经营管理权与使用权的授予",
+        {grant_right(), revoke_right(), record_use(), open_meter(), claim_meter(), close_meter()}};
 }
 
 }  // namespace sanquan::cli::groups

@@ -1,0 +1,22 @@
+#include "node/gateway/views/meter_view.h"
+
+#include <boost/json/array.hpp>
+
+#include "contracts/money/meter_records.h"
+#include "ledger/codec/json_format.h"
+
+namespace sanquan::node {
+
+boost::json::object meter_json(const ReadView& view, const wire::MeterRecord& meter, TimeMs time) {
+    boost::json::object shown = to_json(meter);
+    shown["rounding"] = boost::json::array();
+    if (meter.status() == wire::METER_CLOSED) {
+        shown["effective_status"] = "CLOSED";
+    } else {
+        shown["effective_status"] = contracts::has_ended(meter, time) ? "ENDED" : "OPEN";
+    }
+    shown["offer"] = to_json(*contracts::find_call_offer(view, meter.listing()));
+    return shown;
+}
+
+}  // namespace sanquan::node
