@@ -56,16 +56,22 @@ PROXY = """
 
 
 @contextlib.contextmanager
-def nginx(program: str, folder: pathlib.Path, servers: str, port: int) -> Iterator[None]:
+def nginx(program: str, folder: pathlib.Path, servers: str, port: int) -> Iterator[int]:
+    """Yields its process id."""
     certificate, key, _ = make_certificate(folder)
     config = folder / "nginx.conf"
     config.write_text(NGINX_CONFIG.format(folder=folder, certificate=certificate, key=key, servers=servers))
     with subprocess.Popen([program, "-e", "stderr", "-p", folder, "-c", config]) as process:
         try:
             wait_for("nginx listens", lambda: is_listening(port))
-            yield
+            yield process.pid
         finally:
             process.terminate()
+
+
+def processor_seconds(pid: int) -> float:
+    fields = pathlib.Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()
+    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
 class Load:
@@ -82,31 +88,39 @@ class Load:
         self.received += int(figures["calls"]) if port == self.serve else 0
         return figures
 
+    def saturate(self, port: int, pid: int) -> tuple[float, float]:
+        """Calls per second, and the proxy's processor time for each in microseconds."""
+        before = processor_seconds(pid)
+        figures = self.run(port, self.options.connections, self.options.seconds)
+        return figures["per_second"], (processor_seconds(pid) - before) * 1e6 / figures["calls"]
 
-def compare(load: Load, proxy: int, direct: int) -> dict[str, float]:
-    options, runs = load.options, []
+
+def compare(load: Load, proxy: int, proxy_pid: int, direct: int) -> dict[str, float]:
+    options, process, runs = load.options, load.meter.licence.service.process, []
+    assert process is not None
     for _ in range(options.runs):
-        rates = [load.run(port, options.connections, options.seconds)["per_second"] for port in (load.serve, proxy)]
+        ours, theirs = load.saturate(load.serve, process.pid), load.saturate(proxy, proxy_pid)
         times = [load.run(port, 1, options.seconds / 4)["median_ms"] for port in (load.serve, proxy, direct)]
-        runs.append((*rates, times[0] - times[2], times[1] - times[2]))
-        print(f"serve {rates[0]:.0f} calls/s, nginx {rates[1]:.0f}", file=sys.stderr, flush=True)
-    ours, theirs, added, nginx_added = (statistics.median(column) for column in zip(*runs, strict=True))
-    return {"serve_calls_per_second": ours, "nginx_calls_per_second": theirs, "ratio": ours / theirs,
-            "serve_added_ms": added, "nginx_added_ms": nginx_added}
+        runs.append((*ours, *theirs, times[0] - times[2], times[1] - times[2]))
+        print(f"serve {ours[0]:.0f} calls/s, nginx {theirs[0]:.0f}", file=sys.stderr, flush=True)
+    names = ("serve_calls_per_second", "serve_processor_us", "nginx_calls_per_second", "nginx_processor_us",
+             "serve_added_ms", "nginx_added_ms")
+    figures = {name: statistics.median(column) for name, column in zip(names, zip(*runs, strict=True), strict=True)}
+    return figures | {"ratio": figures["serve_calls_per_second"] / figures["nginx_calls_per_second"]}
 
 
 def measure(trade: Trade, options: argparse.Namespace) -> dict[str, float]:
     plain, direct, proxy = free_ports(3)
     folder = trade.network.directory
     with (nginx(options.nginx, folder / "service", SERVICE.format(plain=plain, direct=direct, answer=ANSWER), plain),
-          nginx(options.nginx, folder / "proxy", PROXY.format(plain=plain, proxy=proxy), proxy)):
+          nginx(options.nginx, folder / "proxy", PROXY.format(plain=plain, proxy=proxy), proxy) as proxy_pid):
         sale = sell_calls(trade, "weather", "--url", f"http://127.0.0.1:{plain}", "--route", "GET /v1/rain",
                           "--call-price", "0.002:CNY", "--window", str(options.window))
         service = trade.serve()
         licence = Licence(trade, service, sale)
         licence.settle()
         load = Load(Meter(licence, CALLS_MAX, "--deposit", f"{CALLS_MAX // CALLS_PER_FEN}:CNY"), options)
-        figures = compare(load, proxy, direct)
+        figures = compare(load, proxy, proxy_pid, direct)
     memory = peak_memory(service) / MEGABYTE
     service.stop()
     expect("every call is claimed once", load.meter.record()["claimed"] == str(load.received))
@@ -118,6 +132,7 @@ def measure(trade: Trade, options: argparse.Namespace) -> dict[str, float]:
 REPORT = """\
 {connections} connections, window {window}: serve {serve_calls_per_second:.0f} metered calls/s; \
 nginx {nginx_calls_per_second:.0f} calls/s; ratio {ratio:.2f} (goal: 0.5)
+processor time of a call: serve {serve_processor_us:.0f} µs; nginx {nginx_processor_us:.0f} µs
 time added to one call: serve {serve_added_ms:.3f} ms (goal: 1); nginx {nginx_added_ms:.3f} ms
 {calls} calls were paid in {claims} claims; serve peaked at {serve_memory_mb:.0f} MB"""
 

@@ -36,6 +36,8 @@ def sell_refuses_mistakes(trade: Trade, weather: WeatherService) -> None:
                         ("BAD_API", (*url, "--route", "DELETE /v1/rain", *price)),
                         ("BAD_API", (*url, *route, *price, "--header-file", loose.name))):
         trade.refused(code, SELLER, *api, *flags)
+    preview = trade.run(SELLER, *api, *price, "--operator", "platform-company", "--dry-run").stderr
+    expect(f"an owner is told that its price does not bind the operator: {preview}", "the seller may lower it alone" in preview)
 
 
 def only_the_route_is_reached(meter: Meter, weather: WeatherService) -> None:
@@ -45,11 +47,13 @@ def only_the_route_is_reached(meter: Meter, weather: WeatherService) -> None:
     meter.gets(405, "METHOD_NOT_ALLOWED", "rain", body=b"")
     meter.gets(403, "METER_UNKNOWN", "rain", headers={"Authorization": f"Sanquan-Call pass={meter.signature}, total=1, signature=00"})
     for total, code in ((meter.total + 1, "METER_SIGNATURE"), (10**6, "METER_TOTAL")):
-        meter.gets(403, code, "rain", headers={"Authorization": f"Sanquan-Call pass={meter.secret}, total={total}, signature={meter.signature}"})
+        authorization = f"Sanquan-Call pass={meter.secret}, total={total}, signature={meter.signature}"
+        meter.gets(403, code, "rain", headers={"Authorization": authorization})
     expect("a large body is refused", meter.call("echo", body=b"", headers={"Content-Length": str(1 << 20)}).status == 413)
     expect(f"none of these reached the service: {weather.requests}", not weather.requests)
 
-    own = {"Host": "localhost", "Cookie": "a=b", "X-HTTP-Method-Override": "DELETE", "X-Sanquan-Buyer": "X-OTHER", "Content-Type": "text/csv"}
+    own = {"Host": "localhost", "Cookie": "a=b", "X-HTTP-Method-Override": "DELETE", "X-Sanquan-Buyer": "X-OTHER",
+           "Content-Type": "text/csv"}
     answer = meter.gets(200, "charged", "echo?to=/../private", body=bytes(range(256)) * 400, headers=own)
     [seen] = weather.requests
     expect(f"the service sees the route, the secret and the buyer: {seen.target} {seen.headers}",

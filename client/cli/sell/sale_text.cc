@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/json/array.hpp>
 
+#include "client/cli/queries/call_price.h"
 #include "client/cli/queries/steps_text.h"
 #include "client/cli/sell/api_sale.h"
 #include "client/cli/sell/moves.h"
@@ -108,6 +109,16 @@ void add_offer_lines(const Context& context, const SellingParty& party, const Sa
                      PreviewLines& lines) {
     Directory& directory = context.directory();
     const auto listing = planned_listing(context, sale).value_or(wire::CreateListing());
+    if (sale.choices.contains("call-price") &&
+        (sale.terms.seller != party.id || owners_of(sale).size() > 1)) {
+        lines.emplace_back(
+            context.say("least price", "最低价"),
+            paint(context, 'y',
+                  context.say("none for a call, so the seller may lower it alone; to bind the "
+                              "price, sell a package with --price and --uses",
+                              "单次调用不设最低价，卖方可自行降价；如需约束价格，请用 --price 与 "
+                              "--uses 按套餐出售")));
+    }
     if (sale.terms.seller != party.id) {
         lines.emplace_back(
             context.say("operator", "经营方"),
@@ -128,7 +139,9 @@ void add_offer_lines(const Context& context, const SellingParty& party, const Sa
                            context.say("{0} at {1}; other terms need a new approval",
                                        "{0}，价格 {1}；变更条件须重新审核",
                                        visible(member_text(sale.way, "listing")),
-                                       price_text(context, sale.listed->price())));
+                                       sale.listed->calls().has_price()
+                                           ? per_call_words(context, sale.listed->calls())
+                                           : price_text(context, sale.listed->price())));
     }
     lines.emplace_back(context.say("licence", "许可"), licence_text(context, sale, listing));
     std::ranges::move(api_preview(context, sale, listing.calls()), std::back_inserter(lines));
@@ -253,6 +266,8 @@ std::string operators_command(const Sale& sale) {
                                      "until", "salt", "call-price", "window"}) {
         command += flag_with(option, sale.choice(option));
     }
+    // Only the operator knows where its own server reaches the service.
+    command += sale.is_api() ? " --url URL --route 'GET /PATH'" : "";
     return command + flag_with("asset", sale.file.asset) +
            (sale.choices.contains("public") ? " --public" : "") +
            (sale.choices.contains("sealed") ? " --sealed" : "");

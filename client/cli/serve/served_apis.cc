@@ -66,7 +66,8 @@ Result<std::string> read_api_url(std::string_view url, ServedApi& api) {
 
 bool is_header_line(std::string_view line) {
     std::string name(line.substr(0, line.find(':')));
-    std::ranges::transform(name, name.begin(), [](unsigned char c) { return std::tolower(c); });
+    std::ranges::transform(name, name.begin(),
+                           [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
     return !name.empty() && name.size() < line.size() && client::is_visible_ascii(name) &&
            std::ranges::count(kReservedHeaders, name) == 0 &&
            std::ranges::none_of(line, [](unsigned char c) { return c < ' '; });
