@@ -7,6 +7,7 @@
 #include <cstdio>
 
 #include "ledger/base/error.h"
+#include "ledger/base/text.h"
 #include "ledger/codec/block.pb.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/json_format.h"
@@ -97,16 +98,18 @@ std::string visible(std::string_view text) {
     for (std::size_t i = 0; i < text.size();) {
         const auto lead = static_cast<unsigned char>(text[i]);
         const std::size_t length = lead < 0x80 ? 1 : lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4;
-        const std::string_view piece = text.substr(i, length);
-        i += length;
-        std::uint32_t point = length == 1 ? lead : lead & (0x7fU >> length);
+        // SECURITY: a malformed sequence is taken byte by byte, or it could hide a control character.
+        const bool is_whole = length == 1 || check_utf8(text.substr(i, length));
+        const std::string_view piece = text.substr(i, is_whole ? length : 1);
+        i += piece.size();
+        std::uint32_t point = piece.size() == 1 ? lead : lead & (0x7fU >> length);
         for (std::size_t k = 1; k < piece.size(); ++k) {
             point = point << 6U | (static_cast<unsigned char>(piece[k]) & 0x3fU);
         }
-        const bool hidden =
-            point < 0x20 || (point >= 0x7f && point < 0xa0) || point == 0x61c ||
-            (point >= 0x200b && point <= 0x200f) || (point >= 0x2028 && point <= 0x202e) ||
-            (point >= 0x2060 && point <= 0x206f) || point == 0xfeff || piece.size() != length;
+        const bool hidden = point < 0x20 || (point >= 0x7f && point < 0xa0) || point == 0x61c ||
+                            (point >= 0x200b && point <= 0x200f) ||
+                            (point >= 0x2028 && point <= 0x202e) ||
+                            (point >= 0x2060 && point <= 0x206f) || point == 0xfeff || !is_whole;
         if (!hidden) {
             shown += piece;
             continue;

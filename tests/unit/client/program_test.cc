@@ -168,8 +168,9 @@ TEST_CASE("what others wrote cannot steer the terminal", "[cli]") {
     CHECK(visible("a\x1b[2Jb") == "a\\u{1b}[2Jb");
     CHECK(visible("pay\u202eelbisivni") == "pay\\u{202e}elbisivni");
     CHECK(visible("zero\u200bwidth") == "zero\\u{200b}width");
+    CHECK(visible("\xff\x1b[2J") == "\\u{ff}\\u{1b}[2J");
     CHECK(visible("two\nlines") == "two\\u{a}lines");
-    CHECK(visible("cut \xe2\x80") == "cut \\u{80}");
+    CHECK(visible("cut \xe2\x80") == "cut \\u{e2}\\u{80}");
 }
 
 TEST_CASE("the version is told to people and to programs", "[cli]") {
