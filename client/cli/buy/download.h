@@ -16,7 +16,7 @@ namespace sanquan::cli::buy {
 // What the service says about a file before its first byte.
 struct FileShape {
     std::uint64_t size = 0;
-    Bytes salt;
+    Bytes salt;  // zeros if it is inside a sealed copy
 
     bool operator==(const FileShape&) const = default;
 };
@@ -27,6 +27,8 @@ class Receiver {
 
     // The bytes that it has; the download continues after them.
     [[nodiscard]] virtual std::uint64_t received() const = 0;
+    // Of the whole file; 0 while it is not known.
+    [[nodiscard]] virtual std::uint64_t size() const { return 0; }
     // Called at the start of each answer.
     virtual Status begin(const FileShape& shape) = 0;
     virtual Status write(ByteView piece) = 0;
@@ -49,5 +51,11 @@ Status download(const DownloadPlan& plan, Receiver& receiver);
 
 // Whether the service answers and has the asset's file. It signs nothing, so it can be asked before paying.
 Status check_service(const DownloadPlan& plan, const Bytes& content);
+
+// Has the service record the delivery of an order for calls, which comes with no file.
+Status request_delivery(const DownloadPlan& plan);
+
+// The error that a service's refusal stands for; kSellerAnswerInvalid if it is none.
+Error service_refusal(const Service& service, const client::HttpResponse& response);
 
 }  // namespace sanquan::cli::buy

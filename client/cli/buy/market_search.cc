@@ -6,6 +6,7 @@
 #include <memory>
 #include <vector>
 
+#include "client/cli/buy/call_offer.h"
 #include "client/cli/buy/commands.h"
 #include "client/cli/queries/pages.h"
 #include "client/cli/shell/directory.h"
@@ -42,10 +43,10 @@ std::string beginning_of(const std::string& text) {
     return text.substr(0, end) + "…";
 }
 
-bool has_download(const boost::json::object& listing) {
+bool is_served(const boost::json::object& listing) {
     boost::json::object about = member_object(listing, "about");
     return about["has_service"] == boost::json::value(true) &&
-           member_text(about, "download") == "OK";
+           (sells_calls(listing) || member_text(about, "download") == "OK");
 }
 
 std::vector<std::string> listing_row(const Context& context, const boost::json::object& listing) {
@@ -53,11 +54,14 @@ std::vector<std::string> listing_row(const Context& context, const boost::json::
     boost::json::object terms = member_object(listing, "terms");
     const char* separator = context.say("; ", "；");
     std::string seller = value_text(context, "name", about["seller_name"]);
-    if (!has_download(listing)) {
-        seller += context.say(" (no download)", "（不可下载）");
+    if (!is_served(listing)) {
+        seller += sells_calls(listing) ? context.say(" (no service)", "（未提供服务）")
+                                       : context.say(" (no download)", "（不可下载）");
     }
     std::string price = context.say("free", "免费");
-    if (terms.contains("price")) {
+    if (sells_calls(listing)) {
+        price = calls_price_words(context, listing);
+    } else if (terms.contains("price")) {
         price = value_text(context, "price", terms["price"]);
     } else if (member_text(terms, "mode") != "AUTHORISE_MODE") {
         price = context.say("by agreement", "协议约定");
@@ -94,8 +98,12 @@ Status search_market(Context& context, const MarketSearchFlags& flags) {
          context.say("seller", "卖方"), context.say("price", "价格"),
          context.say("licence", "许可"), context.say("description", "描述")}};
     bool can_buy = false;
+    std::string to_call;
     const auto take = [&](const boost::json::object& listing) {
-        can_buy = can_buy || has_download(listing);
+        can_buy = can_buy || (is_served(listing) && !sells_calls(listing));
+        if (to_call.empty() && is_served(listing) && sells_calls(listing)) {
+            to_call = call_command(context, listing, flags.as.empty() ? "ORG" : flags.as);
+        }
         if (context.json) {
             show(context, listing, "");
         } else {
@@ -118,6 +126,9 @@ Status search_market(Context& context, const MarketSearchFlags& flags) {
                                  "购买：sanquan buy {0} -o 文件名{1}\n",
                                  rows.size() == 2 ? rows[1][0] : context.say("LISTING", "挂牌编号"),
                                  flag_with("as", flags.as.empty() ? "ORG" : flags.as));
+    }
+    if (!context.json && !to_call.empty()) {
+        std::cerr << context.say("To call an API: {0}\n", "调用接口：{0}\n", to_call);
     }
     if (!context.json && flags.as.empty()) {
         std::cerr << context.say("Add --as ORG to include non-public assets.\n",

@@ -10,6 +10,7 @@
 #include <memory>
 #include <utility>
 
+#include "client/cli/buy/pinned_curl.h"
 #include "client/cli/shell/record_json.h"
 #include "client/lib/host_port.h"
 #include "ledger/base/ids.h"
@@ -33,14 +34,6 @@ struct Exchange {
         return response.status == 200 || response.status == 206;
     }
 
-    [[nodiscard]] std::optional<std::string> header(std::string_view name) const {
-        curl_header* found = nullptr;
-        const bool is_single = curl_easy_header(curl, std::string(name).c_str(), 0, CURLH_HEADER,
-                                                -1, &found) == CURLHE_OK &&
-                               found->amount == 1;
-        return is_single ? std::optional<std::string>(found->value) : std::nullopt;
-    }
-
     Status finish_head() {
         if (response.status != 0) {
             return {};
@@ -49,7 +42,9 @@ struct Exchange {
         curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &code);
         response.status = static_cast<unsigned>(code);
         return is_success() ? hooks.on_head(response.status,
-                                            [this](std::string_view name) { return header(name); })
+                                            [this](std::string_view name) {
+                                                return single_header(curl, name);
+                                            })
                             : Status();
     }
 
@@ -95,6 +90,16 @@ std::string curl_pin(const Bytes& tls_key) {
     return "sha256//" + std::string(as_view(text.data(), static_cast<std::size_t>(size)));
 }
 
+}  // namespace
+
+std::optional<std::string> single_header(CURL* curl, std::string_view name) {
+    curl_header* found = nullptr;
+    const bool is_single = curl_easy_header(curl, std::string(name).c_str(), 0, CURLH_HEADER, -1,
+                                            &found) == CURLHE_OK &&
+                           found->amount == 1;
+    return is_single ? std::optional<std::string>(found->value) : std::nullopt;
+}
+
 // SECURITY: the pin replaces certificate authorities, and libcurl checks it before it sends the request. A proxy from the
 // environment or a redirect would lead to an address that the seller did not publish.
 Status aim_at(CURL* curl, const Service& service, const std::string& target) {
@@ -127,8 +132,6 @@ Error transfer_error(const Service& service, CURLcode code) {
     }
     return {Code::kSellerUnreachable, service.address + ": " + curl_easy_strerror(code)};
 }
-
-}  // namespace
 
 Service read_service(const std::string& seller, const boost::json::object& published) {
     return {seller, member_text(published, "address"),

@@ -1,6 +1,7 @@
 #include "client/cli/console/browser_connection.h"
 
 #include <algorithm>
+#include <array>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/write.hpp>
@@ -26,8 +27,6 @@ namespace http = boost::beast::http;
 using asio::ip::tcp;
 using SocketError = boost::system::error_code;
 
-// A browser opens six. Further connections wait in the listen queue.
-constexpr std::size_t kBrowserConnectionsMax = 64;
 constexpr std::chrono::seconds kBrowserTimeout{30};
 
 class LoopbackConnection final : public BrowserConnection {
@@ -87,9 +86,10 @@ class LoopbackConnection final : public BrowserConnection {
                 head.append(name).append(": ").append(value).append("\r\n");
             }
         }
-        if (write(head.append("\r\n")) && body && !head_only_) {
-            write(*body);
-        }
+        const std::string_view bytes = head_only_ ? std::string_view() : body.value_or("");
+        const std::array<asio::const_buffer, 2> both{asio::buffer(head.append("\r\n")),
+                                                     asio::buffer(bytes)};
+        finish([&](auto done) { asio::async_write(socket_, both, done); });
     }
 
     void refuse(unsigned status, const Error& error) override {
@@ -135,8 +135,16 @@ class LoopbackConnection final : public BrowserConnection {
 
 }  // namespace
 
+bool names_this_machine(const BrowserRequest& request) {
+    const std::string host = request.header("host");
+    const std::string name = host.substr(0, host.find(':'));
+    return (name == "127.0.0.1" || name == "localhost") &&
+           host.find_first_not_of(":0123456789", name.size()) == std::string::npos;
+}
+
 Status serve_browsers(std::uint16_t port, const std::function<void(std::uint16_t)>& on_listening,
-                      const std::function<void(BrowserConnection&)>& on_connection) {
+                      const std::function<void(BrowserConnection&)>& on_connection,
+                      std::size_t connections_max) {
     asio::io_context listening;
     tcp::acceptor acceptor(listening);
     try {
@@ -163,7 +171,7 @@ Status serve_browsers(std::uint16_t port, const std::function<void(std::uint16_t
             }
         }
     };
-    std::vector<std::jthread> workers(kBrowserConnectionsMax);
+    std::vector<std::jthread> workers(connections_max);
     for (auto& worker : workers) {
         worker = std::jthread(work);
     }

@@ -1,8 +1,9 @@
-// Plain HTTP/1.1 on 127.0.0.1, the side of `sanquan console` that faces the browser.
+// Plain HTTP/1.1 on 127.0.0.1, the side of `sanquan console` that faces the browser. `sanquan proxy` uses it too.
 //
 // Calls block, with deadlines. Each connection belongs to one thread of a fixed pool.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -30,6 +31,9 @@ struct BrowserRequest {
     }
 };
 
+// SECURITY: a web site may point its own name at 127.0.0.1. Host may name any port, so that an SSH tunnel works.
+bool names_this_machine(const BrowserRequest& request);
+
 class BrowserConnection {
   public:
     virtual ~BrowserConnection() = default;
@@ -47,8 +51,12 @@ class BrowserConnection {
     [[nodiscard]] virtual bool is_own_user() const = 0;
 };
 
+// A browser opens six. Further connections wait in the listen queue.
+constexpr std::size_t kBrowserConnectionsMax = 64;
+
 // Listens on `port` (0 picks a free one), reports it, and then serves until the process ends; kAddressInUse.
 Status serve_browsers(std::uint16_t port, const std::function<void(std::uint16_t)>& on_listening,
-                      const std::function<void(BrowserConnection&)>& on_connection);
+                      const std::function<void(BrowserConnection&)>& on_connection,
+                      std::size_t connections_max = kBrowserConnectionsMax);
 
 }  // namespace sanquan::cli

@@ -25,16 +25,12 @@ struct ConsoleFlags {
     std::filesystem::path files;
 };
 
-// SECURITY: other web sites must not reach the nodes through this port, neither directly nor by pointing their own name
-// at 127.0.0.1. They may link to a page. Host may name any port, so that an SSH tunnel works.
+// SECURITY: other web sites must not reach the nodes through this port. They may link to a page.
 bool is_from_console(const BrowserRequest& request, bool is_page) {
-    const std::string host = request.header("host");
-    const std::string name = host.substr(0, host.find(':'));
     const std::string origin = request.header("origin");
     const std::string site = request.header("sec-fetch-site");
-    return (name == "127.0.0.1" || name == "localhost") &&
-           host.find_first_not_of(":0123456789", name.size()) == std::string::npos &&
-           (origin.empty() || origin == "http://" + host) &&
+    return names_this_machine(request) &&
+           (origin.empty() || origin == "http://" + request.header("host")) &&
            (is_page || site.empty() || site == "same-origin" || site == "none");
 }
 

@@ -25,10 +25,15 @@ std::string socket_end_text(const SocketEnd& end) {
 
 bool is_held_by(std::istream& table, const SocketEnds& ends, unsigned user) {
     // SECURITY: only an established socket (01) counts, because one that was closed is listed as root's.
-    const std::string wanted =
-        fmt::format(": {} {} 01 ", socket_end_text(ends.peer), socket_end_text(ends.own));
+    const auto line_with = [&](const std::string& prefix) {
+        return fmt::format(": {0}{1} {0}{2} 01 ", prefix, socket_end_text(ends.peer),
+                           socket_end_text(ends.own));
+    };
+    const std::string wanted = line_with("");
+    // Java reaches IPv4 addresses through IPv6 sockets.
+    const std::string mapped = line_with(fmt::format("{:024X}", htonl(0xFFFF)));
     for (std::string line; std::getline(table, line);) {
-        if (line.find(wanted) != std::string::npos) {
+        if (line.find(wanted) != std::string::npos || line.find(mapped) != std::string::npos) {
             std::istringstream words(line);
             const std::vector<std::string> columns(std::istream_iterator<std::string>(words), {});
             return columns.size() > kUserColumn && columns[kUserColumn] == std::to_string(user);
@@ -39,8 +44,10 @@ bool is_held_by(std::istream& table, const SocketEnds& ends, unsigned user) {
 
 bool is_own_connection(const SocketEnds& ends) {
     for (int reads = 0; reads < kSocketTableReads; ++reads) {
-        if (std::ifstream table("/proc/net/tcp"); is_held_by(table, ends, ::geteuid())) {
-            return true;
+        for (const char* name : {"/proc/net/tcp", "/proc/net/tcp6"}) {
+            if (std::ifstream table(name); is_held_by(table, ends, ::geteuid())) {
+                return true;
+            }
         }
     }
     return false;

@@ -17,7 +17,7 @@ struct SocketEnds {
     SocketEnd own;
 };
 
-// Whether `table`, which has the form of /proc/net/tcp, says that `user` holds the peer's end.
+// Whether `table`, which has the form of /proc/net/tcp or tcp6, says that `user` holds the peer's end.
 bool is_held_by(std::istream& table, const SocketEnds& ends, unsigned user);
 
 // Whether the user who runs this program holds it. False if the system does not tell.

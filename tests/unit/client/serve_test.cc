@@ -31,6 +31,10 @@ TEST_CASE("The console takes files only from its own user's open connection", "[
     CHECK_FALSE(is_own("01", "1000", 0xC000));
     CHECK_FALSE(is_own("06", "0", 0xC000));
     CHECK_FALSE(is_own("01", "0", 0xC001));
+    std::istringstream mapped(
+        "   0: 0000000000000000FFFF00000100007F:C000 0000000000000000FFFF00000100007F:1CD4 01 "
+        "00000000:00000000 00:00000000 00000000  0 0 8\n");
+    CHECK(cli::is_held_by(mapped, {{0x7F000001, 0xC000}, {0x7F000001, 7380}}, 0));
 }
 
 TEST_CASE("the documented download request verifies, and only as it was signed", "[serve]") {

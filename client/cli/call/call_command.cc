@@ -1,0 +1,224 @@
+// `sanquan call`: one paid call, with the options and the output that curl's users know.
+#include <openssl/evp.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <boost/json/serialize.hpp>
+#include <cctype>
+#include <cerrno>
+#include <csignal>
+#include <cstdio>
+#include <map>
+#include <memory>
+#include <tuple>
+
+#include "client/cli/buy/call_offer.h"
+#include "client/cli/call/caller.h"
+#include "client/cli/call/commands.h"
+#include "client/cli/shell/reader.h"
+#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/wait_notice.h"
+#include "client/cli/shell/write_file.h"
+#include "ledger/base/text.h"
+
+namespace sanquan::cli::call {
+namespace {
+
+struct OneCallFlags : CallFlags {
+    std::string target;
+    std::string method;
+    std::string id;
+    std::vector<std::string> data;
+    std::vector<std::string> headers;
+    std::filesystem::path out;
+    bool include = false;
+    bool fail = false;
+};
+
+Status take_header(const Context& context, const std::string& line, CallRequest& request) {
+    std::string name = line.substr(0, line.find(':'));
+    const std::size_t start = std::min(line.find_first_not_of(' ', name.size() + 1), line.size());
+    std::ranges::transform(name, name.begin(), [](unsigned char letter) {
+        return static_cast<char>(std::tolower(letter));
+    });
+    const std::map<std::string, std::string*> values{{"content-type", &request.content_type},
+                                                     {"accept", &request.accept},
+                                                     {"idempotency-key", &request.id}};
+    if (!values.contains(name) || name.size() == line.size()) {
+        return fail(Code::kBadRequest,
+                    context.say("-H takes 'Name: value' for Content-Type, Accept and "
+                                "Idempotency-Key; no other header reaches the service",
+                                "-H 的格式为 '名称: 值'，仅支持 Content-Type、Accept 和 "
+                                "Idempotency-Key；其他请求头不会传给卖方服务"));
+    }
+    *values.at(name) = line.substr(start);
+    return {};
+}
+
+// The defaults are curl's, so that the same id works here and through the proxy.
+Result<CallRequest> make_request(const Context& context, const OneCallFlags& flags) {
+    CallRequest request;
+    set_target(request, flags.target);
+    request.method = flags.method;
+    request.id = flags.id;
+    request.accept = "*/*";
+    for (const std::string& part : flags.data) {
+        SANQUAN_TRY_ASSIGN(const std::string bytes, part.starts_with('@')
+                                                        ? read_input(part.substr(1))
+                                                        : Result<std::string>(part));
+        request.body += (request.body.empty() ? "" : "&") + bytes;
+        request.content_type = "application/x-www-form-urlencoded";
+    }
+    for (const std::string& line : flags.headers) {
+        SANQUAN_TRY(take_header(context, line, request));
+    }
+    return request;
+}
+
+std::string head_of(const Answer& answer) {
+    std::string head = fmt::format("HTTP/1.1 {0}\r\n", answer.response.status);
+    for (const auto& [name, value] : answer_headers(answer)) {
+        head += value.empty() ? "" : fmt::format("{0}: {1}\r\n", name, value);
+    }
+    return head + fmt::format("Content-Length: {0}\r\n\r\n", answer.response.body.size());
+}
+
+// SECURITY: the seller's bytes must not steer a terminal. Pipes and files get them unchanged.
+std::string for_terminal(std::string_view bytes) {
+    std::string shown;
+    while (!bytes.empty()) {
+        const std::size_t end = std::min(bytes.find_first_of("\t\r\n"), bytes.size());
+        shown += visible(bytes.substr(0, end));
+        shown += bytes.substr(end).starts_with('\r') ? "" : bytes.substr(end, 1);
+        bytes.remove_prefix(std::min(end + 1, bytes.size()));
+    }
+    return shown.empty() || shown.ends_with('\n') ? shown : shown + '\n';
+}
+
+// A reader that has had enough, such as `head`, has still received its answer.
+Status print_bytes(const std::string& bytes) {
+    const bool is_written = std::fwrite(bytes.data(), 1, bytes.size(), stdout) == bytes.size() &&
+                            std::fflush(stdout) == 0;
+    return is_written || errno == EPIPE
+               ? Status()
+               : fail(Code::kIo, "standard output: " + last_system_error());
+}
+
+std::string base64_of(const std::string& bytes) {
+    std::vector<std::uint8_t> text(bytes.size() / 3 * 4 + 5);
+    const int size = EVP_EncodeBlock(text.data(), as_octets(bytes), static_cast<int>(bytes.size()));
+    return std::string(as_view(text.data(), static_cast<std::size_t>(size)));
+}
+
+boost::json::object answer_json(const OneCallFlags& flags, const CallRequest& request,
+                                const Answer& answer) {
+    const client::HttpResponse& response = answer.response;
+    boost::json::object shown{{"listing", flags.listing},
+                              {"order", answer.order},
+                              {"meter", answer.meter},
+                              {"route", request.route},
+                              {"id", answer.id},
+                              {"status", response.status},
+                              {"charged", answer.kind == "charged"},
+                              {"replayed", answer.kind == "repeated"},
+                              {"content_type", response.content_type}};
+    if (!flags.out.empty()) {
+        shown["file"] = flags.out.string();
+    } else if (check_utf8(response.body)) {
+        shown["body"] = response.body;
+    } else {
+        shown["body_base64"] = base64_of(response.body);
+    }
+    return shown;
+}
+
+Status show_answer(const Context& context, const OneCallFlags& flags, const CallRequest& request,
+                   const Answer& answer) {
+    if (flags.fail && answer.response.status >= 400) {
+        return fail(Code::kCallRefused, "HTTP " + std::to_string(answer.response.status));
+    }
+    const std::string bytes = (flags.include ? head_of(answer) : "") + answer.response.body;
+    SANQUAN_TRY(flags.out.empty() ? Status() : replace_file(flags.out, bytes));
+    if (context.json) {
+        return print_bytes(boost::json::serialize(answer_json(flags, request, answer)) + '\n');
+    }
+    if (!flags.out.empty()) {
+        return {};
+    }
+    return print_bytes(::isatty(STDOUT_FILENO) == 1 ? for_terminal(bytes) : bytes);
+}
+
+Status run_call(Context& context, const OneCallFlags& flags) {
+    SANQUAN_TRY_ASSIGN(CallRequest request, make_request(context, flags));
+    SANQUAN_TRY_ASSIGN(buy::Buyer buyer, buy::Buyer::open(context, flags.as, flags.patience));
+    SANQUAN_TRY_ASSIGN(const CallListing listing, load_call_listing(buyer, flags));
+    if (flags.target.empty()) {
+        show(context, listing.offer.listing,
+             listing_text(context, listing) +
+                 context.say("To call:\n    {0}", "调用命令：\n    {0}",
+                             buy::call_command(context, listing.offer.listing, flags.as)));
+        return {};
+    }
+    SANQUAN_TRY(check_request(context, listing.calls, request));
+    std::ignore = std::signal(SIGPIPE, SIG_IGN);
+    SANQUAN_TRY_ASSIGN(const auto caller, Caller::open(buyer, flags, listing));
+    auto wait = std::make_unique<Wait>("waiting for the seller's answer", "正在等待卖方应答");
+    return caller->call(request, [&](const Answer& answer) {
+        wait.reset();
+        return show_answer(context, flags, request, answer);
+    });
+}
+
+void add_curl_flags(Subcommand& command, const Context& context, OneCallFlags& flags) {
+    command
+        .add_option("-d,--data,--data-binary", flags.data,
+                    context.say("The body: a text, @FILE, or @- for standard input",
+                                "请求正文：文本、@文件，或用 @- 读取标准输入"))
+        ->allow_extra_args(false);
+    command
+        .add_option("-H,--header", flags.headers,
+                    context.say("'Content-Type: …', 'Accept: …' or 'Idempotency-Key: …'",
+                                "'Content-Type: …'、'Accept: …' 或 'Idempotency-Key: …'"))
+        ->allow_extra_args(false);
+    command.add_option(
+        "-X,--request", flags.method,
+        context.say("GET or POST (default: the route's)", "GET 或 POST（默认按接口规定）"));
+    command.add_option("--id", flags.id,
+                       context.say("Your name for this call; for a day it gives the same answer, "
+                                   "paid once",
+                                   "调用编号；一天之内，同一编号得到同一应答，只计费一次"));
+    command.add_option("-o,--out,--output", flags.out,
+                       context.say("Save the answer in this file", "将应答保存到此文件"));
+    command.add_flag("-i,--include", flags.include,
+                     context.say("Show status and headers too", "同时显示状态码和响应头"));
+    command.add_flag("-f,--fail", flags.fail,
+                     context.say("Fail if the service answers with a status of 400 or more",
+                                 "卖方服务的状态码不低于 400 时，按失败处理"));
+}
+
+}  // namespace
+
+void add_call_command(Subcommand& app, Context& context) {
+    const auto flags = std::make_shared<OneCallFlags>();
+    auto* command = app.add_subcommand(
+        "call", context.say("Call an API that is sold by the call, and pay for the answer",
+                            "调用按次出售的接口，并为应答付费"));
+    add_call_flags(*command, context, *flags);
+    command->add_option("route", flags->target,
+                        context.say("ROUTE or 'ROUTE?QUERY'; without it, only the terms are shown",
+                                    "接口名或 '接口名?查询参数'；省略时只显示交易条件"));
+    add_curl_flags(*command, context, *flags);
+    command->footer(
+        context.say(
+            "The first call buys the licence and opens a meter. Only a successful answer is "
+            "paid.\nIf the command is cut, run it again: it gets the same answer.\n\n",
+            "首次调用时购买许可并开立计量账户。只有成功的应答才计费。\n命令中断后可再次运行"
+            "，得到的应答相同。\n\n") +
+        example_footer(context,
+                       "sanquan call LISTING 'rain?city=kunming' --limit 10.00:CNY --as "
+                       "lake-ferry\n  sanquan call LISTING forecast -d @question.json -H "
+                       "'Content-Type: application/json' --as lake-ferry"));
+    on_call(command, context, [&context, flags] { return run_call(context, *flags); });
+}
+
+}  // namespace sanquan::cli::call

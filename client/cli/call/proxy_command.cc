@@ -1,0 +1,149 @@
+// `sanquan proxy`: plain HTTP on 127.0.0.1, so that any program can make paid calls.
+#include <csignal>
+#include <cstddef>
+#include <memory>
+#include <tuple>
+
+#include "client/cli/call/caller.h"
+#include "client/cli/call/commands.h"
+#include "client/cli/console/browser_connection.h"
+#include "client/cli/shell/record_json.h"
+#include "ledger/codec/json_format.h"
+
+namespace sanquan::cli::call {
+namespace {
+
+// BOUND: as many as a seller takes from one buyer at once. Further connections wait in the listen queue.
+constexpr std::size_t kProxyConnectionsMax = 256;
+
+struct ProxyFlags : CallFlags {
+    std::uint16_t port = 7390;
+};
+
+// SECURITY: every request spends money, so no browser may make one, not even by following a link.
+bool is_from_program(const BrowserRequest& request) {
+    return names_this_machine(request) && !request.headers.contains("origin") &&
+           !request.headers.contains("referer") && !request.headers.contains("sec-fetch-site");
+}
+
+// Programs retry after 502 and 503, which is safe here.
+unsigned status_of(Code code) {
+    constexpr std::pair<Code, unsigned> kStatuses[] = {
+        {Code::kCallLimitReached, 402}, {Code::kCallWindowFull, 402},
+        {Code::kUseCountExceeded, 402}, {Code::kInsufficientFunds, 402},
+        {Code::kCallRouteUnknown, 404}, {Code::kMethodNotAllowed, 405},
+        {Code::kCallIdUsed, 409},       {Code::kCallAnswerGone, 410},
+        {Code::kTooLong, 413},          {Code::kRateLimited, 429},
+        {Code::kCallFailed, 502},       {Code::kApiNotServed, 502},
+        {Code::kSellerKeyWrong, 502},   {Code::kSellerAnswerInvalid, 502},
+        {Code::kMeterTooEarly, 503},    {Code::kBadRequest, 400}};
+    for (const auto& [known, status] : kStatuses) {
+        if (known == code) {
+            return status;
+        }
+    }
+    return info(code).group == CodeGroup::kOperating ? 503 : 403;
+}
+
+Result<Answer> forward(const Context& context, const CallListing& listing, Caller& caller,
+                       BrowserRequest& asked) {
+    CallRequest request;
+    set_target(request, asked.target);
+    request.method = asked.method;
+    request.content_type = asked.header("content-type");
+    request.accept = asked.header("accept");
+    request.id = asked.header("idempotency-key");
+    request.body = std::move(asked.body);
+    SANQUAN_TRY(check_request(context, listing.calls, request));
+    // The answer is passed on afterwards, so that a slow reader holds no place in the window.
+    Answer answer;
+    SANQUAN_TRY(caller.call(request, [&](const Answer& received) {
+        answer = received;
+        return Status();
+    }));
+    return answer;
+}
+
+void serve_program(const Context& context, const CallListing& listing, Caller& caller,
+                   BrowserConnection& program) {
+    const bool is_own_user = program.is_own_user();
+    while (auto request = program.read()) {
+        if (!is_own_user || !is_from_program(*request)) {
+            program.refuse(403, {Code::kForbidden,
+                                 context.say("the proxy serves only programs of the user who "
+                                             "started it, at 127.0.0.1, and no browser",
+                                             "代理只接受启动者本人的程序经 127.0.0.1 "
+                                             "发来的请求，不接受浏览器的请求")});
+            return;
+        }
+        if (const auto answer = forward(context, listing, caller, *request)) {
+            program.answer(answer->response.status, answer_headers(*answer), answer->response.body);
+        } else {
+            program.refuse(status_of(answer.error().code), answer.error());
+        }
+    }
+}
+
+void announce_proxy(const Context& context, const ProxyFlags& flags, const CallListing& listing,
+                    const std::string& meter, std::uint16_t port) {
+    const std::string url = fmt::format("http://127.0.0.1:{0}/", port);
+    std::string examples;
+    boost::json::array routes;
+    for (const wire::CallRoute& route : listing.calls.routes()) {
+        examples += fmt::format("    curl {0}{1}{2}\n", url, visible(route.name()),
+                                route.method() == "POST" ? " -d …" : "");
+        routes.emplace_back(to_json(route));
+    }
+    show(context,
+         {{"event", "listening"},
+          {"url", url},
+          {"listing", flags.listing},
+          {"meter", meter},
+          {"routes", routes}},
+         context.say("The proxy is at {0} and pays for each successful answer:\n{1}Press Ctrl-C to "
+                     "stop it. To take back the rest of the deposit afterwards:{2}",
+                     "代理地址为 {0}，每个成功的应答均会计费：\n{1}按 Ctrl-C "
+                     "停止。此后可用以下命令取回预存款余额：{2}",
+                     url, examples, close_command(context, flags.listing, flags.as)));
+}
+
+Status run_proxy(Context& context, const ProxyFlags& flags) {
+    SANQUAN_TRY_ASSIGN(buy::Buyer buyer, buy::Buyer::open(context, flags.as, flags.patience));
+    SANQUAN_TRY_ASSIGN(const CallListing listing, load_call_listing(buyer, flags));
+    std::ignore = std::signal(SIGPIPE, SIG_IGN);
+    SANQUAN_TRY_ASSIGN(const auto caller, Caller::open(buyer, flags, listing));
+    const Status served = serve_browsers(
+        flags.port,
+        [&](std::uint16_t port) {
+            announce_proxy(context, flags, listing, caller->meter()->id, port);
+        },
+        [&](BrowserConnection& program) { serve_program(context, listing, *caller, program); },
+        kProxyConnectionsMax);
+    return served
+               ? served
+               : buy::with_advice(served.error(), context.say("--port 0 picks a free port.",
+                                                              "可用 --port 0 自动选择空闲端口。"));
+}
+
+}  // namespace
+
+void add_proxy_command(Subcommand& app, Context& context) {
+    const auto flags = std::make_shared<ProxyFlags>();
+    auto* command = app.add_subcommand(
+        "proxy", context.say("Let curl and other programs on this machine make paid calls",
+                             "让本机的 curl 等程序发起付费调用"));
+    add_call_flags(*command, context, *flags);
+    command->add_option(
+        "--port", flags->port,
+        context.say("Port on 127.0.0.1; 0 picks a free one", "127.0.0.1 上的端口；0 表示自动选择"));
+    command->footer(
+        context.say("Requests with the same Idempotency-Key header get the same answer, and are "
+                    "paid once.\n\n",
+                    "Idempotency-Key 请求头相同的请求得到同一应答，只计费一次。\n\n") +
+        example_footer(context,
+                       "sanquan proxy LISTING --limit 10.00:CNY --as lake-ferry\n  curl "
+                       "'http://127.0.0.1:7390/rain?city=kunming'"));
+    on_call(command, context, [&context, flags] { return run_proxy(context, *flags); });
+}
+
+}  // namespace sanquan::cli::call
