@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "client/cli/policy/form_text.h"
+#include "client/cli/queries/call_price.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/money_text.h"
 #include "client/cli/shell/record_json.h"
@@ -145,6 +146,12 @@ void add_listing_lines(const Context& context, const wire::ListingRecord& listin
               terms.has_price() ? value_text(context, "price", shown.at("price"))
                                 : context.say("none", "无"));
     add_split_lines(context, terms, lines);
+    if (terms.calls().per_calls() > 0) {
+        lines.add("calls", "调用价格", per_call_words(context, terms.calls()));
+    }
+    lines.add("routes", "接口", listed(terms.calls().routes(), [](const auto& route) {
+                  return visible(route.method() + ' ' + route.name());
+              }));
     if (terms.acceptance_ms_max() != 0) {
         lines.add("accept within", "最长验收时间",
                   duration_text(terms.acceptance_ms_max(), context.chinese));

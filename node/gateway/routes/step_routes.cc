@@ -8,6 +8,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
+#include "contracts/money/meter_records.h"
 #include "contracts/rights/as_seen.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -145,7 +146,7 @@ class StepReader {
     }
 
     json::object listings_case(const std::string& id) {
-        const auto listing = contracts::load<wire::ListingRecord>(view_, keys::listing(id));
+        auto listing = contracts::load<wire::ListingRecord>(view_, keys::listing(id));
         if (!listing || listing->status() != wire::COMPLIANCE_CHECK) {
             return {};
         }
@@ -153,6 +154,10 @@ class StepReader {
         const steps::Question asked = question(listing->terms().asset(), only_reader);
         json::object shown = office_case(asked, steps::approval_steps(asked, *listing));
         if (!shown.empty()) {
+            // The offer of calls has a record of its own, and the exchange must see what it approves.
+            if (const auto calls = contracts::find_call_offer(view_, id)) {
+                *listing->mutable_terms()->mutable_calls() = *calls;
+            }
             shown["seller"] = listing->seller();
             shown["listing"] = id;
             shown["listing_record"] = to_json(*listing);
