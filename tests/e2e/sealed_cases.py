@@ -228,7 +228,6 @@ def sealed_cheating_buyer(bin_dir: str) -> None:
             trade.refused("ORDER_REFUNDED", BUYER, *buying(listing, name))
             expect(f"{name}: the key stayed secret", not order_of(trade, name)["sealed"]["key"])
         wait_for("the complaint pays the seller", lambda: outcome(trade, SELLER, "settle", "--order", complained) == "OK")
-        make_block(trade)
         wait_for("the service reports the silence", lambda: [line["order"] for line in service.log("payable")] == [silent])
         trade.run(SELLER, "trade", "settle", "--order", silent)
         expect("both keys are paid", (before - trade.balance(BUYER), trade.balance(SELLER)) == (2 * PRICE, 2 * PRICE))

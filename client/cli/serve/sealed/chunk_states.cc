@@ -3,10 +3,12 @@
 #include <fcntl.h>
 
 #include <algorithm>
+#include <array>
 #include <system_error>
 
 #include "client/cli/serve/open_file.h"
 #include "ledger/crypto/random.h"
+#include "ledger/proof/big_endian.h"
 
 namespace sanquan::cli {
 namespace {
@@ -18,6 +20,9 @@ Status write_chunk_states(const std::filesystem::path& path, const std::string& 
     const SealedLayout layout = layout_of(file);
     ChunkReader reader(file);
     SANQUAN_TRY(reader.start(0, layout.chunks()));
+    const Bytes key = random_bytes(kDigestBytes);
+    SANQUAN_TRY(out.write_at(0, key));
+    ChunkTagger tagger(key);
     Sha256State state = sha256_start();
     while (!reader.is_done()) {
         const std::uint64_t first = reader.next();
@@ -27,12 +32,12 @@ Status write_chunk_states(const std::filesystem::path& path, const std::string& 
         SANQUAN_TRY_ASSIGN(const ByteView batch, reader.read_batch());
         Bytes states;
         for (std::uint64_t index = first; index < reader.next(); ++index) {
-            state =
-                state_after(layout, index, state,
-                            batch.substr((index - first) * kSealedChunkBytes, kSealedChunkBytes));
-            states += state.view();
+            const ByteView chunk =
+                batch.substr((index - first) * kSealedChunkBytes, kSealedChunkBytes);
+            state = state_after(layout, index, state, chunk);
+            states.append(state.view()).append(tagger.tag(index, chunk, state));
         }
-        SANQUAN_TRY(out.write_at(first * kDigestBytes, states));
+        SANQUAN_TRY(out.write_at(chunk_entry_offset(first), states));
     }
     return state.hex() == fingerprint
                ? out.sync()
@@ -40,6 +45,30 @@ Status write_chunk_states(const std::filesystem::path& path, const std::string& 
 }
 
 }  // namespace
+
+ChunkTagger::ChunkTagger(ByteView key) {
+    SANQUAN_ASSERT(context_ != nullptr && key.size() == kDigestBytes &&
+                   EVP_EncryptInit_ex(context_.get(), EVP_aes_256_gcm(), nullptr, as_octets(key),
+                                      nullptr) == 1);
+}
+
+Bytes ChunkTagger::tag(std::uint64_t index, ByteView chunk, const Sha256State& after) {
+    Bytes nonce(4, '\0');
+    append_u64(nonce, index);
+    EVP_CIPHER_CTX* context = context_.get();
+    SANQUAN_ASSERT(EVP_EncryptInit_ex(context, nullptr, nullptr, nullptr, as_octets(nonce)) == 1);
+    int written = 0;
+    for (const ByteView part : {chunk, after.view()}) {
+        SANQUAN_ASSERT(part.empty() ||
+                       EVP_EncryptUpdate(context, nullptr, &written, as_octets(part),
+                                         static_cast<int>(part.size())) == 1);
+    }
+    std::array<std::uint8_t, kChunkTagBytes> tag{};
+    SANQUAN_ASSERT(EVP_EncryptFinal_ex(context, tag.data(), &written) == 1 &&
+                   EVP_CIPHER_CTX_ctrl(context, EVP_CTRL_GCM_GET_TAG, kChunkTagBytes, tag.data()) ==
+                       1);
+    return Bytes(as_view(tag.data(), tag.size()));
+}
 
 SealedLayout layout_of(const OfferedFile& file) {
     return {file.salt.size() + file.source->facts().size};

@@ -1,13 +1,17 @@
 // SHA-256's state after each chunk of a served file. It is computed once per content, and shared by all its orders.
 //
-// grammar: FOLDER/sealed/states/FINGERPRINT = 32 bytes for each chunk; the last are the fingerprint
-// The file gets its name only if the states end in the fingerprint. So a chunk that leads from one of them to the next is
-// the registered one, whatever has happened to the served file. Any thread.
+// grammar: FOLDER/sealed/states/FINGERPRINT = key (32 bytes) || for each chunk: state (32) || tag (16)
+//          tag = AES-256-GMAC(key, nonce = the chunk's index, chunk || state)
+// The file gets its name only if the states end in the fingerprint. So a chunk that has its tag is the registered one,
+// whatever has happened to the served file. The tag is checked several times faster than the state. Any thread.
 #pragma once
+
+#include <openssl/evp.h>
 
 #include <cstdint>
 #include <filesystem>
 #include <functional>
+#include <memory>
 #include <string>
 
 #include "client/cli/serve/file_shelf.h"
@@ -15,8 +19,27 @@
 
 namespace sanquan::cli {
 
-// BOUND: a running sealed download holds this many chunks twice.
+// BOUND: a running sealed download holds this many chunks three times.
 constexpr std::uint64_t kChunksPerBatch = 16;
+
+constexpr std::size_t kChunkTagBytes = 16;
+constexpr std::size_t kChunkEntryBytes = kDigestBytes + kChunkTagBytes;
+
+constexpr std::uint64_t chunk_entry_offset(std::uint64_t index) {
+    return kDigestBytes + (index * kChunkEntryBytes);
+}
+
+class ChunkTagger {
+  public:
+    // `key` has 32 bytes.
+    explicit ChunkTagger(ByteView key);
+
+    Bytes tag(std::uint64_t index, ByteView chunk, const Sha256State& after);
+
+  private:
+    std::unique_ptr<EVP_CIPHER_CTX, void (*)(EVP_CIPHER_CTX*)> context_{EVP_CIPHER_CTX_new(),
+                                                                        &EVP_CIPHER_CTX_free};
+};
 
 SealedLayout layout_of(const OfferedFile& file);
 

@@ -3,6 +3,7 @@
 #include <fcntl.h>
 
 #include <algorithm>
+#include <future>
 #include <system_error>
 #include <utility>
 
@@ -32,45 +33,55 @@ class SealedSource final : public Source {
 
     Status start(std::uint64_t first, std::uint64_t length) override {
         const std::uint64_t last = first + std::max<std::uint64_t>(length, 1) - 1;
+        Bytes key(kDigestBytes, '\0');
+        SANQUAN_TRY(states_.read_at(0, key));
+        tagger_ = ChunkTagger(key);
         SANQUAN_TRY(reader_.start(first / kSealedPieceBytes, (last / kSealedPieceBytes) + 1));
-        SANQUAN_TRY(seal_batch());
+        SANQUAN_TRY(take_batch());
         unread_.remove_prefix(first % kSealedPieceBytes);
         return {};
     }
 
-    [[nodiscard]] bool next_read_blocks() const override { return unread_.empty(); }
+    [[nodiscard]] bool next_read_blocks() const override {
+        return unread_.empty() &&
+               (!sealing_.valid() ||
+                sealing_.wait_for(std::chrono::seconds(0)) != std::future_status::ready);
+    }
 
     Result<std::size_t> read(std::span<char> buffer) override {
-        SANQUAN_TRY(unread_.empty() ? seal_batch() : Status());
+        SANQUAN_TRY(unread_.empty() ? take_batch() : Status());
         const std::size_t count = unread_.copy(buffer.data(), buffer.size());
         unread_.remove_prefix(count);
         return count;
     }
 
   private:
-    // The state before chunk `first`, and those after the chunks up to `end` - 1.
-    Result<Bytes> load_states(std::uint64_t first, std::uint64_t end) const {
-        const std::uint64_t from = first == 0 ? 0 : first - 1;
-        Bytes states((end - from) * kDigestBytes, '\0');
-        SANQUAN_TRY(states_.read_at(from * kDigestBytes, states));
-        return first == 0 ? sha256_start().bytes() + states : states;
+    // Another thread seals the next batch while this one is sent.
+    Status take_batch() {
+        SANQUAN_TRY(sealing_.valid() ? sealing_.get() : seal_batch());
+        std::swap(sending_, sealed_);
+        unread_ = sending_;
+        if (!reader_.is_done()) {
+            sealing_ = std::async(std::launch::async, [this] { return seal_batch(); });
+        }
+        return {};
     }
 
     Status seal_batch() {
         const std::uint64_t first = reader_.next();
-        SANQUAN_TRY_ASSIGN(ByteView chunks, reader_.read_batch());
-        SANQUAN_TRY_ASSIGN(const Bytes all_states, load_states(first, reader_.next()));
-        ByteView states = all_states;
+        SANQUAN_TRY_ASSIGN(const ByteView chunks, reader_.read_batch());
+        Bytes entries((reader_.next() - first) * kChunkEntryBytes, '\0');
+        SANQUAN_TRY(states_.read_at(chunk_entry_offset(first), entries));
         Bytes leaves;
         sealed_.clear();
         for (std::uint64_t index = first; index < reader_.next(); ++index) {
-            const ByteView chunk = chunks.substr(0, kSealedChunkBytes);
-            const auto before = *Sha256State::from_bytes(states.substr(0, kDigestBytes));
-            const Sha256State after = state_after(layout_, index, before, chunk);
-            chunks.remove_prefix(chunk.size());
-            states.remove_prefix(kDigestBytes);
+            const ByteView chunk =
+                chunks.substr((index - first) * kSealedChunkBytes, kSealedChunkBytes);
+            const ByteView entry =
+                ByteView(entries).substr((index - first) * kChunkEntryBytes, kChunkEntryBytes);
+            const auto after = *Sha256State::from_bytes(entry.substr(0, kDigestBytes));
             // SECURITY: only registered bytes are encrypted, so a key never covers two different chunks at one place.
-            if (!states.starts_with(after.view())) {
+            if (entry.substr(kDigestBytes) != tagger_.tag(index, chunk, after)) {
                 std::error_code ignored;  // the states may be what is damaged
                 std::filesystem::remove(states_path_, ignored);
                 return fail(Code::kFileChanged, "a chunk is not the registered one");
@@ -81,9 +92,7 @@ class SealedSource final : public Source {
             leaves += sealed_leaf_hash(index, leaf).view();
         }
         // A leaf that is lost only costs the time to seal its chunk again, so it is not synced.
-        SANQUAN_TRY(leaves_.write_at(first * kDigestBytes, leaves));
-        unread_ = sealed_;
-        return {};
+        return leaves_.write_at(first * kDigestBytes, leaves);
     }
 
     std::filesystem::path states_path_;
@@ -93,9 +102,12 @@ class SealedSource final : public Source {
     OpenFile leaves_;
     ChunkReader reader_;
     Sealer sealer_;
+    ChunkTagger tagger_{Bytes(kDigestBytes, '\0')};  // start() reads its key
     std::function<void()> on_end_;
     Bytes sealed_;
+    Bytes sending_;
     ByteView unread_;
+    std::future<Status> sealing_;  // ORDER: it is destroyed first, which waits for its thread
 };
 
 // Adds the noted leaves to the tree, up to the first that is missing.
