@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "contracts/core/records.h"
+#include "contracts/market/sealed_orders.h"
 #include "contracts/rights/rights_query.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
@@ -86,8 +87,16 @@ class Holdings {
         return one.reference.starts_with(stem_) && (one.is_open || one.order.listing() == listing_);
     }
 
-    [[nodiscard]] std::tuple<bool, bool, bool, std::uint64_t> rank(const Holding& one) const {
-        return {one.is_open || one.is_licensed, goes_on(one), one.order.listing() == listing_,
+    // An open sealed order comes first, and before all one whose key is out. Only `buy` opens its copy, and silence pays for
+    // wrong bytes.
+    [[nodiscard]] std::tuple<bool, bool, bool, bool, bool, std::uint64_t> rank(
+        const Holding& one) const {
+        const bool is_sealed = one.is_open && contracts::find_seal(view_, one.order.id());
+        return {is_sealed && one.order.status() == wire::DELIVERED,
+                is_sealed,
+                one.is_open || one.is_licensed,
+                goes_on(one),
+                one.order.listing() == listing_,
                 one.order.placed_ms()};
     }
 

@@ -7,7 +7,7 @@ from typing import Any
 from network import expect
 
 from .orders import Shop
-from .play import KA, Play, digest, later
+from .play import BANK, KA, Play, cny, digest, later
 from .servers import Server
 
 KEY = digest("the order's key")
@@ -42,7 +42,15 @@ def wrong_bytes_are_proven(play: Play) -> None:
     expect("the listing says so", about()["sealed"] == "OK")
     content = about()["content"]
 
+    play.do(BANK, "issue_money", to=shop.buyer, money=cny(10_000), reference=play.unique())
+    earlier = play.order(shop.buyer, shop.listing, client_reference=f"buy-{shop.asset}-1")
+    shop.deliver(earlier, shop.file)
+    shop.accept(earlier, shop.file)
+    play.do(shop.buyer, "settle_order", order=earlier)
+
     order = play.order(shop.buyer, shop.listing, sealed_content=content)
+    own = play.get(f"/v1/market/listings/{shop.listing}/purchase", shop.buyer)
+    expect(f"an earlier purchase does not hide the sealed order from `buy`: {own}", own["order"] == order and own["already_bought"])
     expect("no plain download", server.get(f"/v1/access?order={order}")["code"] == "ORDER_SEALED")
     expect("but a sealed one", server.get(f"/v1/access?order={order}&sealed=true")["allowed"])
     expect("the buyer is next", waiting_for(play, shop.buyer, order) == ["confirm-copy"] and not waiting_for(play, shop.seller, order))
@@ -68,7 +76,7 @@ def wrong_bytes_are_proven(play: Play) -> None:
     play.refused("CHUNK_IS_RIGHT", shop.buyer, "prove_bad_chunk", order=order, piece=copy.hex())
     shop.accept(order, shop.file)
     play.do(shop.owner, "settle_order", order=order)
-    expect("the seller is paid", play.balance(shop.seller) == 5_000)
+    expect("the seller is paid", play.balance(shop.seller) == 10_000)
     expect(f"the answers are as documented: {server.api.problems}", not server.api.problems)
 
 
