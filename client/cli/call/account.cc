@@ -112,8 +112,8 @@ Status Account::agree(const std::string& reference, bool is_ordered) {
     tell(context_, listing_text(context_, listing_));
     SANQUAN_TRY(is_ordered ? Status() : check_order(buyer_, flags_, listing_, reference));
     if (listing_.calls.has_price()) {
-        tell(context_, context_.say("What your limit of {0} leaves is held as a deposit. The "
-                                    "unused part comes back.",
+        tell(context_, context_.say("The rest of your limit of {0} is held as a deposit. What you "
+                                    "do not use comes back.",
                                     "支出上限 {0} 的剩余部分将作为预存款托管，未用部分予以退还。",
                                     limit_words()));
     }
