@@ -10,6 +10,7 @@ from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from types import SimpleNamespace
+from typing import Any, cast
 from urllib.parse import quote, urlencode
 
 import aiohttp
@@ -171,7 +172,7 @@ class Transport:
         """A successful response. Every failure, even while the caller reads it, becomes a SanquanError."""
         if self._session is None:
             trace = aiohttp.TraceConfig()
-            trace.on_request_headers_sent.append(_count_send)
+            cast(Any, trace.on_request_headers_sent).append(_count_send)  # its type differs between versions of aiosignal
             self._session = aiohttp.ClientSession(connector=aiohttp.TCPConnector(limit=CONNECTIONS_MAX), auto_decompress=False,
                                                   cookie_jar=aiohttp.DummyCookieJar(), skip_auto_headers=["Accept-Encoding"],
                                                   trace_configs=[trace])
