@@ -1207,6 +1207,7 @@ paths:
                         licence_term_ms: {$ref: "#/components/schemas/Number64"}
                         exclusive: {type: boolean}
                         about: {$ref: "#/components/schemas/ListingAbout"}
+                        calls: {$ref: "#/components/schemas/CallOffer"}
                   total: {type: integer, description: "The matches; it includes stopped listings that lie on other pages"}
                   sectors: {type: array, items: {type: string}, description: "The sectors with matches, whatever `sector` says"}
                   next_cursor: {type: string}
@@ -1380,6 +1381,7 @@ paths:
                 required: [order, stamp]
                 properties:
                   order: {$ref: "#/components/schemas/OrderRecord"}
+                  sealed: {$ref: "#/components/schemas/SealedOrder"}
                   ordered_content: {$ref: "#/components/schemas/Hex", description: "The asset's fingerprint when the order was placed"}
                   dispute: {$ref: "#/components/schemas/DisputeRecord"}
                   dispute_status: {type: string, enum: [OPENED, PANEL, DECIDED, APPEALED, FINAL, CLOSED]}
@@ -1399,7 +1401,7 @@ paths:
                       needs_panel: {type: boolean}
                       may_convene: {type: boolean, description: "The caller can convene a panel now"}
                       may_resolve: {type: boolean, description: "The caller can decide the complaint alone"}
-                      decision_deadline_ms: {type: string, description: "Without a ruling by then, the buyer can take the price back"}
+                      decision_deadline_ms: {type: string, description: "Without a ruling by then, the buyer can take the price back, or the seller of a sealed order is paid"}
                   complaint_deadline_ms: {type: string, description: "Until when the buyer can complain of the delivery; from rules version 3"}
                   hold:
                     title: PriceHold
@@ -1420,7 +1422,7 @@ paths:
     get:
       operationId: getAccess
       tags: [market]
-      summary: Whether a seller's server may send an asset's file now
+      summary: Whether a seller's server may send an asset's file or answer a call now
       description: |
         For the seller, also by its delivery key, and for the holder. It tries the delivery and a use out under the ledger's
         rules. A refusal is an answer too, with `allowed` false. The terms are absent with ACCESS_UNKNOWN and ACCESS_NOT_OPEN.
@@ -1430,6 +1432,9 @@ paths:
         - {name: grant, in: query, schema: {type: string}}
         - {name: use, in: query, description: "The reference of the record_use that pays for this download", schema: {type: string}}
         - {name: key, in: query, description: "The id of the key that signed the download request", schema: {type: string}}
+        - {name: meter, in: query, description: "Asks whether a call on this meter may be answered", schema: {type: string}}
+        - {name: calls, in: query, description: "With `order` or `grant`, it asks about a licence for calls instead of a file", schema: {type: string, enum: ["true", "1"]}}
+        - {name: sealed, in: query, description: "With `order`, it asks about the sealed copy. Without it, a sealed order answers ORDER_SEALED until its key is released", schema: {type: string, enum: ["true"]}}
         - {name: sample, in: query, description: "With `asset` alone, it asks about the sample. `fingerprint` is then the sample's digest, and a refusal has no terms", schema: {type: string, enum: ["true"]}}
       responses:
         "200":
@@ -1452,7 +1457,7 @@ paths:
                     properties:
                       organisation: {type: string}
                       key: {$ref: "#/components/schemas/PublicKey"}
-                  basis: {type: string, enum: [ORDER, GRANT, OPEN, SAMPLE], description: "A settled order answers GRANT"}
+                  basis: {type: string, enum: [ORDER, GRANT, OPEN, SAMPLE, METER], description: "A settled order answers GRANT"}
                   asset: {type: string}
                   seller: {type: string}
                   holder: {type: string}
@@ -1462,11 +1467,62 @@ paths:
                   deliver: {type: boolean, description: "The delivery must be recorded before the first byte"}
                   metered: {type: boolean, description: "Each download spends a use"}
                   paid_by_use: {type: boolean}
+                  calls: {$ref: "#/components/schemas/CallOffer"}
+                  meter: {$ref: "#/components/schemas/Meter"}
+                  sealed: {$ref: "#/components/schemas/SealedOrder"}
                   uses_left: {$ref: "#/components/schemas/Number64"}
                   until_ms: {type: string, description: "The end of the licence; 0 in the open channel"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/meters:
+    get:
+      operationId: listMeters
+      tags: [market]
+      summary: The caller's meters that are not closed, as buyer or seller; for a delivery key, as seller
+      parameters:
+        - {name: asset, in: query, schema: {type: string}}
+        - {name: order, in: query, schema: {type: string}}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: A page of meters
+          content:
+            application/json:
+              schema:
+                title: MeterPage
+                type: object
+                required: [meters, stamp]
+                properties:
+                  meters: {type: array, items: {$ref: "#/components/schemas/Meter"}}
+                  next_cursor: {type: string}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/meters/{id}:
+    get:
+      operationId: getMeter
+      tags: [market]
+      summary: One meter, for its parties, the asset's owners and authority, and auditors
+      parameters: [{name: id, in: path, required: true, schema: {type: string}}]
+      responses:
+        "200":
+          description: The meter
+          content:
+            application/json:
+              schema:
+                title: MeterAnswer
+                type: object
+                required: [meter, stamp]
+                properties:
+                  meter: {$ref: "#/components/schemas/Meter"}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
   /v1/services/{organisation}:
     get:
@@ -2761,6 +2817,15 @@ components:
           required: [key_id]
           properties:
             key_id: {$ref: "#/components/schemas/Hex"}
+    Meter:
+      description: "A buyer's deposit for calls (docs/CALLS.md)"
+      allOf:
+        - {$ref: "#/components/schemas/MeterRecord"}
+        - type: object
+          required: [effective_status, offer]
+          properties:
+            effective_status: {type: string, enum: [OPEN, ENDED, CLOSED], description: "ENDED: its time or its calls are used up"}
+            offer: {$ref: "#/components/schemas/CallOffer"}
     Listing:
       description: "A listing as the rules see it now (docs/QUERIES.md)"
       allOf:
@@ -2771,6 +2836,7 @@ components:
             blocked_by: {type: string}
             stops: {type: array, items: {$ref: "#/components/schemas/Stop"}, description: "For members, from rules version 3: the stops in force"}
             acceptance_ms_max: {$ref: "#/components/schemas/Number64"}
+            calls: {$ref: "#/components/schemas/CallOffer", description: "Present if the listing sells calls"}
             split_hidden: {type: boolean, description: "The caller may not see the split"}
             about: {$ref: "#/components/schemas/ListingAbout", description: "In a list with `q` or `details`"}
     ListingAbout:
@@ -2785,7 +2851,24 @@ components:
         content: {$ref: "#/components/schemas/Hex", description: "The registered fingerprint; empty if there is none"}
         download: {type: string, description: "OK, or the code with which /v1/access would refuse every buyer"}
         public: {type: boolean, description: "Visitors find the listing in /v1/shop"}
+        sealed: {type: string, description: "OK, or the code with which an order for a sealed delivery would be refused"}
         has_service: {type: boolean, description: "The seller has published a service to download from"}
+    SealedOrder:
+      description: Present for a sealed order. A cancelled order keeps its last step
+      type: object
+      required: [step, buyer, seller, content, root, length, confirmed_ms, release_deadline_ms, key, proven_bad, bad_chunk]
+      properties:
+        step: {type: string, enum: [ORDERED, CONFIRMED, RELEASED, PROVEN_BAD]}
+        buyer: {type: string}
+        seller: {type: string}
+        content: {$ref: "#/components/schemas/Hex", description: "The digest that the copy must open to"}
+        root: {$ref: "#/components/schemas/Hex", description: "Empty until the buyer confirms its copy"}
+        length: {$ref: "#/components/schemas/Number64", description: "Of the salt and the file together"}
+        confirmed_ms: {$ref: "#/components/schemas/Number64"}
+        release_deadline_ms: {$ref: "#/components/schemas/Number64"}
+        key: {$ref: "#/components/schemas/Hex", description: "Empty until the seller releases it"}
+        proven_bad: {type: boolean}
+        bad_chunk: {$ref: "#/components/schemas/Number64"}
     AssetEntry:
       type: object
       required: [code, asset]
@@ -2915,6 +2998,7 @@ components:
         seller: {type: string}
         buyer: {type: string}
         price: {$ref: "#/components/schemas/Money"}
+        calls: {$ref: "#/components/schemas/Number64", description: "The calls that a claim on a meter paid for"}
         paid: {type: array, items: {$ref: "#/components/schemas/TradeShare"}}
     TradeShare:
       type: object
@@ -3200,6 +3284,21 @@ components:
         reason: {type: string}
         evidence: {$ref: "#/components/schemas/Hex"}
         claimed_ms: {$ref: "#/components/schemas/Number64"}
+    CallOffer:
+      type: object
+      description: "In CreateListing, and as the record \"call-offer/<listing>\"."
+      properties:
+        routes: {type: array, items: {$ref: "#/components/schemas/CallRoute"}}
+        price: {$ref: "#/components/schemas/Money", description: "of `per_calls` calls; absent when the listing's price pays for all of them"}
+        per_calls: {type: integer, format: int64, minimum: 0, description: "lets one call cost less than a minor unit"}
+        window: {type: integer, format: int64, minimum: 0, description: "calls that a buyer signs for before it has their answers"}
+    CallRoute:
+      type: object
+      description: "The public name of a route. Its address stays in the seller's own configuration."
+      properties:
+        name: {type: string}
+        method: {type: string, description: "GET or POST"}
+        about: {type: string}
     CancelDraft:
       type: object
       properties:
@@ -3264,6 +3363,14 @@ components:
       properties:
         channel: {$ref: "#/components/schemas/Channel"}
         bodies: {type: array, items: {type: string}, description: "strictly ascending"}
+    ClaimMeter:
+      type: object
+      description: "The seller is paid for the calls that it has answered."
+      properties:
+        meter: {type: string}
+        calls: {$ref: "#/components/schemas/Number64", description: "since the meter was opened"}
+        total: {$ref: "#/components/schemas/Number64", description: "what the buyer signed for; at least `calls`"}
+        signature: {$ref: "#/components/schemas/Hex", description: "of the meter's key"}
     ClaimOrganisation:
       type: object
       properties:
@@ -3272,6 +3379,12 @@ components:
         threshold: {type: integer, format: int64, minimum: 0}
         evidence: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the documents shown"}
         kind: {$ref: "#/components/schemas/OrganisationKind", description: "of an organisation that was registered without one"}
+    CloseMeter:
+      type: object
+      description: "The buyer ends a running meter, or takes back the rest once the time for claims is over."
+      properties:
+        meter: {type: string}
+        all_claimed: {type: boolean, description: "the seller's word, which closes the meter at once"}
     CollectedDataset:
       type: object
       required: [asset, time_ms, unasked]
@@ -3303,6 +3416,13 @@ components:
       required: [until_ms]
       properties:
         until_ms: {$ref: "#/components/schemas/Number64"}
+    ConfirmCopy:
+      type: object
+      description: "The buyer holds the whole sealed copy. This counts as the handover, and starts the seller's time to release the key."
+      properties:
+        order: {type: string}
+        root: {$ref: "#/components/schemas/Hex", description: "of the copy, as the buyer computed it"}
+        length: {$ref: "#/components/schemas/Number64", description: "of the salt and the file together"}
     ConfirmOrganisation:
       type: object
       description: "The informatisation authority confirms that a company which an exchange entered really holds the entry's keys."
@@ -3404,6 +3524,7 @@ components:
         exchange: {type: string, description: "where it is listed; its operator checks and settles"}
         purposes: {type: array, items: {type: string}}
         acceptance_ms_max: {$ref: "#/components/schemas/Number64", description: "longest time from delivery to acceptance; 0: what the rules allow"}
+        calls: {$ref: "#/components/schemas/CallOffer", description: "present when the licence is for calls instead of a file"}
     CurrencyRecord:
       type: object
       description: "\"currency/<code>\""
@@ -4001,6 +4122,43 @@ components:
       required: [totals]
       properties:
         totals: {type: array, items: {$ref: "#/components/schemas/MandateTotal"}, description: "in order of granting"}
+    MeterRecord:
+      type: object
+      description: "\"meter/<id>\". While it is open, \"escrow/<id>\" holds the deposit less what was paid, and a ReferenceRecord stands at \"meter-of/<organisation>/<id>\" for each party."
+      required: [id, status, order, grant, listing, asset, buyer, seller, calls, claimed, opened_ms, until_ms, claim_until_ms, closed_ms, purpose, recipient, spatial, rounding]
+      properties:
+        id: {type: string}
+        status: {$ref: "#/components/schemas/MeterStatus"}
+        order: {type: string}
+        grant: {type: string}
+        listing: {type: string}
+        asset: {type: string}
+        buyer: {type: string}
+        seller: {type: string}
+        key: {$ref: "#/components/schemas/PublicKey"}
+        calls: {$ref: "#/components/schemas/Number64"}
+        claimed: {$ref: "#/components/schemas/Number64"}
+        deposit: {$ref: "#/components/schemas/Money"}
+        paid: {$ref: "#/components/schemas/Money"}
+        opened_ms: {$ref: "#/components/schemas/Number64"}
+        until_ms: {$ref: "#/components/schemas/Number64", description: "no call is allowed from then on"}
+        claim_until_ms: {$ref: "#/components/schemas/Number64", description: "the buyer may close after it"}
+        closed_ms: {$ref: "#/components/schemas/Number64"}
+        purpose: {type: string}
+        recipient: {type: string}
+        spatial: {type: string}
+        rounding: {type: array, items: {$ref: "#/components/schemas/MeterRounding"}}
+    MeterRounding:
+      type: object
+      description: "How far a payee is from its part of all that a meter has paid. The next claims make it good."
+      required: [payee]
+      properties:
+        payee: {type: string}
+        behind: {$ref: "#/components/schemas/Money"}
+        ahead: {$ref: "#/components/schemas/Money"}
+    MeterStatus:
+      type: string
+      enum: [METER_STATUS_UNSPECIFIED, METER_OPEN, METER_CLOSED]
     Mode:
       type: string
       description: "ATOMIC: all operations or none · INDEPENDENT: each operation stands alone, with a result of its own"
@@ -4139,6 +4297,19 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: "#/components/schemas/OpenItem"}}
+    OpenMeter:
+      type: object
+      description: "The buyer of a settled order sets money and uses aside for calls."
+      properties:
+        reference: {type: string, description: "unique per sender"}
+        order: {type: string}
+        calls: {$ref: "#/components/schemas/Number64"}
+        deposit: {$ref: "#/components/schemas/Money", description: "the price of these calls, rounded up"}
+        key: {$ref: "#/components/schemas/PublicKey", description: "signs the running totals, and nothing on the ledger"}
+        until_ms: {$ref: "#/components/schemas/Number64"}
+        purpose: {type: string, description: "these three as in RecordUse; no purpose means the order's"}
+        recipient: {type: string}
+        spatial: {type: string}
     OpenObjection:
       type: object
       description: "An objection that is open, or an owner's open appeal against an upheld one."
@@ -4241,6 +4412,12 @@ components:
         separate_asset: {$ref: "#/components/schemas/SeparateAsset"}
         add_delivery_key: {$ref: "#/components/schemas/AddDeliveryKey"}
         publish_service: {$ref: "#/components/schemas/PublishService"}
+        confirm_copy: {$ref: "#/components/schemas/ConfirmCopy"}
+        release_key: {$ref: "#/components/schemas/ReleaseKey"}
+        prove_bad_chunk: {$ref: "#/components/schemas/ProveBadChunk"}
+        open_meter: {$ref: "#/components/schemas/OpenMeter"}
+        claim_meter: {$ref: "#/components/schemas/ClaimMeter"}
+        close_meter: {$ref: "#/components/schemas/CloseMeter"}
     OrderRecord:
       type: object
       required: [id, listing, asset, buyer, seller, exchange, status, purpose, delivery_deadline_ms, acceptance_deadline_ms, delivered, complaint, usage_grant, placed_ms, settled_ms, paid, voucher, applications]
@@ -4349,6 +4526,7 @@ components:
         delivery_deadline_ms: {$ref: "#/components/schemas/Number64"}
         acceptance_deadline_ms: {$ref: "#/components/schemas/Number64"}
         purpose: {type: string}
+        sealed_content: {$ref: "#/components/schemas/Hex", description: "asks for a sealed delivery of this digest: the asset's content or a recorded batch"}
     Plea:
       type: object
       description: "What one side says in a dispute."
@@ -4425,6 +4603,16 @@ components:
         purpose: {type: string}
         expires_ms: {$ref: "#/components/schemas/Number64", description: "of the offer"}
         notice_ms: {$ref: "#/components/schemas/Number64", description: "either party may end the agreement with this notice; 0: neither may"}
+    ProveBadChunk:
+      type: object
+      description: "The buyer shows a chunk of the confirmed copy that does not lead to the ordered content, and is refunded."
+      properties:
+        order: {type: string}
+        index: {$ref: "#/components/schemas/Number64"}
+        piece: {$ref: "#/components/schemas/Hex", description: "the sealed chunk and, unless it is the last, its sealed state"}
+        path: {type: array, items: {$ref: "#/components/schemas/Hex"}, description: "from its leaf to the root"}
+        previous_leaf: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the sealed chunk before it, and that chunk's sealed state; empty at index 0"}
+        previous_path: {type: array, items: {$ref: "#/components/schemas/Hex"}}
     ProviderKind:
       type: string
       description: "COLLECTION: 数据采集 · DECRYPTION: 解密 · DESENSITISING: 脱敏 · CLEANING: 清洗 · ANNOTATION: 资产标注 · LABELLING: 数据标签 · VALUATION: 价值评估 · QUALITY: 质量管理 · LIABILITY_INSURANCE: 责任保险 · SECURITY: 安全保护"
@@ -4530,6 +4718,14 @@ components:
         keys: {type: array, items: {$ref: "#/components/schemas/KeyRegistration"}, description: "none: an unclaimed organisation, which can grant nothing until it is claimed"}
         threshold: {type: integer, format: int64, minimum: 0, description: "signatures needed; 0 only when there are no keys"}
         source: {type: string, description: "for unclaimed ones: where the name was found"}
+    ReleaseKey:
+      type: object
+      description: "The seller publishes the key, which delivers the order. Even a refused release shows the key to node operators."
+      properties:
+        order: {type: string}
+        root: {$ref: "#/components/schemas/Hex", description: "these two repeat the confirmation, so that the seller signs for that very copy"}
+        length: {$ref: "#/components/schemas/Number64"}
+        key: {$ref: "#/components/schemas/Hex", description: "AES-256"}
     RemoveNode:
       type: object
       properties:
@@ -4738,6 +4934,21 @@ components:
         row: {$ref: "#/components/schemas/RuleRow"}
         version: {$ref: "#/components/schemas/Number64"}
         activation_height: {$ref: "#/components/schemas/Number64"}
+    SealedOrderRecord:
+      type: object
+      description: "\"sealed-order/<order>\": exists from the moment when a sealed order is placed."
+      required: [buyer, seller, content, root, length, confirmed_ms, release_deadline_ms, key, proven_bad, bad_chunk]
+      properties:
+        buyer: {type: string}
+        seller: {type: string}
+        content: {$ref: "#/components/schemas/Hex", description: "the digest that the copy must open to"}
+        root: {$ref: "#/components/schemas/Hex", description: "empty until the buyer confirms"}
+        length: {$ref: "#/components/schemas/Number64"}
+        confirmed_ms: {$ref: "#/components/schemas/Number64"}
+        release_deadline_ms: {$ref: "#/components/schemas/Number64"}
+        key: {$ref: "#/components/schemas/Hex", description: "empty until the seller releases it"}
+        proven_bad: {type: boolean}
+        bad_chunk: {$ref: "#/components/schemas/Number64"}
     SectorRecord:
       type: object
       description: "\"sector/<code>\""
@@ -5197,6 +5408,12 @@ components:
         separate_asset: {oneOf: [{$ref: "#/components/schemas/SeparateAsset"}, {type: "null"}]}
         add_delivery_key: {oneOf: [{$ref: "#/components/schemas/AddDeliveryKey"}, {type: "null"}]}
         publish_service: {oneOf: [{$ref: "#/components/schemas/PublishService"}, {type: "null"}]}
+        confirm_copy: {oneOf: [{$ref: "#/components/schemas/ConfirmCopy"}, {type: "null"}]}
+        release_key: {oneOf: [{$ref: "#/components/schemas/ReleaseKey"}, {type: "null"}]}
+        prove_bad_chunk: {oneOf: [{$ref: "#/components/schemas/ProveBadChunk"}, {type: "null"}]}
+        open_meter: {oneOf: [{$ref: "#/components/schemas/OpenMeter"}, {type: "null"}]}
+        claim_meter: {oneOf: [{$ref: "#/components/schemas/ClaimMeter"}, {type: "null"}]}
+        close_meter: {oneOf: [{$ref: "#/components/schemas/CloseMeter"}, {type: "null"}]}
     VoucherRecord:
       type: object
       required: [number, order, asset, buyer, seller, delivered, settled_ms, issued_ms, profile]

@@ -1,6 +1,7 @@
 // The list of commands. It stands above the folders, because it is the only file that knows them all.
 #include "client/cli/approve/commands.h"
 #include "client/cli/buy/commands.h"
+#include "client/cli/call/commands.h"
 #include "client/cli/queries/proposal_text.h"
 #include "client/cli/sell/sell_command.h"
 #include "client/cli/serve/serve_command.h"
@@ -29,6 +30,9 @@ void add_all_commands(Subcommand& app, Context& context) {
     add_join_command(app, context);
     add_approve_command(app, context);
     buy::add_commands(app, context);
+    call::add_call_command(app, context);
+    call::add_proxy_command(app, context);
+    call::add_meters_command(app, context);
     add_prove_command(app, context);
     add_verify_command(app, context);
     add_import_commands(app, context);

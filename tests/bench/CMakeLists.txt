@@ -7,6 +7,8 @@ sanquan_program(bench_consensus SOURCES consensus_bench.cc DEPENDS sanquan_simul
 sanquan_program(bench_ledger SOURCES ledger_bench.cc DEPENDS sanquan_store sanquan_model sanquan_bench_options)
 sanquan_program(bench_invariants SOURCES invariants_bench.cc DEPENDS sanquan_contracts sanquan_store sanquan_bench_options)
 sanquan_program(bench_voucher SOURCES voucher_bench.cc DEPENDS sanquan_voucher sanquan_bench_options)
+sanquan_program(bench_sealed SOURCES sealed_bench.cc DEPENDS sanquan_sealing sanquan_codec sanquan_bench_options)
+sanquan_program(bench_call_load SOURCES call_load.cc DEPENDS sanquan_client sanquan_bench_options OpenSSL::SSL)
 sanquan_program(bench_journal SOURCES journal_bench.cc journal_readers.cc DEPENDS sanquan_gateway sanquan_client sanquan_contracts sanquan_bench_options)
 sanquan_program(bench_doors SOURCES doors_bench.cc DEPENDS sanquan_contract_world sanquan_bench_options)
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")

@@ -1,13 +1,15 @@
 # Real processes; each case makes its own networks on free loopback ports. Two processors: one case at a time.
 foreach(case sheets_as_seen agree kill_loop restart_all late_audit quorum_lost abstaining idle snapshot walk catalogue_search rules_upgrade overdue_complaints open_business missing_protections guarantees policy alerts
              usage bad_config bad_keys bad_directory wrong_network torn_and_flipped altered_state queries console cover_sheet
-             disk_full disk_faults read_only clock_skew clocks_corrected split_in_half split_off_one trade_doubts trade_oddities import_trades import_catalogue import_inventory journal books desk statement_views policy_guide guides reports mirror mirror_limits
+             disk_full disk_faults read_only clock_skew clocks_corrected split_in_half split_off_one trade_doubts trade_oddities import_trades import_catalogue import_inventory journal books desk statement_views policy_guide guides calls_and_sealed_guide reports mirror mirror_limits
              clocks_step_back slow_clock power_cut common_pause early_transaction http_standards second_address
              plan_on_one_machine plan_on_several_machines member_keeps_its_key node_keys_rotate machine_lost reloading
              whole_trade buy_choices bought_once licence_kinds cheating_seller killed_trade
+             sealed_trade sealed_cheating_seller sealed_cheating_buyer sealed_empty_file sealed_kills
+             whole_calls call_limits calls_stopped lying_seller killed_calls
              backup_restore snapshot_after_epochs all_validators_lost
              restored_ledger restored_while_following waits_are_named mirror_upgrade member_mirror
-             serve_delivers serve_licences serve_changed_files serve_without_ledger serve_limits serve_on_a_server serve_faulty_store
+             serve_delivers serve_licences serve_changed_files serve_without_ledger serve_limits serve_on_a_server serve_faulty_store serve_calls serve_call_package
              quorum_margin old_vote_key key_used_twice clock_majority monitoring bench
              approve approve_faults approve_many approve_every_proposal
              sell sell_variations sell_many busy_node
@@ -22,11 +24,11 @@ foreach(case sheets_as_seen agree kill_loop restart_all late_audit quorum_lost a
   endif()
 endforeach()
 # These mostly wait for one command after another, so two can run side by side.
-foreach(case whole_trade buy_choices bought_once licence_kinds cheating_seller guarantees alerts queries trade_doubts trade_oddities import_trades import_catalogue import_inventory journal desk statement_views policy_guide guides reports mirror mirror_limits notation console cover_sheet
+foreach(case sealed_trade sealed_cheating_seller sealed_cheating_buyer sealed_empty_file whole_trade buy_choices bought_once licence_kinds cheating_seller guarantees alerts queries trade_doubts trade_oddities import_trades import_catalogue import_inventory journal desk statement_views policy_guide guides calls_and_sealed_guide reports mirror mirror_limits notation console cover_sheet
              usage bad_config bad_keys bad_directory printed_examples quick_start catalogue_search
              quorum_margin old_vote_key key_used_twice clock_majority monitoring bench
              approve approve_faults approve_many approve_every_proposal
-             sell sell_variations sell_many
+             sell sell_variations sell_many whole_calls call_limits calls_stopped lying_seller killed_calls
              restored_ledger restored_while_following waits_are_named mirror_upgrade member_mirror
              slow_clock early_transaction http_standards second_address)
   set_tests_properties(e2e_${case} PROPERTIES PROCESSORS 1)
@@ -35,11 +37,11 @@ set_tests_properties(e2e_guarantees e2e_policy PROPERTIES TIMEOUT 480)
 # Where this user may mount nothing, not even in a namespace of its own.
 set_tests_properties(e2e_disk_full e2e_read_only e2e_second_address PROPERTIES SKIP_RETURN_CODE 77)
 if(SANQUAN_LONG OR DEFINED ENV{SANQUAN_LONG})
-  set_tests_properties(e2e_kill_loop e2e_power_cut e2e_idle PROPERTIES TIMEOUT 1800)
+  set_tests_properties(e2e_sealed_kills e2e_kill_loop e2e_killed_calls e2e_power_cut e2e_idle PROPERTIES TIMEOUT 1800)
 endif()
 
 # ./check takes one real path through every feature. The other cases are mostly faults, and wait for ./check --all.
-set(everyday sheets_as_seen sell whole_trade approve serve_delivers agree walk quick_start usage queries api_contract guides policy_guide desk journal books reports alerts statement_views console
+set(everyday whole_calls sealed_trade sheets_as_seen sell whole_trade approve serve_delivers agree walk quick_start usage queries api_contract guides calls_and_sealed_guide policy_guide desk journal books reports alerts statement_views console
              catalogue_search import_catalogue import_inventory trade_doubts import_trades mirror monitoring plan_on_one_machine backup_restore snapshot
              restored_ledger busy_node restart_all validators_change node_keys_rotate rules_upgrade)
 list(TRANSFORM everyday PREPEND e2e_)

@@ -208,7 +208,7 @@ def read_everything(api, market):
             f"/v1/market/listings?sector={cast.SECTOR}&status=LISTED", "/v1/market/orders",
             f"/v1/market/orders?asset={asset}&status=SETTLED", f"/v1/market/orders/{market.order}",
             f"/v1/market/listings/{market.listing}/purchase",
-            "/v1/shop", f"/v1/shop?asset={asset}", "/v1/assets?for_sale=true",
+            "/v1/meters", "/v1/shop", f"/v1/shop?asset={asset}", "/v1/assets?for_sale=true",
             f"/v1/market/listings/{market.listing}", "/v1/nodes", "/v1/epochs", "/v1/drafts", "/v1/records?key=network",
             f"/v1/records?key=order/{market.order}", "/v1/records?key=parameter/", "/v1/organisations",
             "/v1/organisations?limit=2", f"/v1/organisations/{cast.BANK}",
@@ -476,7 +476,7 @@ def api_contract(bin_dir):
         events(api, market)
         api.refused(404, "NOT_FOUND", "GET", "/v1/drafts/D-1", who=cast.REGULATOR)  # this story has none
         unasked = [f"{method} {path}" for (method, path), seen in api.seen.items()
-                   if not seen & {200, 202} and path not in ("/v1/drafts/{id}", "/v1/alert-cases/{id}")]
+                   if not seen & {200, 202} and path not in ("/v1/drafts/{id}", "/v1/alert-cases/{id}", "/v1/meters/{id}")]
         expect(f"every path was answered: {unasked}", not unasked)
         expect("the answers are as documented:\n  " + "\n  ".join(api.problems), not api.problems)
         print(f"  {len(api.seen)} operations, {sum(len(seen) for seen in api.seen.values())} kinds of answers")

@@ -8,6 +8,7 @@ import shlex
 import subprocess
 import time
 
+from api_cases import Keys
 from network import Failure, Network, expect, wait_for
 
 README = pathlib.Path(__file__).resolve().parents[2] / "README.md"
@@ -254,6 +255,39 @@ def cooperation(cli):
         cli.run("agreement", command)
 
 
+def meter(cli):
+    """The printed meter, on a listing of calls, which only `sell --api` and documents can make."""
+    offer = json.loads(cli.filled(cli.network.cli("submit", "--example", "create_listing").stdout, {"listing-1": "listing-calls"}))
+    terms = offer["operations"][0]["create_listing"]
+    terms["calls"] = {"routes": [{"name": "rain", "method": "GET"}], "price": {"currency": "CNY", "amount": "1"},
+                      "per_calls": 5, "window": 20}
+    sent = cli.network.cli("--json", "submit", "--file", "-", "--wait", "final", stdin=json.dumps(offer))
+    listing = cli.accepted("a listing of calls", json.loads(sent.stdout))["subject"]
+    cli.run("market", "change", LISTING=listing)
+    cli.run("org", "issue-money", **{"booking-1": "booking-calls"})
+    bought = cli.run("trade", "order", **{"order-1": "order-calls", "LISTING": listing})["subject"]
+    for step in ("deliver", "accept", "settle"):
+        cli.run("trade", step, ORDER=bought)
+    key = cli.answer(["key", "new", "X-METER"])["registration"]["key"]["key"]
+    opened = cli.run("right", "open-meter", **{"ORDER": bought, "PUBLIC-KEY": key})["subject"]
+    chain = bytes.fromhex(cli.answer(["get", "/v1/status"])["chain_id"])
+    signature = Keys(cli.network).sign("X-METER", b"sanquan/meter-total/v1\0" + chain + f"{opened}\n500".encode())
+    cli.run("right", "claim-meter", METER=opened, SIGNATURE=signature.hex())
+    cli.run("right", "close-meter", METER=opened)
+
+
+def sealed_order(cli):
+    """The printed copy is not the asset's content, so the printed proof succeeds."""
+    listing = cli.answer(["get", f"/v1/market/listings/{cli.ids['LISTING']}", "--as", "platform-company"])
+    for form, subject, signer in (("sealed-consent", listing["listing"]["terms"]["asset"], "sector-authority"),
+                                  ("sealed-offer", f"listing/{cli.ids['LISTING']}", "platform-company")):
+        cli.accepted(form, cli.answer(["attest", form, "--of", subject, "--as", signer]))
+    words = [cli.filled(word, {"order-1": "order-sealed"}) for word in cli.printed("trade", "order")]
+    placed = cli.accepted("a sealed order", cli.answer([*words, "--sealed-content", listing["about"]["content"]]))["subject"]
+    for step in ("confirm-copy", "release-key", "prove-bad-chunk"):
+        cli.run("trade", step, ORDER=placed)
+
+
 def market(cli):
     """Answers the transaction that settled a sale."""
     cli.ids["LISTING"] = cli.run("market", "offer")["subject"]
@@ -269,6 +303,8 @@ def market(cli):
     cli.run("right", "use", GRANT=facts["usage_grant"])
     cli.run("trade", "application")
     cli.run("trade", "voucher")
+    sealed_order(cli)
+    meter(cli)
     cli.ids["ORDER"] = order(cli, 2)
     cli.run("trade", "deliver")
     cli.run("trade", "complain")

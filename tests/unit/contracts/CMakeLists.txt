@@ -5,7 +5,7 @@ sanquan_test(unit_rights SOURCES odrl_test.cc portions_test.cc rights_table_test
 sanquan_test(unit_alerts SOURCES alerts_test.cc DEPENDS sanquan_reports LABELS unit)
 add_library(sanquan_contract_world STATIC world.cc)
 target_link_libraries(sanquan_contract_world PUBLIC sanquan_contracts sanquan_sample_genesis)
-add_library(sanquan_contract_script STATIC asset_words.cc market_words.cc node_words.cc party_words.cc script.cc server_words.cc world_run.cc)
+add_library(sanquan_contract_script STATIC asset_words.cc market_words.cc meter_words.cc node_words.cc party_words.cc script.cc sealed_words.cc server_words.cc world_run.cc)
 target_link_libraries(sanquan_contract_script PUBLIC sanquan_contract_world sanquan_reports sanquan_test_main)
 sanquan_unite(sanquan_contract_script)
 sanquan_unoptimised(sanquan_contract_script)
@@ -21,7 +21,7 @@ sanquan_test(unit_market_contracts SOURCES market_invariants_test.cc market_tabl
              DEPENDS sanquan_contract_script LABELS unit)
 sanquan_test(unit_reports SOURCES reports_test.cc DEPENDS sanquan_contract_script LABELS unit)
 sanquan_test(unit_policy_set SOURCES policy_set_test.cc DEPENDS sanquan_contract_script LABELS unit)
-sanquan_test(unit_guarantees SOURCES agreement_test.cc guarantees_test.cc paid_once_test.cc rule_rows_test.cc statements_test.cc DEPENDS sanquan_contract_script LABELS unit)
+sanquan_test(unit_guarantees SOURCES agreement_test.cc guarantees_test.cc meters_test.cc paid_once_test.cc rule_rows_test.cc statements_test.cc DEPENDS sanquan_contract_script LABELS unit)
 # gcc 12 reports an impossible copy inside std::string's operator+ at -O2 (GCC bug 105651).
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(unit_asset_contracts_test PRIVATE -Wno-restrict)

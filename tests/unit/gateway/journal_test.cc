@@ -136,7 +136,7 @@ TEST_CASE("CSV keeps text as text, and shows money and time as people write them
             "t", "表", {{"cell", "值", type}, {"currency", "币种"}}, {{cell, "CNY"}}};
         const Legend legend{{{"X-A", {"甲", "=A"}}}, {{"CNY", 2}}};
         const std::string line = sheet_csv({"t", {{}, {}, 480}, {table}}, legend,
-                                           Language::kEnglish, /*with_headings=*/false);
+                                           Language::kEnglish, {.is_first_page = false});
         return line.substr(0, line.rfind(",CNY\r\n"));
     };
     CHECK(written(Type::kText, " =1+1") == "\"' =1+1\"");

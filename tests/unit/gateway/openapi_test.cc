@@ -13,6 +13,7 @@
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_policy.pb.h"
 #include "ledger/crypto/tls_certificate.h"
+#include "ledger/model/meter_keys.h"
 #include "ledger/model/policy_keys.h"
 #include "ledger/model/rules_version.h"
 #include "node/gateway/gateway.h"
@@ -113,6 +114,11 @@ void fill(FakeLedger& ledger, const std::string& auditor, const SigningKey& key)
     order.set_id("order-1");
     order.set_asset(kAsset);
     entries[keys::order("order-1")] = encode(order);
+    wire::MeterRecord meter;
+    meter.set_id("meter-1");
+    meter.set_listing("listing-0");
+    entries[keys::meter("meter-1")] = encode(meter);
+    entries[keys::call_offer("listing-0")] = encode(wire::CallOffer());
     wire::ListingRecord listing;
     listing.set_sector("S01");
     entries[keys::listing("listing-1")] = encode(listing);
@@ -157,6 +163,7 @@ Asked target_of(const std::string& path, const std::string& id) {
          {std::string("/v1/statements/") + kStatement, "/v1/statements/ST-1"}},
         {"/v1/access", {"/v1/access?asset=" + asset, "/v1/access"}},
         {"/v1/services/{organisation}", {"/v1/services/X-AUDITOR", "/v1/services/X-NOBODY"}},
+        {"/v1/meters/{id}", {"/v1/meters/meter-1", "/v1/meters/meter-2"}},
         {"/v1/records", {"/v1/records?key=network", "/v1/records"}},
         {"/v1/stops", {"/v1/stops?subject=asset/" + asset, "/v1/stops"}},
         {"/v1/market/orders/{id}", {"/v1/market/orders/order-1", "/v1/market/orders/order-2"}},

@@ -3,3 +3,4 @@ sanquan_test(unit_voucher SOURCES voucher_test.cc DEPENDS sanquan_voucher sanqua
 set_target_properties(unit_proof_test PROPERTIES UNITY_BUILD OFF) # both files define kHash
 sanquan_test(unit_trade_voucher SOURCES trade_voucher_test.cc DEPENDS sanquan_voucher LABELS unit)
 target_compile_definitions(unit_trade_voucher_test PRIVATE SANQUAN_TRADE_VOUCHERS="${PROJECT_SOURCE_DIR}/tests/vectors/trade_vouchers/")
+sanquan_test(unit_sealed SOURCES sealed_copy_test.cc DEPENDS sanquan_sealing LABELS unit)
