@@ -90,6 +90,7 @@ std::string filled(std::string text, const Chain& chain, const SigningKey& key) 
         {"POSSESSION", registration.at("possession").as_string()},
         {"KEY-ID", json::string(key.id().hex())},
         {"TLS-PIN", json::string(spki_hash(key)->hex())},
+        {"SIGNATURE", json::string(to_hex(key.sign("a signed total")))},
         {"CONTENT", json::string(std::string(64, 'c'))}};
     for (const auto& [word, value] : values) {
         if (const auto at = text.find(word); at != std::string::npos) {
@@ -224,8 +225,8 @@ json::object timeless(const json::object& fields) {
 Bytes wire_of(const OperationCommand& command, const json::object& fields) {
     wire::Operation operation;
     std::string text = json::serialize(json::object{{command.operation, timeless(fields)}});
-    for (const std::string word :
-         {"\"PUBLIC-KEY\"", "\"POSSESSION\"", "\"KEY-ID\"", "\"TLS-PIN\"", "\"CONTENT\""}) {
+    for (const std::string word : {"\"PUBLIC-KEY\"", "\"POSSESSION\"", "\"KEY-ID\"", "\"TLS-PIN\"",
+                                   "\"SIGNATURE\"", "\"CONTENT\""}) {
         if (const auto at = text.find(word); at != std::string::npos) {
             text.replace(at, word.size(), "\"" + to_hex(word) + "\"");
         }
