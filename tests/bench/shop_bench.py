@@ -17,7 +17,7 @@ from typing import Any
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "e2e"))
 from guarantees.play import BANK, DAY, EX, KA, SA, Play, cny, digest, later
-from network import Network, expect
+from network import Network, expect, wait_for
 
 VISITOR = pathlib.Path(__file__).resolve().parents[2] / "client" / "console" / "tests" / "first-page.mjs"
 # Only an office has the quotas to register a large catalogue in one day.
@@ -25,7 +25,6 @@ SELLER = BANK
 # As many as the weight of one transaction allows (docs/guides/integrate.md).
 BATCH = 187
 BATCHES = {"register_asset": 1_000, "certify_asset": 1_000, "record_review": 1_000, "license_asset": 1_000, "make_statement": 90}
-NOTICE_SECONDS = 3
 
 Json = dict[str, Any]
 
@@ -56,8 +55,9 @@ def offer(play: Play, assets: list[str]) -> None:
         return send(play, signer, operation, [{"asset": asset, **fields} for asset in assets])
 
     each(SA, "review_grading", level="GENERAL", evidence=digest("grading"))
-    time.sleep(NOTICE_SECONDS)
     each(KA, "record_review", kind="SECRECY", passed=True, evidence=digest("review"), valid_until_ms=later(365 * DAY))
+    trial = ("asset", "certify", "--asset", assets[-1], "--as", SA, "--dry-run")
+    wait_for("the last notice ends", lambda: play.cli(*trial, check=False).returncode == 0)
     each(SA, "certify_asset")
     grants = each(SELLER, "grant_right", holder=SELLER, right="OPERATION_MANAGEMENT",
                   actions=["AGGREGATE", "PROCESS", "LIST", "PRICE", "SUBLICENSE"],

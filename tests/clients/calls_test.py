@@ -12,9 +12,8 @@ import socketserver
 import subprocess
 import sys
 import threading
-import time
 import unittest
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import ThreadPoolExecutor, wait
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from decimal import Decimal
@@ -124,8 +123,8 @@ class Calls(unittest.TestCase):
             try:
                 calls = [threads.submit(api.call, "trouble", query={"hold": 1}) for _ in range(15)]
                 wait_for("the window is full", lambda: self.served() >= 10)
-                time.sleep(0.2)
-                self.assertEqual(self.served(), 10)
+                ended, _ = wait(calls, timeout=0.2)
+                self.assertEqual((len(ended), self.served()), (0, 10))
             finally:
                 self.weather.release.set()
             self.assertTrue(all(call.result().charged for call in calls))

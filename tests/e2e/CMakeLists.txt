@@ -1,4 +1,5 @@
 # Real processes; each case makes its own networks on free loopback ports. Two processors: one case at a time.
+# Their cost starts them first, so that light tests run beside them and not before them.
 foreach(case sheets_as_seen agree kill_loop restart_all late_audit quorum_lost abstaining idle snapshot walk catalogue_search rules_upgrade overdue_complaints open_business missing_protections guarantees policy alerts
              usage bad_config bad_keys bad_directory wrong_network torn_and_flipped altered_state queries console cover_sheet
              disk_full disk_faults read_only clock_skew clocks_corrected split_in_half split_off_one trade_doubts trade_oddities import_trades import_catalogue import_inventory journal books desk statement_views policy_guide guides calls_and_sealed_guide reports mirror mirror_limits
@@ -17,7 +18,7 @@ foreach(case sheets_as_seen agree kill_loop restart_all late_audit quorum_lost a
   add_test(NAME e2e_${case}
            COMMAND ${CMAKE_COMMAND} -E env PYTHONDONTWRITEBYTECODE=1 python3
                    ${CMAKE_CURRENT_SOURCE_DIR}/run.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${case})
-  set_tests_properties(e2e_${case} PROPERTIES LABELS e2e TIMEOUT 180 PROCESSORS 2)
+  set_tests_properties(e2e_${case} PROPERTIES LABELS e2e TIMEOUT 180 PROCESSORS 2 COST 1000)
   if(CMAKE_CXX_FLAGS MATCHES "-fsanitize")
     # Its allocator would keep 256 MiB of what was freed: nobody could tell what a node holds.
     set_tests_properties(e2e_${case} PROPERTIES ENVIRONMENT "ASAN_OPTIONS=quarantine_size_mb=1;SANQUAN_SANITIZED=1")
@@ -31,9 +32,9 @@ foreach(case sealed_trade sealed_cheating_seller sealed_cheating_buyer sealed_em
              sell sell_variations sell_many whole_calls call_limits calls_stopped lying_seller killed_calls
              restored_ledger restored_while_following waits_are_named mirror_upgrade member_mirror
              slow_clock early_transaction http_standards second_address)
-  set_tests_properties(e2e_${case} PROPERTIES PROCESSORS 1)
+  set_tests_properties(e2e_${case} PROPERTIES PROCESSORS 1 COST 0)
 endforeach()
-set_tests_properties(e2e_guarantees e2e_policy PROPERTIES TIMEOUT 480)
+set_tests_properties(e2e_guarantees e2e_policy PROPERTIES TIMEOUT 480 COST 2000)
 # Where this user may mount nothing, not even in a namespace of its own.
 set_tests_properties(e2e_disk_full e2e_read_only e2e_second_address PROPERTIES SKIP_RETURN_CODE 77)
 if(SANQUAN_LONG OR DEFINED ENV{SANQUAN_LONG})

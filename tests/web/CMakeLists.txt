@@ -1,7 +1,7 @@
 # sanquan_web_test(NAME PACKAGE COMMAND...): runs in client/PACKAGE against this build's programs and console.
 function(sanquan_web_test name package)
   add_test(NAME web_${name} COMMAND ${ARGN} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/client/${package})
-  set_tests_properties(web_${name} PROPERTIES LABELS "e2e;web" TIMEOUT 300 PROCESSORS 2 ENVIRONMENT
+  set_tests_properties(web_${name} PROPERTIES LABELS "e2e;web" TIMEOUT 300 PROCESSORS 2 COST 1000 ENVIRONMENT
     "PYTHONDONTWRITEBYTECODE=1;SANQUAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SANQUAN_CONSOLE_DIR=${SANQUAN_CONSOLE_DIR}"
     ENVIRONMENT_MODIFICATION SANQUAN_PROFILE=unset:)
 endfunction()
