@@ -17,7 +17,7 @@ from typing import Any
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "e2e"))
 from guarantees.play import BANK, DAY, EX, KA, SA, Play, cny, digest, later
-from network import Network, expect, wait_for
+from network import Network, expect
 
 VISITOR = pathlib.Path(__file__).resolve().parents[2] / "client" / "console" / "tests" / "first-page.mjs"
 # Only an office has the quotas to register a large catalogue in one day.
@@ -56,9 +56,8 @@ def offer(play: Play, assets: list[str]) -> None:
 
     each(SA, "review_grading", level="GENERAL", evidence=digest("grading"))
     each(KA, "record_review", kind="SECRECY", passed=True, evidence=digest("review"), valid_until_ms=later(365 * DAY))
-    trial = ("asset", "certify", "--asset", assets[-1], "--as", SA, "--dry-run")
-    wait_for("the last notice ends", lambda: play.cli(*trial, check=False).returncode == 0)
-    each(SA, "certify_asset")
+    play.when_due("NOTICE_OPEN", SA, "certify_asset", asset=assets[-1])  # its notice ends last
+    send(play, SA, "certify_asset", [{"asset": asset} for asset in assets[:-1]])
     grants = each(SELLER, "grant_right", holder=SELLER, right="OPERATION_MANAGEMENT",
                   actions=["AGGREGATE", "PROCESS", "LIST", "PRICE", "SUBLICENSE"],
                   valid_from_ms=later(-60_000), valid_until_ms=later(730 * DAY))
