@@ -143,7 +143,7 @@ def try_next(told):
 
 def console_answers(told):
     """Whether the address that the demo printed serves a page."""
-    address = re.search(r"http://(127\.0\.0\.1:\d+)/", told)
+    address = re.search(r"Open the console .*http://(127\.0\.0\.1:\d+)/", told)
     if not address:
         return False
     connection = http.client.HTTPConnection(address[1], timeout=DEADLINE_SECONDS)
