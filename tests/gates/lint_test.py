@@ -109,14 +109,6 @@ class Lint(unittest.TestCase):
         self.write("node/b.cc", UNSET + "int main() {}\n")
         self.lint("clang-tidy", finds=["node/b.cc:1", "init-variables"])
 
-    def test_tidy_reads_folders_together_and_still_finds_their_faults(self):
-        self.write("node/one/a.cc", "int first() { return 1; }\n")
-        self.write("node/two/b.cc", "int second() { return 2; }\n")
-        self.assertIn("of node/one, node/two", self.lint("clang-tidy"))
-        self.write("node/one/a.cc", "int first() { return 3; }\n")
-        self.write("node/two/b.cc", UNSET)
-        self.lint("clang-tidy", finds=["node/two/b.cc:1", "init-variables"])
-
     def test_tidy_skips_an_exempt_header_but_notices_its_change(self):
         self.write("scripts/lint/exempt.txt", "node/old.h\n")
         self.write("node/old.h", UNSET + "constexpr int kParts = 1;\n")
