@@ -30,7 +30,7 @@ std::string calls_price_words(const Context& context, const boost::json::object&
     wire::CallOffer offer;
     const bool is_priced =
         from_json(member_object(listing, "calls"), offer) && offer.per_calls() > 0;
-    const std::string each =
+    std::string each =
         is_priced ? per_call_words(context, offer) : context.say("free calls", "免费调用");
     const boost::json::object& entry = member_object(member_object(listing, "terms"), "price");
     if (entry.empty()) {

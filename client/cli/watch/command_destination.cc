@@ -20,7 +20,7 @@ constexpr int kExitOfTimeout = 124;
 Status run_with_event(const std::string& command, std::chrono::seconds timeout,
                       const boost::json::object& event) {
     // Unlike a pipe, a file cannot block when the command ignores its input.
-    const OpenFile input(std::tmpfile(), &std::fclose);
+    const OpenStream input(std::tmpfile(), &std::fclose);
     const std::string line = boost::json::serialize(event) + '\n';
     if (!input || std::fputs(line.c_str(), input.get()) < 0 || std::fflush(input.get()) != 0 ||
         ::lseek(::fileno(input.get()), 0, SEEK_SET) != 0) {

@@ -14,9 +14,9 @@
 
 namespace sanquan::cli {
 
-Result<OpenFile> lock_watch_state(const std::filesystem::path& file) {
+Result<OpenStream> lock_watch_state(const std::filesystem::path& file) {
     const std::string name = file.string() + ".lock";
-    OpenFile lock(std::fopen(name.c_str(), "ae"), &std::fclose);
+    OpenStream lock(std::fopen(name.c_str(), "ae"), &std::fclose);
     if (!lock) {
         return fail(Code::kIo, "cannot create " + name + "; choose another --state");
     }

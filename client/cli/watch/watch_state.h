@@ -39,10 +39,10 @@ struct WatchState {
     bool operator==(const WatchState&) const = default;
 };
 
-using OpenFile = std::unique_ptr<std::FILE, int (*)(std::FILE*)>;
+using OpenStream = std::unique_ptr<std::FILE, int (*)(std::FILE*)>;
 
 // Keeps other watchers away from `file` while the result lives; kDirectoryLocked, kIo.
-Result<OpenFile> lock_watch_state(const std::filesystem::path& file);
+Result<OpenStream> lock_watch_state(const std::filesystem::path& file);
 // A missing file is an empty state; kBadConfig when it is damaged or belongs to another reader, kIo.
 Result<WatchState> load_watch_state(const std::filesystem::path& file, const std::string& reader);
 // Only the owner can read the file, since events hold prices; kIo.

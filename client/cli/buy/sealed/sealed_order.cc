@@ -190,7 +190,7 @@ class SealedOrder {
 
     // An honest service sends the same copy again. A dishonest one will not.
     Status replace_lost_copy() {
-        const Status replaced = status() == wire::COMPLAINED ? Status() : download_and_open();
+        Status replaced = status() == wire::COMPLAINED ? Status() : download_and_open();
         if (replaced || status() != wire::DELIVERED || replaced.error().code == Code::kIo) {
             return replaced;
         }
