@@ -1,4 +1,4 @@
-"""Runs clang-tidy on C++ files. Library headers take most of its time, so the files of several folders form one unit."""
+"""Runs clang-tidy on C++ files. Library headers take most of its time, so the files of a folder form one unit."""
 
 import hashlib
 import json
@@ -11,7 +11,6 @@ import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from lint.bundles import pack
 from lint.tools import CACHE, complaints
 
 PROGRAM = "clang-tidy-19"
@@ -39,11 +38,6 @@ def load_flags(build: Path) -> dict[Path, set[str]]:
     return flags
 
 
-def remember(mark: Path) -> None:
-    mark.parent.mkdir(parents=True, exist_ok=True)
-    mark.touch()
-
-
 class Tidy:
     """Lints the files of one tree with the flags of one build, and remembers which units were clean."""
 
@@ -55,43 +49,27 @@ class Tidy:
 
     def check(self, units: list[list[str]]) -> list[str]:
         """The findings in all `units`, each a list of files of one folder."""
-        unread = [names for names in units if not self.clean_mark(names).exists()]
         with ThreadPoolExecutor(int(os.environ.get("SANQUAN_JOBS") or os.cpu_count() or 1)) as pool:
-            return [finding for findings in pool.map(self.check_bundle, pack(self.root, unread)) for finding in findings]
-
-    def flags_of(self, names: list[str]) -> list[str]:
-        own = {flag for name in names for flag in self.flags.get((self.root / name).parent, set())}
-        return sorted(own | {f"-I{self.root}", f"-isystem{self.generated}"})
-
-    def clean_mark(self, names: list[str]) -> Path:
-        return CACHE / "tidy" / self.fingerprint(names, self.flags_of(names))
-
-    def check_bundle(self, units: list[list[str]]) -> list[str]:
-        """A finding in a bundle may come from mixing its folders, so each folder is then judged alone."""
-        marks = [self.clean_mark(names) for names in units]
-        together = [name for names in units for name in names]
-        if len(units) == 1 or self.run(together, self.flags_of(together)):
-            return [finding for names in units for finding in self.check_unit(names)]
-        for mark in marks:
-            remember(mark)
-        return []
+            return [finding for findings in pool.map(self.check_unit, units) for finding in findings]
 
     def check_unit(self, names: list[str]) -> list[str]:
-        clean = self.clean_mark(names)
+        folder = Path(names[0]).parent
+        flags = sorted(self.flags.get(self.root / folder, set()) | {f"-I{self.root}", f"-isystem{self.generated}"})
+        clean = CACHE / "tidy" / self.fingerprint(names, flags)
         if clean.exists():
             return []
-        findings = self.run(names, self.flags_of(names))
+        print(f"clang-tidy: reading {len(names)} file(s) of {folder}\n", end="", flush=True)
+        findings = self.run(names, flags)
         if len(names) > 1 and any(re.search(r"error: .*(redefinition|ambiguous|overloaded)", text) for text in findings):
             # Files that are compiled separately may define the same name, such as main().
             half = len(names) // 2
             findings = self.check_unit(names[:half]) + self.check_unit(names[half:])
         if not findings:
-            remember(clean)
+            clean.parent.mkdir(parents=True, exist_ok=True)
+            clean.touch()
         return findings
 
     def run(self, names: list[str], flags: list[str]) -> list[str]:
-        folders = ", ".join(sorted({str(Path(name).parent) for name in names}))
-        print(f"clang-tidy: reading {len(names)} file(s) of {folders}\n", end="", flush=True)
         # Catch2 expands every CHECK(a == b) into a chained comparison.
         checks = CHECKS + (",-bugprone-chained-comparison" if names[0].startswith("tests/") else "")
         with tempfile.TemporaryDirectory() as scratch:
