@@ -17,7 +17,7 @@ from typing import Any
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "e2e"))
 from guarantees.play import BANK, DAY, EX, KA, SA, Play, cny, digest, later
-from network import Network, expect
+from network import Network, expect, wait_for
 
 VISITOR = pathlib.Path(__file__).resolve().parents[2] / "client" / "console" / "tests" / "first-page.mjs"
 # Only an office has the quotas to register a large catalogue in one day.
@@ -25,6 +25,7 @@ SELLER = BANK
 # As many as the weight of one transaction allows (docs/guides/integrate.md).
 BATCH = 187
 BATCHES = {"register_asset": 1_000, "certify_asset": 1_000, "record_review": 1_000, "license_asset": 1_000, "make_statement": 90}
+IDLE_SECONDS = 2
 
 Json = dict[str, Any]
 
@@ -74,6 +75,18 @@ def offer(play: Play, assets: list[str]) -> None:
     send(play, EX, "change_listing", [{"listing": listing, "change": "APPROVE"} for listing in listings])
 
 
+def wait_until_idle(network: Network) -> None:
+    """Indexing and compacting the whole catalogue at once would take a core from the browser."""
+    samples: list[tuple[float, float]] = []
+
+    def is_idle() -> bool:
+        now, used = time.monotonic(), network.validators[0].cpu_seconds()
+        samples.append((now, used))
+        return any(now - then >= IDLE_SECONDS and used - before < IDLE_SECONDS / 10 for then, before in samples)
+
+    wait_for("the node is idle", is_idle, 120)
+
+
 def visit(network: Network, console: pathlib.Path) -> list[Json]:
     places = {"SANQUAN_BIN": network.bin_dir, "SANQUAN_PROFILE": network.root, "SANQUAN_CONSOLE_DIR": console}
     done = subprocess.run(["node", VISITOR], text=True, check=True, timeout=300,
@@ -109,6 +122,7 @@ def main() -> None:
         offer(play, register(play, range(options.listings)))
         register(play, range(options.listings, options.assets))
         network.agreed()
+        wait_until_idle(network)
         print(f"{options.assets} assets and {options.listings} listings took {time.monotonic() - began:.0f} s to set up", flush=True)
         report(visit(network, console), console)
 
