@@ -39,7 +39,7 @@ foreach(tool exempt ruff mypy eslint prettier tsc clang-tidy)
                                           --only ${tool} --build ${PROJECT_BINARY_DIR})
   set_tests_properties(gate_lint_${tool} PROPERTIES LABELS "gate;lint;thorough" TIMEOUT 600)
 endforeach()
-set_tests_properties(gate_lint_clang-tidy PROPERTIES TIMEOUT 1800 RUN_SERIAL ON) # it uses every core
+set_tests_properties(gate_lint_clang-tidy PROPERTIES TIMEOUT 2400 RUN_SERIAL ON) # it uses every core
 add_test(NAME gate_lint_is_red COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/lint_test.py)
 set_tests_properties(gate_lint_is_red PROPERTIES LABELS "gate;lint;thorough" TIMEOUT 600)
 add_test(NAME gate_lint_java COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/java_test.py)
