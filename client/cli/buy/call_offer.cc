@@ -9,6 +9,7 @@
 #include "ledger/base/number.h"
 #include "ledger/codec/calls.pb.h"
 #include "ledger/codec/json_format.h"
+#include "ledger/codec/operations_asset.pb.h"
 
 namespace sanquan::cli::buy {
 
