@@ -20,7 +20,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "e2e"))
 from call_fixture import sell_calls
 from delivery_bench import MEGABYTE, is_listening, peak_memory
 from mock_seller import make_certificate
-from network import expect, wait_for
+from network import expect, processor_seconds, wait_for
 from ports import free_ports
 from raw_caller import Licence, Meter
 from trade_fixture import SELLER, Trade
@@ -67,11 +67,6 @@ def nginx(program: str, folder: pathlib.Path, servers: str, port: int) -> Iterat
             yield process.pid
         finally:
             process.terminate()
-
-
-def processor_seconds(pid: int) -> float:
-    fields = pathlib.Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()
-    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
 class Load:

@@ -31,6 +31,11 @@ def expect(what, holds):
         raise Failure(what)
 
 
+def processor_seconds(pid: int) -> float:
+    fields = pathlib.Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()
+    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+
+
 def wait_for(what, condition, seconds=30):
     """The first true answer of `condition`; Failure naming `what` after the deadline."""
     end = time.monotonic() + seconds
@@ -170,8 +175,7 @@ class Node:
 
     def cpu_seconds(self):
         """Processor time used so far, user and system."""
-        fields = pathlib.Path(f"/proc/{self.process.pid}/stat").read_text().rsplit(") ", 1)[1].split()
-        return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+        return processor_seconds(self.process.pid)
 
 
 @functools.cache
