@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes docs/PARAMETERS.md from contracts/core/parameters.def, the one source of every rule parameter.
+"""Writes docs/PARAMETERS.md from ledger/model/parameters.def, the one source of every rule parameter.
 
 Usage: scripts/make_parameters_doc.py [--root DIR] [--check]   (--check: compare only, red when they differ)
 """
@@ -8,7 +8,7 @@ import re
 
 from gate_lib import finish, parse_root, read
 
-SOURCE = "contracts/core/parameters.def"
+SOURCE = "ledger/model/parameters.def"
 _ENTRY = re.compile(
     r'SANQUAN_PARAMETER\(\s*(\w+)\s*,\s*"([a-z0-9_.]+)"\s*,\s*(\d+)\s*,'
     r'\s*([\d\']+)\s*,\s*([\d\']+)\s*,\s*([\d\']+)\s*,\s*([\d\']+)\s*,'

@@ -13,7 +13,7 @@ namespace {
 constexpr auto kParameters = std::to_array<ParameterInfo>({
 #define SANQUAN_PARAMETER(name, text, since, demo, production, least, most, sentence) \
     {Parameter::name, text, since, demo, production, least, most, sentence},
-#include "contracts/core/parameters.def"
+#include "ledger/model/parameters.def"
 #undef SANQUAN_PARAMETER
 });
 

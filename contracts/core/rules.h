@@ -2,7 +2,7 @@
 // stored in the state.
 //
 // Replaying a block reads the version that was active at its height (D5). The list is
-// parameters.def.
+// ledger/model/parameters.def.
 #pragma once
 
 #include <optional>
@@ -17,7 +17,7 @@ namespace sanquan::contracts {
 
 enum class Parameter : std::uint8_t {
 #define SANQUAN_PARAMETER(name, text, since, demo, production, least, most, sentence) name,
-#include "contracts/core/parameters.def"
+#include "ledger/model/parameters.def"
 #undef SANQUAN_PARAMETER
 };
 

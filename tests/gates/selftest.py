@@ -219,11 +219,11 @@ GATES = {
         ("hand edit", api("client_reference:", "planted:"), ["docs/openapi.yaml", "differs"]),
     ]),
     "parameters": (["python3", "scripts/make_parameters_doc.py", "--check"], [
-        ("new parameter", planted("contracts/core/parameters.def", '\nSANQUAN_PARAMETER(kPlanted, "planted.max", 1, 1, 2, 1, 3, "Planted.")\n', True),
+        ("new parameter", planted("ledger/model/parameters.def", '\nSANQUAN_PARAMETER(kPlanted, "planted.max", 1, 1, 2, 1, 3, "Planted.")\n', True),
          ["docs/PARAMETERS.md", "differs"]),
-        ("name twice", planted("contracts/core/parameters.def", '\nSANQUAN_PARAMETER(kPlanted, "party.keys_max", 1, 1, 2, 1, 3, "Planted.")\n', True),
+        ("name twice", planted("ledger/model/parameters.def", '\nSANQUAN_PARAMETER(kPlanted, "party.keys_max", 1, 1, 2, 1, 3, "Planted.")\n', True),
          ["party.keys_max is used twice"]),
-        ("unknown shape", planted("contracts/core/parameters.def", "\nSANQUAN_PARAMETER(kPlanted)\n", True), ["does not have the expected shape"]),
+        ("unknown shape", planted("ledger/model/parameters.def", "\nSANQUAN_PARAMETER(kPlanted)\n", True), ["does not have the expected shape"]),
         ("hand edit", planted("docs/PARAMETERS.md", "| x |\n", True), ["docs/PARAMETERS.md", "differs"]),
     ]),
     "weights": (["python3", "scripts/make_weights_doc.py", "--check"], [

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -39,12 +40,15 @@ struct PlannedNode {
     std::uint16_t client_port = 0;
 };
 
+using PlannedParameters = std::map<std::string, std::uint64_t>;
+
 struct NetworkPlan {
     std::vector<PlannedOrganisation> organisations;
     std::vector<PlannedNode> nodes;  // validators first
     std::uint32_t leading_group_quorum = 2;
     std::optional<wire::Genesis> code_lists;  // sectors, regions and currencies of a written plan
     std::vector<std::string> calendar;        // as parameters of genesis (ledger/model/day_span.h)
+    PlannedParameters parameters;             // rule parameters that genesis names
 
     [[nodiscard]] std::string id_of(const std::string& alias_or_id) const;
 };

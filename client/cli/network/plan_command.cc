@@ -2,7 +2,11 @@
 
 #include <fmt/core.h>
 
+#include <boost/json/array.hpp>
 #include <memory>
+
+#include "client/cli/founding/plan_parameters.h"
+#include "client/cli/founding/plan_warnings.h"
 
 namespace sanquan::cli {
 namespace {
@@ -27,11 +31,28 @@ Status print_or_check_plan(const Context& context, const PlanCommandFlags& flags
         text += context.say("It lists no holidays, so periods count every Monday to Friday.\n",
                             "方案未列出节假日，周一至周五均计为工作日。\n");
     }
+    text += parameters_text(context, options);
+    if (!options.demo) {
+        text += context.say("Working days from an asset's registration to its certificate: {0}\n",
+                            "资产从登记到确权须经的工作日数：{0}\n", notice_periods(options));
+    }
+    const auto warnings = plan_warnings(context, plan);
+    for (const std::string& warning : warnings) {
+        text += paint(context, 'y', context.say("Warning: ", "警告：")) + warning + '\n';
+    }
+    if (!warnings.empty()) {
+        text += context.say("The leading group can also grant a role later: {0}\n",
+                            "也可日后由领导小组授予角色：{0}\n", "sanquan govern propose --help");
+    }
     text += context.say("Next, each founder runs:\n", "下一步，各创始机构执行：\n");
     text += fmt::format("  sanquan network keys --plan {} --dir mine --organisation ALIAS\n",
                         flags.check.string());
     show(context,
-         {{"organisations", plan.organisations.size()}, {"validators", options.validators}}, text);
+         {{"organisations", plan.organisations.size()},
+          {"validators", options.validators},
+          {"parameters", parameters_json(options)},
+          {"warnings", boost::json::array(warnings.begin(), warnings.end())}},
+         text);
     return {};
 }
 

@@ -229,7 +229,7 @@ test('an office’s decision is refused if the asset changes while it reads', as
 test('every rule parameter has a title', () => {
   const read = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
   const titles = read('../src/frame/parameter-titles.ts');
-  const names = read('../../../contracts/core/parameters.def').match(/(?<=^SANQUAN_PARAMETER\(\w+, ")[^"]+/gm);
+  const names = read('../../../ledger/model/parameters.def').match(/(?<=^SANQUAN_PARAMETER\(\w+, ")[^"]+/gm);
   assert.deepEqual(
     names.filter((name) => !titles.includes(`'${name}'`)),
     [],

@@ -1,4 +1,4 @@
-// What each rule parameter is called, in Chinese and English. A test compares the names with contracts/core/parameters.def.
+// What each rule parameter is called, in Chinese and English. A test compares the names with ledger/model/parameters.def.
 export const PARAMETER_TITLES = new Map<string, [string, string]>([
   ['admission.validity_window_ms', ['提交的最长有效期', 'Longest validity of a transaction']],
   ['party.keys_max', ['每个机构的密钥上限', 'Most keys of an organisation']],

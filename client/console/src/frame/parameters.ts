@@ -1,4 +1,4 @@
-// The rule parameters of contracts/core/parameters.def in words, and their values in force.
+// The rule parameters of ledger/model/parameters.def in words, and their values in force.
 import type { decoded } from '@sanquan/client';
 import { count, duration, percent } from './format';
 import { t, visible, word } from './language';
