@@ -327,6 +327,11 @@ Result<wire::Genesis> genesis_frame(const NetworkOptions& options, const Network
         days.set_name(name);
         days.set_value(1);
     }
+    for (const auto& [name, value] : plan.parameters) {
+        auto& parameter = *genesis.add_parameters();
+        parameter.set_name(name);
+        parameter.set_value(value);
+    }
     std::sort(genesis.mutable_parameters()->begin(), genesis.mutable_parameters()->end(),
               [](const auto& a, const auto& b) { return a.name() < b.name(); });
     genesis.set_heartbeat_ms(kHeartbeatMs);
