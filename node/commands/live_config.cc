@@ -18,12 +18,13 @@
 namespace sanquan::node {
 namespace {
 
-Bytes certificates_of(const ClientConfig& client) {
+Bytes certificates_of(const NodeConfig& config) {
     const auto content = [](const std::filesystem::path& file) {
         const auto text = read_text(file);
         return text ? *text : Bytes();
     };
-    return content(client.tls_certificate) + content(client.client_ca);
+    return content(config.keys.tls_certificate) + content(config.client.tls_certificate) +
+           content(config.client.client_ca);
 }
 
 bool same_limits(const LimitConfig& left, const LimitConfig& right) {
@@ -80,7 +81,7 @@ Status check_key_files(const NodeConfig& config) {
 LiveConfig::LiveConfig(std::filesystem::path file, NodeConfig config)
     : file_(std::move(file)),
       config_(std::move(config)),
-      certificates_(certificates_of(config_.client)) {}
+      certificates_(certificates_of(config_)) {}
 
 bool LiveConfig::reload() {
     const auto must_reopen = adopt_file();
@@ -106,7 +107,7 @@ Result<bool> LiveConfig::adopt_file() {
         next.client.tls_key = written.client.tls_key;
         next.client.client_ca = written.client.client_ca;
     }
-    Bytes certificates = certificates_of(next.client);
+    Bytes certificates = certificates_of(next);
     const bool must_reopen = certificates != certificates_ ||
                              next.client.tls_key != config_.client.tls_key ||
                              !same_limits(next.limits, config_.limits);

@@ -23,7 +23,7 @@ class LiveConfig {
 
     std::filesystem::path file_;
     NodeConfig config_;
-    Bytes certificates_;  // in use on the client port
+    Bytes certificates_;  // in use on both ports
 };
 
 }  // namespace sanquan::node
