@@ -2,11 +2,13 @@
 
 #include <fcntl.h>
 #include <fmt/core.h>
+#include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
+#include <charconv>
 #include <csignal>
 #include <cstring>
 #include <fstream>
@@ -47,9 +49,9 @@ std::string read_text(const fs::path& file) {
 }
 
 std::string log_tail(const fs::path& file, std::size_t from = 0) {
-    std::string text = read_text(file);
-    text.erase(0, from <= text.size() ? from : 0);
-    return text.size() <= kLogTailBytes ? text : text.substr(text.size() - kLogTailBytes);
+    std::error_code ignored;
+    const std::size_t size = fs::file_size(file, ignored);
+    return end_of_log(file, std::min(kLogTailBytes, from <= size ? size - from : size));
 }
 
 // Runs `arguments` with output to `log` (appended); answers the child's process id.
@@ -106,6 +108,25 @@ bool answers_with_new_key(const fs::path& directory, client::NodeAddress address
     return ask_nodes({address}, std::chrono::milliseconds(2'000)).front().answered;
 }
 
+// Tools such as `sanquan-node backup` take --config too, but begin with their name.
+bool runs_node(const fs::path& process, const fs::path& configuration) {
+    std::istringstream words(read_text(process / "cmdline"));
+    std::string word;
+    std::getline(words, word, '\0');
+    if (fs::path(word).filename() != "sanquan-node" || words.peek() != '-') {
+        return false;
+    }
+    while (std::getline(words, word, '\0') && !word.starts_with("--config")) {
+    }
+    if (const std::size_t equals = word.find('='); equals != std::string::npos) {
+        word.erase(0, equals + 1);
+    } else {
+        std::getline(words, word, '\0');
+    }
+    std::error_code ignored;
+    return fs::equivalent(process / "cwd" / word, configuration, ignored);
+}
+
 bool has_ended(pid_t pid) {
     int status = 0;
     ::waitpid(pid, &status, WNOHANG);  // collects our own child, if it is one
@@ -158,6 +179,47 @@ std::optional<int> running_pid(const fs::path& directory, const std::string& nam
     return pid;
 }
 
+std::vector<int> processes_of(const fs::path& configuration) {
+    std::vector<int> pids;
+    std::error_code error;
+    for (fs::directory_iterator entry("/proc", error), end; !error && entry != end;
+         entry.increment(error)) {
+        const std::string name = entry->path().filename().string();
+        int pid = 0;
+        std::from_chars(name.data(), name.data() + name.size(), pid);
+        if (pid > 0 && runs_node(entry->path(), configuration)) {
+            pids.push_back(pid);
+        }
+    }
+    return pids;
+}
+
+std::optional<std::string> output_of(const std::vector<std::string>& arguments) {
+    // In memory, because the disk may be full.
+    const int memory = ::memfd_create("output", MFD_CLOEXEC);
+    if (memory < 0) {
+        return std::nullopt;
+    }
+    const fs::path file = fmt::format("/proc/self/fd/{}", memory);
+    const auto child = launch(arguments, file);
+    int status = 0;
+    const bool has_succeeded = child && ::waitpid(*child, &status, 0) == *child && status == 0;
+    std::string text = read_text(file);
+    ::close(memory);
+    return has_succeeded ? std::optional(std::move(text)) : std::nullopt;
+}
+
+std::string end_of_log(const fs::path& file, std::size_t bytes_max) {
+    std::error_code error;
+    const std::size_t size = fs::file_size(file, error);
+    std::string text(error ? 0 : std::min(size, bytes_max), '\0');
+    std::ifstream stream(file, std::ios::binary);
+    stream.seekg(-static_cast<std::streamoff>(text.size()), std::ios::end);
+    stream.read(text.data(), static_cast<std::streamsize>(text.size()));
+    text.resize(static_cast<std::size_t>(stream.gcount()));
+    return text;
+}
+
 Status start_node(const fs::path& directory, const std::string& name) {
     const auto folder = folder_of(directory, name);
     if (const auto pid = running_pid(directory, name)) {
@@ -170,6 +232,7 @@ Status start_node(const fs::path& directory, const std::string& name) {
                                       "network stop --dir {2} --only {0}, then start it",
                                       name, *pid, directory.string()));
     }
+    std::ofstream(folder / "node.log", std::ios::app) << kStartLine;
     SANQUAN_TRY_ASSIGN(
         const pid_t pid,
         launch({node_program(), "--config", (folder / "node.toml").string()}, folder / "node.log"));

@@ -10,6 +10,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "client/lib/profile.h"
@@ -29,6 +30,18 @@ Status initialise_node(const fs::path& directory, const std::string& name,
 
 // The process id of the node, while it runs.
 std::optional<int> running_pid(const fs::path& directory, const std::string& name);
+
+// The processes that run the node with this configuration, whoever started them.
+std::vector<int> processes_of(const fs::path& configuration);
+
+// What the program wrote, if it ran and succeeded.
+std::optional<std::string> output_of(const std::vector<std::string>& arguments);
+
+// The last `bytes_max` bytes of a log; empty if it cannot be read.
+std::string end_of_log(const fs::path& file, std::size_t bytes_max);
+
+// In node.log, this line stands before the output of each start.
+inline constexpr std::string_view kStartLine = "Starting by `sanquan network start`\n";
 
 // Starts the node in a session of its own, with node.log as its output; nothing when it runs
 // already. kIo; kDirectoryLocked when it runs since before node.toml was changed.

@@ -7,6 +7,7 @@
 #include "client/cli/shell/reader.h"
 #include "client/lib/toml_text.h"
 #include "ledger/codec/toml_parser.h"
+#include "ledger/crypto/key_address.h"
 #include "ledger/crypto/tls_certificate.h"
 
 namespace sanquan::cli {
@@ -75,15 +76,27 @@ Result<LocalNode> read_node_toml(const fs::path& file) {
     SANQUAN_TRY_ASSIGN(const toml::table root, parse_toml(content, file, Code::kBadConfig));
     const auto beside = [&](std::string_view path) {
         const std::string name = text_at(root, path);
-        return name.empty() ? fs::path() : (file.parent_path() / name).lexically_normal();
+        return name.empty() || is_device_address(name)
+                   ? fs::path(name)
+                   : (file.parent_path() / name).lexically_normal();
     };
     LocalNode node;
     node.name = text_at(root, "name");
     node.validator = text_at(root, "role") == "validator";
     node.data_dir = beside("data_dir");
-    node.tls_certificate = beside("keys.tls_certificate");
+    node.log_file = beside("log.file");
+    node.passphrase_file = beside("keys.passphrase_file");
+    for (const std::string table : {"keys", "client"}) {
+        TlsFiles files{beside(table + ".tls_certificate"), beside(table + ".tls_key")};
+        if (!files.certificate.empty() &&
+            (node.tls.empty() || node.tls.front().certificate != files.certificate)) {
+            node.tls.push_back(std::move(files));
+        }
+    }
+    node.vote_key = beside("keys.vote_key");
+    node.tls_key = beside("keys.tls_key");
     for (const auto* key : {"keys.passphrase_file", "keys.vote_key", "keys.tls_key"}) {
-        if (auto secret = beside(key); !secret.empty()) {
+        if (auto secret = beside(key); !secret.empty() && !is_device_address(secret.string())) {
             node.secrets.push_back(std::move(secret));
         }
     }

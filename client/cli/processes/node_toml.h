@@ -36,12 +36,23 @@ Status check_listen(const std::string& listen);
 
 std::string node_toml(const NodeSettings& settings);
 
+// A certificate's file, and the address of its key (ledger/crypto/key_address.h).
+struct TlsFiles {
+    std::filesystem::path certificate;
+    std::filesystem::path key;
+};
+
 // What stands in the node.toml of a node of this machine.
 struct LocalNode {
     std::string name;
     bool validator = false;
     std::filesystem::path data_dir;
-    std::filesystem::path tls_certificate;
+    std::filesystem::path log_file;  // empty: standard error
+    std::filesystem::path passphrase_file;
+    std::vector<TlsFiles> tls;  // the peer port's, then the client port's if it has its own
+    // The address of a key in a device stands as it is written.
+    std::filesystem::path vote_key;
+    std::filesystem::path tls_key;
     std::vector<std::filesystem::path> secrets;  // key files and passphrase
     std::string peer_listen;                     // HOST:PORT, as client_listen
     std::string client_listen;
