@@ -9,6 +9,7 @@
 #include "ledger/model/day_span.h"
 #include "ledger/model/policy_keys.h"
 #include "ledger/model/state_keys.h"
+#include "ledger/model/suite.h"
 #include "ledger/model/wire_keys.h"
 
 namespace sanquan::contracts {
@@ -202,7 +203,8 @@ Status put_parameters(const Genesis& genesis, Writer& writer) {
             continue;
         }
         values[entry.name()] = entry.value();
-        if (entry.name() == kRulesParameter) {
+        if (entry.name() == kRulesParameter ||
+            (entry.name() == kSmSuiteParameter && genesis.chain.suite == Suite::kSm)) {
             continue;
         }
         const auto which = find_parameter(entry.name(), rules);

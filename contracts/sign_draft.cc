@@ -76,7 +76,7 @@ Verdict SignDraftContract::check(const Preflighted<Operation>& preflighted, cons
         return refuse(Code::kDraftExpired,
                       {fact("expired", TimeMs{terms.expires_ms()}), fact("now", context.time)});
     }
-    const Digest content = hash(HashAlgorithm::kSha256, {draft->draft()});
+    const Digest content = hash(context.chain.content_hash(), {draft->draft()});
     if (operation.content() != content.view()) {
         return refuse(Code::kDraftContent, {hex_fact("content", operation.content())},
                       {hex_fact("content", content.view())});

@@ -104,7 +104,7 @@ Outcome SubmitDraftContract::apply(const Checked<Operation>& checked, Overlay& o
     store(overlay, keys::draft(id), record);
     use_reference(overlay, context, kDraftReference, operation.reference(), id);
     return {id,
-            {hex_fact("content", hash(HashAlgorithm::kSha256, {record.draft()}).view()),
+            {hex_fact("content", hash(context.chain.content_hash(), {record.draft()}).view()),
              fact("signatures_needed", static_cast<std::uint64_t>(operation.signers_size())),
              fact("expires", TimeMs{operation.expires_ms()})}};
 }

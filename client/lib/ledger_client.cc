@@ -44,6 +44,26 @@ Result<json::object> parse_object(const std::string& text) {
 // Whether an answer is about who asks or about the node, and says nothing of the record that was asked for.
 bool says_nothing(unsigned status) { return status == 401 || status == 429 || status == 503; }
 
+// Whether a node with more history would answer otherwise. No text in a JSON string holds these bare quotes.
+bool lacks_history(const HttpResponse& response) {
+    const std::string_view mark =
+        response.status == 503 ? R"("HISTORY_PRUNED")" : R"("history_from":)";
+    return response.body.find(mark) != std::string::npos;
+}
+
+// The first archive's answer that lacks nothing, or else `partial`. A part of an answer says more than a refusal.
+HttpResponse ask_archives(std::vector<HttpClient>& archives, const HttpRequest& request,
+                          std::chrono::milliseconds timeout, HttpResponse partial) {
+    for (HttpClient& archive : archives) {
+        auto response = archive.request(request, timeout);
+        if (response && !lacks_history(*response) &&
+            (response->status == 200 || (partial.status != 200 && response->status != 503))) {
+            return *std::move(response);
+        }
+    }
+    return partial;
+}
+
 std::optional<TimeMs> load_block_time(HttpClient& node, std::chrono::milliseconds timeout) {
     HttpRequest request;
     request.target = "/v1/status";
@@ -93,6 +113,9 @@ Error problem_error(const HttpResponse& response) {
     if (const std::string id = text_of(*body, "transaction_id"); !id.empty()) {
         detail += (detail.empty() ? "transaction " : "; transaction ") + id;
     }
+    if (code == Code::kNotFound && body->contains("history_from")) {
+        return Error{Code::kHistoryPruned, std::move(detail)};
+    }
     return code ? Error{*code, std::move(detail)}
                 : Error{Code::kBadAnswer, text_of(*body, "code") + ": " + detail};
 }
@@ -129,18 +152,20 @@ LedgerClient::LedgerClient(const Chain& chain, std::vector<NodeAddress> nodes) :
     }
 }
 
-void LedgerClient::sign(HttpRequest& request) const {
+Status LedgerClient::sign(HttpRequest& request) const {
     if (key_ == nullptr) {
-        return;
+        return {};
     }
     const std::string timestamp = std::to_string(now_ms().value);
     Bytes text(request.method);
     text.append("\n").append(request.target).append("\n").append(timestamp).append("\n");
-    text.append(hash(HashAlgorithm::kSha256, {request.body}).hex());
-    const Bytes signature = key_->sign(domain_message("api-request", chain_.id, text));
+    text.append(hash(chain_.content_hash(), {request.body}).hex());
+    SANQUAN_TRY_ASSIGN(const Bytes signature,
+                       key_->try_sign(domain_message("api-request", chain_.id, text)));
     request.headers.emplace_back("Authorization", "Sanquan key=" + key_->id().hex() +
                                                       ", ts=" + timestamp +
                                                       ", signature=" + to_hex(signature));
+    return {};
 }
 
 void LedgerClient::read_first_from(NodeAddress node, std::function<void()> on_fallback) {
@@ -148,14 +173,20 @@ void LedgerClient::read_first_from(NodeAddress node, std::function<void()> on_fa
     on_fallback_ = std::move(on_fallback);
 }
 
+void LedgerClient::read_history_from(std::vector<NodeAddress> archives) {
+    for (auto& archive : archives) {
+        archives_.emplace_back(std::move(archive));
+    }
+}
+
 Result<HttpResponse> LedgerClient::send(HttpRequest request, std::chrono::milliseconds timeout) {
     if (!first_reader_ || request.method != "GET") {
         return send_to_any(std::move(request), timeout);
     }
     HttpRequest copy = request;
-    sign(copy);
+    SANQUAN_TRY(sign(copy));
     auto first = first_reader_->request(copy, timeout, kConnectTimeout);
-    if (first && first->status != 404 && first->status != 503) {
+    if (first && first->status != 404 && first->status != 503 && !lacks_history(*first)) {
         return first;
     }
     auto other = send_to_any(std::move(request), timeout);
@@ -170,10 +201,11 @@ Result<HttpResponse> LedgerClient::send_to_any(HttpRequest request,
     if (nodes_.empty()) {
         return fail(Code::kBadProfile, "the profile lists no nodes");
     }
-    sign(request);
+    SANQUAN_TRY(sign(request));
     const auto deadline = std::chrono::steady_clock::now() + timeout;
     Result<HttpResponse> response = fail(Code::kUnreachable);
     std::optional<HttpResponse> unknown;
+    std::optional<HttpResponse> partial;
     SubmitDoubt doubt;
     for (std::size_t tried = 0; tried < nodes_.size(); ++tried) {
         const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(
@@ -186,6 +218,12 @@ Result<HttpResponse> LedgerClient::send_to_any(HttpRequest request,
         response = nodes_[current_].request(request, left, std::min(share, kConnectTimeout));
         if (is_submission(request)) {
             doubt.note(response);
+        }
+        if (response && lacks_history(*response)) {
+            partial = *std::move(response);
+            response = fail(Code::kHistoryPruned);
+            current_ = (current_ + 1) % nodes_.size();
+            continue;
         }
         // Who lags, or began with a snapshot, does not know what the others do; told "no such transaction", one pays twice.
         const bool lacks_it = response && response->status == 404 && request.method == "GET";
@@ -208,6 +246,9 @@ Result<HttpResponse> LedgerClient::send_to_any(HttpRequest request,
         }
     }
     const bool answered = response && !says_nothing(response->status);
+    if (partial && !answered && !unknown) {
+        return doubt.settle(ask_archives(archives_, request, timeout, *std::move(partial)));
+    }
     return answered || !unknown ? doubt.settle(std::move(response))
                                 : Result<HttpResponse>(*std::move(unknown));
 }
@@ -319,6 +360,7 @@ Status LedgerClient::follow(std::optional<std::uint64_t> after,
     LedgerPosition position;
     Status same_history;
     std::size_t failures = 0;
+    bool is_pruned = false;
     while (failures < nodes_.size()) {
         HttpRequest request;
         request.target = "/v1/events";
@@ -326,7 +368,7 @@ Status LedgerClient::follow(std::optional<std::uint64_t> after,
         if (!cursor.empty()) {
             request.headers.emplace_back("Last-Event-ID", cursor);
         }
-        sign(request);
+        SANQUAN_TRY(sign(request));
         EventParser parser;
         bool wanted = true;
         const auto ended =
@@ -349,6 +391,15 @@ Status LedgerClient::follow(std::optional<std::uint64_t> after,
         }
         ++failures;
         current_ = (current_ + 1) % nodes_.size();
+        is_pruned = is_pruned || (ended && lacks_history(*ended));
+        if (failures == nodes_.size() && is_pruned && !archives_.empty()) {
+            LedgerClient archive(chain_, {});
+            for (const HttpClient& one : archives_) {
+                archive.nodes_.emplace_back(one.node());
+            }
+            archive.key_ = key_;
+            return archive.follow(parse_whole<std::uint64_t>(cursor), on_event);
+        }
         if (failures == nodes_.size() && !ended) {
             return tl::unexpected(ended.error());
         }

@@ -8,6 +8,7 @@
 #include "client/lib/host_port.h"
 #include "client/lib/toml_text.h"
 #include "ledger/codec/toml_parser.h"
+#include "ledger/model/suite.h"
 
 namespace sanquan::client {
 namespace {
@@ -102,6 +103,14 @@ Status read_chain(const Reader& reader, const toml::table& root, Chain& chain) {
         return reader.refuse(root, "hash must be \"sha256\" or \"sm3\"");
     }
     chain.hash = hash == "sm3" ? HashAlgorithm::kSm3 : HashAlgorithm::kSha256;
+    if (root.contains("suite")) {
+        const auto suite = parse_suite(reader.text_or_empty(root, "suite"));
+        if (!suite || (*suite == Suite::kSm && chain.hash != HashAlgorithm::kSm3)) {
+            return reader.refuse(*root.get("suite"),
+                                 "suite must be \"standard\", or \"sm\" with hash = \"sm3\"");
+        }
+        chain.suite = *suite;
+    }
     SANQUAN_TRY_ASSIGN(const auto profile, reader.text(root, "profile"));
     if (profile != "demo" && profile != "production") {
         return reader.refuse(root, "profile must be \"demo\" or \"production\"");
@@ -176,7 +185,7 @@ Result<Profile> parse_profile(std::string_view text, const std::filesystem::path
     }
     SANQUAN_TRY_ASSIGN(const toml::table root, parse_toml(text, file, Code::kBadProfile));
     const Reader reader(file);
-    SANQUAN_TRY(reader.only(root, {"chain_id", "hash", "profile", "genesis", "keys_dir",
+    SANQUAN_TRY(reader.only(root, {"chain_id", "hash", "suite", "profile", "genesis", "keys_dir",
                                    "passphrase_file", "language", "nodes", "organisations"}));
     Profile profile;
     SANQUAN_TRY(read_chain(reader, root, profile.chain));
@@ -203,6 +212,10 @@ std::string profile_toml(const Profile& profile) {
         << "genesis = " << toml_quoted(profile.genesis.string()) << '\n'
         << "keys_dir = " << toml_quoted(profile.keys_dir.string()) << '\n'
         << "passphrase_file = " << toml_quoted(profile.passphrase_file.string()) << '\n';
+    // Earlier releases refuse the key, which keeps them from computing the wrong digests.
+    if (profile.chain.suite != Suite::kStandard) {
+        text << "suite = " << toml_quoted(std::string(name(profile.chain.suite))) << '\n';
+    }
     if (!profile.language.empty()) {
         text << "language = " << toml_quoted(profile.language) << '\n';
     }

@@ -48,7 +48,7 @@ Verdict CertifyAssetContract::check(const Preflighted<Operation>& stage, const R
     if (!replaces_silent_office(view, stage.context, asset, due)) {
         SANQUAN_TRY_PASS(assessor(view, stage.context, code, asset));
     }
-    SANQUAN_TRY_PASS(require_as_seen(view, code, stage.operation.seen()));
+    SANQUAN_TRY_PASS(require_as_seen(view, stage.context.chain, code, stage.operation.seen()));
     if (asset.open_objections() > 0 && asset.status() == wire::ASSET_OBJECTED) {
         return refuse(Code::kObjectionOpen,
                       {fact("open_objections", std::uint64_t{asset.open_objections()})});

@@ -10,6 +10,7 @@
 #include "contracts/policy/stand_ins.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "ledger/model/suite.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -97,7 +98,8 @@ Verdict check_ruling(const ReadView& view, const Context& context,
     if (change.change() == wire::CANCEL && change.evidence().empty() &&
         parameter(view, context, Parameter::kCancelNeedsEvidence) != 0) {
         return refuse(Code::kMissingField, {fact("field", "evidence")},
-                      {fact("evidence", "the SHA-256 of the decision's grounds")});
+                      {fact("evidence", "the " + std::string(label(context.chain.content_hash())) +
+                                            " of the decision's grounds")});
     }
     // An office that lost on appeal could otherwise repeat its ruling at once.
     if (exists(view, keys::objection(change.asset(), context.sender))) {

@@ -149,7 +149,8 @@ Verdict RecordReviewContract::check(const Preflighted<Operation>& stage, const R
     if (has_ended(asset.status())) {
         return refuse(Code::kAssetEnded, {fact("status", name_of(asset.status()))});
     }
-    SANQUAN_TRY_PASS(require_as_seen(view, operation.asset(), operation.seen()));
+    SANQUAN_TRY_PASS(
+        require_as_seen(view, stage.context.chain, operation.asset(), operation.seen()));
     SANQUAN_TRY_PASS(check_term(operation, stage.context, view));
     return stage.context.has(Change::kRuleRows) ? check_review_form(operation, stage.context, view)
                                                 : kPass;

@@ -48,7 +48,8 @@ Verdict ReviewGradingContract::check(const Preflighted<Operation>& stage, const 
     if (has_ended(asset.status())) {
         return refuse(Code::kAssetEnded, {fact("status", name_of(asset.status()))});
     }
-    SANQUAN_TRY_PASS(require_as_seen(view, operation.asset(), operation.seen()));
+    SANQUAN_TRY_PASS(
+        require_as_seen(view, stage.context.chain, operation.asset(), operation.seen()));
     if (operation.level() < asset.security_level() && !security) {
         return refuse(Code::kNotGradingAuthority,
                       {fact("sender", context.sender), fact("level", name_of(operation.level())),

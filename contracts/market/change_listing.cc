@@ -102,7 +102,8 @@ Verdict ChangeListingContract::check(const Preflighted<Operation>& stage, const 
                       {{"listing.status", wire::ListingStatus_Name(listing.status())},
                        {"change", wire::ListingChange_Name(operation.change())}});
     }
-    SANQUAN_TRY_PASS(require_as_seen(view, listing.terms().asset(), operation.seen()));
+    SANQUAN_TRY_PASS(
+        require_as_seen(view, stage.context.chain, listing.terms().asset(), operation.seen()));
     if (operation.change() == wire::APPROVE || operation.change() == wire::UNPAUSE) {
         return tradable(view, stage.context, listing.terms().asset(), purposes_of(listing.terms()));
     }

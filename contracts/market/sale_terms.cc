@@ -65,7 +65,8 @@ std::uint64_t end_unordered(Overlay& overlay, const Context& context,
 
 }  // namespace
 
-SaleTerms sale_terms(const ReadView& view, const std::string& code, const std::string& buyer) {
+SaleTerms sale_terms(const ReadView& view, const Chain& chain, const std::string& code,
+                     const std::string& buyer) {
     const auto revision = peek<wire::RevisionRecord>(view, keys::revision(code));
     const wire::AssetRecord asset = load_asset(view, code);
     const Bytes& content = asset.content();
@@ -74,7 +75,7 @@ SaleTerms sale_terms(const ReadView& view, const std::string& code, const std::s
                                     view.get(keys::grants(code)).value_or(Bytes())});
     // Empty until the door for ownership has written, so a draft that was signed before the upgrade stays good.
     const Bytes sources = state_of_sources(view, code, asset, buyer);
-    return {content, Bytes(hash(HashAlgorithm::kSha256, {state + sources}).view())};
+    return {content, Bytes(hash(chain.content_hash(), {state + sources}).view())};
 }
 
 Verdict check_as_signed(const ReadView& view, const Context& context,
@@ -85,8 +86,8 @@ Verdict check_as_signed(const ReadView& view, const Context& context,
         facts = {hex_fact("content", sale.content())};
     } else if (!sale.grants().empty()) {
         // Somebody who buys a product and then its source knows of the pledge that it has just received.
-        if (sale.grants() != sale_terms(view, sale.asset()).grants &&
-            sale.grants() != sale_terms(view, sale.asset(), sale.buyer()).grants) {
+        if (sale.grants() != sale_terms(view, context.chain, sale.asset()).grants &&
+            sale.grants() != sale_terms(view, context.chain, sale.asset(), sale.buyer()).grants) {
             facts = {hex_fact("grants", sale.grants())};
         }
     } else if (changed.value != 0) {
@@ -97,7 +98,7 @@ Verdict check_as_signed(const ReadView& view, const Context& context,
     if (facts.empty()) {
         return kPass;
     }
-    const SaleTerms now = sale_terms(view, sale.asset());
+    const SaleTerms now = sale_terms(view, context.chain, sale.asset());
     return refuse(Code::kSaleChanged, std::move(facts),
                   {hex_fact("content", now.content), hex_fact("grants", now.grants)});
 }

@@ -18,7 +18,8 @@ struct SaleTerms {
         grants;  // changes with every grant, delivery, new content and new licence of a source, and as rights/pledges.h says
 };
 // The asset must exist. With a `buyer`, the terms leave out what was pledged to that buyer alone.
-SaleTerms sale_terms(const ReadView& view, const std::string& code, const std::string& buyer = {});
+SaleTerms sale_terms(const ReadView& view, const Chain& chain, const std::string& code,
+                     const std::string& buyer = {});
 
 // kSaleChanged. `changed` is the buyer's last_unseen_change.
 Verdict check_as_signed(const ReadView& view, const Context& context,

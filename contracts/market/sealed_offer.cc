@@ -105,6 +105,10 @@ bool is_general_without_persons(const ReadView& view, const Context& context,
 
 Verdict check_sealed_offer(const ReadView& view, const Context& context,
                            const wire::ListingRecord& listing, const Bytes& content) {
+    // A bad chunk is proven with the inner states of SHA-256, which cannot lead to an SM3 fingerprint.
+    if (context.chain.suite == Suite::kSm) {
+        return refuse(Code::kNotInSuite, {fact("field", "sealed_content")});
+    }
     const Bytes subject = keys::listing(listing.id());
     if (!is_among_signers(live_statements(view, context.time, {kSealedOfferForm, subject}),
                           listing.seller()) ||

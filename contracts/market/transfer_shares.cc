@@ -100,11 +100,12 @@ Found<std::vector<Portion>> portions_of_transfer(const wire::TransferShares& tra
 }
 
 // The remaining owners keep their own grants, so the buyer must have seen every grant.
-Verdict check_grants_named(const wire::TransferShares& transfer, const ReadView& view) {
+Verdict check_grants_named(const wire::TransferShares& transfer, const Context& context,
+                           const ReadView& view) {
     const std::string& code = transfer.asset();
     const bool is_untouched =
         !exists(view, keys::grants(code)) && !exists(view, keys::revision(code));
-    const SaleTerms now = sale_terms(view, code);
+    const SaleTerms now = sale_terms(view, context.chain, code);
     if (transfer.grants().empty() ? is_untouched : transfer.grants() == now.grants) {
         return kPass;
     }
@@ -119,7 +120,7 @@ Verdict check_shares_of_asset(const wire::TransferShares& transfer, const Contex
     SANQUAN_TRY_PASS(require_owner_signatures(view, context, load_asset(view, code)));
     SANQUAN_TRY_PASS(require_channel_allows(view, context, code, Consideration::kMoney));
     SANQUAN_TRY_PASS(require_no_appeal_possible(view, context, code));
-    return check_grants_named(transfer, view);
+    return check_grants_named(transfer, context, view);
 }
 
 // A consortium forms before it bids, so the company needs no franchise yet.

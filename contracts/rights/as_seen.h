@@ -8,9 +8,10 @@
 namespace sanquan::contracts {
 
 // The digest of ledger/model/asset_as_seen.h for an asset that exists.
-Digest present_as_seen(const ReadView& view, std::string_view code);
+Digest present_as_seen(const ReadView& view, const Chain& chain, std::string_view code);
 
 // Passes when `seen` is empty or is that digest: kCaseChanged.
-Verdict require_as_seen(const ReadView& view, std::string_view code, ByteView seen);
+Verdict require_as_seen(const ReadView& view, const Chain& chain, std::string_view code,
+                        ByteView seen);
 
 }  // namespace sanquan::contracts

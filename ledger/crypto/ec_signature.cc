@@ -34,27 +34,34 @@ bool has_point_form(ByteView point) {
            (point.front() == '\x02' || point.front() == '\x03');
 }
 
+EvpKeyPtr key_without_point(const Curve& curve) {
+    std::string group(curve.group);
+    std::array<OSSL_PARAM, 2> parameters = {
+        OSSL_PARAM_construct_utf8_string(OSSL_PKEY_PARAM_GROUP_NAME, group.data(), 0),
+        OSSL_PARAM_construct_end()};
+    const EvpKeyCtxPtr context(EVP_PKEY_CTX_new_from_name(nullptr, curve.key_type, nullptr));
+    EVP_PKEY* key = nullptr;
+    SANQUAN_ASSERT(
+        context != nullptr && EVP_PKEY_fromdata_init(context.get()) == 1 &&
+        EVP_PKEY_fromdata(context.get(), &key, EVP_PKEY_KEY_PARAMETERS, parameters.data()) == 1);
+    return EvpKeyPtr(key);
+}
+
 // OpenSSL checks that the point lies on the curve.
 Result<EvpKeyPtr> load_point(const Curve& curve, ByteView point) {
     if (!has_point_form(point)) {
         return fail(Code::kKeyInvalid, "expected a SEC 1 point of 33 or 65 bytes");
     }
-    std::string group(curve.group);
-    Bytes octets(point);
-    const std::array<OSSL_PARAM, 3> parameters = {
-        OSSL_PARAM_construct_utf8_string(OSSL_PKEY_PARAM_GROUP_NAME, group.data(), 0),
-        OSSL_PARAM_construct_octet_string(OSSL_PKEY_PARAM_PUB_KEY, octets.data(), octets.size()),
-        OSSL_PARAM_construct_end()};
-    const EvpKeyCtxPtr context(EVP_PKEY_CTX_new_from_name(nullptr, curve.key_type, nullptr));
-    SANQUAN_ASSERT(context != nullptr);
-    EVP_PKEY* key = nullptr;
-    if (EVP_PKEY_fromdata_init(context.get()) != 1 ||
-        EVP_PKEY_fromdata(context.get(), &key, EVP_PKEY_PUBLIC_KEY,
-                          const_cast<OSSL_PARAM*>(parameters.data())) != 1) {
+    // Setting a curve up costs a tenth of an SM2 verification, and copying one a sixth of that.
+    thread_local const EvpKeyPtr p256 = key_without_point(kP256);
+    thread_local const EvpKeyPtr sm2 = key_without_point(kSm2Curve);
+    EvpKeyPtr key(EVP_PKEY_dup(&curve == &kSm2Curve ? sm2.get() : p256.get()));
+    SANQUAN_ASSERT(key != nullptr);
+    if (EVP_PKEY_set1_encoded_public_key(key.get(), as_octets(point), point.size()) != 1) {
         ERR_clear_error();
         return fail(Code::kKeyInvalid, "not a point of the curve");
     }
-    return EvpKeyPtr(key);
+    return key;
 }
 
 Status verify_der(const Curve& curve, ByteView point, ByteView message, ByteView signature,

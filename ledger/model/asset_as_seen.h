@@ -3,13 +3,13 @@
 
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/state_asset.pb.h"
-#include "ledger/crypto/digest.h"
+#include "ledger/model/chain.h"
 
 namespace sanquan {
 
 // Covers what the asset is and whose it is. Status, stage and reviews are left out, so that offices can decide side by side.
-inline Digest asset_as_seen(const wire::AssetRecord& asset, const wire::Dataset& dataset,
-                            const wire::Text& description) {
+inline Digest asset_as_seen(const Chain& chain, const wire::AssetRecord& asset,
+                            const wire::Dataset& dataset, const wire::Text& description) {
     wire::AssetRecord facts;
     facts.set_level(asset.level());
     facts.set_source_class(asset.source_class());
@@ -19,11 +19,11 @@ inline Digest asset_as_seen(const wire::AssetRecord& asset, const wire::Dataset&
     facts.set_content(asset.content());
     facts.set_responsible_officer(asset.responsible_officer());
     facts.set_processings(asset.processings());
-    const auto digest_of = [](const auto& part) {
-        return hash(HashAlgorithm::kSha256, {encode(part)});
+    const auto digest_of = [&](const auto& part) {
+        return hash(chain.content_hash(), {encode(part)});
     };
-    return hash(HashAlgorithm::kSha256, {digest_of(facts).view(), digest_of(dataset).view(),
-                                         digest_of(description).view()});
+    return hash(chain.content_hash(), {digest_of(facts).view(), digest_of(dataset).view(),
+                                       digest_of(description).view()});
 }
 
 }  // namespace sanquan

@@ -94,6 +94,7 @@ Result<Genesis> decode_genesis(ByteView file) {
     genesis.bytes = Bytes(file);
     genesis.chain.hash = algorithm_of(genesis.message.hash());
     genesis.chain.profile = profile_of(genesis.message.profile());
+    genesis.chain.suite = suite_of(genesis.message);
     genesis.chain.id = head_digest(genesis.chain.hash, genesis_head(genesis));
     return genesis;
 }

@@ -10,6 +10,7 @@
 #include "ledger/model/asset_code.h"
 #include "ledger/model/organisation_id.h"
 #include "ledger/model/state_keys.h"
+#include "ledger/model/suite.h"
 #include "ledger/model/wire_keys.h"
 
 namespace sanquan {
@@ -97,6 +98,20 @@ Status check_algorithms(const wire::Genesis& genesis) {
                           "key_algorithms", "known ones, strictly ascending"));
     }
     return {};
+}
+
+// The suite's parameter promises that no other algorithm is in use.
+Status check_suite(const wire::Genesis& genesis) {
+    const auto value = genesis_parameter(genesis, kSmSuiteParameter);
+    if (!value) {
+        return {};
+    }
+    const bool is_sm_alone = genesis.hash() == wire::SM3 && genesis.key_algorithms_size() == 1 &&
+                             genesis.key_algorithms(0) == wire::SM2;
+    const bool has_suites =
+        genesis_parameter(genesis, kRulesParameter).value_or(kFirstRules) >= kFirstRulesWithSuites;
+    return check(*value == 1 && is_sm_alone && has_suites, std::string(kSmSuiteParameter),
+                 "1, with the hash SM3, SM2 keys alone, and rules version 3 or later");
 }
 
 // A key that the chain admits and that no other entry uses.
@@ -286,9 +301,24 @@ Status check_code_lists(const wire::Genesis& genesis) {
 
 }  // namespace
 
+std::optional<std::uint64_t> genesis_parameter(const wire::Genesis& genesis,
+                                               std::string_view name) {
+    for (const auto& entry : genesis.parameters()) {
+        if (entry.name() == name) {
+            return entry.value();
+        }
+    }
+    return std::nullopt;
+}
+
+Suite suite_of(const wire::Genesis& genesis) {
+    return genesis_parameter(genesis, kSmSuiteParameter) ? Suite::kSm : Suite::kStandard;
+}
+
 Status check_genesis(const wire::Genesis& genesis) {
     SANQUAN_TRY(check_frame(genesis));
     SANQUAN_TRY(check_algorithms(genesis));
+    SANQUAN_TRY(check_suite(genesis));
     SANQUAN_TRY(check_code_lists(genesis));
     std::set<KeyId> used_keys;
     SANQUAN_TRY(check_organisations(genesis, used_keys));

@@ -6,7 +6,7 @@
 
 #include "ledger/base/amount.h"
 #include "ledger/codec/calls.pb.h"
-#include "ledger/crypto/digest.h"
+#include "ledger/model/chain.h"
 
 namespace sanquan {
 
@@ -22,9 +22,9 @@ inline Bytes pass_message(const ChainId& chain, ByteView meter, ByteView tls_key
 }
 
 // The registered content of an API, which has no file. With the seller in it, no two sellers' APIs count as copies.
-inline Bytes api_fingerprint(ByteView seller, ByteView name) {
+inline Bytes api_fingerprint(const Chain& chain, ByteView seller, ByteView name) {
     using namespace std::string_view_literals;
-    return hash(HashAlgorithm::kSha256, {"sanquan/api/v1\0"sv, seller, "\n", name}).bytes();
+    return hash(chain.content_hash(), {"sanquan/api/v1\0"sv, seller, "\n", name}).bytes();
 }
 
 // The price of a meter's first `calls` calls, rounded up to a minor unit; kAmountOverflow.

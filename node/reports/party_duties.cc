@@ -41,7 +41,7 @@ void add_draft(Agenda& agenda, const std::string& id, const wire::DraftRecord& d
               id,
               {},
               terms.expires_ms(),
-              hash(HashAlgorithm::kSha256, {draft.draft()}).hex()};
+              hash(agenda.source.context.chain.content_hash(), {draft.draft()}).hex()};
     // One price would misstate a draft with several operations.
     if (terms.operations_size() == 1) {
         const wire::Money& price = terms.operations(0).trade_ownership().price();

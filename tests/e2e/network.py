@@ -206,13 +206,16 @@ class Load:
 class Network:
     """A network in a directory of its own, which goes at the end unless KEEP_E2E is set."""
 
+    suite = ""  # lets a case run on another suite than it was written for
+
     def __init__(self, bin_dir, validators=4, kind="production", hashes="sha256", flags=()):
         self.bin_dir = pathlib.Path(bin_dir)
         self.directory = pathlib.Path(tempfile.mkdtemp(prefix="sanquan-e2e-"))
         self.root = self.directory / "net"
         ports = free_ports(2 * (validators + 1))  # with the audit node
-        self.cli("network", "create", "--dir", str(self.root), "--validators", str(validators), "--kind", kind,
-                 "--hash", hashes, "--base-port", str(ports[0]), *flags, profile=False)
+        algorithms = () if "--suite" in flags else ("--suite", self.suite) if self.suite else ("--hash", hashes)
+        shape = () if "--plan" in flags else ("--validators", str(validators), "--kind", kind, *algorithms)
+        self.cli("network", "create", "--dir", str(self.root), *shape, "--base-port", str(ports[0]), *flags, profile=False)
         folders = sorted(path for path in (self.root / "nodes").iterdir() if path.is_dir())
         nodes = [Node(self.bin_dir / "sanquan-node", folder) for folder in folders]
         self.validators = [node for node in nodes if node.config["role"] == "validator"]

@@ -25,9 +25,9 @@ Word = str | pathlib.Path
 class Trade:
     """Commands run in the folder of the organisation that they name, with `--as` added."""
 
-    def __init__(self, bin_dir: Word, validators: int = 1, strict: bool = True) -> None:
-        flags = ("--strict", "--policy", "yunnan") if strict else ()
-        self.network = Network(pathlib.Path(bin_dir).resolve(), validators, "demo", flags=flags)
+    def __init__(self, bin_dir: Word, validators: int = 1, strict: bool = True, suite: str = "", plan: Word = "") -> None:
+        flags = (*(("--strict", "--policy", "yunnan") if strict else ()), *(("--suite", suite) if suite else ()))
+        self.network = Network(pathlib.Path(bin_dir).resolve(), validators, "demo", flags=("--plan", str(plan)) if plan else flags)
         self.program = self.network.bin_dir / "sanquan"
         self.services: list[Service] = []
         self.children: list[subprocess.Popen[bytes]] = []

@@ -113,7 +113,7 @@ void Board::seal_sale(wire::Operation& operation) const {
     if (code.empty() || asset(code).owners().empty()) {
         return;
     }
-    const Bytes grants = contracts::sale_terms(world_.state(), code).grants;
+    const Bytes grants = contracts::sale_terms(world_.state(), world_.chain(), code).grants;
     operation.has_trade_ownership() ? operation.mutable_trade_ownership()->set_grants(grants)
                                     : operation.mutable_transfer_shares()->set_grants(grants);
 }

@@ -245,6 +245,7 @@ class CaseSession {
     }
 
     Status make_decisions() {
+        SANQUAN_TRY_ASSIGN(const Chain chain, context_.chain());
         const RulesVersion rules = answered_.empty() ? client::kRulesUnknown : ledger_.rules();
         const bool names_seen = rules == client::kRulesUnknown || rules >= kRulesWithSeen;
         Progress progress(context_, context_.say("keeping the evidence", "正在保存依据"));
@@ -253,7 +254,7 @@ class CaseSession {
             Decision decision{
                 one->subject, case_heading(context_, *one), refuses ? "refused" : "approved",
                 refuses ? context_.say("Refused", "已拒绝") : context_.say("Approved", "已批准"),
-                decision_operations(*one, answer, until_, names_seen)};
+                decision_operations(chain, *one, answer, until_, names_seen)};
             Bytes digest;
             for (wire::Operation& operation : decision.operations) {
                 std::string* field = evidence_field(operation);

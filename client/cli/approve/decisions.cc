@@ -22,12 +22,13 @@ bool is_open_registration(const OfficeCase& one) {
     return (one.needs_grading || one.needs_certificate) && one.asset.certificate().empty();
 }
 
-std::vector<wire::Operation> asset_operations(const OfficeCase& one, const OfficerAnswer& answer,
-                                              TimeMs until, bool names_seen) {
+std::vector<wire::Operation> asset_operations(const Chain& chain, const OfficeCase& one,
+                                              const OfficerAnswer& answer, TimeMs until,
+                                              bool names_seen) {
     std::vector<wire::Operation> operations;
     wire::AssetRecord asset = one.asset;
     const auto seen = [&] {
-        return names_seen ? Bytes(asset_as_seen(asset, one.dataset, one.description).view())
+        return names_seen ? Bytes(asset_as_seen(chain, asset, one.dataset, one.description).view())
                           : Bytes();
     };
     const bool approves = answer.choice == Choice::kApprove;
@@ -114,8 +115,9 @@ Status check_answer_fits(const Context& context, const OfficeCase& one,
     return problem == nullptr ? Status() : fail(Code::kBadRequest, one.subject + ": " + problem);
 }
 
-std::vector<wire::Operation> decision_operations(const OfficeCase& one, const OfficerAnswer& answer,
-                                                 TimeMs until, bool names_seen) {
+std::vector<wire::Operation> decision_operations(const Chain& chain, const OfficeCase& one,
+                                                 const OfficerAnswer& answer, TimeMs until,
+                                                 bool names_seen) {
     wire::Operation operation;
     const bool approves = answer.choice == Choice::kApprove;
     if (one.is_listing()) {
@@ -124,7 +126,8 @@ std::vector<wire::Operation> decision_operations(const OfficeCase& one, const Of
         change.set_change(approves ? wire::APPROVE : wire::DELIST);
         change.set_reason(answer.reason);
         if (names_seen) {
-            change.set_seen(Bytes(asset_as_seen(one.asset, one.dataset, one.description).view()));
+            change.set_seen(
+                Bytes(asset_as_seen(chain, one.asset, one.dataset, one.description).view()));
         }
     } else if (!approves && is_open_registration(one)) {
         auto& ruling = *operation.mutable_change_asset_status();
@@ -132,7 +135,7 @@ std::vector<wire::Operation> decision_operations(const OfficeCase& one, const Of
         ruling.set_change(wire::REFUSE);
         ruling.set_reason(answer.reason);
     } else {
-        return asset_operations(one, answer, until, names_seen);
+        return asset_operations(chain, one, answer, until, names_seen);
     }
     return {operation};
 }

@@ -17,8 +17,9 @@ Status check_answer_fits(const Context& context, const OfficeCase& one,
                          const OfficerAnswer& answer);
 
 // For kApprove or kRefuse, without their evidence. With `names_seen`, the ledger refuses them if the asset has changed.
-std::vector<wire::Operation> decision_operations(const OfficeCase& one, const OfficerAnswer& answer,
-                                                 TimeMs until, bool names_seen);
+std::vector<wire::Operation> decision_operations(const Chain& chain, const OfficeCase& one,
+                                                 const OfficerAnswer& answer, TimeMs until,
+                                                 bool names_seen);
 
 // The operation's field for evidence; nullptr if it has none.
 std::string* evidence_field(wire::Operation& operation);

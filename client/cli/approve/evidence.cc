@@ -77,7 +77,8 @@ Result<Bytes> EvidenceKeeper::keep_file() {
 }
 
 Result<Bytes> EvidenceKeeper::keep_text(const std::string& text) {
-    const Digest digest = hash(HashAlgorithm::kSha256, {text});
+    SANQUAN_TRY_ASSIGN(const Chain chain, context_->chain());
+    const Digest digest = hash(chain.content_hash(), {text});
     last_file_ = flags_.folder / (digest.hex() + ".txt");
     if (const Status kept = replace_file(last_file_, text); !kept) {
         return evidence_not_kept(*context_, flags_.folder, kept.error().context);

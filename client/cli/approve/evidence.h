@@ -1,4 +1,4 @@
-// The evidence of an office's decisions. The ledger gets its SHA-256, and a folder keeps the bytes under that name.
+// The evidence of an office's decisions. The ledger gets its digest, and a folder keeps the bytes under that name.
 #pragma once
 
 #include <filesystem>

@@ -119,7 +119,8 @@ std::string OfficeCase::name() const {
         owed.append(step.get_string().c_str()).push_back('\0');
     }
     const Digest terms = hash(HashAlgorithm::kSha256, {encode(listing)});
-    const Digest seen = asset_as_seen(asset, dataset, description);
+    // The mark is only a name, so it is the same under every suite.
+    const Digest seen = asset_as_seen(Chain(), asset, dataset, description);
     const Digest mark = hash(HashAlgorithm::kSha256, {seen.view(), terms.view(), owed});
     return subject + '@' + mark.hex().substr(0, kMarkDigits);
 }

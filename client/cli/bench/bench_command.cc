@@ -1,8 +1,8 @@
 // `sanquan bench`: load through the public API, each figure beside its ceiling measured in the same
 // run.
 //
-// Two cores share all n nodes (docs/PERFORMANCE.md). Ceiling for signed transactions: L = 2V / n, where V is how many Ed25519
-// signatures one core of this machine verifies a second. Ceiling for operations in batches: what two cores could execute n
+// Two cores share all n nodes (docs/PERFORMANCE.md). Ceiling for signed transactions: L = 2V / n, where V is how many of the
+// network's signatures one core of this machine verifies a second. Ceiling for operations in batches: what two cores could execute n
 // times over, by the processor time that the nodes report for this very load, and verify.
 #include <algorithm>
 #include <boost/json/array.hpp>
@@ -12,6 +12,7 @@
 #include "client/cli/bench/bench_world.h"
 #include "client/cli/queries/node_status.h"
 #include "client/cli/shell/command.h"
+#include "ledger/model/suite.h"
 
 namespace sanquan::cli {
 namespace {
@@ -295,7 +296,10 @@ Status bench(Context& context, const BenchFlags& flags) {
     }
     progress.update(context.say("waiting for idle nodes", "等待节点空闲"));
     wait_until_idle(all_nodes);
-    Report report(context, flags, verifying, signature_ceiling(flags.cores), signature_ceiling(1));
+    SANQUAN_TRY_ASSIGN(const Chain chain, context.chain());
+    const KeyAlgorithm algorithm = key_algorithm(chain.suite);
+    Report report(context, flags, verifying, signature_ceiling(algorithm, flags.cores),
+                  signature_ceiling(algorithm, 1));
     if (flags.has("latency")) {
         progress.update(context.say("latency", "时延"));
         SANQUAN_TRY(measure_latency(context, flags, *world, report));

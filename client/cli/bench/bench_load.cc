@@ -253,8 +253,8 @@ double sync_milliseconds(const std::filesystem::path& folder) {
     return times.size() == kSyncs ? times[kSyncs / 2] : 0;
 }
 
-double signature_ceiling(unsigned cores) {
-    const auto key = SigningKey::generate(KeyAlgorithm::kEd25519);
+double signature_ceiling(KeyAlgorithm algorithm, unsigned cores) {
+    const auto key = SigningKey::generate(algorithm);
     const Bytes message = random_bytes(300);
     const Bytes signature = key.sign(message);
     const auto start = Clock::now();

@@ -85,7 +85,7 @@ Result<ExecutionWork> execution_work(const std::vector<client::NodeAddress>& nod
 
 // Signatures of 300-byte messages that so many cores verify a second, each of them, all at work at once for half a
 // second: a core alone is faster than one beside busy ones, and a network under load keeps all of them busy.
-double signature_ceiling(unsigned cores);
+double signature_ceiling(KeyAlgorithm algorithm, unsigned cores);
 
 // The median of 200 syncs of 4 KiB in `folder`, in milliseconds; 0 when nothing can be written there.
 double sync_milliseconds(const std::filesystem::path& folder);

@@ -44,6 +44,7 @@ class Buyer {
 
     [[nodiscard]] Context& context() const { return *context_; }
     [[nodiscard]] const std::string& id() const { return id_; }
+    [[nodiscard]] const Chain& chain() const { return chain_; }
     [[nodiscard]] const ChainId& chain_id() const { return chain_.id; }
     [[nodiscard]] std::chrono::milliseconds patience() const { return patience_; }
     client::LedgerClient& ledger() { return ledger_; }

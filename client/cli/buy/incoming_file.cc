@@ -71,8 +71,9 @@ void sync_folder_of(const fs::path& file) {
     }
 }
 
-IncomingFile::IncomingFile(const Context& context, fs::path path, std::uint64_t size_max)
-    : context_(context), path_(std::move(path)), size_max_(size_max) {}
+IncomingFile::IncomingFile(const Context& context, HashAlgorithm algorithm, fs::path path,
+                           std::uint64_t size_max)
+    : context_(context), algorithm_(algorithm), path_(std::move(path)), size_max_(size_max) {}
 
 Result<std::unique_ptr<IncomingFile>> IncomingFile::open(const Context& context,
                                                          const fs::path& path,
@@ -85,7 +86,8 @@ Result<std::unique_ptr<IncomingFile>> IncomingFile::open(const Context& context,
                     context.say("-o needs the name of a file, not a folder, a device or a pipe",
                                 "-o 须为文件名，不能是目录、设备或管道"));
     }
-    auto file = std::make_unique<IncomingFile>(context, path, size_max);
+    SANQUAN_TRY_ASSIGN(const Chain chain, context.chain());
+    auto file = std::make_unique<IncomingFile>(context, chain.content_hash(), path, size_max);
     SANQUAN_TRY(file->lock());
     file->load_note();
     file->part_ = ::open(file->beside(".part").c_str(), kOpenFlags, kOpenMode);
@@ -191,7 +193,7 @@ Status IncomingFile::note_use(const std::string& grant, const std::string& refer
 }
 
 void IncomingFile::start_hash() {
-    digest_ = RunningDigest(shape_ ? shape_->salt : Bytes());
+    digest_ = RunningDigest(algorithm_, shape_ ? shape_->salt : Bytes());
     received_ = 0;
 }
 

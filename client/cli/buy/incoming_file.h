@@ -28,7 +28,8 @@ class IncomingFile final : public Receiver {
     static Result<std::unique_ptr<IncomingFile>> open(const Context& context,
                                                       const std::filesystem::path& path,
                                                       std::uint64_t size_max);
-    IncomingFile(const Context& context, std::filesystem::path path, std::uint64_t size_max);
+    IncomingFile(const Context& context, HashAlgorithm algorithm, std::filesystem::path path,
+                 std::uint64_t size_max);
     // Leaves its two files behind only if there is something to resume.
     ~IncomingFile() override;
     IncomingFile(const IncomingFile&) = delete;
@@ -77,6 +78,7 @@ class IncomingFile final : public Receiver {
     Status move_part(const std::string& name);
 
     const Context& context_;
+    HashAlgorithm algorithm_;
     std::filesystem::path path_;
     std::uint64_t size_max_;
     int note_ = -1;
@@ -87,7 +89,7 @@ class IncomingFile final : public Receiver {
     std::string use_;
     std::optional<Bytes> present_;  // the fingerprint of FILE
     std::uint64_t received_ = 0;
-    RunningDigest digest_;
+    RunningDigest digest_{algorithm_};
 };
 
 }  // namespace sanquan::cli::buy

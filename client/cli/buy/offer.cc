@@ -112,7 +112,13 @@ Result<wire::PlaceOrder> make_order(Context& context, const PurchaseFlags& flags
     order.set_listing(flags.listing);
     order.set_purpose(purpose);
     if (flags.sealed) {
-        if (const std::string code = member_text(offer.about, "sealed"); code != "OK") {
+        const std::string code = member_text(offer.about, "sealed");
+        if (code == text(Code::kNotInSuite)) {
+            return fail(Code::kNotInSuite,
+                        context.say("sealed delivery uses SHA-256 and AES; leave out --sealed",
+                                    "密封交付使用 SHA-256 和 AES；请去掉 --sealed"));
+        }
+        if (code != "OK") {
             return fail(find_code(code).value_or(Code::kSealedNotOffered),
                         context.say("nothing was ordered", "未下单"));
         }

@@ -332,7 +332,7 @@ class Purchase {
                 return from_hex(digest);
             }
         }
-        return Bytes(hash(HashAlgorithm::kSha256, {reason}).view());
+        return Bytes(hash(buyer_.chain().content_hash(), {reason}).view());
     }
 
     Status complain(const std::string& reason) {

@@ -195,7 +195,8 @@ Result<std::uint64_t> Account::load_uses_left(const buy::Order& order) {
 // All or nothing, so that a licence under which no meter can open is neither accepted nor paid.
 Result<std::string> Account::open_meter(const buy::Order& order, Amount money) {
     SANQUAN_TRY_ASSIGN(const std::uint64_t uses_left, load_uses_left(order));
-    SANQUAN_TRY_ASSIGN(const SigningKey key, books_.key_of_meter(books_.number + 1));
+    SANQUAN_TRY_ASSIGN(const SigningKey key,
+                       books_.key_of_meter(buyer_.chain(), books_.number + 1));
     std::vector<wire::Operation> operations = settling_operations(order);
     wire::OpenMeter& meter = *operations.emplace_back().mutable_open_meter();
     meter.set_reference(books_.reference_of_meter(books_.number + 1));
@@ -261,7 +262,7 @@ Account::Current Account::describe() {
     client::Download what;
     what.seller = listing_.offer.seller;
     SANQUAN_TRY_ASSIGN(const buy::DownloadPlan plan, buyer_.plan_download(what));
-    SANQUAN_TRY_ASSIGN(SigningKey key, books_.key_of_meter(books_.number));
+    SANQUAN_TRY_ASSIGN(SigningKey key, books_.key_of_meter(buyer_.chain(), books_.number));
     Bytes pass = key.sign(pass_message(plan.chain, meter.id, plan.service.tls_key));
     return std::make_shared<const CallMeter>(
         CallMeter{books_.number, meter.id, member_text(meter.shown, "order"),

@@ -10,8 +10,10 @@
 #include "client/cli/shell/write_file.h"
 #include "client/lib/download_request.h"
 #include "ledger/codec/strict_json.h"
+#include "ledger/crypto/derived_key.h"
 #include "ledger/crypto/digest.h"
 #include "ledger/crypto/random.h"
+#include "ledger/model/suite.h"
 
 namespace sanquan::cli::call {
 namespace {
@@ -21,8 +23,8 @@ constexpr std::size_t kBooksBytesMax = 4U << 20U;
 constexpr std::size_t kSecretBytes = 32;
 constexpr std::size_t kReferenceDigits = 24;
 
-Bytes derive(const Books& books, ByteView what, std::uint64_t which) {
-    return hash(HashAlgorithm::kSha256, {books.secret, what, std::to_string(which)}).bytes();
+Bytes derive(HashAlgorithm algorithm, const Books& books, ByteView what, std::uint64_t which) {
+    return hash(algorithm, {books.secret, what, std::to_string(which)}).bytes();
 }
 
 Result<Books> parse_books(const Bytes& text) {
@@ -66,11 +68,13 @@ Amount Books::left_after(Amount more) const {
 }
 
 std::string Books::reference_of_meter(std::uint64_t which) const {
-    return "call-" + to_hex(derive(*this, "reference", which)).substr(0, kReferenceDigits);
+    return "call-" + to_hex(derive(HashAlgorithm::kSha256, *this, "reference", which))
+                         .substr(0, kReferenceDigits);
 }
 
-Result<SigningKey> Books::key_of_meter(std::uint64_t which) const {
-    return SigningKey::from_seed(derive(*this, "key", which));
+Result<SigningKey> Books::key_of_meter(const Chain& chain, std::uint64_t which) const {
+    return derive_key(key_algorithm(chain.suite),
+                      derive(chain.content_hash(), *this, "key", which));
 }
 
 std::filesystem::path calls_folder(const Context& context, const std::string& buyer) {

@@ -34,7 +34,7 @@ struct Books {
     [[nodiscard]] Result<Amount> committed() const;
     // Both follow from the secret, so a command that is killed while it opens a meter finds that meter again.
     [[nodiscard]] std::string reference_of_meter(std::uint64_t which) const;
-    [[nodiscard]] Result<SigningKey> key_of_meter(std::uint64_t which) const;
+    [[nodiscard]] Result<SigningKey> key_of_meter(const Chain& chain, std::uint64_t which) const;
 };
 
 // The folder of all of a buyer's listings, and that of one. Neither is created.

@@ -189,7 +189,10 @@ Status load_records(const CatalogueImport& job) {
         return {};
     };
     await_input_of(job.flags.harvest.files);
-    SANQUAN_TRY_ASSIGN(job.catalogue.harvest, harvest_catalogue(job.flags.harvest, take));
+    SANQUAN_TRY_ASSIGN(const Chain chain, job.context.chain());
+    HarvestOptions options = job.flags.harvest;
+    options.hash = chain.content_hash();
+    SANQUAN_TRY_ASSIGN(job.catalogue.harvest, harvest_catalogue(options, take));
     return {};
 }
 

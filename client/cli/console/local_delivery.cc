@@ -91,8 +91,9 @@ Result<boost::json::object> LocalDelivery::perform(const BrowserRequest& request
         return fail(Code::kBadRequest, "a seller has start, keys, files and samples");
     }
     SANQUAN_TRY_ASSIGN(const auto folder, service_folder(context_, words[0]));
+    SANQUAN_TRY_ASSIGN(const Chain chain, context_.chain());
     if (words[1] == "samples") {
-        SANQUAN_TRY(save_sample(folder, words[2], request.body));
+        SANQUAN_TRY(save_sample(folder, chain.content_hash(), words[2], request.body));
         return boost::json::object();
     }
     const auto size = parse_whole<std::uint64_t>(words[4]);
@@ -100,7 +101,8 @@ Result<boost::json::object> LocalDelivery::perform(const BrowserRequest& request
     if (!size || !offset) {
         return fail(Code::kBadRequest, "size and offset are numbers of bytes");
     }
-    SANQUAN_TRY(save_upload_piece(folder, {words[2], words[3], *size, *offset, request.body}));
+    SANQUAN_TRY(save_upload_piece(folder, chain.content_hash(),
+                                  {words[2], words[3], *size, *offset, request.body}));
     return boost::json::object();
 }
 

@@ -28,11 +28,11 @@ Status append_upload(const std::filesystem::path& part, const UploadPiece& piece
     return stream ? Status() : fail(Code::kIo, "cannot write the file: " + last_system_error());
 }
 
-Status check_upload(const std::filesystem::path& folder, const std::filesystem::path& part,
-                    const std::string& content) {
+Status check_upload(const std::filesystem::path& folder, HashAlgorithm algorithm,
+                    const std::filesystem::path& part, const std::string& content) {
     SANQUAN_TRY_ASSIGN(const auto source, open_local_source(part));
-    SANQUAN_TRY_ASSIGN(const auto found,
-                       load_fingerprint(folder, *source, {}, [](std::uint64_t) { return true; }));
+    SANQUAN_TRY_ASSIGN(const auto found, load_fingerprint(folder, algorithm, *source, {},
+                                                          [](std::uint64_t) { return true; }));
     if (found != content) {
         return fail(Code::kWrongContent, "the file changed while it was read");
     }
@@ -42,7 +42,8 @@ Status check_upload(const std::filesystem::path& folder, const std::filesystem::
 
 }  // namespace
 
-Status save_upload_piece(const std::filesystem::path& folder, const UploadPiece& piece) {
+Status save_upload_piece(const std::filesystem::path& folder, HashAlgorithm algorithm,
+                         const UploadPiece& piece) {
     if (!is_plain_code(piece.asset) ||
         from_hex(piece.content).value_or(Bytes()).size() != kDigestBytes || piece.bytes.empty() ||
         piece.offset > piece.size || piece.bytes.size() > piece.size - piece.offset) {
@@ -58,7 +59,7 @@ Status save_upload_piece(const std::filesystem::path& folder, const UploadPiece&
         return {};
     }
     std::error_code error;
-    if (Status checked = check_upload(folder, part, piece.content); !checked) {
+    if (Status checked = check_upload(folder, algorithm, part, piece.content); !checked) {
         std::filesystem::remove(part, error);
         return checked;
     }

@@ -7,12 +7,13 @@
 
 #include "ledger/base/bytes.h"
 #include "ledger/base/result.h"
+#include "ledger/crypto/digest.h"
 
 namespace sanquan::cli {
 
 struct UploadPiece {
     std::string asset;
-    std::string content;  // the whole file's SHA-256, hexadecimal
+    std::string content;  // the whole file's fingerprint, hexadecimal
     std::uint64_t size = 0;
     std::uint64_t offset = 0;
     ByteView bytes;
@@ -20,6 +21,7 @@ struct UploadPiece {
 
 // Pieces come in order, and offset 0 starts anew. The last one has the file checked and listed for `sanquan serve`.
 // kBadRequest, kWrongContent, kIo.
-Status save_upload_piece(const std::filesystem::path& folder, const UploadPiece& piece);
+Status save_upload_piece(const std::filesystem::path& folder, HashAlgorithm algorithm,
+                         const UploadPiece& piece);
 
 }  // namespace sanquan::cli

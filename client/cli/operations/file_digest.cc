@@ -25,9 +25,15 @@ Result<Bytes> parse_salt(const std::string& hex) {
 
 Result<std::string> load_file_digest(const Context& context, const std::string& path,
                                      ByteView salt) {
+    SANQUAN_TRY_ASSIGN(const Chain chain, context.chain());
+    return load_file_digest(context, chain.content_hash(), path, salt);
+}
+
+Result<std::string> load_file_digest(const Context& context, HashAlgorithm algorithm,
+                                     const std::string& path, ByteView salt) {
     constexpr std::streamsize kMebibyte = 1'048'576;
     constexpr std::chrono::seconds kProgressInterval{2};
-    RunningDigest hasher(salt);
+    RunningDigest hasher(algorithm, salt);
     std::ifstream file(path, std::ios::binary);
     std::vector<char> chunk(kMebibyte);
     auto reported = std::chrono::steady_clock::now();

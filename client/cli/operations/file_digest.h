@@ -12,8 +12,11 @@ namespace sanquan::cli {
 // The bytes of --salt; kBadRequest.
 Result<Bytes> parse_salt(const std::string& hex);
 
-// SHA-256 of the salt and a file of any size, hexadecimal, with progress on standard error when it takes long; kIo.
+// The network's digest of the salt and a file of any size, hexadecimal, with progress on standard error when it takes long; kIo.
 Result<std::string> load_file_digest(const Context& context, const std::string& path,
                                      ByteView salt = {});
+// The same without a profile.
+Result<std::string> load_file_digest(const Context& context, HashAlgorithm algorithm,
+                                     const std::string& path, ByteView salt);
 
 }  // namespace sanquan::cli

@@ -151,7 +151,8 @@ void add_raw_commands(Subcommand& app, Context& context) {
         ->required();
     command
         ->add_option("--proposal", flags->proposal,
-                     context.say("SHA-256 of the bid documents", "投标文件的 SHA-256"))
+                     context.say("SHA-256 (SM suite: SM3) of the bid documents",
+                                 "投标文件的 SHA-256（国密套件为 SM3）"))
         ->required();
     command->add_option(
         "--salt", flags->salt,

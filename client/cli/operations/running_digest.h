@@ -1,4 +1,4 @@
-// SHA-256 of a salt and of bytes that arrive piece by piece: a file's fingerprint. One thread at a time.
+// The digest of a salt and of bytes that arrive piece by piece: a file's fingerprint. One thread at a time.
 #pragma once
 
 #include <openssl/evp.h>
@@ -7,15 +7,15 @@
 
 #include "ledger/base/assert.h"
 #include "ledger/base/bytes.h"
-#include "ledger/base/ids.h"
+#include "ledger/crypto/digest.h"
 
 namespace sanquan::cli {
 
 class RunningDigest {
   public:
-    explicit RunningDigest(ByteView salt = {}) {
-        SANQUAN_ASSERT(state_ != nullptr &&
-                       EVP_DigestInit_ex(state_.get(), EVP_sha256(), nullptr) == 1);
+    explicit RunningDigest(HashAlgorithm algorithm, ByteView salt = {}) {
+        const EVP_MD* kind = algorithm == HashAlgorithm::kSm3 ? EVP_sm3() : EVP_sha256();
+        SANQUAN_ASSERT(state_ != nullptr && EVP_DigestInit_ex(state_.get(), kind, nullptr) == 1);
         add(salt);
     }
 

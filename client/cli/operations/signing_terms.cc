@@ -265,8 +265,9 @@ std::string SigningTerms::text_of(const wire::SignDraft& signature) {
                             : nullptr;
     wire::Operation drafted;
     // The digest keeps a node from showing other terms than those that are signed.
-    if (terms == nullptr || !from_json(*terms, *drafted.mutable_submit_draft()) ||
-        hash(HashAlgorithm::kSha256, {encode(drafted.submit_draft())}).view() !=
+    const auto chain = context_.chain();
+    if (terms == nullptr || !chain || !from_json(*terms, *drafted.mutable_submit_draft()) ||
+        hash(chain->content_hash(), {encode(drafted.submit_draft())}).view() !=
             signature.content()) {
         return term_line(context_.say("draft not checked; run sanquan draft show {0}",
                                       "未核对待签文件；请执行 sanquan draft show {0}",

@@ -143,14 +143,14 @@ void add_statement_flags(Subcommand* command, const Context& context, AttestFlag
     command->add_option("--set", flags.values,
                         context.say("FIELD=VALUE; `sanquan forms show FORM` lists the fields",
                                     "字段=值；字段见 `sanquan forms show 表单`"));
-    auto* evidence =
-        command->add_option("--evidence", flags.evidence,
-                            context.say("SHA-256 of the report or other evidence, hexadecimal",
-                                        "报告等证据的 SHA-256，十六进制"));
+    auto* evidence = command->add_option(
+        "--evidence", flags.evidence,
+        context.say("SHA-256 (SM suite: SM3) of the report or other evidence, hexadecimal",
+                    "报告等证据的 SHA-256（国密套件为 SM3），十六进制"));
     command
-        ->add_option("--file", flags.file,
-                     context.say("The evidence itself; only its SHA-256 is sent",
-                                 "证据文件；只发送其 SHA-256"))
+        ->add_option(
+            "--file", flags.file,
+            context.say("The evidence itself; only its digest is sent", "证据文件；只发送其摘要"))
         ->excludes(evidence);
     command->add_option(
         "--until", flags.until,

@@ -1,6 +1,7 @@
-// `sanquan commitment`: SHA-256(salt || data). Without a salt, anybody could find a name or an identity number by guessing.
+// `sanquan commitment`: the digest of salt || data. Without a salt, anybody could find a name or an identity number by guessing.
 #include <algorithm>
 #include <cctype>
+#include <filesystem>
 #include <memory>
 #include <string>
 
@@ -8,6 +9,7 @@
 #include "client/cli/policy/commands.h"
 #include "ledger/crypto/digest.h"
 #include "ledger/crypto/random.h"
+#include "ledger/model/suite.h"
 
 namespace sanquan::cli {
 namespace {
@@ -19,7 +21,21 @@ struct CommitmentFlags {
     std::string file;
     std::string salt;
     std::string expected;
+    std::string suite;
 };
+
+// The command also works where there is no profile.
+Result<HashAlgorithm> commitment_hash(const Context& context, const CommitmentFlags& flags) {
+    Chain chain;
+    std::error_code ignored;
+    if (const auto suite = parse_suite(flags.suite)) {
+        chain.suite = *suite;
+    } else if (std::filesystem::exists(context.profile_dir / "client.toml", ignored) ||
+               std::filesystem::is_regular_file(context.profile_dir, ignored)) {
+        SANQUAN_TRY_ASSIGN(chain, context.chain());
+    }
+    return chain.content_hash();
+}
 
 Result<std::string> commitment_of(const Context& context, const CommitmentFlags& flags) {
     SANQUAN_TRY_ASSIGN(const Bytes salt, parse_salt(flags.salt));
@@ -27,10 +43,11 @@ Result<std::string> commitment_of(const Context& context, const CommitmentFlags&
         return fail(Code::kBadRequest,
                     context.say("give either --text or --file", "请给出 --text 或 --file 之一"));
     }
+    SANQUAN_TRY_ASSIGN(const HashAlgorithm algorithm, commitment_hash(context, flags));
     if (flags.file.empty()) {
-        return hash(HashAlgorithm::kSha256, {salt, flags.text}).hex();
+        return hash(algorithm, {salt, flags.text}).hex();
     }
-    return load_file_digest(context, flags.file, salt);
+    return load_file_digest(context, algorithm, flags.file, salt);
 }
 
 Status make_commitment(const Context& context, CommitmentFlags flags) {
@@ -82,6 +99,13 @@ void add_commitment_commands(Subcommand& app, Context& context) {
                             context.say("A text, such as a staff number", "文本，如员工编号"));
         command->add_option("--file", flags->file,
                             context.say("A file of any size", "任意大小的文件"));
+        command
+            ->add_option(
+                "--suite", flags->suite,
+                context.say(
+                    "standard: SHA-256; sm: SM3 (default: the profile's suite, or standard)",
+                    "standard：SHA-256；sm：SM3（默认与客户端配置相同；没有配置时为 standard）"))
+            ->one_of({"standard", "sm"});
     }
     make->add_option(
         "--salt", flags->salt,

@@ -118,8 +118,8 @@ Result<Bytes> typed_digest(const Context& context, const std::string& flag,
     auto digest = from_hex(hex);
     if (!digest || (!hex.empty() && digest->size() != kDigestBytes)) {
         return fail(Code::kBadHex,
-                    context.say("{0} takes a SHA-256: 64 lower-case hexadecimal digits",
-                                "{0} 应为 SHA-256：64 位小写十六进制数", flag));
+                    context.say("{0} takes a digest: 64 lower-case hexadecimal digits",
+                                "{0} 应为摘要：64 位小写十六进制数", flag));
     }
     return digest;
 }

@@ -228,9 +228,9 @@ void add_code_list(Subcommand& govern, Context& context) {
                      context.say("A list from `sanquan code-lists list`, or a new one",
                                  "代码表名称，见 `sanquan code-lists list`；也可新建"))
         ->required();
-    command->add_option(
-        "--document", flags->document,
-        context.say("SHA-256 of the standard or schema", "标准或规范文件的 SHA-256"));
+    command->add_option("--document", flags->document,
+                        context.say("SHA-256 (SM suite: SM3) of the standard or schema",
+                                    "标准或规范文件的 SHA-256（国密套件为 SM3）"));
     command->add_option("--exponent", flags->exponent,
                         context.say("Decimal places of a currency", "币种的小数位数"));
     add_row_flags(command, context, flags);

@@ -197,7 +197,7 @@ Status read_api_terms(Context& context, const SellingParty& party, Sale& sale) {
     if (sale.terms.seller == party.id) {
         SANQUAN_TRY_ASSIGN(sale.api, planned_api(context, party, sale));
     }
-    sale.fingerprint = api_fingerprint(party.id, sale.name);
+    sale.fingerprint = api_fingerprint(party.chain, party.id, sale.name);
     return {};
 }
 

@@ -71,6 +71,8 @@ Status read_sample(const Context& context, Sale& sale) {
                                 "--sample '{0}'：请指定可读的文件，大小为 1 字节至 64 KiB",
                                 sale.choice("sample")));
     }
+    SANQUAN_TRY_ASSIGN(const Chain chain, context.chain());
+    sale.sample_digest = hash(chain.content_hash(), {sale.sample}).bytes();
     return {};
 }
 
@@ -85,7 +87,7 @@ Status check_publicity(const Context& context, const Sale& sale) {
     if (!sale.sample.empty() && !(is_public && is_general_and_impersonal(sale))) {
         return fail(Code::kSampleNotAllowed, context.say("leave out --sample", "请去掉 --sample"));
     }
-    if (!sale.sample.empty() && sample_digest(sale.sample) == sale.fingerprint) {
+    if (!sale.sample.empty() && sale.sample_digest == sale.fingerprint) {
         return fail(Code::kBadRequest,
                     context.say("--sample names the whole file, which anybody would get for free",
                                 "--sample 指定的是完整文件，任何人都将免费获得"));
@@ -102,7 +104,7 @@ Status read_consents(client::LedgerClient& ledger, Sale& sale) {
                                                             kConsentForm, "IN_FORCE"));
     for (const auto& consent : consents) {
         if (member_text(member_object(consent, "terms"), "evidence") ==
-            to_hex(sample_digest(sale.sample))) {
+            to_hex(sale.sample_digest)) {
             sale.consenting.insert(member_text(consent, "signer"));
         }
     }
@@ -117,7 +119,7 @@ std::optional<wire::Operation> missing_consent(const SellingParty& party, const 
         return std::nullopt;
     }
     wire::Operation operation = statement_about("asset/" + sale.file.asset, kConsentForm);
-    operation.mutable_make_statement()->set_evidence(sample_digest(sale.sample));
+    operation.mutable_make_statement()->set_evidence(sale.sample_digest);
     return operation;
 }
 

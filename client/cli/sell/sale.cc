@@ -425,7 +425,8 @@ Status save_sale(const SellingParty& party, const Sale& sale) {
     }
     const bool is_served_here = !sale.file.asset.empty() && sale.terms.seller == party.id;
     if (is_served_here && !sale.sample.empty()) {
-        SANQUAN_TRY(save_sample(party.folder, sale.file.asset, sale.sample));
+        SANQUAN_TRY(
+            save_sample(party.folder, party.chain.content_hash(), sale.file.asset, sale.sample));
     }
     if (!is_served_here) {
         return {};

@@ -29,6 +29,7 @@ struct SellingParty {
     std::filesystem::path folder;  // of its delivery service
     std::string server;            // its published service, if that runs from another folder
     bool again = false;
+    Chain chain = {};
 };
 
 // Empty fields were not chosen.
@@ -60,6 +61,7 @@ struct Sale {
     std::set<std::string> stated = {};  // the choices of this run; the others are remembered
     Bytes fingerprint = {};
     Bytes sample = {};
+    Bytes sample_digest = {};
     SaleTerms terms = {};
     wire::RegisterAsset registration = {};  // only the owners, unless the file may be new
     std::filesystem::path moved_from = {};

@@ -100,6 +100,7 @@ constexpr auto kSellOptions = std::to_array<SellOption>({
 Result<SellingParty> load_party(Context& context, const SellFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SellingParty party;
+    party.chain = profile->chain;
     party.as = flags.as;
     party.id = profile->organisation_id(flags.as);
     party.again = flags.again;
@@ -162,6 +163,11 @@ Result<std::vector<Sale>> load_sales(Context& context, const SellingParty& party
         for (const std::string& value : values) {
             choices[option] += (choices[option].empty() ? "" : separator) + value;
         }
+    }
+    if (flags.is_sealed && party.chain.suite == Suite::kSm) {
+        return fail(Code::kNotInSuite,
+                    context.say("sealed delivery uses SHA-256 and AES; leave out --sealed",
+                                "密封交付使用 SHA-256 和 AES；请去掉 --sealed"));
     }
     if (flags.is_sealed) {
         choices["sealed"] = "yes";

@@ -40,7 +40,7 @@ DeliveryService::DeliveryService(DeliverySettings settings, const SigningKey& de
       ledger_(settings_.ledger, delivery_key),
       replays_(settings_.start),
       limits_(settings_.downloads_per_buyer),
-      shelf_(settings_.folder, log) {}
+      shelf_(settings_.folder, settings_.ledger.chain.content_hash(), log) {}
 
 std::unique_ptr<CallOffice> DeliveryService::make_call_office() {
     return make_ledger_office(settings_.folder, ledger_, limits_, log_);
@@ -138,7 +138,8 @@ Result<Bytes> DeliveryService::permitted_sample(const LoggedRequest& asked) {
     if (access.code != Code::kOk) {
         return fail(Code::kSampleNotAllowed);
     }
-    return load_sample(settings_.folder, asked.download.asset, access.fingerprint);
+    return load_sample(settings_.folder, settings_.ledger.chain.content_hash(),
+                       asked.download.asset, access.fingerprint);
 }
 
 ServerResponse DeliveryService::answer_sample(const ServerRequest& request,

@@ -13,8 +13,9 @@ constexpr std::chrono::seconds kListPollInterval{1};
 
 }  // namespace
 
-FileShelf::FileShelf(std::filesystem::path folder, ServiceLog& log)
+FileShelf::FileShelf(std::filesystem::path folder, HashAlgorithm algorithm, ServiceLog& log)
     : folder_(std::move(folder)),
+      algorithm_(algorithm),
       log_(log),
       hasher_([this](const std::stop_token& stop) { hash_files(stop); }) {}
 
@@ -43,9 +44,10 @@ std::shared_ptr<const ServedFiles> FileShelf::current_list() {
 
 Result<std::string> FileShelf::fingerprint_of(const ServedFile& file, Source& source) {
     if (source.facts().size <= kHashedAtOnceBytesMax) {
-        return load_fingerprint(folder_, source, file.salt, [](std::uint64_t) { return true; });
+        return load_fingerprint(folder_, algorithm_, source, file.salt,
+                                [](std::uint64_t) { return true; });
     }
-    if (auto known = load_known_fingerprint(folder_, source.facts(), file.salt)) {
+    if (auto known = load_known_fingerprint(folder_, algorithm_, source.facts(), file.salt)) {
         return *std::move(known);
     }
     const std::scoped_lock lock(mutex_);
@@ -90,8 +92,9 @@ void FileShelf::hash_files(const std::stop_token& stop) {
         lock.unlock();
         const auto source = open_source(*list, file);
         const auto go_on = [&stop](std::uint64_t) { return !stop.stop_requested(); };
-        const auto hashed = source ? load_fingerprint(folder_, **source, file.salt, go_on)
-                                   : tl::unexpected(source.error());
+        const auto hashed = source
+                                ? load_fingerprint(folder_, algorithm_, **source, file.salt, go_on)
+                                : tl::unexpected(source.error());
         if (!hashed && !stop.stop_requested()) {
             log_.warn(file.asset, hashed.error());
         }

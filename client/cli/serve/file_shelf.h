@@ -13,6 +13,7 @@
 
 #include "client/cli/serve/service_log.h"
 #include "client/cli/serve/source.h"
+#include "ledger/crypto/digest.h"
 
 namespace sanquan::cli {
 
@@ -23,7 +24,7 @@ struct OfferedFile {
 
 class FileShelf {
   public:
-    FileShelf(std::filesystem::path folder, ServiceLog& log);
+    FileShelf(std::filesystem::path folder, HashAlgorithm algorithm, ServiceLog& log);
 
     // An empty `fingerprint` matches any. kFileNotServed, kFileChanged, kFileNotReady, kStoreUnavailable.
     Result<OfferedFile> open(const std::string& asset, const std::string& fingerprint);
@@ -36,6 +37,7 @@ class FileShelf {
     void hash_files(const std::stop_token& stop);
 
     std::filesystem::path folder_;
+    HashAlgorithm algorithm_;
     ServiceLog& log_;
     std::mutex mutex_;
     std::condition_variable_any work_added_;

@@ -1,4 +1,4 @@
-// grammar: FOLDER/fingerprints/HEX(SHA-256(salt in hexadecimal LF location)) = VERSION LF FINGERPRINT LF
+// grammar: FOLDER/fingerprints/HEX(digest(salt in hexadecimal LF location)) = VERSION LF FINGERPRINT LF
 #include "client/cli/serve/fingerprints.h"
 
 #include <algorithm>
@@ -13,15 +13,14 @@ namespace {
 
 constexpr std::uint64_t kHashedPieceBytes = 256U << 10U;
 
-std::filesystem::path fingerprint_note(const std::filesystem::path& folder,
+std::filesystem::path fingerprint_note(const std::filesystem::path& folder, HashAlgorithm algorithm,
                                        const SourceFacts& facts, ByteView salt) {
-    return folder / "fingerprints" /
-           hash(HashAlgorithm::kSha256, {to_hex(salt), "\n", facts.location}).hex();
+    return folder / "fingerprints" / hash(algorithm, {to_hex(salt), "\n", facts.location}).hex();
 }
 
-Result<std::string> hash_source(Source& source, ByteView salt,
+Result<std::string> hash_source(HashAlgorithm algorithm, Source& source, ByteView salt,
                                 const std::function<bool(std::uint64_t)>& go_on) {
-    RunningDigest hasher(salt);
+    RunningDigest hasher(algorithm, salt);
     const std::uint64_t size = source.facts().size;
     SANQUAN_TRY(source.start(0, size));
     std::string piece(std::min(size, kHashedPieceBytes), '\0');
@@ -46,8 +45,9 @@ Result<std::unique_ptr<Source>> open_source(const ServedFiles& list, const Serve
 }
 
 std::optional<std::string> load_known_fingerprint(const std::filesystem::path& folder,
-                                                  const SourceFacts& facts, ByteView salt) {
-    std::ifstream note(fingerprint_note(folder, facts, salt));
+                                                  HashAlgorithm algorithm, const SourceFacts& facts,
+                                                  ByteView salt) {
+    std::ifstream note(fingerprint_note(folder, algorithm, facts, salt));
     std::string version;
     std::string fingerprint;
     std::getline(note, version);
@@ -56,15 +56,15 @@ std::optional<std::string> load_known_fingerprint(const std::filesystem::path& f
     return is_whole && version == facts.version ? std::optional(fingerprint) : std::nullopt;
 }
 
-Result<std::string> load_fingerprint(const std::filesystem::path& folder, Source& source,
-                                     ByteView salt,
+Result<std::string> load_fingerprint(const std::filesystem::path& folder, HashAlgorithm algorithm,
+                                     Source& source, ByteView salt,
                                      const std::function<bool(std::uint64_t)>& go_on) {
-    if (auto known = load_known_fingerprint(folder, source.facts(), salt)) {
+    if (auto known = load_known_fingerprint(folder, algorithm, source.facts(), salt)) {
         return *std::move(known);
     }
-    SANQUAN_TRY_ASSIGN(auto fingerprint, hash_source(source, salt, go_on));
+    SANQUAN_TRY_ASSIGN(auto fingerprint, hash_source(algorithm, source, salt, go_on));
     // A note that is lost or cut short only costs the time to hash the file again, so it is not synced.
-    const auto note = fingerprint_note(folder, source.facts(), salt);
+    const auto note = fingerprint_note(folder, algorithm, source.facts(), salt);
     if (make_private_folder(folder) && make_private_folder(note.parent_path())) {
         std::ofstream(note) << source.facts().version + '\n' + fingerprint + '\n';
     }
@@ -74,8 +74,9 @@ Result<std::string> load_fingerprint(const std::filesystem::path& folder, Source
 Result<std::string> load_source_fingerprint(const Context& context,
                                             const std::filesystem::path& folder, Source& source,
                                             ByteView salt) {
+    SANQUAN_TRY_ASSIGN(const Chain chain, context.chain());
     Progress progress(context, context.say("Hashing the file", "正在计算文件指纹"));
-    return load_fingerprint(folder, source, salt, [&](std::uint64_t done) {
+    return load_fingerprint(folder, chain.content_hash(), source, salt, [&](std::uint64_t done) {
         progress.update(fmt::format("{} / {} MiB", done >> 20U, source.facts().size >> 20U));
         return true;
     });

@@ -7,7 +7,6 @@
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/write_file.h"
 #include "ledger/base/limits.h"
-#include "ledger/crypto/digest.h"
 
 namespace sanquan::cli {
 
@@ -17,10 +16,8 @@ bool is_plain_code(std::string_view text) {
                text, [](unsigned char one) { return std::isalnum(one) != 0 || one == '-'; });
 }
 
-Bytes sample_digest(ByteView sample) { return hash(HashAlgorithm::kSha256, {sample}).bytes(); }
-
-Status save_sample(const std::filesystem::path& folder, const std::string& asset,
-                   const Bytes& sample) {
+Status save_sample(const std::filesystem::path& folder, HashAlgorithm algorithm,
+                   const std::string& asset, const Bytes& sample) {
     if (!is_plain_code(asset) || sample.empty()) {
         return fail(Code::kBadRequest, "a sample needs an asset's code and some content");
     }
@@ -31,11 +28,11 @@ Status save_sample(const std::filesystem::path& folder, const std::string& asset
     const auto place = folder / "samples" / asset;
     SANQUAN_TRY(make_private_folder(folder));
     SANQUAN_TRY(make_private_folder(place));
-    return replace_file(place / to_hex(sample_digest(sample)), sample);
+    return replace_file(place / hash(algorithm, {sample}).hex(), sample);
 }
 
-Result<Bytes> load_sample(const std::filesystem::path& folder, const std::string& asset,
-                          const std::string& digest) {
+Result<Bytes> load_sample(const std::filesystem::path& folder, HashAlgorithm algorithm,
+                          const std::string& asset, const std::string& digest) {
     if (!is_plain_code(asset) || !is_plain_code(digest)) {
         return fail(Code::kFileNotServed);
     }
@@ -43,7 +40,7 @@ Result<Bytes> load_sample(const std::filesystem::path& folder, const std::string
     if (!sample) {
         return fail(Code::kFileNotServed, "the service does not have this sample");
     }
-    if (to_hex(sample_digest(*sample)) != digest) {
+    if (hash(algorithm, {*sample}).hex() != digest) {
         return fail(Code::kFileChanged);
     }
     return sample;

@@ -10,6 +10,7 @@
 
 #include "ledger/base/bytes.h"
 #include "ledger/base/result.h"
+#include "ledger/crypto/digest.h"
 
 namespace sanquan::cli {
 
@@ -19,14 +20,12 @@ constexpr std::size_t kSampleBytesMax = 64U << 10U;
 // Whether the text has only letters, digits and hyphens, as a code or an id does, so that it is safe in a path.
 bool is_plain_code(std::string_view text);
 
-Bytes sample_digest(ByteView sample);
-
 // kBadRequest, kTooLong, kIo.
-Status save_sample(const std::filesystem::path& folder, const std::string& asset,
-                   const Bytes& sample);
+Status save_sample(const std::filesystem::path& folder, HashAlgorithm algorithm,
+                   const std::string& asset, const Bytes& sample);
 
 // `digest` is hexadecimal. kFileNotServed, kFileChanged.
-Result<Bytes> load_sample(const std::filesystem::path& folder, const std::string& asset,
-                          const std::string& digest);
+Result<Bytes> load_sample(const std::filesystem::path& folder, HashAlgorithm algorithm,
+                          const std::string& asset, const std::string& digest);
 
 }  // namespace sanquan::cli

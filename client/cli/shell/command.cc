@@ -51,6 +51,10 @@ struct Advice {
     const char* chinese;
 };
 
+constexpr const char* kCheckDevice =
+    "repeat the command once that is mended; `sanquan key check ORGANISATION` tests a key";
+constexpr const char* kCheckDeviceZh = "排除故障后重新执行；可用 `sanquan key check 机构` 测试密钥";
+
 // What to try next, for the failures that people meet most.
 constexpr Advice kAdvice[] = {
     {Code::kUnreachable, "sanquan network status   (is the network running?)",
@@ -58,6 +62,11 @@ constexpr Advice kAdvice[] = {
     {Code::kBadProfile, "sanquan --profile DIR …  or  export SANQUAN_PROFILE=DIR",
      "sanquan --profile 目录 …  或  export SANQUAN_PROFILE=目录"},
     {Code::kNoSigningKey, "sanquan key list", "sanquan key list"},
+    {Code::kDeviceAbsent, kCheckDevice, kCheckDeviceZh},
+    {Code::kDeviceLocked, kCheckDevice, kCheckDeviceZh},
+    {Code::kDeviceSlow, kCheckDevice, kCheckDeviceZh},
+    {Code::kDeviceFailed, kCheckDevice, kCheckDeviceZh},
+    {Code::kDeviceKeyMissing, kCheckDevice, kCheckDeviceZh},
     {Code::kAuthenticationRequired, "add --as ORGANISATION (one of `sanquan key list`)",
      "加上 --as 机构（见 `sanquan key list`）"},
     {Code::kForbidden, "query as a party to the record or as an auditor: --as ORGANISATION",
@@ -101,6 +110,13 @@ Result<client::Profile*> Context::profile() {
         SANQUAN_TRY_ASSIGN(profile_, client::load_profile(profile_dir));
     }
     return &*profile_;
+}
+
+Result<Chain> Context::chain() const {
+    if (!profile_) {
+        SANQUAN_TRY_ASSIGN(profile_, client::load_profile(profile_dir));
+    }
+    return profile_->chain;
 }
 
 Result<client::KeyRing*> Context::keys() {

@@ -64,6 +64,8 @@ struct Context {
     }
 
     Result<client::Profile*> profile();
+    // The profile's chain, also for code that only reads.
+    [[nodiscard]] Result<Chain> chain() const;
     Result<client::KeyRing*> keys();
     // The profile's validators, or the one node that --node names.
     Result<std::vector<client::NodeAddress>> nodes();
@@ -75,7 +77,7 @@ struct Context {
     [[nodiscard]] Directory& directory() const { return *directory_; }
 
   private:
-    std::optional<client::Profile> profile_;
+    mutable std::optional<client::Profile> profile_;  // read when first needed
     std::optional<client::KeyRing> keys_;
     std::optional<TimeMs> ledger_time_;
     std::unique_ptr<Directory> directory_;

@@ -102,7 +102,7 @@ std::string review_advice(const Context& context, const json::object& result) {
     }
     return text + fmt::format(
                       "      sanquan asset review --asset {0} --kind {1}{2} --passed --evidence "
-                      "SHA256 --until DATE --as AUTHORITY\n",
+                      "DIGEST --until DATE --as AUTHORITY\n",
                       asset.empty() ? "ASSET" : visible(asset),
                       kind.empty() ? "KIND" : visible(kind),
                       sector.empty() ? "" : " --sector " + visible(sector));

@@ -11,6 +11,7 @@
 #include "ledger/base/result.h"
 #include "ledger/codec/operations_asset.pb.h"
 #include "ledger/codec/operations_party.pb.h"
+#include "ledger/crypto/digest.h"
 
 namespace sanquan::cli {
 
@@ -19,11 +20,12 @@ struct HarvestOptions {
     std::string format;              // empty: recognised
     std::string encoding;            // empty: recognised
     std::string sheet;
-    std::vector<std::string> columns;  // FIELD=HEADING
-    std::string access;                // for records that state none
-    std::string publisher;             // for records that name none
-    std::string date_order;            // "dmy", "mdy" or empty
-    bool chinese = false;              // the language of notes and refusals
+    std::vector<std::string> columns;             // FIELD=HEADING
+    std::string access;                           // for records that state none
+    std::string publisher;                        // for records that name none
+    std::string date_order;                       // "dmy", "mdy" or empty
+    bool chinese = false;                         // the language of notes and refusals
+    HashAlgorithm hash = HashAlgorithm::kSha256;  // of each record's `description`
 };
 
 // A value that was changed or left out. `why` is a fixed phrase, so that notes can be counted by field and reason.
@@ -52,7 +54,7 @@ struct HarvestedDataset {
     std::size_t number = 0;  // from 1, across all files
     std::string place;       // "data.json:17": a line, or the row of a sheet
     std::string left_out;    // a fixed phrase such as "no publisher"; empty: usable
-    // Complete but for `catalogue`. Its `description` is SHA-256 of the record in RFC 8785 form.
+    // Complete but for `catalogue`. Its `description` is the digest of the record in RFC 8785 form.
     wire::Dataset dataset;
     wire::DatasetDetails details;
     std::vector<HarvestedText> publisher_path;  // outermost first, in NFC

@@ -41,8 +41,7 @@ Status Reading::add(HarvestedDataset record, const json::value& published,
         const std::string verdict = record.left_out;
         describe(terms, options, record);
         record.left_out = verdict.empty() ? record.left_out : verdict;
-        record.dataset.set_description(
-            hash(HashAlgorithm::kSha256, {canonical_json(published)}).bytes());
+        record.dataset.set_description(hash(options.hash, {canonical_json(published)}).bytes());
     } else {
         harvest.is_complete = false;
     }

@@ -98,35 +98,36 @@ Result<Answer> list_epochs(const RouteContext& context, const Call& call) {
 }
 
 // With the operations in clear and the digest by which SignDraft names them.
-Result<json::value> draft_json(const std::string& id, const wire::DraftRecord& record) {
+Result<json::value> draft_json(const Chain& chain, const std::string& id,
+                               const wire::DraftRecord& record) {
     SANQUAN_TRY_ASSIGN(const auto terms,
                        decode<wire::SubmitDraft>(record.draft(), limits::kStateValueBytesMax));
     json::object shown = to_json(record);
     shown["id"] = id;
     shown["draft"] = to_json(terms);
-    shown["content"] = hash(HashAlgorithm::kSha256, {record.draft()}).hex();
+    shown["content"] = hash(chain.content_hash(), {record.draft()}).hex();
     return json::value(std::move(shown));
 }
 
 // The open ones that the viewer submitted, is to sign, or is named in.
 Result<Answer> list_drafts(const RouteContext& context, const Call& call, const Viewer& viewer) {
-    SANQUAN_TRY_ASSIGN(auto page,
-                       read_page(
-                           context.ledger, call, "draft/", is_subject,
-                           [&](const StateSnapshot& now, const std::string& id, const Bytes&) {
-                               return may_read(now, keys::draft(id), viewer).has_value();
-                           },
-                           [](const StateSnapshot&, const std::string& id,
-                              const Bytes& value) -> Result<std::optional<json::value>> {
-                               SANQUAN_TRY_ASSIGN(
-                                   const auto record,
+    SANQUAN_TRY_ASSIGN(
+        auto page,
+        read_page(
+            context.ledger, call, "draft/", is_subject,
+            [&](const StateSnapshot& now, const std::string& id, const Bytes&) {
+                return may_read(now, keys::draft(id), viewer).has_value();
+            },
+            [&](const StateSnapshot&, const std::string& id,
+                const Bytes& value) -> Result<std::optional<json::value>> {
+                SANQUAN_TRY_ASSIGN(const auto record,
                                    decode<wire::DraftRecord>(value, limits::kStateValueBytesMax));
-                               if (record.status() != wire::DRAFT_OPEN) {
-                                   return std::optional<json::value>();
-                               }
-                               SANQUAN_TRY_ASSIGN(auto shown, draft_json(id, record));
-                               return std::optional(std::move(shown));
-                           }));
+                if (record.status() != wire::DRAFT_OPEN) {
+                    return std::optional<json::value>();
+                }
+                SANQUAN_TRY_ASSIGN(auto shown, draft_json(context.ledger.chain(), id, record));
+                return std::optional(std::move(shown));
+            }));
     return page_answer("drafts", std::move(page));
 }
 
@@ -139,7 +140,7 @@ Result<Answer> show_draft(const RouteContext& context, const Call& call, const V
     }
     SANQUAN_TRY(may_read(state, keys::draft(id), viewer));
     json::object body;
-    SANQUAN_TRY_ASSIGN(body["draft"], draft_json(id, *record));
+    SANQUAN_TRY_ASSIGN(body["draft"], draft_json(context.ledger.chain(), id, *record));
     return json_answer(stamp_of(state), std::move(body));
 }
 

@@ -11,9 +11,12 @@
 #include "ledger/codec/json_format.h"
 #include "ledger/model/block.h"
 #include "ledger/model/genesis.h"
+#include "ledger/model/suite.h"
+#include "ledger/store/check_report.h"
 #include "ledger/store/storage_faults.h"
 #include "node/gateway/http/problem.h"
 #include "node/gateway/routes/routes.h"
+#include "node/gateway/views/history_gap.h"
 
 namespace sanquan::node {
 namespace {
@@ -37,6 +40,8 @@ json::object health_json(const NodeHealth& health) {
             {"reason", health.reason},
             {"votes", health.votes},
             {"wrong_vote_key", health.wrong_vote_key},
+            {"signature_tables", health.signature_tables},
+            {"table_alarm", health.table_alarm},
             {"validators", health.validators},
             {"connected", health.connected},
             {"voting", health.voting},
@@ -48,12 +53,24 @@ json::object health_json(const NodeHealth& health) {
             {"nodes", std::move(nodes)}};
 }
 
+json::object data_check_json(const CheckReport& report) {
+    json::array damaged;
+    for (const auto& [file, reason] : report.damaged) {
+        damaged.push_back({{"file", file}, {"reason", reason}});
+    }
+    return {{"enabled", report.is_enabled},
+            {"last_pass_ms", std::to_string(report.last_pass.value)},
+            {"repaired", report.repaired},
+            {"damaged", std::move(damaged)}};
+}
+
 Result<Answer> show_status(const RouteContext& context) {
     const NodeStatus status = context.ledger.status();
     const Chain& chain = context.ledger.chain();
     json::object body;
     body["chain_id"] = chain.id.hex();
     body["hash"] = chain.hash == HashAlgorithm::kSm3 ? "sm3" : "sha256";
+    body["suite"] = name(chain.suite);
     body["profile"] = chain.profile == ChainProfile::kDemo ? "demo" : "production";
     body["name"] = status.name;
     body["role"] = status.role;
@@ -69,12 +86,15 @@ Result<Answer> show_status(const RouteContext& context) {
     body["divergence"] = status.divergence;
     body["halted"] = status.halted;
     body["abstaining"] = status.abstaining;
+    body["device_fault"] = status.device_fault;
+    body["history"] = history_json(context.ledger.history());
     body["health"] = health_json(context.ledger.health());
     std::set<std::string> accused;
     for (const EvidenceEntry& entry : context.ledger.evidence()) {
         accused.insert(entry.validator);
     }
     body["evidence_against"] = json::array(accused.begin(), accused.end());
+    body["data_check"] = data_check_json(check_report());
     const auto faults = storage_faults();
     body["storage_faults"] = json::object(faults.begin(), faults.end());
     const StateSnapshot state = context.ledger.state();

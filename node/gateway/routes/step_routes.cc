@@ -193,7 +193,7 @@ class StepReader {
         ++ways_;
         json::object shown = steps_subject_json(asked);
         shown["steps"] = steps_json(asked, own);
-        shown["seen"] = contracts::present_as_seen(view_, asked.asset).hex();
+        shown["seen"] = contracts::present_as_seen(view_, block_.chain, asked.asset).hex();
         shown["dataset"] =
             to_json(contracts::load<wire::DatasetRecord>(view_, keys::dataset(asked.asset))
                         .value_or(wire::DatasetRecord())

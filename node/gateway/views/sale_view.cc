@@ -102,7 +102,7 @@ boost::json::object sale_json(const ReadView& view, const contracts::BlockContex
                                      0,           nobody,       sellers,    block.rules};
     Overlay sold(view);
     const std::uint64_t ending = end_with_sale(sold, context, code, asset, shares);
-    const contracts::SaleTerms terms = contracts::sale_terms(view, code);
+    const contracts::SaleTerms terms = contracts::sale_terms(view, block.chain, code);
     boost::json::object body = burdens_json(sold, code, block.time);
     body["code"] = code;
     body["content"] = to_hex(terms.content);

@@ -117,7 +117,7 @@ Bytes challenge_message(const Chain& chain, std::string_view method, std::string
                         std::string_view timestamp, ByteView body) {
     Bytes text(method);
     text.append("\n").append(target).append("\n").append(timestamp).append("\n");
-    text.append(hash(HashAlgorithm::kSha256, {body}).hex());
+    text.append(hash(chain.content_hash(), {body}).hex());
     return domain_message("api-request", chain.id, text);
 }
 

@@ -5,8 +5,8 @@
 // challenge:
 //   Authorization: Sanquan key=<key id>, ts=<ms since the epoch>, signature=<hex>
 // where the signature covers domain_message("api-request", chain, METHOD LF target LF ts LF
-// hex(SHA-256(body))) and ts is within a minute of this node's clock. What they may see is decided
-// from the ledger's roles alone.
+// hex(content hash of the body)) and ts is within a minute of this node's clock. What they may see is
+// decided from the ledger's roles alone.
 #pragma once
 
 #include <optional>

@@ -24,7 +24,7 @@ std::string lake_application(const Chain& chain) {
     application.organisation.mutable_name()->set_zh("湖区气象");
     application.organisation.set_kind(wire::ENTERPRISE);
     application.organisation.set_region("530000");
-    return signed_application(chain, application, SigningKey::generate());
+    return signed_application(chain, application, SigningKey::generate()).value();
 }
 
 OfficeCase registration_case() {
@@ -106,10 +106,10 @@ TEST_CASE("only a plain yes approves, and a refusal has its reason", "[cli][appr
 TEST_CASE("a certificate names the level that the office has just set", "[cli][approve]") {
     OfficeCase one = registration_case();
     const std::string name = one.name();
-    const auto operations =
-        decision_operations(one, {Choice::kApprove, wire::CORE}, TimeMs{1}, /*names_seen=*/true);
+    const auto operations = decision_operations(Chain(), one, {Choice::kApprove, wire::CORE},
+                                                TimeMs{1}, /*names_seen=*/true);
     const auto seen = [&] {
-        return Bytes(asset_as_seen(one.asset, one.dataset, one.description).view());
+        return Bytes(asset_as_seen(Chain(), one.asset, one.dataset, one.description).view());
     };
     REQUIRE(operations.size() == 2);
     CHECK(operations[0].review_grading().seen() == seen());

@@ -140,16 +140,18 @@ TEST_CASE("adding to the list of files keeps what people wrote, and adds nothing
 
 TEST_CASE("a fingerprint is remembered for one version and one salt", "[serve]") {
     const TemporaryFolder folder;
-    const Context context;
     const auto file = folder.path / "rows";
-    const auto known = [&](ByteView salt) {
-        return load_known_fingerprint(folder.path, (*open_local_source(file))->facts(), salt);
+    const auto known = [&](ByteView salt, HashAlgorithm algorithm = HashAlgorithm::kSha256) {
+        return load_known_fingerprint(folder.path, algorithm, (*open_local_source(file))->facts(),
+                                      salt);
     };
     std::ofstream(file) << "one";
     const std::string fingerprint = hash(HashAlgorithm::kSha256, {"salt", "one"}).hex();
-    CHECK(*load_file_fingerprint(context, folder.path, file, "salt") == fingerprint);
+    CHECK(*load_fingerprint(folder.path, HashAlgorithm::kSha256, **open_local_source(file), "salt",
+                            [](std::uint64_t) { return true; }) == fingerprint);
     CHECK(known("salt") == fingerprint);
     CHECK_FALSE(known(""));
+    CHECK_FALSE(known("salt", HashAlgorithm::kSm3));
     const auto written = std::filesystem::last_write_time(file);
     std::ofstream(file) << "two";
     std::filesystem::last_write_time(file, written);

@@ -37,11 +37,11 @@ Vocabulary market_words() {
     };
     vocabulary.functions["sale_grants"] = [](const World& world,
                                              const std::vector<std::string>& arguments) {
-        return escaped(sale_terms(world.state(), arguments.at(0)).grants);
+        return escaped(sale_terms(world.state(), world.chain(), arguments.at(0)).grants);
     };
     vocabulary.functions["seen"] = [](const World& world,
                                       const std::vector<std::string>& arguments) {
-        return escaped(present_as_seen(world.state(), arguments.at(0)).view());
+        return escaped(present_as_seen(world.state(), world.chain(), arguments.at(0)).view());
     };
     vocabulary.questions["officer"] = [](const World& world,
                                          const std::vector<std::string>& arguments) {

@@ -337,7 +337,7 @@ TEST_CASE("operations on an asset with all sources stay within their weight",
                      "transfer_shares { " + asset +
                          "seller: 'OW1' buyer: 'OW2' basis_points: 1 client_reference: 's' "
                          "price { currency: 'CNY' amount: '2' } grants: \"" +
-                         escaped(sale_terms(deep.state(), Deep::code(0)).grants) + "\" }",
+                         escaped(sale_terms(deep.state(), Chain(), Deep::code(0)).grants) + "\" }",
                      {"OW2"});
         within_weight(sold, "OK");
         reaches(sold, 500);

@@ -53,8 +53,8 @@ OperationEntry change_agreement() {
                         "变更；中止、确认履行完毕和协商解除须双方签署"},
                        kReason,
                        {"evidence", "evidence", K::kText, kMay,
-                        "SHA-256 of the evidence, to claim a breach or to revoke",
-                        "证据的 SHA-256；主张违约或撤销时必填"},
+                        "SHA-256 (SM suite: SM3) of the evidence, to claim a breach or to revoke",
+                        "证据的 SHA-256（国密套件为 SM3）；主张违约或撤销时必填"},
                        {"accused", "accused", K::kOrganisation, kMay,
                         "The party whose breach is upheld or dismissed",
                         "被指违约的一方；裁定违约时必填"}}};

@@ -118,7 +118,8 @@ OperationEntry review_grading() {
             .fields = {kAsset,
                        {"level", "level", K::kText, kMust, "The reviewed level", "评审后的级别"},
                        {"evidence", "evidence", K::kText, kMust,
-                        "SHA-256 of the evidence, hexadecimal", "评审材料的 SHA-256，十六进制"},
+                        "SHA-256 (SM suite: SM3) of the evidence, hexadecimal",
+                        "评审材料的 SHA-256（国密套件为 SM3），十六进制"},
                        {"reason", "reason", K::kText, kMay,
                         "Reason; required when lowering the level", "降级时必须给出原因"}}};
 }
@@ -137,7 +138,8 @@ OperationEntry record_review() {
                        {"passed", "passed", K::kFlag, kMay, "The asset passed (default: failed)",
                         "通过；省略则为未通过"},
                        {"evidence", "evidence", K::kText, kMust,
-                        "SHA-256 of the report, hexadecimal", "审查报告的 SHA-256，十六进制"},
+                        "SHA-256 (SM suite: SM3) of the report, hexadecimal",
+                        "审查报告的 SHA-256（国密套件为 SM3），十六进制"},
                        {"until", "valid_until_ms", K::kTime, kMust, "When the review expires",
                         "有效期截止"},
                        {"sector", "sector", K::kSector, kMay,
@@ -165,16 +167,18 @@ OperationEntry amend_asset() {
 OperationEntry change_asset_status() {
     constexpr auto kExample = R"({
         "asset": "530000S0100000001S", "change": "SUSPEND", "reason": "the source is corrected"})";
-    return {.sample = {"change_asset_status", kInformatisation, "", kExample},
-            .command = "change-status",
-            .about = "Suspend, resume, cancel or refuse an asset",
-            .about_zh = "暂停、恢复、注销资产或拒绝登记",
-            .fields = {kAsset,
-                       {"change", "change", K::kText, kMust, "Change to make", "变更"},
-                       kReason,
-                       {"evidence", "evidence", K::kText, kMay,
-                        "SHA-256 of the grounds, in hex; a network may require it to cancel",
-                        "依据材料的 SHA-256（十六进制）；网络可要求注销时必须提供"}}};
+    return {
+        .sample = {"change_asset_status", kInformatisation, "", kExample},
+        .command = "change-status",
+        .about = "Suspend, resume, cancel or refuse an asset",
+        .about_zh = "暂停、恢复、注销资产或拒绝登记",
+        .fields = {
+            kAsset,
+            {"change", "change", K::kText, kMust, "Change to make", "变更"},
+            kReason,
+            {"evidence", "evidence", K::kText, kMay,
+             "SHA-256 (SM suite: SM3) of the grounds, in hex; a network may require it to cancel",
+             "依据材料的 SHA-256（国密套件为 SM3）（十六进制）；网络可要求注销时必须提供"}}};
 }
 
 OperationEntry license_asset() {

@@ -30,8 +30,8 @@ constexpr FieldFlag kEvidence = {"evidence",
                                  "evidence",
                                  K::kText,
                                  kMust,
-                                 "SHA-256 of the evidence, hexadecimal",
-                                 "证据的 SHA-256，十六进制"};
+                                 "SHA-256 (SM suite: SM3) of the evidence, hexadecimal",
+                                 "证据的 SHA-256（国密套件为 SM3），十六进制"};
 constexpr FieldFlag kReason = {"reason", "reason", K::kText, kMust, "Reason", "原因"};
 constexpr FieldFlag kReference = {"reference",
                                   "reference",

@@ -48,16 +48,16 @@ OperationEntry claim_organisation() {
             "Give an organisation new keys based on evidence; a leading group member must cosign "
             "if it already has keys",
         .about_zh = "凭证明材料为机构登记新密钥；机构已有密钥时，还须领导小组成员共同签名",
-        .fields = {
-            {"id", "id", K::kText, kMust, "The organisation", "机构编号"},
-            {"keys-of", "keys", K::kKeys, kMust,
-             "Use this organisation's keys from the profile folder (see sanquan key new)",
-             "配置目录中该机构的密钥，见 sanquan key new"},
-            {"threshold", "threshold", K::kText, kMust, "Signatures needed", "所需签名数"},
-            {"kind", "kind", K::kText, kMay, "Its kind, if an import left that unknown",
-             "机构类型（导入时未注明的）"},
-            {"evidence", "evidence", K::kText, kMust,
-             "SHA-256 of the supporting documents, hexadecimal", "所示材料的 SHA-256，十六进制"}}};
+        .fields = {{"id", "id", K::kText, kMust, "The organisation", "机构编号"},
+                   {"keys-of", "keys", K::kKeys, kMust,
+                    "Use this organisation's keys from the profile folder (see sanquan key new)",
+                    "配置目录中该机构的密钥，见 sanquan key new"},
+                   {"threshold", "threshold", K::kText, kMust, "Signatures needed", "所需签名数"},
+                   {"kind", "kind", K::kText, kMay, "Its kind, if an import left that unknown",
+                    "机构类型（导入时未注明的）"},
+                   {"evidence", "evidence", K::kText, kMust,
+                    "SHA-256 (SM suite: SM3) of the supporting documents, hexadecimal",
+                    "所示材料的 SHA-256（国密套件为 SM3），十六进制"}}};
 }
 
 OperationEntry confirm_organisation() {
@@ -69,12 +69,12 @@ OperationEntry confirm_organisation() {
         .command = "confirm",
         .about = "Confirm that a company entered by an exchange holds its own keys",
         .about_zh = "核实交易中心录入的机构确由其自身掌握密钥",
-        .fields = {
-            {"id", "id", K::kText, kMust, "The organisation", "机构编号"},
-            {"key", "key_ids", K::kTexts, kMust, "Every key id that the company's documents name",
-             "证明材料所列的全部密钥编号"},
-            {"evidence", "evidence", K::kText, kMust,
-             "SHA-256 of the supporting documents, hexadecimal", "所示材料的 SHA-256，十六进制"}}};
+        .fields = {{"id", "id", K::kText, kMust, "The organisation", "机构编号"},
+                   {"key", "key_ids", K::kTexts, kMust,
+                    "Every key id that the company's documents name", "证明材料所列的全部密钥编号"},
+                   {"evidence", "evidence", K::kText, kMust,
+                    "SHA-256 (SM suite: SM3) of the supporting documents, hexadecimal",
+                    "所示材料的 SHA-256（国密套件为 SM3），十六进制"}}};
 }
 
 OperationEntry add_key() {

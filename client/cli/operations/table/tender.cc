@@ -53,17 +53,17 @@ OperationEntry reveal_bid() {
         "tender": "TENDER", "price": {"currency": "CNY", "amount": "990000"},
         "proposal": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08",
         "salt": "60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752"})";
-    return {
-        .sample = {"reveal_bid", kPlatform, "", kExample},
-        .command = "reveal",
-        .about = "Reveal your sealed bid",
-        .about_zh = "公开报价（开标）",
-        .fields = {{"tender", "tender", K::kText, kMust, "Tender id", "招标编号"},
-                   {"price", "price", K::kMoney, kMust, "Price", "价格"},
-                   {"proposal", "proposal", K::kText, kMust,
-                    "SHA-256 of the bid documents, hexadecimal", "投标文件的 SHA-256，十六进制"},
-                   {"salt", "salt", K::kText, kMust, "64 hexadecimal digits, as committed",
-                    "承诺时的盐值，64 位十六进制"}}};
+    return {.sample = {"reveal_bid", kPlatform, "", kExample},
+            .command = "reveal",
+            .about = "Reveal your sealed bid",
+            .about_zh = "公开报价（开标）",
+            .fields = {{"tender", "tender", K::kText, kMust, "Tender id", "招标编号"},
+                       {"price", "price", K::kMoney, kMust, "Price", "价格"},
+                       {"proposal", "proposal", K::kText, kMust,
+                        "SHA-256 (SM suite: SM3) of the bid documents, hexadecimal",
+                        "投标文件的 SHA-256（国密套件为 SM3），十六进制"},
+                       {"salt", "salt", K::kText, kMust, "64 hexadecimal digits, as committed",
+                        "承诺时的盐值，64 位十六进制"}}};
 }
 
 OperationEntry award_tender() {

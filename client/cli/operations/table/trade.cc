@@ -42,8 +42,8 @@ OperationEntry record_collection() {
             .about_zh = "所有权人：记录一批可供交付的实时数据",
             .fields = {kAsset,
                        {"content", "content", K::kContent, kMust,
-                        "SHA-256 of the batch, hexadecimal; or use --file",
-                        "该批数据的 SHA-256，十六进制；也可改用 --file"}}};
+                        "SHA-256 (SM suite: SM3) of the batch, hexadecimal; or use --file",
+                        "该批数据的 SHA-256（国密套件为 SM3），十六进制；也可改用 --file"}}};
 }
 
 OperationEntry deliver() {
@@ -56,8 +56,8 @@ OperationEntry deliver() {
             .about_zh = "卖方：数据已交付",
             .fields = {{"order", "order", K::kText, kMust, "Order id", "订单编号"},
                        {"delivered", "delivered", K::kContent, kMust,
-                        "SHA-256 of the data, hexadecimal; or use --file",
-                        "交付内容的 SHA-256，十六进制；也可改用 --file"}}};
+                        "SHA-256 (SM suite: SM3) of the data, hexadecimal; or use --file",
+                        "交付内容的 SHA-256（国密套件为 SM3），十六进制；也可改用 --file"}}};
 }
 
 constexpr FieldFlag kSealedOrder = {
@@ -129,8 +129,8 @@ OperationEntry accept_delivery() {
             .about_zh = "买方：验收，确认数据完整无误",
             .fields = {{"order", "order", K::kText, kMust, "Order id", "订单编号"},
                        {"received", "received", K::kContent, kMust,
-                        "SHA-256 of the data, hexadecimal; or use --file",
-                        "收到内容的 SHA-256，十六进制；也可改用 --file"}}};
+                        "SHA-256 (SM suite: SM3) of the data, hexadecimal; or use --file",
+                        "收到内容的 SHA-256（国密套件为 SM3），十六进制；也可改用 --file"}}};
 }
 
 OperationEntry complain() {
@@ -195,7 +195,8 @@ OperationEntry record_application() {
                        {"title-en", "title.en", K::kText, kMay, "Title in English", "英文标题"},
                        {"purpose", "purpose", K::kText, kMust, "The order's purpose", "订单的用途"},
                        {"output", "output", K::kText, kMust,
-                        "SHA-256 of what was built, hexadecimal", "成果的 SHA-256，十六进制"},
+                        "SHA-256 (SM suite: SM3) of what was built, hexadecimal",
+                        "成果的 SHA-256（国密套件为 SM3），十六进制"},
                        {"published", "published", K::kFlag, kMay, "The result was published",
                         "已公开发布"}}};
 }
