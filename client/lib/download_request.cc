@@ -7,6 +7,7 @@
 
 #include "client/lib/ledger_client.h"
 #include "client/lib/take_text.h"
+#include "ledger/base/assert.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/strict_json.h"
 #include "ledger/crypto/digest.h"
@@ -77,8 +78,8 @@ std::string encode_segment(std::string_view text) {
     return encoded;
 }
 
-HttpRequest make_download_request(const ChainId& chain, const Download& download,
-                                  const SigningKey* key, TimeMs time) {
+Result<HttpRequest> try_make_download_request(const ChainId& chain, const Download& download,
+                                              const SigningKey* key, TimeMs time) {
     HttpRequest request;
     request.target.append(kFilesPath).append(encode_segment(download.asset));
     std::string_view separator = "?";
@@ -97,14 +98,22 @@ HttpRequest make_download_request(const ChainId& chain, const Download& download
     }
     if (key != nullptr) {
         const Bytes nonce = random_bytes(kDownloadNonceBytes);
-        const Bytes signature = key->sign(
-            download_message(chain, {download.seller, request.target, range}, time, nonce));
+        const Bytes message =
+            download_message(chain, {download.seller, request.target, range}, time, nonce);
+        SANQUAN_TRY_ASSIGN(const Bytes signature, key->try_sign(message));
         request.headers.emplace_back(
             "Authorization", "Sanquan-Download key=" + to_hex(key->public_key().encode()) +
                                  ", ts=" + std::to_string(time.value) + ", nonce=" + to_hex(nonce) +
                                  ", signature=" + to_hex(signature));
     }
     return request;
+}
+
+HttpRequest make_download_request(const ChainId& chain, const Download& download,
+                                  const SigningKey* key, TimeMs time) {
+    auto request = try_make_download_request(chain, download, key, time);
+    SANQUAN_ASSERT(request.has_value());
+    return *std::move(request);
 }
 
 std::optional<TimeMs> time_of_stale_refusal(const HttpResponse& response) {

@@ -42,6 +42,9 @@ struct Download {
 };
 
 // The target and the headers, with a fresh nonce. Without a key, the request is unsigned.
+Result<HttpRequest> try_make_download_request(const ChainId& chain, const Download& download,
+                                              const SigningKey* key, TimeMs time);
+// The same for a key that is known to be in memory, as with SigningKey::sign().
 HttpRequest make_download_request(const ChainId& chain, const Download& download,
                                   const SigningKey* key, TimeMs time);
 

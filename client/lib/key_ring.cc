@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <system_error>
 
+#include "client/lib/key_source.h"
 #include "ledger/base/limits.h"
 #include "ledger/crypto/digest.h"
+#include "ledger/crypto/key_address.h"
 #include "ledger/crypto/key_store.h"
 
 namespace sanquan::client {
@@ -35,13 +37,6 @@ fs::path KeyRing::file_of(const std::string& organisation, std::size_t number) c
     return keys_dir_ / (organisation + tail + std::string(kSuffix));
 }
 
-Result<const SecretBytes*> KeyRing::passphrase() {
-    if (!passphrase_) {
-        SANQUAN_TRY_ASSIGN(passphrase_, load_passphrase(passphrase_file_.string()));
-    }
-    return &*passphrase_;
-}
-
 Result<std::vector<const SigningKey*>> KeyRing::keys_of(const std::string& organisation) {
     if (!is_file_name(organisation)) {
         return fail(Code::kNoSigningKey, "'" + organisation + "' is not an organisation id");
@@ -52,8 +47,7 @@ Result<std::vector<const SigningKey*>> KeyRing::keys_of(const std::string& organ
     for (std::size_t number = 1; keys_are_new && number <= kKeysPerOrganisationMax; ++number) {
         const auto file = file_of(organisation, number);
         if (fs::exists(file, ignored)) {  // that of a revoked key may be gone
-            SANQUAN_TRY_ASSIGN(const auto* secret, passphrase());
-            SANQUAN_TRY_ASSIGN(auto key, load_key(file.string(), *secret));
+            SANQUAN_TRY_ASSIGN(auto key, open_key(file.string(), passphrase_file_.string()));
             keys.push_back(std::move(key));
         }
     }
@@ -78,8 +72,9 @@ Result<SigningKey> KeyRing::derived(const std::string& organisation) {
                                                  "; create it with `sanquan key new " +
                                                  organisation + "`");
         }
-        SANQUAN_TRY_ASSIGN(const auto* secret, passphrase());
-        SANQUAN_TRY_ASSIGN(wallet_, load_key(file.string(), *secret));
+        // A wallet is never in a device, because the keys that it derives would not be.
+        SANQUAN_TRY_ASSIGN(const auto secret, load_passphrase(passphrase_file_.string()));
+        SANQUAN_TRY_ASSIGN(wallet_, load_key(file.string(), secret));
     }
     // Deterministic and secret: only the holder of the wallet key can make this signature (RFC
     // 8032, 5.1.6).
@@ -102,24 +97,24 @@ Result<const SigningKey*> KeyRing::wallet_key_of(const std::string& organisation
     return &found->second;
 }
 
-Status KeyRing::prepare_directory() {
+Status KeyRing::keep(const fs::path& file, const SigningKey& key) {
     std::error_code error;
     fs::create_directories(keys_dir_, error);
     if (error) {
         return fail(Code::kIo, "cannot create " + keys_dir_.string() + ": " + error.message());
     }
-    if (!fs::exists(passphrase_file_, error)) {
-        SANQUAN_TRY(create_passphrase_file(passphrase_file_.string()));
-    }
-    return {};
+    return keep_key(file, key, passphrase_file_);
 }
 
 Result<const SigningKey*> KeyRing::create(const std::string& organisation, KeyAlgorithm algorithm) {
+    return create(organisation, KeySource{algorithm});
+}
+
+Result<const SigningKey*> KeyRing::create(const std::string& organisation,
+                                          const KeySource& source) {
     if (!is_file_name(organisation) || organisation == kWalletName) {
         return fail(Code::kBadText, "'" + organisation + "' cannot name a key file");
     }
-    SANQUAN_TRY(prepare_directory());
-    SANQUAN_TRY_ASSIGN(const auto* secret, passphrase());
     std::size_t last = kKeysPerOrganisationMax;
     std::error_code ignored;
     while (last > 0 && !fs::exists(file_of(organisation, last), ignored)) {
@@ -129,19 +124,30 @@ Result<const SigningKey*> KeyRing::create(const std::string& organisation, KeyAl
     if (number > kKeysPerOrganisationMax) {
         return fail(Code::kTooLong, organisation + " has reached the highest key file number, 64");
     }
+    SANQUAN_TRY_ASSIGN(const auto key, obtain_key(source, organisation));
+    if (last > 0 && !source.address.empty()) {
+        SANQUAN_TRY_ASSIGN(const auto held, keys_of(organisation));
+        const auto same = std::ranges::find(held, key.id(), &SigningKey::id);
+        if (same != held.end() && device_address(**same) == device_address(key)) {
+            return *same;
+        }
+        if (same != held.end()) {
+            return fail(Code::kIo,
+                        "this key is here already, as a file or with another address; "
+                        "move its file out of " +
+                            keys_dir_.string() + " first");
+        }
+    }
     keys_.erase(organisation);
-    const auto key = SigningKey::generate(algorithm);
-    SANQUAN_TRY(save_key(file_of(organisation, number).string(), key, *secret));
+    SANQUAN_TRY(keep(file_of(organisation, number), key));
     SANQUAN_TRY_ASSIGN(const auto loaded, keys_of(organisation));
     return loaded.back();
 }
 
 Status KeyRing::create_wallet() {
-    SANQUAN_TRY(prepare_directory());
-    SANQUAN_TRY_ASSIGN(const auto* secret, passphrase());
     auto key = SigningKey::generate(KeyAlgorithm::kEd25519);
     const auto file = keys_dir_ / (std::string(kWalletName) + std::string(kSuffix));
-    SANQUAN_TRY(save_key(file.string(), key, *secret));
+    SANQUAN_TRY(keep(file, key));
     wallet_ = std::move(key);
     return {};
 }

@@ -3,8 +3,9 @@
 // Files: KEYS_DIR/ID.pem, and further ones of the same organisation as ID.2.pem, ID.3.pem …
 // (thresholds). An exchange or wallet service that keeps keys for many members can hold one file
 // KEYS_DIR/wallet.pem instead: the key of any other organisation is then derived from the wallet
-// key's signature over its id, so that one encrypted file opens them all. Belongs to one thread
-// until loaded; keys may then be used from several.
+// key's signature over its id, so that one encrypted file opens them all. Any file but the wallet
+// may be the address file of a key in a device (key_source.h). Belongs to one thread until loaded;
+// keys may then be used from several.
 #pragma once
 
 #include <filesystem>
@@ -19,16 +20,21 @@
 
 namespace sanquan::client {
 
+struct KeySource;
+
 class KeyRing {
   public:
     KeyRing(std::filesystem::path keys_dir, std::filesystem::path passphrase_file);
 
-    // The keys of an organisation, first file first; kNoSigningKey, and what load_key refuses.
+    // The keys of an organisation, first file first; kNoSigningKey, and what open_key refuses.
     Result<std::vector<const SigningKey*>> keys_of(const std::string& organisation);
 
     // Generates and saves the next key file of the organisation; makes folder and passphrase file
     // when there are none. kIo, kBadText (an id that cannot name a file).
     Result<const SigningKey*> create(const std::string& organisation, KeyAlgorithm algorithm);
+    // The same for a key that may be in a device; what obtain_key refuses. A key that the ring has
+    // already gets no second file.
+    Result<const SigningKey*> create(const std::string& organisation, const KeySource& source);
 
     // Generates KEYS_DIR/wallet.pem; kIo when there is one.
     Status create_wallet();
@@ -45,12 +51,10 @@ class KeyRing {
                                                 std::size_t number) const;
 
   private:
-    Result<const SecretBytes*> passphrase();
-    Status prepare_directory();
+    Status keep(const std::filesystem::path& file, const SigningKey& key);
 
     std::filesystem::path keys_dir_;
     std::filesystem::path passphrase_file_;
-    std::optional<SecretBytes> passphrase_;
     std::optional<SigningKey> wallet_;
     std::map<std::string, std::vector<SigningKey>> keys_;
     std::map<std::string, SigningKey> wallet_keys_;

@@ -51,6 +51,9 @@ class LedgerClient {
     // Every GET asks `node` first. When it is away or lacks the record and another node answers, `on_fallback` is called.
     void read_first_from(NodeAddress node, std::function<void()> on_fallback);
 
+    // Reads that the nodes answer with kHistoryPruned go on to these, which get no transactions.
+    void read_history_from(std::vector<NodeAddress> archives);
+
     // kTimeout and kUnreachable leave the outcome open: ask again, or send the same bytes again.
     // Admission refusals come as their own codes.
     Result<SubmitAnswer> submit(const SignedTransaction& transaction, Stage wait,
@@ -81,10 +84,11 @@ class LedgerClient {
   private:
     Result<HttpResponse> send(HttpRequest request, std::chrono::milliseconds timeout);
     Result<HttpResponse> send_to_any(HttpRequest request, std::chrono::milliseconds timeout);
-    void sign(HttpRequest& request) const;
+    Status sign(HttpRequest& request) const;
 
     Chain chain_;
     std::vector<HttpClient> nodes_;
+    std::vector<HttpClient> archives_;
     std::optional<HttpClient> first_reader_;
     std::function<void()> on_fallback_;
     std::size_t current_ = 0;

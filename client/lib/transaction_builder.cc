@@ -140,7 +140,7 @@ Result<SignedTransaction> sign_transaction(const UnsignedTransaction& transactio
     for (const SigningKey* key : keys) {
         auto& signature = signatures.emplace_back();
         signature.set_key_id(key->id().bytes());
-        signature.set_signature(key->sign(transaction.message));
+        SANQUAN_TRY_ASSIGN(*signature.mutable_signature(), key->try_sign(transaction.message));
     }
     return assemble_transaction(transaction, std::move(signatures));
 }

@@ -36,7 +36,7 @@ void check_signed(ByteView input) {
     part.node->peer_port = 7;
     part.node->client_port = 8;
     part.node->tls_key = part.key;
-    const auto parsed = cli::parse_part(cli::part_text(part, key));
+    const auto parsed = cli::parse_part(cli::part_text(part, key).value());
     if (parsed) {
         REQUIRE_THAT(parsed->node->host == part.node->host);
         check_as_peer(*parsed->node);

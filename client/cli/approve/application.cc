@@ -136,20 +136,23 @@ std::string alias_for_name(const std::string& name) {
     return is_usable ? alias : std::string();
 }
 
-std::string signed_application(const Chain& chain, Application application, const SigningKey& key) {
+Result<std::string> signed_application(const Chain& chain, Application application,
+                                       const SigningKey& key) {
     wire::RegisterOrganisation& organisation = application.organisation;
     organisation.clear_keys();
     wire::KeyRegistration& registration = *organisation.add_keys();
     *registration.mutable_key() = to_wire(key.public_key());
-    registration.set_possession(
-        key.sign(possession_message(chain, organisation.id(), key.public_key())));
+    SANQUAN_TRY_ASSIGN(
+        *registration.mutable_possession(),
+        key.try_sign(possession_message(chain, organisation.id(), key.public_key())));
     organisation.set_threshold(1);
-    const json::object file{
-        {"format", kApplicationFormat},
-        {"chain_id", chain.id.hex()},
-        {"alias", application.alias},
-        {"organisation", to_json(organisation)},
-        {"signature", to_hex(key.sign(application_message(chain, application)))}};
+    SANQUAN_TRY_ASSIGN(const Bytes signature,
+                       key.try_sign(application_message(chain, application)));
+    const json::object file{{"format", kApplicationFormat},
+                            {"chain_id", chain.id.hex()},
+                            {"alias", application.alias},
+                            {"organisation", to_json(organisation)},
+                            {"signature", to_hex(signature)}};
     return indented_json(file, "") + '\n';
 }
 

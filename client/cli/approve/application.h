@@ -24,7 +24,8 @@ struct Application {
 std::string alias_for_name(const std::string& name);
 
 // The file's text. `key` becomes the organisation's only key.
-std::string signed_application(const Chain& chain, Application application, const SigningKey& key);
+Result<std::string> signed_application(const Chain& chain, Application application,
+                                       const SigningKey& key);
 
 // Reads the text also after a mail program has quoted, wrapped or re-encoded it. The signature shows that nothing was
 // misread. kBadApplication.

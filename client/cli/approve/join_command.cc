@@ -10,6 +10,7 @@
 #include "client/cli/approve/profile_edits.h"
 #include "client/cli/approve/standing.h"
 #include "client/cli/shell/directory.h"
+#include "client/cli/shell/key_choice.h"
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/signing_keys.h"
@@ -35,6 +36,7 @@ struct JoinFlags {
     std::string region;
     std::filesystem::path network;
     std::filesystem::path out;
+    KeyChoice keys;
 };
 
 std::string in_capitals(std::string text) {
@@ -155,15 +157,25 @@ Result<Application> draft_application(Context& context, client::LedgerClient& le
 
 // A key of the applicant's own, never one that a wallet derives for it, unless the ledger lists that one already.
 Result<const SigningKey*> applicant_key(Context& context, const std::string& id,
-                                        const ApplicantStanding& standing) {
+                                        const ApplicantStanding& standing,
+                                        const client::KeySource& source) {
     SANQUAN_TRY_ASSIGN(auto* ring, context.keys());
+    if (!source.address.empty() && standing.is_registered()) {
+        SANQUAN_TRY(ring->create(id, source));
+    }
     if (!standing.is_registered()) {
         const auto own = ring->organisations().value_or(std::vector<std::string>());
-        if (!std::ranges::binary_search(own, id)) {
-            return ring->create(id, KeyAlgorithm::kEd25519);
+        if (!std::ranges::binary_search(own, id) || !source.address.empty()) {
+            return ring->create(id, source);
         }
         SANQUAN_TRY_ASSIGN(const auto held, ring->keys_of(id));
-        return held.front();
+        // Once the applicant has asked for a key in a device, that one applies.
+        const auto in_device =
+            std::ranges::find_if(held, [](const auto* key) { return key->device() != nullptr; });
+        if (in_device != held.end()) {
+            return *in_device;
+        }
+        return source.device.empty() ? held.front() : ring->create(id, source);
     }
     const bool has_key_folder = ring->organisations().has_value();
     SANQUAN_TRY_ASSIGN(const auto held,
@@ -211,6 +223,19 @@ Status follow_register(const ApplicantStanding& standing,
                      organisation);
 }
 
+std::string key_place_text(const Context& context, const SigningKey& key,
+                           const std::filesystem::path& keys_dir, const std::string& alias) {
+    if (key.device()) {
+        return context.say(
+            "Your key is in its device, and its address in {0}. You act with --as {1}.\n",
+            "密钥保存在设备中，其地址记在 {0}。此后用 --as {1} 以本机构名义操作。\n",
+            visible(keys_dir.string()), alias);
+    }
+    return context.say("Your key is in {0}; back that folder up. You act with --as {1}.\n",
+                       "密钥保存在 {0}，请备份该目录。此后用 --as {1} 以本机构名义操作。\n",
+                       visible(keys_dir.string()), alias);
+}
+
 Status run_join(Context& context, const JoinFlags& flags) {
     const std::string alias = alias_for_name(flags.name);
     if (alias.empty() || check_organisation_id(flags.name)) {
@@ -230,10 +255,13 @@ Status run_join(Context& context, const JoinFlags& flags) {
     const std::string present = profile->organisation_id(alias);
     SANQUAN_TRY(check_alias_is_free(context, ledger, application, present));
     SANQUAN_TRY_ASSIGN(const auto standing, load_standing(ledger, id, context.ledger_time()));
-    SANQUAN_TRY_ASSIGN(const SigningKey* key, applicant_key(context, id, standing));
+    SANQUAN_TRY_ASSIGN(
+        const SigningKey* key,
+        applicant_key(context, id, standing, flags.keys.for_organisation(profile->chain.suite)));
     SANQUAN_TRY(standing.is_registered() ? follow_register(standing, application.organisation)
                                          : Status());
-    const std::string text = signed_application(profile->chain, application, *key);
+    SANQUAN_TRY_ASSIGN(const std::string text,
+                       signed_application(profile->chain, application, *key));
     SANQUAN_TRY_ASSIGN(application, parse_application(context, profile->chain, text));
     SANQUAN_TRY(replace_file(file, text));
     const bool has_alias = remember_alias(context, alias, id, present == id ? "" : present);
@@ -252,9 +280,7 @@ Status run_join(Context& context, const JoinFlags& flags) {
           {"registered", standing.is_registered() && !standing.is_unconfirmed},
           {"member", standing.is_member}},
          paint(context, 'b', heading) + '\n' + application_lines(context, application) +
-             context.say("Your key is in {0}; back that folder up. You act with --as {1}.\n",
-                         "密钥保存在 {0}，请备份该目录。此后用 --as {1} 以本机构名义操作。\n",
-                         visible(profile->keys_dir.string()), has_alias ? alias : id) +
+             key_place_text(context, *key, profile->keys_dir, has_alias ? alias : id) +
              joining_steps_text(context, standing, id, file.string()));
     return {};
 }
@@ -294,6 +320,8 @@ void add_join_command(Subcommand& app, Context& context) {
     command->add_option("-o,--out", flags->out,
                         context.say("Application file (default: NAME.application.json)",
                                     "申请文件（默认为 名称.application.json）"));
+    add_device_options(*command, context, flags->keys);
+    add_organisation_key_option(*command, context, flags->keys);
     command->footer(
         context.say("Run it again to see how far the application has come. It keeps your key.\n",
                     "再次执行可查看申请进度，密钥保持不变。\n") +

@@ -17,6 +17,7 @@
 #include "ledger/crypto/random.h"
 #include "ledger/model/key_possession.h"
 #include "ledger/model/mandate_limits.h"
+#include "ledger/model/suite.h"
 #include "ledger/model/wire_keys.h"
 
 namespace sanquan::cli {
@@ -35,8 +36,6 @@ constexpr std::size_t kChunksInFlight = 16;
 constexpr std::chrono::seconds kNoticeDeadline{30};
 constexpr std::chrono::milliseconds kNoticePoll{250};
 constexpr std::uint64_t kMandateTermMs = 30ULL * 24 * 3'600 * 1'000;
-
-Digest evidence(const std::string& text) { return hash(HashAlgorithm::kSha256, {text}); }
 
 wire::Operation with_money(const std::string& to, const std::string& currency) {
     wire::Operation operation;
@@ -98,7 +97,7 @@ BenchWorld::Sender BenchWorld::as_exchange() const {
 }
 
 Bytes BenchWorld::content_of(const std::string& prefix, std::size_t index) const {
-    return Bytes(evidence(run_ + prefix + std::to_string(index)).view());
+    return hash(profile_.chain.content_hash(), {run_ + prefix + std::to_string(index)}).bytes();
 }
 
 void BenchWorld::announce(std::string stage) {
@@ -204,7 +203,7 @@ Status BenchWorld::register_parties() {
                                                  profile_.organisation_id(kExchangeAlias));
         client::TransactionBuilder issues(profile_.chain, profile_.organisation_id(kBankAlias));
         for (std::size_t i = first; i < std::min(first + kPartyChunk, 2 * sizes_.pairs); ++i) {
-            parties_.push_back(SigningKey::generate(KeyAlgorithm::kEd25519));
+            parties_.push_back(SigningKey::generate(key_algorithm(profile_.chain.suite)));
             const SigningKey& key = parties_.back();
             wire::Operation operation;
             auto& one = *operation.mutable_register_organisation();
@@ -327,7 +326,7 @@ Status BenchWorld::certify(const std::vector<Asset>& assets) {
             auto& review = *grading.mutable_review_grading();
             review.set_asset(assets[i].code);
             review.set_level(wire::GENERAL);
-            review.set_evidence(Bytes(evidence(assets[i].code).view()));
+            review.set_evidence(hash(profile_.chain.content_hash(), {assets[i].code}).bytes());
             builder.add(std::move(grading));
             wire::Operation certificate;
             certificate.mutable_certify_asset()->set_asset(assets[i].code);

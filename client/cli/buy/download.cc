@@ -111,7 +111,8 @@ Result<client::HttpResponse> ask_for(const DownloadPlan& plan, const client::Byt
     }
     TimeMs time = client::now_ms();
     for (int round = 0;; ++round) {
-        const auto request = client::make_download_request(plan.chain, what, plan.key, time);
+        SANQUAN_TRY_ASSIGN(const auto request,
+                           client::try_make_download_request(plan.chain, what, plan.key, time));
         SANQUAN_TRY_ASSIGN(auto response, transfer(plan.service, request, hooks));
         const auto server_time = client::time_of_stale_refusal(response);
         if (!server_time || round == kClockRoundsMax) {

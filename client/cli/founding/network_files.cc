@@ -6,14 +6,13 @@
 #include <numeric>
 
 #include "client/cli/founding/code_lists.h"
+#include "client/cli/founding/suite_choice.h"
 #include "client/cli/processes/free_ports.h"
-#include "client/cli/processes/node_keys.h"
 #include "client/cli/shell/write_file.h"
 #include "client/lib/key_ring.h"
 #include "client/lib/transaction_builder.h"
 #include "ledger/base/assert.h"
 #include "ledger/codec/canonical.h"
-#include "ledger/crypto/key_store.h"
 #include "ledger/model/genesis.h"
 #include "ledger/model/wire_keys.h"
 
@@ -164,16 +163,17 @@ Result<client::Profile> fill_directory(const NetworkOptions& options, const Netw
                                        wire::Genesis genesis, const InitialiseNode& initialise) {
     client::KeyRing keys(options.directory / "keys", options.directory / "keys" / "passphrase");
     for (const auto& organisation : ascending_organisations(plan)) {
-        SANQUAN_TRY_ASSIGN(const auto* key, keys.create(organisation.id, KeyAlgorithm::kEd25519));
+        SANQUAN_TRY_ASSIGN(
+            const auto* key,
+            keys.create(organisation.id, options.keys.for_organisation(options.suite)));
         add_organisation(organisation, options.region, to_wire(key->public_key()), genesis);
     }
     std::vector<NodeIdentity> nodes;
     for (const auto& node : plan.nodes) {
-        SANQUAN_TRY_ASSIGN(auto identity, create_node_keys(options.directory, node));
-        identity.host = node.host;
+        SANQUAN_TRY_ASSIGN(const auto made, make_node_keys(node, options.keys, options.suite));
+        SANQUAN_TRY(keep_node_keys(options.directory, node.name, made));
+        NodeIdentity identity = identity_of(node, made);
         identity.listen = listen_of(options, node.host);
-        identity.peer_port = node.peer_port;
-        identity.client_port = node.client_port;
         nodes.push_back(std::move(identity));
     }
     SANQUAN_TRY_ASSIGN(auto profile,
@@ -266,24 +266,40 @@ Status write_scripts(const fs::path& directory) {
                       /*owner_only=*/false, /*executable=*/true);
 }
 
-Result<NodeIdentity> create_node_keys(const fs::path& directory, const PlannedNode& node) {
-    const fs::path folder = directory / "nodes" / node.name;
+Result<NodeKeys> make_node_keys(const PlannedNode& node, const KeyChoice& choice, Suite suite) {
+    std::optional<NodeKey> vote;
+    if (node.validator) {
+        SANQUAN_TRY_ASSIGN(vote, make_vote_key(choice, node.name, suite));
+    } else if (!choice.signing_key.empty()) {
+        return fail(Code::kBadRequest, node.name + " never votes; leave out --vote-key");
+    }
+    SANQUAN_TRY_ASSIGN(auto tls, make_tls_key(choice, node.name, node.host));
+    return NodeKeys{std::move(vote), std::move(tls)};
+}
+
+NodeIdentity identity_of(const PlannedNode& node, const NodeKeys& keys) {
+    NodeIdentity identity;
+    identity.node = node;
+    identity.host = node.host;
+    identity.peer_port = node.peer_port;
+    identity.client_port = node.client_port;
+    identity.tls_key = to_wire(keys.tls.key.public_key());
+    if (keys.vote) {
+        identity.vote_key = to_wire(keys.vote->key.public_key());
+    }
+    return identity;
+}
+
+Status keep_node_keys(const fs::path& directory, const std::string& name, const NodeKeys& keys) {
+    const fs::path folder = directory / "nodes" / name;
     std::error_code error;
     fs::create_directories(folder, error);
     if (error) {
         return fail(Code::kIo,
                     fmt::format("cannot create {}: {}", folder.string(), error.message()));
     }
-    SANQUAN_TRY(create_passphrase_file((folder / "passphrase").string()));
-    NodeIdentity identity;
-    identity.node = node;
-    if (node.validator) {
-        SANQUAN_TRY_ASSIGN(const auto vote_key, create_vote_key(folder, "vote"));
-        identity.vote_key = to_wire(vote_key.public_key());
-    }
-    SANQUAN_TRY_ASSIGN(const auto tls_key, create_tls_key(folder, "tls", node.name, node.host));
-    identity.tls_key = to_wire(tls_key.public_key());
-    return identity;
+    SANQUAN_TRY(keys.vote ? keep_node_key(folder, "vote", *keys.vote) : Status());
+    return keep_node_key(folder, "tls", keys.tls);
 }
 
 Result<wire::Genesis> genesis_frame(const NetworkOptions& options, const NetworkPlan& plan) {
@@ -291,11 +307,8 @@ Result<wire::Genesis> genesis_frame(const NetworkOptions& options, const Network
     genesis.set_format(1);
     genesis.set_network(options.network_name);
     genesis.set_profile(options.demo ? wire::DEMO : wire::PRODUCTION);
-    genesis.set_hash(options.sm3 ? wire::SM3 : wire::SHA256);
+    SANQUAN_TRY(set_algorithms(options, genesis));
     genesis.set_time_ms(client::now_ms().value);
-    genesis.add_key_algorithms(wire::ED25519);
-    genesis.add_key_algorithms(wire::SM2);
-    genesis.add_key_algorithms(wire::ECDSA_P256);
     genesis.set_leading_group_quorum(plan.leading_group_quorum);
     if (options.strict) {
         if (options.rules == kFirstRules) {

@@ -15,6 +15,7 @@
 
 #include "client/cli/founding/network_plan.h"
 #include "client/cli/founding/strict_rules.h"
+#include "client/cli/processes/node_keys.h"
 #include "client/cli/processes/node_toml.h"
 #include "client/lib/profile.h"
 #include "ledger/base/result.h"
@@ -42,6 +43,8 @@ struct NetworkOptions {
     bool strict = false;
     std::string policy = {};               // the named set of requirements, or none
     std::optional<NetworkPlan> plan = {};  // a written one
+    Suite suite = Suite::kStandard;
+    KeyChoice keys = {};  // of create_network
 };
 
 // The written plan, or the built-in one for the options' validators and sectors.
@@ -64,8 +67,14 @@ struct NodeIdentity {
     [[nodiscard]] SpkiHash tls_pin() const;
 };
 
-// Makes vote key (validators), TLS key and certificate below DIR/nodes/<name>; kIo when they exist.
-Result<NodeIdentity> create_node_keys(const fs::path& directory, const PlannedNode& node);
+// Makes vote key (validators), TLS key and certificate, and writes no file.
+Result<NodeKeys> make_node_keys(const PlannedNode& node, const KeyChoice& choice, Suite suite);
+
+// With the node's host and ports. Where it listens is left to the caller.
+NodeIdentity identity_of(const PlannedNode& node, const NodeKeys& keys);
+
+// Writes them below DIR/nodes/<name>; kIo when they exist.
+Status keep_node_keys(const fs::path& directory, const std::string& name, const NodeKeys& keys);
 
 // Genesis without organisations, roles and nodes: code lists, algorithms, timing. kIo, kBadConfig.
 Result<wire::Genesis> genesis_frame(const NetworkOptions& options, const NetworkPlan& plan);

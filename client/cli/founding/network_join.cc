@@ -339,6 +339,7 @@ Result<Joined> join_network(const JoinOptions& options) {
     joined.rules = rules_of(genesis.message);
     joined.strict = is_strict(genesis.message);
     joined.policy = policy_of(genesis.message);
+    joined.suite = genesis.chain.suite;
     joined.kind = genesis.chain.profile;
     joined.validators = static_cast<std::size_t>(genesis.message.validators_size());
     joined.leading_group_quorum = genesis.message.leading_group_quorum();

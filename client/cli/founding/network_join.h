@@ -42,6 +42,7 @@ struct Joined {
     std::uint32_t leading_group_quorum = 0;
     bool founder = false;  // genesis lists the organisation
     bool strict = false;
+    Suite suite = Suite::kStandard;
     std::string policy = {};            // the named set of requirements, or none
     RulesVersion rules = kFirstRules;   // of genesis
     std::optional<fs::path> signature;  // of an organisation of genesis, over the digest

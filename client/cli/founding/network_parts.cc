@@ -9,9 +9,9 @@
 #include "client/cli/shell/write_file.h"
 #include "client/lib/key_ring.h"
 #include "ledger/base/limits.h"
-#include "ledger/crypto/key_store.h"
 #include "ledger/model/key_possession.h"
 #include "ledger/model/organisation_id.h"
+#include "ledger/model/suite.h"
 #include "ledger/model/wire_keys.h"
 
 namespace sanquan::cli {
@@ -170,22 +170,44 @@ Result<NodeIdentity> offered_node(const NetworkPlan& plan, const PlannedNode& no
                     keys_command(plan, node.organisation, node.name)));
 }
 
-Result<const SigningKey*> own_key(client::KeyRing& ring, const std::string& organisation) {
-    const auto held = ring.keys_of(organisation);
-    if (held) {
-        return held->back();  // the ledger may have revoked the ones before
+Result<const SigningKey*> own_key(client::KeyRing& ring, const PartOptions& options) {
+    const auto held = ring.keys_of(options.organisation);
+    if (!held && held.error().code != Code::kNoSigningKey) {
+        return tl::unexpected(held.error());
     }
-    return held.error().code == Code::kNoSigningKey
-               ? ring.create(organisation, KeyAlgorithm::kEd25519)
-               : tl::unexpected(held.error());
+    if (!held || !options.keys.organisation_key.empty()) {
+        return ring.create(options.organisation, options.keys.for_organisation(options.suite));
+    }
+    const SigningKey* key = held->back();  // the ledger may have revoked the ones before
+    const bool wants_device = !options.keys.for_organisation(options.suite).device.empty();
+    const bool fits = options.suite == Suite::kStandard ||
+                      key->public_key().algorithm == key_algorithm(options.suite);
+    // Genesis would list this key, and not the one that the founder asked for.
+    if (!options.chain && (!fits || (wants_device && !key->device()))) {
+        return fail(Code::kBadRequest,
+                    fmt::format("{} holds an earlier key of {} that is {}; choose another --dir",
+                                options.directory.string(), options.organisation,
+                                fits ? "not in a device" : "not an SM2 key"));
+    }
+    return key;
 }
 
-// By the key that FOLDER/FILE holds, for the chain that its node joins.
-Result<Bytes> prove_possession(const PartOptions& options, const char* file) {
-    const fs::path folder = options.directory / "nodes" / options.node;
-    SANQUAN_TRY_ASSIGN(const auto passphrase, load_passphrase((folder / "passphrase").string()));
-    SANQUAN_TRY_ASSIGN(const auto key, load_key((folder / file).string(), passphrase));
-    return key.sign(possession_message(*options.chain, options.organisation, key.public_key()));
+// Enters the node. For a running network its keys prove that they are held.
+Status describe_node(const PartOptions& options, const PlannedNode& node, const NodeKeys& keys,
+                     Part& part) {
+    part.node = identity_of(node, keys);
+    if (!options.chain) {
+        return {};
+    }
+    const auto prove = [&](const SigningKey& key) {
+        return key.try_sign(
+            possession_message(*options.chain, options.organisation, key.public_key()));
+    };
+    SANQUAN_TRY_ASSIGN(part.tls_possession, prove(keys.tls.key));
+    if (keys.vote) {
+        SANQUAN_TRY_ASSIGN(part.vote_possession, prove(keys.vote->key));
+    }
+    return {};
 }
 
 }  // namespace
@@ -245,25 +267,24 @@ Result<fs::path> create_part(const PartOptions& options) {
         options.chain || one_of_several ? options.node : options.organisation;
     fs::path file = options.directory / (subject + ".part.json");
     SANQUAN_TRY(check_is_new(options, file));
-    client::KeyRing ring(options.directory / "keys", options.directory / "keys" / "passphrase");
-    SANQUAN_TRY_ASSIGN(const auto* key, own_key(ring, options.organisation));
     Part part;
     part.organisation = options.organisation;
-    part.key = to_wire(key->public_key());
+    std::optional<NodeKeys> node_keys;
     if (node) {
         node->host = options.host;
-        SANQUAN_TRY_ASSIGN(part.node, create_node_keys(options.directory, *node));
-        part.node->host = options.host;
-        part.node->peer_port = options.peer_port;
-        part.node->client_port = options.client_port;
-        if (options.chain) {
-            SANQUAN_TRY_ASSIGN(part.tls_possession, prove_possession(options, "tls.pem"));
-        }
-        if (options.chain && node->validator) {
-            SANQUAN_TRY_ASSIGN(part.vote_possession, prove_possession(options, "vote.pem"));
-        }
+        node->peer_port = options.peer_port;
+        node->client_port = options.client_port;
+        SANQUAN_TRY_ASSIGN(node_keys, make_node_keys(*node, options.keys, options.suite));
+        SANQUAN_TRY(describe_node(options, *node, *node_keys, part));
+    } else if (!options.keys.signing_key.empty() || !options.keys.tls_key.empty()) {
+        return fail(Code::kBadRequest, "this part has no node; leave out --vote-key and --tls-key");
     }
-    SANQUAN_TRY(write_file(file, part_text(part, *key), /*owner_only=*/false));
+    client::KeyRing ring(options.directory / "keys", options.directory / "keys" / "passphrase");
+    SANQUAN_TRY_ASSIGN(const auto* key, own_key(ring, options));
+    part.key = to_wire(key->public_key());
+    SANQUAN_TRY_ASSIGN(const std::string text, part_text(part, *key));
+    SANQUAN_TRY(node_keys ? keep_node_keys(options.directory, options.node, *node_keys) : Status());
+    SANQUAN_TRY(write_file(file, text, /*owner_only=*/false));
     return file;
 }
 

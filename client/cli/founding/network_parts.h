@@ -23,14 +23,16 @@ struct PartOptions {
     std::optional<Chain>
         chain;  // of the running network that the node joins; none: a part for genesis
     std::optional<NetworkPlan> plan = {};  // a written one
+    Suite suite = Suite::kStandard;
+    KeyChoice keys = {};
 };
 
 // Takes the organisation's id, its node and the node's address from a written plan; kBadRequest.
 Status follow_plan(const NetworkPlan& plan, PartOptions& options);
 
 // Makes the node's keys, and the organisation's signing key where there is none yet, below `directory` and writes a
-// part file: public keys, addresses, and a signature of the organisation over them. kBadRequest, kIo. Answers the
-// part's file.
+// part file: public keys, addresses, and a signature of the organisation over them. kBadRequest, kIo, and what a
+// device refuses. Answers the part's file.
 Result<fs::path> create_part(const PartOptions& options);
 
 // Checks the parts (signatures, one per node or other organisation of the plan) and writes genesis.bin and

@@ -128,9 +128,11 @@ bool is_node_name(std::string_view name) {
            });
 }
 
-std::string part_text(const Part& part, const SigningKey& key) {
+Result<std::string> part_text(const Part& part, const SigningKey& key) {
     json::object object = part_json(part);
-    object["signature"] = to_hex(key.sign(signed_bytes(kPartDomain, json::serialize(object))));
+    SANQUAN_TRY_ASSIGN(const Bytes signature,
+                       key.try_sign(signed_bytes(kPartDomain, json::serialize(object))));
+    object["signature"] = to_hex(signature);
     return json::serialize(object) + "\n";
 }
 
@@ -165,14 +167,14 @@ Result<Part> load_part(const fs::path& file) {
     return part;
 }
 
-std::string statement_text(const Chain& chain, const std::string& organisation,
-                           const SigningKey& key) {
+Result<std::string> statement_text(const Chain& chain, const std::string& organisation,
+                                   const SigningKey& key) {
     const std::string digest = chain.id.hex();
-    return json::serialize(json::object{
-               {"organisation", organisation},
-               {"key_id", key.id().hex()},
-               {"genesis_digest", digest},
-               {"signature", to_hex(key.sign(signed_bytes(kGenesisDomain, digest)))}}) +
+    SANQUAN_TRY_ASSIGN(const Bytes signature, key.try_sign(signed_bytes(kGenesisDomain, digest)));
+    return json::serialize(json::object{{"organisation", organisation},
+                                        {"key_id", key.id().hex()},
+                                        {"genesis_digest", digest},
+                                        {"signature", to_hex(signature)}}) +
            "\n";
 }
 

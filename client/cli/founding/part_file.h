@@ -28,7 +28,7 @@ struct Part {
 bool is_node_name(std::string_view name);
 
 // The file of a part, signed by the organisation's key.
-std::string part_text(const Part& part, const SigningKey& key);
+Result<std::string> part_text(const Part& part, const SigningKey& key);
 
 // kBadRequest (a member is missing or wrong), kSigInvalid, and the codes of strict JSON and of json_format.
 Result<Part> parse_part(ByteView text);
@@ -36,8 +36,8 @@ Result<Part> parse_part(ByteView text);
 Result<Part> load_part(const fs::path& file);
 
 // The file that says that `organisation` has signed the genesis of `chain`.
-std::string statement_text(const Chain& chain, const std::string& organisation,
-                           const SigningKey& key);
+Result<std::string> statement_text(const Chain& chain, const std::string& organisation,
+                                   const SigningKey& key);
 
 // The organisation whose key of genesis has signed that genesis; kBadRequest, kGenesisInvalid (another one is signed),
 // kSigInvalid, and the codes of strict JSON.

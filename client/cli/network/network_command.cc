@@ -7,12 +7,14 @@
 #include "client/cli/console/console_command.h"
 #include "client/cli/founding/network_files.h"
 #include "client/cli/founding/protections.h"
+#include "client/cli/founding/suite_choice.h"
 #include "client/cli/network/plan_command.h"
 #include "client/cli/network/refresh_command.h"
 #include "client/cli/processes/node_process.h"
 #include "client/cli/queries/node_status.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/host_port.h"
+#include "ledger/model/suite.h"
 
 namespace sanquan::cli {
 namespace {
@@ -59,6 +61,7 @@ Status create(Context& context, CreateFlags& flags, bool host_given) {
          {{"directory", directory},
           {"chain_id", profile.chain.id.hex()},
           {"profile", flags.options.demo ? "demo" : "production"},
+          {"suite", name(profile.chain.suite)},
           {"nodes", std::move(nodes)}},
          context.say("Network created in {0}\nGenesis digest (chain id): {1}\n\n{2}\n{3}Next:\n",
                      "网络已创建于 {0}\n创世摘要（链编号）：{1}\n\n{2}\n{3}下一步：\n", directory,
@@ -198,6 +201,21 @@ Status stop(Context& context, const fs::path& directory, std::chrono::seconds de
     return {};
 }
 
+void add_address_options(Subcommand& command, const Context& context, NetworkOptions& options) {
+    command.add_option(
+        "--host", options.host,
+        context.say("Host name or address of the nodes (default 127.0.0.1: this machine only)",
+                    "访问节点所用的域名或地址（默认 127.0.0.1，仅限本机）"));
+    command.add_option(
+        "--listen", options.listen,
+        context.say(
+            "IP address that the nodes bind to (default: --host, or 0.0.0.0 if that is a name)",
+            "节点绑定的 IP 地址（默认同 --host；--host 为域名时为 0.0.0.0）"));
+    command.add_option(
+        "--base-port", options.base_port,
+        context.say("First port (default: free ones)", "首个端口（默认取空闲端口）"));
+}
+
 void add_create(Subcommand& network, Context& context) {
     auto* command = network.add_subcommand(
         "create",
@@ -223,8 +241,12 @@ void add_create(Subcommand& network, Context& context) {
     command->add_flag("--strict", flags->options.strict, context.say(kStrictHelp, kStrictHelpZh));
     command->add_option("--policy", flags->options.policy, context.say(kPolicyHelp, kPolicyHelpZh))
         ->one_of({"yunnan"});
-    command->add_option("--hash", flags->hash, context.say("Hash algorithm", "哈希算法"))
+    command
+        ->add_option("--hash", flags->hash,
+                     context.say("Hash of blocks and state alone; see --suite",
+                                 "仅用于区块和状态的哈希算法；另见 --suite"))
         ->one_of({"sha256", "sm3"});
+    add_suite_option(*command, context, flags->options.suite);
     command
         ->add_option("--template", flags->layout,
                      context.say("four: four organisations; single: one node",
@@ -238,22 +260,12 @@ void add_create(Subcommand& network, Context& context) {
         context.say(
             "Region of the organisations (GB/T 2260); an asset takes its registrant's region",
             "各机构所在地区（GB/T 2260）；资产登记于登记机构所在地区"));
-    command->add_option(
-        "--host", flags->options.host,
-        context.say("Host name or address of the nodes (default 127.0.0.1: this machine only)",
-                    "访问节点所用的域名或地址（默认 127.0.0.1，仅限本机）"));
-    command->add_option(
-        "--listen", flags->options.listen,
-        context.say(
-            "IP address that the nodes bind to (default: --host, or 0.0.0.0 if that is a name)",
-            "节点绑定的 IP 地址（默认同 --host；--host 为域名时为 0.0.0.0）"));
-    command->add_option(
-        "--base-port", flags->options.base_port,
-        context.say("First port (default: free ones)", "首个端口（默认取空闲端口）"));
+    add_address_options(*command, context, flags->options);
     command->add_option(
         "--codes", flags->options.codes,
         context.say("Folder of code lists (default: built in)", "代码表目录（默认内置）"));
     add_plan_option(*command, context, flags->plan);
+    add_device_options(*command, context, flags->options.keys);
     command->footer(
         example_footer(context,
                        "sanquan network create --validators 4 --dir net --kind demo --strict\n"

@@ -7,11 +7,14 @@
 
 #include "client/cli/founding/network_join.h"
 #include "client/cli/founding/network_parts.h"
+#include "client/cli/founding/plan_parameters.h"
+#include "client/cli/founding/suite_choice.h"
 #include "client/cli/network/plan_command.h"
 #include "client/cli/processes/node_process.h"
 #include "client/cli/queries/node_register.h"
 #include "client/cli/queries/node_status.h"
 #include "client/cli/shell/command.h"
+#include "ledger/model/suite.h"
 #include "ledger/proof/voucher.h"
 
 namespace sanquan::cli {
@@ -44,10 +47,15 @@ Status make_part(Context& context, KeysFlags& flags) {
     if (flags.part.audit && !flags.part.chain) {
         return fail(Code::kBadRequest, "--audit requires --from or --chain");
     }
+    if (!flags.from.empty()) {
+        flags.part.suite = flags.part.chain.value_or(Chain()).suite;
+    }
     if (!flags.plan.empty()) {
         SANQUAN_TRY_ASSIGN(const auto agreed, load_plan(flags.plan));
+        flags.part.suite = agreed.suite;
         SANQUAN_TRY_ASSIGN(const auto plan, plan_of(agreed));
         SANQUAN_TRY(follow_plan(plan, flags.part));
+        std::cerr << (context.json ? "" : parameters_text(context, agreed));
     }
     SANQUAN_TRY_ASSIGN(const auto file, create_part(flags.part));
     show(context, {{"part", file.string()}},
@@ -112,7 +120,9 @@ std::string next_steps(const Context& context, const JoinOptions& options, const
         joined.network, kind_text(joined.kind), joined.region, joined.validators,
         joined.leading_group_quorum);
     text += context.say("Rules version at genesis: {0}{1}{2}\n", "初始规则版本：{0}{1}{2}\n",
-                        joined.rules, joined.strict ? " --strict" : "",
+                        joined.rules,
+                        std::string(joined.strict ? " --strict" : "") +
+                            (joined.suite == Suite::kSm ? " --suite sm" : ""),
                         joined.policy.empty() ? "" : " --policy " + joined.policy);
     if (!joined.founder) {
         text += context.say(
@@ -180,6 +190,7 @@ Status join(Context& context, JoinOptions options, const fs::path& plan_file) {
     if (!plan_file.empty()) {
         SANQUAN_TRY_ASSIGN(const auto agreed, load_plan(plan_file));
         SANQUAN_TRY_ASSIGN(const auto plan, plan_of(agreed));
+        std::cerr << (context.json ? "" : parameters_text(context, agreed));
         options.agreed = agreed;
         options.organisation = plan.id_of(options.organisation);
     }
@@ -215,8 +226,10 @@ Status join(Context& context, JoinOptions options, const fs::path& plan_file) {
           {"region", joined.region},
           {"rules", joined.rules},
           {"strict", joined.strict},
+          {"suite", name(joined.suite)},
           {"founder", joined.founder},
           {"policy", joined.policy},
+          {"parameters", parameters_json(options.agreed.value_or(NetworkOptions()))},
           {"validators", joined.validators},
           {"leading_group_quorum", joined.leading_group_quorum},
           {"signature", joined.signature ? joined.signature->string() : std::string()},
@@ -245,6 +258,24 @@ Status check_signatures(Context& context, const SignatureFlags& flags) {
     }
     show(context, {{"complete", missing.empty()}, {"missing", std::move(list)}}, text);
     return {};
+}
+
+std::string keys_footer(const Context& context) {
+    return example_footer(
+               context,
+               "sanquan network keys --dir mine --organisation X-DATA-EXCHANGE \\\n"
+               "    --node data-exchange --host exchange.example.org --peer-port 20000 "
+               "--client-port 20001\n"
+               "  sanquan network keys --dir mine --organisation X-SETTLEMENT-BANK\n"
+               "  sanquan network keys --dir mine --organisation X-DATA-EXCHANGE --from "
+               "shared \\\n"
+               "    --node newcomer --host new.example.org --peer-port 20000 --client-port "
+               "20001") +
+           context.say(
+               "To found a network: docs/operating/create-a-network.md, \"On several machines\".\n"
+               "To join a running one: docs/operating/keys.md, \"Add a node\".\n",
+               "创建网络：见 docs/operating/create-a-network.md 的“On several machines”一节。\n"
+               "加入运行中的网络：见 docs/operating/keys.md 的“Add a node”一节。\n");
 }
 
 void add_keys(Subcommand& network, Context& context) {
@@ -284,21 +315,12 @@ void add_keys(Subcommand& network, Context& context) {
                                "与 --from 或 --chain 同用：从不投票的节点"));
     add_plan_option(*keys, context, flags->plan);
     keys->get_option("--plan")->excludes(from)->excludes("--chain");
-    keys->footer(
-        example_footer(context,
-                       "sanquan network keys --dir mine --organisation X-DATA-EXCHANGE \\\n"
-                       "    --node data-exchange --host exchange.example.org --peer-port 20000 "
-                       "--client-port 20001\n"
-                       "  sanquan network keys --dir mine --organisation X-SETTLEMENT-BANK\n"
-                       "  sanquan network keys --dir mine --organisation X-DATA-EXCHANGE --from "
-                       "shared \\\n"
-                       "    --node newcomer --host new.example.org --peer-port 20000 --client-port "
-                       "20001") +
-        context.say(
-            "To found a network: docs/operating/create-a-network.md, \"On several machines\".\n"
-            "To join a running one: docs/operating/keys.md, \"Add a node\".\n",
-            "创建网络：见 docs/operating/create-a-network.md 的“On several machines”一节。\n"
-            "加入运行中的网络：见 docs/operating/keys.md 的“Add a node”一节。\n"));
+    add_suite_option(*keys, context, part.suite);
+    keys->get_option("--suite")->excludes(from)->excludes("--plan");
+    add_device_options(*keys, context, part.keys);
+    add_organisation_key_option(*keys, context, part.keys);
+    add_server_key_options(*keys, context, part.keys, "--vote-key");
+    keys->footer(keys_footer(context));
     on_call(keys, context, [&context, flags] { return make_part(context, *flags); });
 }
 
@@ -325,8 +347,12 @@ void add_assemble(Subcommand& network, Context& context) {
     assembler
         ->add_option("--policy", assembly->options.policy, context.say(kPolicyHelp, kPolicyHelpZh))
         ->one_of({"yunnan"});
-    assembler->add_option("--hash", assembly->hash, context.say("Hash algorithm", "哈希算法"))
+    assembler
+        ->add_option("--hash", assembly->hash,
+                     context.say("Hash of blocks and state alone; see --suite",
+                                 "仅用于区块和状态的哈希算法；另见 --suite"))
         ->one_of({"sha256", "sm3"});
+    add_suite_option(*assembler, context, assembly->options.suite);
     assembler->add_option("--name", assembly->options.network_name,
                           context.say("Name of the network in genesis", "创世文件中的网络名称"));
     assembler->add_option(

@@ -13,6 +13,7 @@
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/processes/node_keys.h"
+#include "client/cli/processes/node_toml.h"
 #include "client/cli/queries/node_register.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/reader.h"
@@ -50,6 +51,7 @@ struct KeyFlags {
     std::string node;
     std::string kind = "tls";
     bool only_print = false;
+    KeyChoice keys;
     SendOptions sending;
 };
 
@@ -171,9 +173,11 @@ Status list(Context& context) {
 // What is to be done with a vote key that votes no more (D6).
 std::string destroy_old_key(const Context& context) {
     return context.say(
-        "destroy the old vote_key file from node.toml and every copy of it: a quorum of old keys "
+        "destroy the old vote_key file from node.toml and every copy of it, or the key in its "
+        "device: a quorum of old keys "
         "can sign a forged history",
-        "销毁 node.toml 中 vote_key 此前所指的文件及全部副本：凑足法定数量的旧密钥即可伪造历史");
+        "销毁 node.toml 中 vote_key "
+        "此前所指的文件及全部副本，或设备中的该密钥：凑足法定数量的旧密钥即可伪造历史");
 }
 
 // What the group should know before it votes: who has reported, how many may fail, and what those who leave must do.
@@ -218,9 +222,33 @@ Status set_validators(Context& context, const ValidatorFlags& flags) {
                    std::move(proposal));
 }
 
+// The key and its registration. It is kept only once both are made.
+Result<json::object> make_next_key(Context& context, const KeyFlags& flags, const fs::path& folder,
+                                   const std::string& stem) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    const bool is_tls = flags.kind == "tls";
+    if (!(is_tls ? flags.keys.signing_key : flags.keys.tls_key).empty()) {
+        return fail(Code::kBadRequest,
+                    "--vote-key goes with --kind vote, --tls-key with --kind tls");
+    }
+    SANQUAN_TRY_ASSIGN(const auto node, read_node_toml(folder / "node.toml"));
+    SANQUAN_TRY(
+        check_stays_in_device(context, is_tls ? node.tls_key : node.vote_key, flags.keys, is_tls));
+    const auto own = std::ranges::find(profile->nodes, flags.node, &client::NodeAddress::name);
+    const std::string host = own == profile->nodes.end() ? "" : own->host;
+    SANQUAN_TRY_ASSIGN(const auto made,
+                       is_tls ? make_tls_key(flags.keys, flags.node, host)
+                              : make_vote_key(flags.keys, flags.node, profile->chain.suite));
+    SANQUAN_TRY_ASSIGN(
+        auto registration,
+        key_registration(profile->chain, profile->organisation_id(flags.sending.as), made.key));
+    SANQUAN_TRY(keep_node_key(folder, stem, made));
+    return registration;
+}
+
 // Makes the next key of one's own node and registers it; the node uses it once its node.toml says so.
 Status new_key(Context& context, const KeyFlags& flags) {
-    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY(context.profile());
     const fs::path folder = context.profile_dir / "nodes" / flags.node;
     std::error_code ignored;
     if (!is_node_name(flags.node) || !fs::exists(folder / "node.toml", ignored)) {
@@ -231,12 +259,7 @@ Status new_key(Context& context, const KeyFlags& flags) {
     }
     const std::string stem = free_stem(folder, flags.kind);
     const bool is_tls = flags.kind == "tls";
-    const auto own = std::ranges::find(profile->nodes, flags.node, &client::NodeAddress::name);
-    const std::string host = own == profile->nodes.end() ? "" : own->host;
-    SANQUAN_TRY_ASSIGN(const auto key, is_tls ? create_tls_key(folder, stem, flags.node, host)
-                                              : create_vote_key(folder, stem));
-    const auto registration =
-        key_registration(profile->chain, profile->organisation_id(flags.sending.as), key);
+    SANQUAN_TRY_ASSIGN(const auto registration, make_next_key(context, flags, folder, stem));
     const std::string settings =
         is_tls ? fmt::format(R"(tls_key = "{0}.pem", tls_certificate = "{0}.crt")", stem)
                : fmt::format(R"(vote_key = "{}.pem")", stem);
@@ -347,6 +370,8 @@ void add_new_key(Subcommand& group, Context& context) {
                                   "it (sanquan-node restart --help)",
                                   "不登记，仅打印重启令所需的登记信息"
                                   "（见 sanquan-node restart --help）"));
+    add_device_options(*command, context, flags->keys);
+    add_server_key_options(*command, context, flags->keys, "--vote-key");
     add_send_flags(command, context, flags->sending);
     command->footer(
         context.say("Next steps: docs/operating/keys.md, "

@@ -12,7 +12,6 @@
 #include "client/cli/queries/node_register.h"
 #include "client/cli/shell/reader.h"
 #include "ledger/codec/json_format.h"
-#include "ledger/crypto/key_store.h"
 
 namespace sanquan::cli {
 namespace {
@@ -21,16 +20,16 @@ struct RecoverFlags {
     PlannedNode node;
     std::string listen;
     fs::path from;
+    KeyChoice keys;
     SendOptions sending;
 };
 
 Result<std::vector<wire::Operation>> replacement_of(const ListedNode& lost, const Chain& chain,
-                                                    const fs::path& folder,
+                                                    const NodeKeys& keys,
                                                     const std::string& address) {
-    SANQUAN_TRY_ASSIGN(const auto passphrase, load_passphrase((folder / "passphrase").string()));
-    const auto prove = [&](const char* file, wire::KeyRegistration& registration) -> Status {
-        SANQUAN_TRY_ASSIGN(const auto key, load_key((folder / file).string(), passphrase));
-        return from_json(key_registration(chain, lost.organisation, key), registration);
+    const auto prove = [&](const NodeKey& made, wire::KeyRegistration& registration) -> Status {
+        SANQUAN_TRY_ASSIGN(const auto proof, key_registration(chain, lost.organisation, made.key));
+        return from_json(proof, registration);
     };
     std::vector<wire::Operation> operations;
     for (const std::string& pin : lost.tls_pins) {
@@ -38,17 +37,17 @@ Result<std::vector<wire::Operation>> replacement_of(const ListedNode& lost, cons
         if (pin == lost.tls_pins.back()) {
             auto& addition = *operations.emplace_back().mutable_add_node_key();
             addition.set_node(lost.name);
-            SANQUAN_TRY(prove("tls.pem", *addition.mutable_tls_key()));
+            SANQUAN_TRY(prove(keys.tls, *addition.mutable_tls_key()));
         }
         auto& revocation = *operations.emplace_back().mutable_revoke_node_key();
         revocation.set_node(lost.name);
         revocation.set_reason("the machine was lost");
         SANQUAN_TRY_ASSIGN(*revocation.mutable_tls_key(), from_hex(pin));
     }
-    if (lost.has_vote_key) {
+    if (keys.vote) {
         auto& change = *operations.emplace_back().mutable_replace_vote_key();
         change.set_node(lost.name);
-        SANQUAN_TRY(prove("vote.pem", *change.mutable_vote_key()));
+        SANQUAN_TRY(prove(*keys.vote, *change.mutable_vote_key()));
     }
     if (address != lost.address) {
         auto& change = *operations.emplace_back().mutable_change_node_address();
@@ -63,16 +62,15 @@ Status rebuild_node(Context& context, const RecoverFlags& flags, const ListedNod
     const fs::path& directory = context.profile_dir;
     PlannedNode planned = flags.node;
     planned.validator = lost.has_vote_key;
-    SANQUAN_TRY_ASSIGN(auto identity, create_node_keys(directory, planned));
-    identity.host = planned.host;
+    SANQUAN_TRY_ASSIGN(const auto keys, make_node_keys(planned, flags.keys, profile->chain.suite));
+    SANQUAN_TRY(keep_node_keys(directory, lost.name, keys));
+    NodeIdentity identity = identity_of(planned, keys);
     identity.listen = flags.listen.empty() ? listen_address(planned.host) : flags.listen;
-    identity.peer_port = planned.peer_port;
-    identity.client_port = planned.client_port;
     SANQUAN_TRY(write_node_configuration(directory, flags.from, identity));
     SANQUAN_TRY(initialise_node(directory, lost.name, "--joining"));
     SANQUAN_TRY_ASSIGN(
         auto operations,
-        replacement_of(lost, profile->chain, directory / "nodes" / lost.name,
+        replacement_of(lost, profile->chain, keys,
                        client::host_port(planned.host, std::to_string(planned.peer_port))));
     SANQUAN_TRY(send_operations(context, std::move(operations), flags.sending));
     return context.exit == ExitCode::kOk ? enter_in_profile(directory, identity) : Status();
@@ -162,6 +160,8 @@ void add_recover_command(Subcommand& group, Context& context) {
         "--listen", flags->listen,
         context.say("IP address to bind to (default: --host, or 0.0.0.0 if that is a name)",
                     "绑定的 IP 地址（默认同 --host；--host 为域名时为 0.0.0.0）"));
+    add_device_options(*command, context, flags->keys);
+    add_server_key_options(*command, context, flags->keys, "--vote-key");
     add_send_flags(command, context, flags->sending);
     command->footer(
         context.say("All steps: docs/operating/recover.md, \"Replace a lost machine\".\n",

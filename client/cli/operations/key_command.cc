@@ -1,10 +1,15 @@
-// `sanquan key new | show | list | wallet`.
+// `sanquan key new | attach | check | show | list | wallet`.
 #include <boost/json/array.hpp>
 
 #include "client/cli/operations/key_registration.h"
 #include "client/cli/shell/command.h"
+#include "client/cli/shell/key_choice.h"
+#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/shell_word.h"
 #include "ledger/codec/common.pb.h"
 #include "ledger/codec/json_format.h"
+#include "ledger/crypto/key_address.h"
+#include "ledger/crypto/key_device.h"
 #include "ledger/model/key_possession.h"
 #include "ledger/model/wire_keys.h"
 
@@ -13,18 +18,44 @@ namespace {
 
 namespace json = boost::json;
 
-json::object key_json(const client::Profile& profile, const std::string& organisation,
-                      const SigningKey& key) {
-    return {{"organisation", organisation},
-            {"key_id", key.id().hex()},
-            {"algorithm", name(key.public_key().algorithm)},
-            {"registration", key_registration(profile.chain, organisation, key)}};
-}
+struct KeyCommandFlags {
+    std::vector<std::string> organisations;
+    std::string subject;  // one organisation, or an address
+    KeyChoice keys;
+};
 
-std::string key_text(const std::string& organisation, const SigningKey& key) {
+std::string key_text(const Context& context, const std::string& organisation,
+                     const SigningKey& key) {
+    const std::string device = client::device_address(key);
     return fmt::format("{0}  {1}  key id {2}  public key {3}\n", organisation,
                        name(key.public_key().algorithm), key.id().hex(),
-                       to_hex(key.public_key().bytes));
+                       to_hex(key.public_key().bytes)) +
+           (device.empty() ? ""
+                           : context.say("  in the device at {0}\n", "  所在设备：{0}\n", device));
+}
+
+// `as` is given for a key that the ledger still has to learn of, and names its organisation.
+Status show_key(Context& context, const std::string& organisation, const SigningKey& key,
+                const std::string& as = {}) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(auto registration, key_registration(profile->chain, organisation, key));
+    std::string next;
+    if (!as.empty()) {
+        next =
+            context.say("It signs once the ledger lists it:\n", "经账本登记后即可签名：\n") +
+            fmt::format("  sanquan org add-key --algorithm {} --public-key {} --possession {}{}\n",
+                        wire::KeyAlgorithm_Name(to_wire(key.public_key()).algorithm()),
+                        to_hex(key.public_key().bytes), member_text(registration, "possession"),
+                        flag_with("as", as));
+    }
+    show(context,
+         {{"organisation", organisation},
+          {"key_id", key.id().hex()},
+          {"algorithm", name(key.public_key().algorithm)},
+          {"device", client::device_address(key)},
+          {"registration", std::move(registration)}},
+         key_text(context, organisation, key) + next);
+    return {};
 }
 
 Status show_keys(Context& context, const std::vector<std::string>& organisations) {
@@ -34,23 +65,107 @@ Status show_keys(Context& context, const std::vector<std::string>& organisations
         const std::string id = profile->organisation_id(name);
         SANQUAN_TRY_ASSIGN(const auto keys, ring->keys_of(id));
         for (const auto* key : keys) {
-            show(context, key_json(*profile, id, *key), key_text(id, *key));
+            SANQUAN_TRY(show_key(context, id, *key));
         }
     }
     return {};
 }
 
 Status make_keys(Context& context, const std::vector<std::string>& organisations,
-                 const std::string& algorithm_name) {
+                 const KeyChoice& choice) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(auto* ring, context.keys());
-    SANQUAN_TRY_ASSIGN(const auto algorithm, parse_key_algorithm(algorithm_name));
     for (const auto& name : organisations) {
         const std::string id = profile->organisation_id(name);
-        SANQUAN_TRY_ASSIGN(const auto* key, ring->create(id, algorithm));
-        show(context, key_json(*profile, id, *key), key_text(id, *key));
+        SANQUAN_TRY_ASSIGN(const auto* key,
+                           ring->create(id, choice.for_organisation(profile->chain.suite)));
+        SANQUAN_TRY_ASSIGN(const auto held, ring->keys_of(id));
+        SANQUAN_TRY(show_key(context, id, *key, held.size() > 1 ? name : std::string()));
     }
     return {};
+}
+
+Status show_that_key_signs(const Context& context, const SigningKey& key) {
+    SANQUAN_TRY(key.device() ? key.device()->check() : Status());
+    const std::string device = client::device_address(key);
+    show(context, {{"key_id", key.id().hex()}, {"device", device}, {"signs", true}},
+         context.say("{0}  {1}  signs  {2}\n", "{0}  {1}  可以签名  {2}\n", key.id().hex(),
+                     name(key.public_key().algorithm), device));
+    return {};
+}
+
+Status check_keys_sign(Context& context, const std::string& subject) {
+    if (subject.find(':') != std::string::npos) {
+        SANQUAN_TRY_ASSIGN(const auto key, client::obtain_key({.address = subject}, ""));
+        return show_that_key_signs(context, key);
+    }
+    if (subject.ends_with(".pem")) {
+        const auto passphrase_file = std::filesystem::path(subject).replace_filename("passphrase");
+        SANQUAN_TRY_ASSIGN(const auto key, open_key(subject, passphrase_file.string()));
+        return show_that_key_signs(context, key);
+    }
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(auto* ring, context.keys());
+    SANQUAN_TRY_ASSIGN(const auto keys, ring->keys_of(profile->organisation_id(subject)));
+    for (const auto* key : keys) {
+        SANQUAN_TRY(show_that_key_signs(context, *key));
+    }
+    return {};
+}
+
+Status make_wallet(Context& context) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    if (profile->chain.suite == Suite::kSm) {
+        return fail(
+            Code::kNotInSuite,
+            context.say(
+                "a wallet derives Ed25519 keys; give each member its own with `sanquan key new`",
+                "钱包派生的是 Ed25519 密钥；请用 `sanquan key new` 为各成员分别生成密钥"));
+    }
+    SANQUAN_TRY_ASSIGN(auto* ring, context.keys());
+    SANQUAN_TRY(ring->create_wallet());
+    show(context, {{"wallet", true}}, context.say("Wallet key generated", "钱包密钥已生成"));
+    return {};
+}
+
+void add_device_key_commands(Subcommand& key, Context& context) {
+    const auto flags = std::make_shared<KeyCommandFlags>();
+    auto* attach = key.add_subcommand(
+        "attach", context.say("Let an organisation sign with a key that a device holds already",
+                              "让机构使用设备中已有的密钥签名"));
+    attach->add_option("organisation", flags->subject, context.say("Id or alias", "机构编号或别名"))
+        ->required();
+    attach
+        ->add_option(
+            "address", flags->keys.organisation_key,
+            context.say("The key's pkcs11: or program: address", "密钥的 pkcs11: 或 program: 地址"))
+        ->required()
+        ->check(
+            [&context](const std::string& text) -> std::string {
+                return text.empty() ? context.say("the address is empty", "地址为空") : "";
+            },
+            "ADDRESS");
+    attach->footer(
+        context.say("To generate a key in a device: sanquan key new --device. Addresses: "
+                    "docs/operating/devices.md.\n",
+                    "在设备中生成密钥：sanquan key new --device。地址的写法见 "
+                    "docs/operating/devices.md。\n") +
+        example_footer(context,
+                       "sanquan key attach settlement-bank "
+                       "'pkcs11:token=bank;object=signing?pin-source=/etc/sanquan/pin'"));
+    on_call(attach, context,
+            [&context, flags] { return make_keys(context, {flags->subject}, flags->keys); });
+    auto* check =
+        key.add_subcommand("check", context.say("Check that a key signs, without asking the ledger",
+                                                "检查密钥能否签名，不访问账本"));
+    check
+        ->add_option(
+            "key", flags->subject,
+            context.say("An organisation, a .pem file, or the address of a key in a device",
+                        "机构、.pem 文件，或设备中密钥的地址"))
+        ->required();
+    check->footer(example_footer(context, "sanquan key check data-exchange"));
+    on_call(check, context, [&context, flags] { return check_keys_sign(context, flags->subject); });
 }
 
 Status list_keys(Context& context) {
@@ -68,10 +183,12 @@ Status list_keys(Context& context) {
 
 }  // namespace
 
-json::object key_registration(const Chain& chain, const std::string& organisation,
-                              const SigningKey& key) {
-    const Bytes possession = key.sign(possession_message(chain, organisation, key.public_key()));
-    return {{"key", to_json(to_wire(key.public_key()))}, {"possession", to_hex(possession)}};
+Result<json::object> key_registration(const Chain& chain, const std::string& organisation,
+                                      const SigningKey& key) {
+    SANQUAN_TRY_ASSIGN(const Bytes possession,
+                       key.try_sign(possession_message(chain, organisation, key.public_key())));
+    return json::object{{"key", to_json(to_wire(key.public_key()))},
+                        {"possession", to_hex(possession)}};
 }
 
 void add_key_commands(Subcommand& app, Context& context) {
@@ -79,20 +196,15 @@ void add_key_commands(Subcommand& app, Context& context) {
         app.add_subcommand("key", context.say("Signing keys of organisations", "机构签名密钥"));
     key->require_subcommand(1);
     key->footer(example_footer(context, "sanquan key list && sanquan key show data-exchange"));
-    struct Flags {
-        std::vector<std::string> organisations;
-        std::string algorithm = "ed25519";
-    };
-    const auto flags = std::make_shared<Flags>();
+    const auto flags = std::make_shared<KeyCommandFlags>();
     auto* maker = key->add_subcommand(
-        "new", context.say("Generate an encrypted key file for each organisation",
-                           "为每个机构生成加密的密钥文件"));
+        "new", context.say("Generate a key for each organisation, in an encrypted file or a device",
+                           "为每个机构生成密钥，保存在加密文件或设备中"));
     maker
         ->add_option("organisation", flags->organisations,
                      context.say("Organisation ids", "机构编号"))
         ->required();
-    maker->add_option("--algorithm", flags->algorithm, context.say("Key algorithm", "密钥算法"))
-        ->one_of({"ed25519", "sm2", "ecdsa-p256"});
+    add_device_options(*maker, context, flags->keys);
     maker->footer(
         std::string(context.say(
             "The output of --json holds no secret. Send it to whoever registers you (`sanquan org "
@@ -107,10 +219,10 @@ void add_key_commands(Subcommand& app, Context& context) {
             "add-key`）之前不参与签名，吊销之后亦不再签名：\n"
             "有多个密钥文件时，各命令先向节点查询已登记的密钥；无节点应答时使用全部密钥文件。\n")) +
         example_footer(context, "sanquan key new X-NEW-MEMBER --json | jq .registration"));
-    on_call(maker, context, [&context, flags] {
-        return make_keys(context, flags->organisations, flags->algorithm);
-    });
-    const auto show_flags = std::make_shared<Flags>();
+    on_call(maker, context,
+            [&context, flags] { return make_keys(context, flags->organisations, flags->keys); });
+    add_device_key_commands(*key, context);
+    const auto show_flags = std::make_shared<KeyCommandFlags>();
     auto* shower = key->add_subcommand(
         "show", context.say("Show the public key and proof of possession", "公钥与持有证明"));
     shower
@@ -130,12 +242,7 @@ void add_key_commands(Subcommand& app, Context& context) {
         context.say("Generate a wallet key that derives the keys of all members without a key file",
                     "生成钱包密钥，由其派生无密钥文件的各成员密钥"));
     wallet->footer(example_footer(context, "sanquan key wallet"));
-    on_call(wallet, context, [&context]() -> Status {
-        SANQUAN_TRY_ASSIGN(auto* ring, context.keys());
-        SANQUAN_TRY(ring->create_wallet());
-        show(context, {{"wallet", true}}, context.say("Wallet key generated", "钱包密钥已生成"));
-        return {};
-    });
+    on_call(wallet, context, [&context] { return make_wallet(context); });
 }
 
 }  // namespace sanquan::cli

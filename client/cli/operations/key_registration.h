@@ -10,7 +10,7 @@
 namespace sanquan::cli {
 
 // A wire::KeyRegistration as JSON, valid on `chain` and for `organisation` alone.
-boost::json::object key_registration(const Chain& chain, const std::string& organisation,
-                                     const SigningKey& key);
+Result<boost::json::object> key_registration(const Chain& chain, const std::string& organisation,
+                                             const SigningKey& key);
 
 }  // namespace sanquan::cli

@@ -64,7 +64,9 @@ RegistrationsOf registrations_in(const Context& context, const client::Profile& 
         }
         json::array list;
         for (const auto* key : *keys) {
-            list.push_back(key_registration(profile.chain, organisation, *key));
+            SANQUAN_TRY_ASSIGN(auto registration,
+                               key_registration(profile.chain, organisation, *key));
+            list.push_back(std::move(registration));
         }
         return list;
     };
@@ -170,8 +172,8 @@ void add_field(Subcommand* app, const Context& context, const std::shared_ptr<Ty
     }
     if (field.kind == FieldKind::kContent) {
         app->add_option("--file", typed->content_file,
-                        context.say("The data itself; its SHA-256 replaces {0}",
-                                    "数据文件，以其 SHA-256 代替 {0}", flag))
+                        context.say("The data itself; its fingerprint replaces {0}",
+                                    "数据文件，以其指纹代替 {0}", flag))
             ->excludes(option)
             ->each([option](const std::string& /*path*/) { option->required(false); });
         app->add_option("--salt", typed->salt,

@@ -275,8 +275,8 @@ Result<json::array> cosign(const BuiltTransaction& built, const SigningKeysOf& k
         }
         SANQUAN_TRY_ASSIGN(const auto keys, keys_of(signer));
         for (const auto* key : keys) {
-            signatures.push_back({{"key_id", key->id().hex()},
-                                  {"signature", to_hex(key->sign(built.transaction.message))}});
+            SANQUAN_TRY_ASSIGN(const Bytes signature, key->try_sign(built.transaction.message));
+            signatures.push_back({{"key_id", key->id().hex()}, {"signature", to_hex(signature)}});
         }
     }
     return signatures;

@@ -221,7 +221,7 @@ Result<client::SignedTransaction> add_signatures(const client::UnsignedTransacti
         std::erase_if(present, [&](const auto& one) { return one.key_id() == id; });
         auto& signature = present.emplace_back();
         signature.set_key_id(id);
-        signature.set_signature(key->sign(transaction.message));
+        SANQUAN_TRY_ASSIGN(*signature.mutable_signature(), key->try_sign(transaction.message));
     }
     return client::assemble_transaction(transaction, std::move(present));
 }

@@ -3,7 +3,6 @@
 #include "client/cli/shell/write_file.h"
 #include "client/lib/transaction_builder.h"
 #include "ledger/crypto/host_certificate.h"
-#include "ledger/crypto/key_store.h"
 
 namespace sanquan::cli {
 namespace {
@@ -11,30 +10,29 @@ namespace {
 constexpr std::int64_t kCertificateSeconds = 10LL * 365 * 24 * 3600;
 constexpr std::int64_t kCertificateBackdateSeconds = 3600;  // clocks differ
 
-Result<SigningKey> create_key(const std::filesystem::path& folder, const std::string& stem,
-                              KeyAlgorithm algorithm) {
-    SANQUAN_TRY_ASSIGN(const auto passphrase, load_passphrase((folder / "passphrase").string()));
-    auto key = SigningKey::generate(algorithm);
-    SANQUAN_TRY(save_key((folder / (stem + ".pem")).string(), key, passphrase));
-    return key;
-}
-
 }  // namespace
 
-Result<SigningKey> create_vote_key(const std::filesystem::path& folder, const std::string& stem) {
-    return create_key(folder, stem, KeyAlgorithm::kEd25519);
+Result<NodeKey> make_vote_key(const KeyChoice& choice, const std::string& node, Suite suite) {
+    SANQUAN_TRY_ASSIGN(auto key, client::obtain_key(choice.for_signing(suite), node + "-vote"));
+    return NodeKey{std::move(key), {}};
 }
 
-Result<SigningKey> create_tls_key(const std::filesystem::path& folder, const std::string& stem,
-                                  const std::string& node, const std::string& host) {
-    // P-256 rather than Ed25519: browsers that open the console know no other.
-    SANQUAN_TRY_ASSIGN(auto key, create_key(folder, stem, KeyAlgorithm::kEcdsaP256));
+Result<NodeKey> make_tls_key(const KeyChoice& choice, const std::string& node,
+                             const std::string& host) {
+    SANQUAN_TRY_ASSIGN(auto key, obtain_tls_key(choice, node + "-tls"));
     const auto now = static_cast<std::int64_t>(client::now_ms().value / 1'000);
-    SANQUAN_TRY_ASSIGN(const Bytes certificate,
+    SANQUAN_TRY_ASSIGN(Bytes certificate,
                        make_host_certificate(key, node, host, now - kCertificateBackdateSeconds,
                                              now + kCertificateSeconds));
-    SANQUAN_TRY(write_file(folder / (stem + ".crt"), certificate, /*owner_only=*/false));
-    return key;
+    return NodeKey{std::move(key), std::move(certificate)};
+}
+
+Status keep_node_key(const std::filesystem::path& folder, const std::string& stem,
+                     const NodeKey& made) {
+    SANQUAN_TRY(client::keep_key(folder / (stem + ".pem"), made.key, folder / "passphrase"));
+    return made.certificate.empty()
+               ? Status()
+               : write_file(folder / (stem + ".crt"), made.certificate, /*owner_only=*/false);
 }
 
 std::string free_stem(const std::filesystem::path& folder, const std::string& name) {

@@ -1,20 +1,34 @@
-// Keys of one node in its folder: encrypted with the passphrase beside them, never overwritten.
+// Keys of one node. They are made first and kept in its folder afterwards, so a device that fails leaves no file.
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <string>
 
+#include "client/cli/shell/key_choice.h"
 #include "ledger/base/result.h"
 #include "ledger/crypto/signing_key.h"
 
 namespace sanquan::cli {
 
-// Writes FOLDER/STEM.pem; kIo, and what load_passphrase refuses.
-Result<SigningKey> create_vote_key(const std::filesystem::path& folder, const std::string& stem);
+struct NodeKey {
+    SigningKey key;
+    Bytes certificate;  // of a TLS key; it names the node and its host
+};
 
-// Writes FOLDER/STEM.pem and STEM.crt, the certificate that carries it and names the node and its host.
-Result<SigningKey> create_tls_key(const std::filesystem::path& folder, const std::string& stem,
-                                  const std::string& node, const std::string& host = {});
+struct NodeKeys {
+    std::optional<NodeKey> vote;  // validators
+    NodeKey tls;
+};
+
+// Both refuse what client::obtain_key refuses.
+Result<NodeKey> make_vote_key(const KeyChoice& choice, const std::string& node, Suite suite);
+Result<NodeKey> make_tls_key(const KeyChoice& choice, const std::string& node,
+                             const std::string& host);
+
+// Writes FOLDER/STEM.pem, and STEM.crt for a TLS key. Never overwrites (kIo).
+Status keep_node_key(const std::filesystem::path& folder, const std::string& stem,
+                     const NodeKey& made);
 
 // The first of "vote", "vote-2", "vote-3" … that has no key file in the folder.
 std::string free_stem(const std::filesystem::path& folder, const std::string& name);

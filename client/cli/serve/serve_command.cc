@@ -13,6 +13,7 @@
 #include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/shell_word.h"
+#include "ledger/crypto/key_device.h"
 #include "ledger/crypto/tls_certificate.h"
 #include "ledger/display/time_text.h"
 #include "ledger/model/genesis.h"
@@ -30,7 +31,25 @@ struct ServeFlags {
     std::uint32_t downloads_per_buyer = 64;
     std::string claim_every = "5s";
     std::uint32_t claim_calls = 10'000;
+    KeyChoice keys;  // for the first start
 };
+
+// Keys that exist stay, so an option that asks for a device must not pass for having been followed.
+Status check_as_chosen(const Context& context, const ServeFlags& flags, const ServiceKeys& keys) {
+    const auto is_met = [](const std::string& device, const std::string& address,
+                           const SigningKey& key) {
+        return key.device() || (address.empty() && (device.empty() || device == "file"));
+    };
+    if (is_met(flags.keys.device, flags.keys.signing_key, keys.delivery) &&
+        is_met(flags.keys.tls_device, flags.keys.tls_key, keys.tls)) {
+        return {};
+    }
+    return fail(Code::kBadRequest,
+                context.say("the service has key files already; replace them with `sanquan serve "
+                            "rotate --device ADDRESS{0}`",
+                            "该服务已有密钥文件；可用 `sanquan serve rotate --device 地址{0}` 更换",
+                            flag_with("as", flags.as)));
+}
 
 // Publishes whatever is missing, and returns the keys that the ledger then lists.
 Result<ServiceKeys> open_service_keys(Context& context, const ServeFlags& flags,
@@ -38,6 +57,7 @@ Result<ServiceKeys> open_service_keys(Context& context, const ServeFlags& flags,
                                       PublishedService& service) {
     SANQUAN_TRY_ASSIGN(auto keys, load_service_keys(folder, service));
     if (keys) {
+        SANQUAN_TRY(check_as_chosen(context, flags, *keys));
         if (!flags.address.empty() && flags.address != service.address) {
             SANQUAN_TRY(publish_service_address(context, service, flags.address));
             service.address = flags.address;
@@ -58,7 +78,7 @@ Result<ServiceKeys> open_service_keys(Context& context, const ServeFlags& flags,
         SANQUAN_TRY_ASSIGN(const auto ports, free_ports("127.0.0.1", 1));
         address = client::host_port("127.0.0.1", std::to_string(ports.front()));
     }
-    SANQUAN_TRY(replace_service_keys(context, folder, service, address));
+    SANQUAN_TRY(replace_service_keys(context, folder, service, address, flags.keys));
     SANQUAN_TRY_ASSIGN(service, load_published_service(context, service.seller));
     SANQUAN_TRY_ASSIGN(keys, load_service_keys(folder, service));
     if (!keys) {
@@ -158,7 +178,8 @@ Status run_serve(Context& context, const ServeFlags& flags) {
     SANQUAN_TRY_ASSIGN(const Bytes certificate,
                        make_self_signed_certificate(keys.tls, "sanquan-serve", now - 86'400,
                                                     now + kCertificateSeconds));
-    const SecretBytes tls_key = keys.tls.plain_pem();
+    SANQUAN_TRY_ASSIGN(const TlsKey tls_key, tls_key_of(keys.tls));
+    SANQUAN_TRY(keys.delivery.device() ? keys.delivery.device()->check() : Status());
     SANQUAN_TRY_ASSIGN(const Bytes tls_pin, from_hex(published.tls_pin));
     const CallSettings calls{
         folder / kCallsFolder,
@@ -170,7 +191,7 @@ Status run_serve(Context& context, const ServeFlags& flags) {
     // It is made only after the announcement, which scripts expect as the first line.
     std::optional<DeliveryService> service;
     Status served = run_https_server(
-        {place, certificate, tls_key.view(),
+        {place, certificate, tls_key,
          [&service](const ServerRequest& request) { return service.value().answer(request); },
          [&] {
              const TimeMs start = client::now_ms();
@@ -243,6 +264,8 @@ void add_serve_command(Subcommand& app, Context& context) {
             context.say("Downloads that one buyer may run at once", "每个买方可同时进行的下载数"))
         ->in_range(1U, 1'024U);
     add_claim_options(*serve, context, *flags);
+    add_device_options(*serve, context, flags->keys);
+    add_server_key_options(*serve, context, flags->keys, "--delivery-key");
     serve->footer(
         example_footer(context,
                        "sanquan serve --as lake-weather\n"

@@ -20,6 +20,7 @@ struct ServiceKeyFlags {
     std::string address;
     fs::path directory;
     fs::path out;
+    KeyChoice keys;
 };
 
 // Copies a file, or the files of a folder, and keeps the copies that exist already.
@@ -81,7 +82,7 @@ Status renew_service(Context& context, const ServiceKeyFlags& flags,
                      const PublishedService& service, const fs::path& folder,
                      const std::string& next) {
     SANQUAN_TRY_ASSIGN(const auto address, chosen_address(context, flags, service));
-    SANQUAN_TRY(replace_service_keys(context, folder, service, address, flags.out));
+    SANQUAN_TRY(replace_service_keys(context, folder, service, address, flags.keys, flags.out));
     if (flags.out.empty()) {
         show(context,
              {{"seller", service.seller},
@@ -180,6 +181,8 @@ void add_service_key_commands(Subcommand& serve, Context& context, bool& has_run
         add_host_port_option(*command, context, "--address", flags->address,
                              context.say("The address for buyers (default: the published one)",
                                          "向买方公布的地址（默认沿用已公布的地址）"));
+        add_device_options(*command, context, flags->keys);
+        add_server_key_options(*command, context, flags->keys, "--delivery-key");
     }
     add("revoke",
         context.say("Revoke all delivery keys and withdraw the address",

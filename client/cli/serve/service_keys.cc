@@ -9,7 +9,7 @@
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/signing_keys.h"
 #include "client/lib/download_request.h"
-#include "ledger/crypto/key_store.h"
+#include "ledger/crypto/key_address.h"
 #include "ledger/crypto/tls_certificate.h"
 #include "ledger/model/key_possession.h"
 #include "ledger/model/wire_keys.h"
@@ -42,12 +42,10 @@ fs::path published_key_file(const fs::path& folder, const PublishedService& serv
 Status save_service_key(const fs::path& folder, const fs::path& file, const SigningKey& key) {
     SANQUAN_TRY(make_private_folder(folder));
     SANQUAN_TRY(make_private_folder(file.parent_path()));
-    const fs::path passphrase_file = folder / "passphrase";
-    if (std::error_code ignored; !fs::exists(passphrase_file, ignored)) {
-        SANQUAN_TRY(create_passphrase_file(passphrase_file.string()));
+    if (std::error_code ignored; fs::exists(file, ignored)) {
+        return {};  // a key in a device may be named again, and the file's name says which key it is
     }
-    SANQUAN_TRY_ASSIGN(const auto passphrase, load_passphrase(passphrase_file.string()));
-    return save_key(file.string(), key, passphrase);
+    return client::keep_key(file, key, folder / "passphrase");
 }
 
 void remove_other_keys(const fs::path& delivery_file, const fs::path& tls_file) {
@@ -126,10 +124,10 @@ Result<std::optional<ServiceKeys>> load_service_keys(const fs::path& folder,
     if (delivery_file.empty()) {
         return std::optional<ServiceKeys>();
     }
-    SANQUAN_TRY_ASSIGN(const auto passphrase, load_passphrase((folder / "passphrase").string()));
-    SANQUAN_TRY_ASSIGN(auto delivery, load_key(delivery_file.string(), passphrase));
+    const std::string passphrase = (folder / "passphrase").string();
+    SANQUAN_TRY_ASSIGN(auto delivery, open_key(delivery_file.string(), passphrase));
     SANQUAN_TRY_ASSIGN(auto tls,
-                       load_key(tls_key_file(folder, service.tls_pin).string(), passphrase));
+                       open_key(tls_key_file(folder, service.tls_pin).string(), passphrase));
     return std::optional(ServiceKeys{std::move(delivery), std::move(tls)});
 }
 
@@ -138,27 +136,36 @@ bool has_service_keys(const fs::path& folder, const PublishedService& service) {
 }
 
 Result<NewServiceKeys> make_service_keys(Context& context, const fs::path& folder,
-                                         const std::string& seller, KeyAlgorithm algorithm) {
+                                         const std::string& seller, KeyAlgorithm algorithm,
+                                         const KeyChoice& choice) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
-    const auto delivery = SigningKey::generate(algorithm);
-    const auto tls = SigningKey::generate(KeyAlgorithm::kEcdsaP256);
+    client::KeySource source = choice.for_signing(profile->chain.suite);
+    source.algorithm = choice.algorithm.empty() ? algorithm : source.algorithm;
+    SANQUAN_TRY_ASSIGN(const auto delivery, client::obtain_key(source, seller + "-delivery"));
+    SANQUAN_TRY_ASSIGN(const auto tls, obtain_tls_key(choice, seller + "-tls"));
     SANQUAN_TRY_ASSIGN(const auto pin, spki_hash(tls));
     NewServiceKeys made{{}, delivery.id().hex(), pin.hex()};
+    *made.registration.mutable_key() = to_wire(delivery.public_key());
+    SANQUAN_TRY_ASSIGN(
+        *made.registration.mutable_possession(),
+        delivery.try_sign(possession_message(profile->chain, seller, delivery.public_key())));
     SANQUAN_TRY(save_service_key(folder, delivery_key_file(folder, made.key_id), delivery));
     SANQUAN_TRY(save_service_key(folder, tls_key_file(folder, made.tls_pin), tls));
-    *made.registration.mutable_key() = to_wire(delivery.public_key());
-    made.registration.set_possession(
-        delivery.sign(possession_message(profile->chain, seller, delivery.public_key())));
     return made;
 }
 
 Status replace_service_keys(Context& context, const fs::path& folder,
                             const PublishedService& service, const std::string& address,
-                            const fs::path& out) {
+                            const KeyChoice& choice, const fs::path& out) {
+    if (const fs::path present = published_key_file(folder, service); !present.empty()) {
+        SANQUAN_TRY(check_stays_in_device(context, present, choice, /*is_tls=*/false));
+        SANQUAN_TRY(check_stays_in_device(context, tls_key_file(folder, service.tls_pin), choice,
+                                          /*is_tls=*/true));
+    }
     SANQUAN_TRY_ASSIGN(const auto ordinary, signing_keys(context)(service.seller));
     SANQUAN_TRY_ASSIGN(const auto made,
                        make_service_keys(context, folder, service.seller,
-                                         ordinary.front()->public_key().algorithm));
+                                         ordinary.front()->public_key().algorithm, choice));
     auto operations = delivery_key_revocations(service, "replaced");
     *operations.emplace_back().mutable_add_delivery_key()->mutable_key() = made.registration;
     operations.push_back(service_publication(address, made.tls_pin));

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "client/cli/shell/command.h"
+#include "client/cli/shell/key_choice.h"
 #include "ledger/codec/transaction.pb.h"
 #include "ledger/crypto/signing_key.h"
 
@@ -47,14 +48,15 @@ bool has_service_keys(const std::filesystem::path& folder, const PublishedServic
 
 // Pass the algorithm of the seller's own key, because the chain may allow no other.
 Result<NewServiceKeys> make_service_keys(Context& context, const std::filesystem::path& folder,
-                                         const std::string& seller, KeyAlgorithm algorithm);
+                                         const std::string& seller, KeyAlgorithm algorithm,
+                                         const KeyChoice& choice = {});
 
 // The next three sign with the seller's ordinary keys. With a file `out`, they write the transaction for other signers.
 
 // Makes new keys in the folder, publishes them with the address, and revokes all earlier delivery keys.
 Status replace_service_keys(Context& context, const std::filesystem::path& folder,
                             const PublishedService& service, const std::string& address,
-                            const std::filesystem::path& out = {});
+                            const KeyChoice& choice, const std::filesystem::path& out = {});
 
 Status publish_service_address(Context& context, const PublishedService& service,
                                const std::string& address);

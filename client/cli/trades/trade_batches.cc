@@ -131,8 +131,8 @@ Status TradeBatches::dry_run(const Batch& batch) {
     SANQUAN_TRY_ASSIGN(const auto cosigning, keys(/*with_sender=*/false));
     boost::json::array signatures;
     for (const SigningKey* key : cosigning) {
-        signatures.push_back(
-            {{"key_id", key->id().hex()}, {"signature", to_hex(key->sign(transaction.message))}});
+        SANQUAN_TRY_ASSIGN(const Bytes signature, key->try_sign(transaction.message));
+        signatures.push_back({{"key_id", key->id().hex()}, {"signature", to_hex(signature)}});
     }
     const boost::json::object request{{"body", to_hex(transaction.body)},
                                       {"signatures", std::move(signatures)}};

@@ -448,12 +448,12 @@ TEST_CASE("a part that its own organisation signed cannot write others' settings
     part.node->peer_port = 7'000;
     part.node->client_port = 7'001;
     part.node->tls_key = part.key;
-    REQUIRE(parse_part(part_text(part, key)));
+    REQUIRE(parse_part(part_text(part, key).value()));
     part.node->host = "10.0.0.1:7000\"\n[limits]\nsync_sessions = 1024\n#";
-    CHECK(parse_part(part_text(part, key)).error().code == Code::kBadRequest);
+    CHECK(parse_part(part_text(part, key).value()).error().code == Code::kBadRequest);
     part.node->host = "10.0.0.1";
     part.node->node.name = "../../x";
-    CHECK_FALSE(parse_part(part_text(part, key)));
+    CHECK_FALSE(parse_part(part_text(part, key).value()));
 }
 
 TEST_CASE("the operator is told under which name a vote key for a restart was made",

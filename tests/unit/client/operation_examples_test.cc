@@ -84,7 +84,7 @@ std::string filled(std::string text, const Chain& chain, const SigningKey& key) 
     const bool claims = operation.contains("claim_organisation");
     const std::string organisation =
         claims ? "X-CITY-BUREAU" : std::string(json::parse(text).at("as").as_string());
-    const json::object registration = key_registration(chain, organisation, key);
+    const json::object registration = key_registration(chain, organisation, key).value();
     const std::pair<std::string, json::string> values[] = {
         {"PUBLIC-KEY", registration.at("key").at("key").as_string()},
         {"POSSESSION", registration.at("possession").as_string()},

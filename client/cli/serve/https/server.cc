@@ -32,11 +32,12 @@ Status configure_tls(boost::asio::ssl::context& tls, const ServerSettings& setti
     SSL_CTX_set1_groups_list(native, kTlsKeyExchanges);
     try {
         tls.use_certificate_chain(boost::asio::buffer(settings.certificate_pem));
-        tls.use_private_key(boost::asio::buffer(settings.key_pem), boost::asio::ssl::context::pem);
     } catch (const boost::system::system_error& error) {
         return fail(Code::kKeyInvalid, "the service's TLS key: " + error.code().message());
     }
-    return {};
+    return SSL_CTX_use_PrivateKey(native, settings.key.get()) == 1
+               ? Status()
+               : fail(Code::kKeyInvalid, "the service's TLS key does not fit its certificate");
 }
 
 // A download needs up to four descriptors, and the usual soft limit is 1,024.

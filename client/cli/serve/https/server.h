@@ -16,6 +16,7 @@
 #include "client/lib/host_port.h"
 #include "ledger/base/bytes.h"
 #include "ledger/base/result.h"
+#include "ledger/crypto/tls_key.h"
 
 namespace sanquan::cli {
 
@@ -69,7 +70,7 @@ class NetworkThread;
 struct ServerSettings {
     client::HostPort listen;
     ByteView certificate_pem;
-    ByteView key_pem;
+    TlsKey key;
     std::function<ServerResponse(const ServerRequest&)> handler;
     std::function<void()> on_listening;
     // Makes the handler of everything below /v1/calls/. It is called after on_listening.
