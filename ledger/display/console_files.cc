@@ -35,7 +35,8 @@ std::string_view security_policy(std::string_view path) {
     if (path == "/console/verify.html") {
         return "default-src 'self' 'unsafe-inline' data:; frame-ancestors 'none'";
     }
-    return "default-src 'self'; frame-ancestors 'none'";
+    // SM3 of a file runs in WebAssembly. This lets the console's own scripts compile it, and allows no eval.
+    return "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; frame-ancestors 'none'";
 }
 
 Result<std::string> read_file(const fs::path& file) {

@@ -14,7 +14,6 @@ import sanquan
 from guarantees.play import Play
 from network import Network
 from offline_test import error_of
-from vouchers import Sm2Key
 
 
 def issue(reference):
@@ -100,7 +99,7 @@ class Ledger(unittest.TestCase):
         self.assertEqual(int(new.record["amount"]) - int(old.record["amount"]), 110_000)
 
     def test_keys_of_your_own(self):
-        for member, key in {"X-P256": sanquan.PrivateKey.generate("ECDSA_P256"), "X-SM2": Sm2Key(11)}.items():
+        for member, key in {"X-P256": sanquan.PrivateKey.generate("ECDSA_P256"), "X-SM2": sanquan.PrivateKey.generate("SM2")}.items():
             self.register(member, sanquan.key_registration(self.bank.chain, member, key))
             with sanquan.Client(self.network.root, member, signers={member: [key]}) as client:
                 self.assertEqual(client.get(f"/v1/balances/{member}")["balances"], {})

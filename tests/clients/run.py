@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the Python client's tests. Usage: tests/clients/run.py BIN_DIR [--trade] [-k PATTERN]"""
+"""Runs the Python client's tests. Usage: tests/clients/run.py BIN_DIR [--trade | --suite] [-k PATTERN]"""
 
 import os
 import sys
@@ -11,5 +11,6 @@ if not sys.argv[1:] or sys.argv[1].startswith("-"):
     sys.exit(__doc__)
 environment.enter()
 os.environ["SANQUAN_BIN"] = os.path.abspath(sys.argv[1])
-modules = ["trade_test", "calls_test"] if "--trade" in sys.argv else ["offline_test", "faults_test", "ledger_test", "examples_test"]
-unittest.main(None, argv=[sys.argv[0], *modules, *(word for word in sys.argv[2:] if word != "--trade")])
+GROUPS = {"--trade": ["trade_test", "calls_test"], "--suite": ["suite_test"]}
+modules = next((GROUPS[word] for word in sys.argv if word in GROUPS), ["offline_test", "faults_test", "ledger_test", "examples_test"])
+unittest.main(None, argv=[sys.argv[0], *modules, *(word for word in sys.argv[2:] if word not in GROUPS)])

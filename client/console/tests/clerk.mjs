@@ -29,7 +29,7 @@ class Clerk {
       const input = this.form.getByLabel(new RegExp(`^\\s*${label}`));
       if (answer.buffer) {
         await input.locator('[type=file]').setInputFiles(answer);
-        await input.getByText('SHA-256').waitFor();
+        await input.getByText(/^(SHA-256|SM3)$/).waitFor();
       } else if (answer.option) await input.selectOption(answer.option);
       else if (answer.party) await this.choose(input, answer.party);
       else await input.fill(answer);

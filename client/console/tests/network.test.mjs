@@ -13,6 +13,22 @@ test('Network', async (t) => {
   await sees('The network is healthy');
   assert.equal(await page.innerText('[data-test=margin]'), '1');
 
+  const troubles = [
+    { device_fault: 'DEVICE_LOCKED', abstaining: 'the token is locked', history: { first_height: '12000' } },
+    { data_check: { damaged: [{ file: 'blocks/000012.ldb', repairing: true, reason: 'a checksum differs' }] } },
+    { health: { table_alarm: 'a table refused a good signature' } },
+  ];
+  await page.route('**/v1/status', async (route) => {
+    const trouble = troubles[others.indexOf(route.request().headers()['x-sanquan-node'])];
+    return route.fulfill({ json: { ...(await (await route.fetch()).json()), ...trouble } });
+  });
+  for (const [place, words] of ['Key device fails', 'Repairing damaged data', 'Signature checks differed'].entries())
+    await sees(`${others[place]} · ${words}`);
+  await sees('From height 12,000');
+  await sees('The ledger stops if one more validator fails');
+  await stage.shot(page, 'network-own-troubles');
+  await page.unrouteAll({ behavior: 'wait' });
+
   await stage.play('stop_node', [first]);
   // An honest node cannot be made to differ, so the audit node's root is changed on its way.
   await page.route('**/v1/status', async (route) => {

@@ -38,6 +38,7 @@ async function entriesIn(file) {
     columns: guessColumns(table.headings, table.rows),
     defaults: { sector: 'S01', level: 'GENERAL' },
     owners: { get: () => 'X-A' },
+    hash: 'sha256',
     hasDetails: true,
     readSector: (cell) => cell,
   });

@@ -122,7 +122,7 @@ class AsyncClient:
         Accepting ends your right to complain. `inspect=True` stops before that, and so do wrong bytes, which raise `WrongContent`.
         `progress` runs on the client's event loop, so it must not wait for this client.
         """
-        async with Destination(to, overwrite=overwrite, max_size=max_size) as destination:
+        async with Destination(to, self.chain, overwrite=overwrite, max_size=max_size) as destination:
             buyer = Buyer(self._session, destination, progress)
             purchase = await buyer.receive(await buyer.order(id_of(listing), reference, purpose, max_price, deliver_within))
             return purchase if inspect else await buyer.close(purchase)
@@ -135,7 +135,7 @@ class AsyncClient:
         A counted or paid licence spends one use, of at most `max_price`. Repeating an interrupted call spends none.
         `seller` names the service of an open asset, which is its largest owner's by default.
         """
-        async with Destination(to, overwrite=overwrite, max_size=max_size) as destination:
+        async with Destination(to, self.chain, overwrite=overwrite, max_size=max_size) as destination:
             fetcher = Fetcher(self._session, destination, progress)
             return await fetcher.fetch(id_of(what), seller and self.profile.organisation_id(seller), purpose, max_price)
 
@@ -296,8 +296,9 @@ class AsyncClient:
         """
         own = Position.parse((await self.get("/v1/status"))["height"] if after is None else after, "BAD_REQUEST")
         failures: list[float] = []
+        archives = self._transport.archives[:0]  # to be asked next
         while True:
-            node = self._transport.nodes[0]
+            node = archives.pop(0) if archives else self._transport.nodes[0]
             try:
                 request = Request(f"/v1/events?after={own.height}", signer=await self._reader(),
                                   headers={"Accept": "text/event-stream; positions=1"})
@@ -314,7 +315,9 @@ class AsyncClient:
                 raise SanquanError("UNREACHABLE", f"{node.address} closed the event stream; resume with after={own.height}")
             except SanquanError as error:
                 failures.append(time.monotonic())
-                may_recover = is_transient(error) and failures[-1] - failures[0] < self._transport.timeout
+                if error.code == "HISTORY_PRUNED" and node in self._transport.nodes and len(failures) <= len(self._transport.nodes):
+                    archives = list(self._transport.archives)
+                may_recover = bool(archives) or (is_transient(error) and failures[-1] - failures[0] < self._transport.timeout)
                 if not is_node_specific(error) or (len(failures) >= len(self._transport.nodes) and not may_recover):
                     raise
             self._transport.demote(node)

@@ -13,12 +13,13 @@ from . import wire
 from .chain import Chain, sha256
 from .errors import SanquanError, require
 from .signatures import PublicKey
+from .sm2 import Sm2Key
 
 _FILE_BYTES_MAX = 64 << 10
 
 
 class Signer(Protocol):
-    """Implement this for a hardware module, a key service or an SM2 key."""
+    """Implement this for a hardware module or a key service."""
 
     @property
     def public_key(self) -> PublicKey: ...
@@ -38,38 +39,45 @@ def load_secret(path: str | Path) -> bytes:
 
 
 class PrivateKey:
-    """An Ed25519 or P-256 key in this process."""
+    """An Ed25519, P-256 or SM2 key in this process."""
 
-    def __init__(self, key: Ed25519PrivateKey | ec.EllipticCurvePrivateKey) -> None:
+    def __init__(self, key: Ed25519PrivateKey | ec.EllipticCurvePrivateKey | Sm2Key) -> None:
         self._key = key
         if isinstance(key, Ed25519PrivateKey):
             self.public_key = PublicKey("ED25519", key.public_key().public_bytes_raw())
+        elif isinstance(key, Sm2Key):
+            self.public_key = PublicKey("SM2", key.point)
         else:
             require(isinstance(key.curve, ec.SECP256R1), "KEY_INVALID", "the curve must be P-256")
             point = key.public_key().public_bytes(serialization.Encoding.X962, serialization.PublicFormat.UncompressedPoint)
             self.public_key = PublicKey("ECDSA_P256", point)
 
     @classmethod
-    def generate(cls, algorithm: Literal["ED25519", "ECDSA_P256"] = "ED25519") -> Self:
-        """A new key. It can sign once the ledger has accepted its `key_registration`."""
-        require(algorithm in ("ED25519", "ECDSA_P256"), "KEY_INVALID", "the algorithm must be ED25519 or ECDSA_P256")
+    def generate(cls, algorithm: Literal["ED25519", "ECDSA_P256", "SM2"] = "ED25519") -> Self:
+        """A new key, usually of `chain.key_algorithm`. It can sign once the ledger has accepted its `key_registration`."""
+        require(algorithm in ("ED25519", "ECDSA_P256", "SM2"), "KEY_INVALID", "the algorithm must be ED25519, ECDSA_P256 or SM2")
+        if algorithm == "SM2":
+            return cls(Sm2Key.generate())
         return cls(Ed25519PrivateKey.generate() if algorithm == "ED25519" else ec.generate_private_key(ec.SECP256R1()))
 
     @classmethod
     def load(cls, path: str | Path, passphrase: str | bytes) -> Self:
         """Opens an encrypted PKCS#8 file, such as `sanquan key new` writes."""
+        pem, secret = load_secret(path), os.fsencode(passphrase)
+        require(not pem.lower().startswith((b"pkcs11:", b"program:")), "KEY_INVALID",
+                f"{path} names a key in a device, which this client does not open; pass your own Signer")
         try:
-            key = serialization.load_pem_private_key(load_secret(path), os.fsencode(passphrase))
-        except UnsupportedAlgorithm:
-            key = None
+            key = serialization.load_pem_private_key(pem, secret)
+        except UnsupportedAlgorithm:  # the passphrase was right
+            return cls(Sm2Key.from_pem(pem, secret))
         except (ValueError, TypeError):
             raise SanquanError("BAD_PASSPHRASE", f"the passphrase is wrong, or {path} is not an encrypted key") from None
         if not isinstance(key, Ed25519PrivateKey | ec.EllipticCurvePrivateKey):
-            raise SanquanError("KEY_INVALID", f"{path} is neither an Ed25519 nor a P-256 key; for SM2, pass your own Signer")
+            raise SanquanError("KEY_INVALID", f"{path} is not an Ed25519, P-256 or SM2 key")
         return cls(key)
 
     def sign(self, message: bytes, /) -> bytes:
-        if isinstance(self._key, Ed25519PrivateKey):
+        if isinstance(self._key, Ed25519PrivateKey | Sm2Key):
             return self._key.sign(message)
         return self._key.sign(message, ec.ECDSA(hashes.SHA256()))
 
@@ -82,5 +90,6 @@ class PrivateKey:
 def key_registration(chain: Chain, organisation: str, signer: Signer) -> wire.KeyRegistration:
     """The public key with its proof of possession, for `register_organisation` or `add_key`. It holds no secret."""
     key = signer.public_key
+    require(chain.suite != "sm" or key.algorithm == "SM2", "NOT_IN_SUITE", 'this network takes only SM2; use PrivateKey.generate("SM2")')
     possession = signer.sign(chain.message("key-possession", organisation.encode() + b"\0" + key.tagged))
     return {"key": {"algorithm": key.algorithm, "key": key.key.hex()}, "possession": possession.hex()}

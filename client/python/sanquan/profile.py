@@ -52,7 +52,7 @@ class Profile:
 
         try:
             table = tomllib.loads(file.read_text("utf-8"))
-            return cls(Chain(table["chain_id"], table["hash"]),
+            return cls(Chain(table["chain_id"], table["hash"], table.get("suite", "standard")),
                        [Node(**node | {"ca_file": beside(node.get("ca_file"))}) for node in table["nodes"]],
                        {entry["alias"]: entry["id"] for entry in table.get("organisations", [])},
                        beside(table.get("keys_dir")), beside(table.get("passphrase_file")), table.get("language", "en"), file.parent)
@@ -68,7 +68,11 @@ class Profile:
         """The keys in ID.pem, ID.2.pem and so on, then the one that wallet.pem derives."""
         require(re.fullmatch(r"[\w-]{1,64}", organisation), "NO_SIGNING_KEY", f"{organisation!r} is not an organisation id")
         keys = self._open(f"{organisation}.pem") + self._open(f"{organisation}.[0-9]*.pem")
-        keys += [wallet.derive(organisation) for wallet in self._wallets]
+        if self.chain.suite == "sm":
+            require(keys or not self._wallets, "NOT_IN_SUITE",
+                    f"a wallet holds Ed25519 keys, and this network takes only SM2; run `sanquan key new {organisation}`")
+        else:
+            keys += [wallet.derive(organisation) for wallet in self._wallets]
         require(keys, "NO_SIGNING_KEY", f"the profile has no key for {organisation}; pass signers or run `sanquan key new {organisation}`")
         return keys
 

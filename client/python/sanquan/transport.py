@@ -17,7 +17,6 @@ import aiohttp
 from cryptography import x509
 from yarl import URL
 
-from .chain import sha256
 from .codec import Json
 from .errors import SanquanError, require
 from .keys import Signer
@@ -113,6 +112,8 @@ def problem_of(body: bytes, status: int | None = None) -> SanquanError:
     try:
         problem = parse_json(body)
         error = SanquanError(str(problem["code"]), f"{problem['title']} {problem['detail']}".strip(), status or int(problem["status"]))
+        if error.code == "NOT_FOUND" and "history_from" in problem:  # the node keeps the 404 for released clients
+            error = SanquanError("HISTORY_PRUNED", str(problem["detail"]), 503)
         error.problem = problem
         return error
     except (SanquanError, KeyError, TypeError, ValueError, OverflowError):
@@ -126,10 +127,11 @@ class Transport:
         require(profile.nodes, "BAD_PROFILE", "the profile lists no nodes")
         self.timeout = timeout
         self.nodes = [node for node in profile.nodes if node.role != "audit"] or list(profile.nodes)
+        self.archives = [node for node in profile.nodes if node not in self.nodes]  # asked only for pruned history
         self._profile = profile
         self._tls: dict[Node, _KeyPin | ssl.SSLContext] = {
             node: _KeyPin(bytes.fromhex(node.tls_pin)) if node.tls_pin else ssl.create_default_context(cafile=node.ca_file)
-            for node in self.nodes}
+            for node in profile.nodes}
         self._session: aiohttp.ClientSession | None = None
 
     async def close(self) -> None:
@@ -138,26 +140,36 @@ class Transport:
             self._session = None
 
     def demote(self, node: Node) -> None:
-        self.nodes = [*(other for other in self.nodes if other is not node), node]
+        if node in self.nodes:
+            self.nodes = [*(other for other in self.nodes if other is not node), node]
 
     async def request(self, request: Request) -> bytes:
         """Tries the nodes in turn, and again with growing pauses, until one answers or `timeout` has passed."""
         deadline, pause = time.monotonic() + self.timeout, 0.02
         while True:
             errors: list[SanquanError] = []
-            for node in self.nodes:
+            nodes, partial = list(self.nodes), None
+            for node in nodes:
                 # A silent node gets half of the time, so that the next one still has a chance.
-                seconds = max(deadline - time.monotonic(), 0.1) / min(len(self.nodes) - len(errors), 2)
+                seconds = max(deadline - time.monotonic(), 0.1) / min(len(nodes) - len(errors), 2)
                 try:
-                    return await self.ask(node, request, seconds)
+                    answer = await self.ask(node, request, seconds)
+                    if b'"history_from":' not in answer:
+                        return answer
+                    partial = answer
+                    errors.append(SanquanError("HISTORY_PRUNED", "a part of the answer is missing", 503))
                 except SanquanError as error:
                     if not is_node_specific(error):
                         raise
                     errors.append(error)
-                    if error.status not in (404, 409):
-                        self.demote(node)
+                if errors[-1].code == "HISTORY_PRUNED":
+                    nodes.extend([archive for archive in self.archives if archive not in nodes])
+                elif errors[-1].status not in (404, 409):
+                    self.demote(node)
+            if partial is not None:
+                return partial  # it says itself what it lacks
             # An answer says more than silence, and "not yet" more than "not here".
-            best = max(errors, key=lambda error: (error.status is not None, is_transient(error)))
+            best = max(errors, key=lambda error: (error.status is not None, is_transient(error), error.code != "HISTORY_PRUNED"))
             if not is_transient(best) or time.monotonic() + pause >= deadline:
                 raise best
             await asyncio.sleep(random.uniform(pause / 2, pause))
@@ -202,7 +214,7 @@ class Transport:
             headers["Content-Type"] = request.content_type
         if request.signer:
             now = from_now()
-            text = f"{method}\n{request.target}\n{now}\n{sha256(request.body).hex()}"
+            text = f"{method}\n{request.target}\n{now}\n{self._profile.chain.content_digest(request.body).hex()}"
             signature = request.signer.sign(self._profile.chain.message("api-request", text.encode()))
             headers["Authorization"] = f"Sanquan key={request.signer.public_key.id}, ts={now}, signature={signature.hex()}"
         return headers

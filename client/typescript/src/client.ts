@@ -63,7 +63,7 @@ export class Client {
       "WRONG_CHAIN",
       `${nodes.current} serves chain ${status.chain_id}, not ${chain.id}`,
     );
-    const client = new Client({ ...options, chain });
+    const client = new Client({ ...options, chain: status.suite === "sm" ? { suite: "sm", ...chain } : chain });
     client.nodes = nodes;
     return client;
   }

@@ -3,7 +3,7 @@ export { aliasFor, type Applicant, type Application, readApplication, signApplic
 export { fromHex, toHex } from "./bytes.js";
 export { Client, type ClientOptions, type EventOptions, type Identity } from "./client.js";
 export { decode, decodeRecord, encode } from "./codec.js";
-export { type Chain, digest, type HashName } from "./crypto/digest.js";
+export { type Chain, contentHash, digest, type HashName, type Suite } from "./crypto/digest.js";
 export { createKeyFile, openKeyFile } from "./crypto/key_file.js";
 export { isAdmissible, type KeyAlgorithm, keyId, type PublicKey, verifySignature } from "./crypto/signature.js";
 export {
@@ -11,6 +11,7 @@ export {
   downloadAuthorization,
   generateKey,
   importKey,
+  keyAlgorithm,
   keyRegistration,
   type Signer,
   walletKey,

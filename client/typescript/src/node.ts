@@ -3,7 +3,7 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { parse } from "smol-toml";
 import type { Client } from "./client.js";
-import type { HashName } from "./crypto/digest.js";
+import type { Chain, HashName, Suite } from "./crypto/digest.js";
 import { openKeyFile } from "./crypto/key_file.js";
 import { type Signer, walletKey } from "./crypto/signer.js";
 import { check, withCode } from "./error.js";
@@ -22,6 +22,7 @@ export { pinnedFetch, type PinnedNode } from "./http/pinned_fetch.js";
 type Profile = {
   chain_id?: string;
   hash?: HashName;
+  suite?: Suite;
   language?: "en" | "zh";
   keys_dir?: string;
   passphrase_file?: string;
@@ -46,7 +47,7 @@ function loadSecret(file: string): string {
 }
 
 /** The keys in ID.pem, ID.2.pem and so on, and the one that a wallet derives. */
-async function loadKeys(folder: string, passphraseFile: string, id: string): Promise<Signer[]> {
+async function loadKeys(chain: Chain, folder: string, passphraseFile: string, id: string): Promise<Signer[]> {
   check(/^[\w-]+$/.test(id), "BAD_TEXT", `"${id}" is not an organisation's id or alias`);
   const open = (file: string) => openKeyFile(loadSecret(file), loadSecret(passphraseFile).split("\n")[0]);
   const keys = [];
@@ -54,7 +55,14 @@ async function loadKeys(folder: string, passphraseFile: string, id: string): Pro
     keys.push(await open(file));
   }
   const wallet = join(folder, "wallet.pem");
-  return existsSync(wallet) ? [...keys, await walletKey(await open(wallet), id)] : keys;
+  if (!existsSync(wallet)) return keys;
+  if (chain.suite !== "sm") return [...keys, await walletKey(await open(wallet), id)];
+  check(
+    keys.length > 0,
+    "NOT_IN_SUITE",
+    `a wallet holds Ed25519 keys, and this network takes only SM2; run \`sanquan key new ${id}\``,
+  );
+  return keys;
 }
 
 /** A revoked key's file stays in the folder, and its signature would make every transaction inadmissible. */
@@ -81,7 +89,13 @@ export async function openProfile(path: string, organisation?: string): Promise<
     pin: tls_pin,
     ca: ca_file && loadText(beside(ca_file)),
   }));
-  const chain = { id: profile.chain_id, hash: profile.hash ?? "sha256" };
+  const { chain_id, hash = "sha256", suite } = profile;
+  check(
+    !suite || suite === "standard" || (suite === "sm" && hash === "sm3"),
+    "BAD_PROFILE",
+    'the suite must be "standard", or "sm" with the hash "sm3"',
+  );
+  const chain = { id: chain_id, hash, ...(suite && { suite }) };
   const client = new NodeClient({
     folder: resolve(dirname(file)),
     chain,
@@ -93,7 +107,7 @@ export async function openProfile(path: string, organisation?: string): Promise<
 
   const id = profile.organisations?.find(({ alias }) => alias === organisation)?.id ?? organisation;
   const folder = beside(profile.keys_dir ?? "keys");
-  const found = await loadKeys(folder, beside(profile.passphrase_file ?? "passphrase"), id);
+  const found = await loadKeys(chain, folder, beside(profile.passphrase_file ?? "passphrase"), id);
   const signers = found.length > 1 ? await keysInForce(client, id, found) : found;
   check(
     signers.length > 0,

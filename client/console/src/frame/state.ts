@@ -5,6 +5,7 @@ import type { Text } from './language';
 export interface NodeStatus {
   chain_id: string;
   hash: 'sha256' | 'sm3';
+  suite?: 'standard' | 'sm';
   profile: 'demo' | 'production';
   name: string;
   role: 'validator' | 'audit';
@@ -19,6 +20,10 @@ export interface NodeStatus {
   halted: string;
   abstaining: string;
   rules?: number;
+  device_fault?: string;
+  health?: { table_alarm?: string };
+  data_check?: { damaged: { file: string; repairing: boolean; reason: string }[] };
+  history?: { first_height: string; archive: boolean };
 }
 
 export interface Genesis {

@@ -98,10 +98,10 @@ class MeterOpener:
         return await awaited_delivery(self._session, order)
 
     async def _open(self, order: Order, calls: int) -> OpenedMeter:
-        key = PrivateKey.generate()
+        key = PrivateKey.generate(self._session.client.chain.key_algorithm)
         meter: wire.OpenMeter = {"reference": f"meter-{secrets.token_hex(12)}", "order": order.id, "calls": calls,
-                                 "key": {"algorithm": "ED25519", "key": key.public_key.key}, "purpose": self._terms.purpose or "",
-                                 "until_ms": await self._session.now_ms() + self._terms.lasts_ms}
+                                 "key": {"algorithm": key.public_key.algorithm, "key": key.public_key.key},
+                                 "purpose": self._terms.purpose or "", "until_ms": await self._session.now_ms() + self._terms.lasts_ms}
         if deposit := self._offer.cost(calls):
             meter["deposit"] = deposit.to_wire()
         operations: list[wire.Operation] = []

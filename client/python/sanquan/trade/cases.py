@@ -8,7 +8,6 @@ from typing import cast
 
 from .. import wire
 from ..amounts import Money
-from ..chain import sha256
 from ..codec import Json, encode
 from ..errors import require
 from ..transaction import Outcome
@@ -118,7 +117,8 @@ class AsyncCases:
             return b""
         facts = {name: case.raw["asset"][name] for name in _SEEN_FIELDS} | {"level": level or case.level}
         parts = encode("AssetRecord", facts), encode("Dataset", case.raw["dataset"]), encode("Text", case.raw.get("description", {}))
-        return sha256(*map(sha256, parts))
+        digest = self._client.chain.content_digest
+        return digest(*map(digest, parts))
 
     async def _read(self, raw: Json) -> Case:
         language, terms = self._session.language, raw.get("listing_record", {}).get("terms", {})

@@ -15,6 +15,7 @@ from io import FileIO
 from pathlib import Path
 from typing import BinaryIO, Self
 
+from ..chain import Chain
 from ..errors import SanquanError, WrongContent, require
 from .values import fingerprint
 
@@ -60,8 +61,8 @@ async def lock_file(path: Path) -> FileIO:
 class Destination:
     """`note` is FILE.part.json. It says what FILE.part is the beginning of, and which use of a licence paid for it."""
 
-    def __init__(self, file: str | Path, *, overwrite: bool, max_size: int | None) -> None:
-        self.file, self._overwrite, self._max_size = Path(file), overwrite, max_size
+    def __init__(self, file: str | Path, chain: Chain, *, overwrite: bool, max_size: int | None) -> None:
+        self.file, self._chain, self._overwrite, self._max_size = Path(file), chain, overwrite, max_size
         self.note: dict[str, str] = {}
         require(self.file.is_file() or not self.file.exists(), "BAD_REQUEST", f"{self.file} is not a file")
 
@@ -107,7 +108,7 @@ class Destination:
             return False
         with file_errors():
             salt = re.match(b"([0-9a-f]{64})?", self.beside("salt").read_bytes() if self.beside("salt").exists() else b"")
-        is_same = await asyncio.to_thread(fingerprint, self.file, bytes.fromhex(salt[0].decode() if salt else "")) == content
+        is_same = await self._fingerprint(self.file, salt[0].decode() if salt else "") == content
         require(is_same or self._overwrite, "OUTPUT_EXISTS", f"{self.file} has other content; choose another name, or pass overwrite=True")
         return is_same
 
@@ -134,4 +135,7 @@ class Destination:
         await complete(part)
         part.flush()
         await asyncio.to_thread(os.fsync, part.fileno())
-        return await asyncio.to_thread(fingerprint, part.name, bytes.fromhex(self.note["salt"]))
+        return await self._fingerprint(part.name, self.note["salt"])
+
+    async def _fingerprint(self, file: str | Path, salt: str) -> str:
+        return await asyncio.to_thread(fingerprint, file, bytes.fromhex(salt), chain=self._chain)

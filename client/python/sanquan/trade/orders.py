@@ -7,7 +7,6 @@ from typing import Literal
 
 from .. import wire
 from ..amounts import Money, Price
-from ..chain import sha256
 from ..codec import Json
 from ..errors import Refused, SanquanError, require
 from ..proof.trade import verify_trade
@@ -116,7 +115,7 @@ class AsyncOrders:
     async def complain(self, order: HasId | str, *, reason: str, evidence: str | None = None) -> Order:
         """Disputes a delivery, so that the price stays in escrow. `evidence` is a fingerprint, by default that of the reason."""
         return await self._step(order, {"complain": {"order": id_of(order), "reason": reason,
-                                                     "evidence": evidence or sha256(reason.encode())}})
+                                                     "evidence": evidence or self._client.chain.content_digest(reason.encode())}})
 
     async def cancel(self, order: HasId | str, *, reason: str = "") -> Order:
         """Refunds an undelivered order. The seller may do so at any time, and the buyer after the delivery deadline."""

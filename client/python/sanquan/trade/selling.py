@@ -67,7 +67,7 @@ class Seller:
         known = served.find(file) if served and not about.identifier else None
         if known and self._terms.again and (await self._load(known["asset"])).raw["asset"]["status"] in _ENDED:
             known = None
-        content = await asyncio.to_thread(fingerprint, file, bytes.fromhex((known or {}).get("salt", "")))
+        content = await asyncio.to_thread(fingerprint, file, bytes.fromhex((known or {}).get("salt", "")), chain=self._client.chain)
         asset = known["asset"] if known else await self._register(await self._registration(file, content, about))
         sale = await self._load(asset)
         require(sale.raw["asset"]["status"] not in _ENDED, "SALE_ENDED", f"{asset} was refused or cancelled; pass again=True to start anew")

@@ -1,13 +1,15 @@
 """Times, texts and fingerprints, as callers write them and as the ledger holds them."""
 
-import hashlib
 import re
 from collections.abc import Iterable
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Protocol, get_args
 
+from cryptography.hazmat.primitives import hashes
+
 from .. import wire
+from ..chain import Chain
 from ..errors import SanquanError
 
 Duration = timedelta | str
@@ -17,6 +19,7 @@ _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 _MILLISECOND = timedelta(milliseconds=1)
 _LAST_MS = (datetime(9999, 12, 30, tzinfo=UTC) - _EPOCH) // _MILLISECOND
 _UNITS_MS = {"d": 86_400_000, "h": 3_600_000, "m": 60_000, "s": 1000}
+_PIECE_BYTES = 1 << 18
 
 
 class HasId(Protocol):
@@ -66,10 +69,17 @@ def sorted_actions(actions: Iterable[wire.Action]) -> list[wire.Action]:
     return sorted(set(actions), key=lambda action: order.index(action) if action in order else 0)
 
 
-def fingerprint(file: str | Path, salt: bytes = b"") -> str:
-    """What the ledger records of a file: SHA-256 of the salt, if there is one, and the content."""
+def fingerprint(file: str | Path, salt: bytes = b"", *, chain: Chain | None = None) -> str:
+    """What the ledger records of a file: the digest of the salt, if there is one, and the content.
+
+    It is SM3 for a `chain` of the SM suite, and otherwise SHA-256.
+    """
+    state = hashes.Hash(hashes.SM3() if chain and chain.suite == "sm" else hashes.SHA256())
+    state.update(salt)
     try:
         with open(file, "rb") as content:
-            return hashlib.file_digest(content, lambda: hashlib.sha256(salt)).hexdigest()
+            while piece := content.read(_PIECE_BYTES):
+                state.update(piece)
+        return state.finalize().hex()
     except OSError as error:
         raise SanquanError("IO", f"cannot read {file}: {error.strerror}") from error

@@ -1,6 +1,6 @@
 // From a listing of calls to an open meter. As in a purchase, the order's status says what is left to do.
 import { randomBytes } from "node:crypto";
-import { generateKey, type Signer } from "../crypto/signer.js";
+import { generateKey, keyAlgorithm, type Signer } from "../crypto/signer.js";
 import { check } from "../error.js";
 import { awaitedDelivery, stillRunning } from "../files/purchase.js";
 import { Errand } from "../files/service.js";
@@ -106,7 +106,7 @@ export async function openMeter(session: Session, listing: Listing, options: Api
   await checkFunds(session, [price ?? [], deposit ?? []].flat());
   await new Errand(session, { seller, asset, content: "" }).probe();
   const order = held ?? (await client.orders.create(listing, { reference, purpose }));
-  const key = generateKey();
+  const key = generateKey(keyAlgorithm(client.chain));
   const open_meter = {
     reference: `meter-${randomBytes(12).toString("hex")}`,
     order: order.id,

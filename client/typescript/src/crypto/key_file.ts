@@ -13,8 +13,11 @@ const FILE_BYTES_MAX = 16 << 10;
 const ITERATIONS_MAX = 2_000_000;
 // Six times the command line's count, because people choose these passphrases.
 const NEW_ITERATIONS = 600_000;
-// What precedes the secret in a plain Ed25519 key (RFC 8410).
-const ED25519_PREFIX = "302e020100300506032b657004220420";
+// What precedes the secret in a plain key (RFC 8410 and RFC 5915).
+const PREFIXES = {
+  ED25519: "302e020100300506032b657004220420",
+  SM2: "3041020100301306072a8648ce3d020106082a811ccf5501822d042730250201010420",
+};
 const [INTEGER, OCTETS, NULL, OBJECT, SEQUENCE] = ["02", "04", "05", "06", "30"];
 const NOT_A_KEY = "this is not a key file; create one with `sanquan key new`";
 // The object identifiers of PBES2, PBKDF2, HMAC-SHA-256 and AES-256-CBC.
@@ -88,6 +91,11 @@ async function decrypt(der: Uint8Array, passphrase: string) {
 
 /** Opens a PEM file with an Ed25519, P-256 or SM2 key; KEY_INVALID, BAD_PASSPHRASE. */
 export async function openKeyFile(pem: string, passphrase = ""): Promise<Signer> {
+  check(
+    !/^(pkcs11|program):/i.test(pem),
+    "KEY_INVALID",
+    "the file names a key in a device, which this client does not open; pass your own Signer",
+  );
   const block = pem.length <= FILE_BYTES_MAX && /-----BEGIN (ENCRYPTED |)PRIVATE KEY-----([^-]+)-----END /.exec(pem);
   check(block, "KEY_INVALID", NOT_A_KEY);
   const der = withCode("KEY_INVALID", NOT_A_KEY, () => base64Decode(block[2]));
@@ -102,11 +110,17 @@ function element(tag: string, ...parts: Bytes[]): Uint8Array {
   return join(tag, content.length < 128 ? "" : "81", Uint8Array.of(content.length), content);
 }
 
-/** Makes an Ed25519 key and its encrypted file, which `openKeyFile` and the command line read; BAD_PASSPHRASE. */
-export async function createKeyFile(passphrase: string): Promise<{ signer: Signer; pem: string }> {
+/** Makes a key and its encrypted file, which `openKeyFile` and the command line read; BAD_PASSPHRASE. */
+export async function createKeyFile(
+  passphrase: string,
+  algorithm: keyof typeof PREFIXES = "ED25519",
+): Promise<{ signer: Signer; pem: string }> {
   check(passphrase, "BAD_PASSPHRASE", "a key file needs a passphrase");
+  check(algorithm in PREFIXES, "KEY_INVALID", "the algorithm must be ED25519 or SM2");
   const [secret, salt, iv] = [32, 16, 16].map((size) => randomBytes(size));
-  const ciphertext = cbc(await stretch(passphrase, salt, NEW_ITERATIONS), iv).encrypt(join(ED25519_PREFIX, secret));
+  const ciphertext = cbc(await stretch(passphrase, salt, NEW_ITERATIONS), iv).encrypt(
+    join(PREFIXES[algorithm], secret),
+  );
   const [scheme, derivation, mac, cipher] = ENCRYPTION.split(" ").map((id) => element(OBJECT, id));
   const count = element(INTEGER, NEW_ITERATIONS.toString(16).padStart(6, "0"));
   const settings = element(SEQUENCE, element(OCTETS, salt), count, element(SEQUENCE, mac, element(NULL)));
@@ -118,7 +132,7 @@ export async function createKeyFile(passphrase: string): Promise<{ signer: Signe
   const der = element(SEQUENCE, element(SEQUENCE, scheme, parameters), element(OCTETS, ciphertext));
   const lines = base64Encode(der).replace(/.{1,64}/g, "$&\n");
   return {
-    signer: importKey("ED25519", secret),
+    signer: importKey(algorithm, secret),
     pem: `-----BEGIN ENCRYPTED PRIVATE KEY-----\n${lines}-----END ENCRYPTED PRIVATE KEY-----\n`,
   };
 }

@@ -6,7 +6,7 @@ import { sm2 } from "sm-crypto-v2";
 import { fromHex, join, toHex, utf8 } from "../bytes.js";
 import { attempt, check, withCode } from "../error.js";
 import type * as wire from "../generated/wire.js";
-import { type Chain, digest, domain, domainMessage, hexDigest } from "./digest.js";
+import { type Chain, contentHash, digest, domain, domainMessage, hexDigest } from "./digest.js";
 import { encodeKey, type KeyAlgorithm, keyId, type PublicKey } from "./signature.js";
 
 /** Implement this for a key in a hardware module or a key service. P-256 and SM2 signatures are DER. */
@@ -23,14 +23,22 @@ const SCHEMES: Record<KeyAlgorithm, (secret: Uint8Array) => { key: string; sign:
     key: toHex(p256.getPublicKey(secret, false)),
     sign: (message) => p256.sign(digest("sha256", message), secret).toBytes("der"),
   }),
-  SM2: (secret) => ({
-    key: sm2.getPublicKeyFromPrivateKey(toHex(secret)),
-    async sign(message) {
-      await sm2.initRNGPool();
-      return fromHex(sm2.doSignature(message, toHex(secret), { hash: true, der: true }));
-    },
-  }),
+  SM2(secret) {
+    const publicKey = sm2.getPublicKeyFromPrivateKey(toHex(secret));
+    return {
+      key: publicKey,
+      async sign(message) {
+        await sm2.initRNGPool();
+        return fromHex(sm2.doSignature(message, toHex(secret), { hash: true, der: true, publicKey }));
+      },
+    };
+  },
 };
+
+/** The algorithm of new keys on this chain. */
+export function keyAlgorithm(chain?: Pick<Chain, "suite">): "ED25519" | "SM2" {
+  return chain?.suite === "sm" ? "SM2" : "ED25519";
+}
 
 /** The signer for a secret of 32 bytes; KEY_INVALID. */
 export function importKey(algorithm: KeyAlgorithm, secret: Uint8Array): Signer {
@@ -63,6 +71,11 @@ export async function keyRegistration(
   organisation: string,
   signer: Signer,
 ): Promise<wire.KeyRegistration> {
+  check(
+    chain.suite !== "sm" || signer.publicKey.algorithm === "SM2",
+    "NOT_IN_SUITE",
+    "this network takes only SM2 keys; make one with the algorithm `keyAlgorithm(chain)`",
+  );
   const message = possessionMessage(chain, organisation, signer.publicKey);
   return { key: signer.publicKey, possession: toHex(await signer.sign(message)) };
 }
@@ -76,7 +89,7 @@ export async function authorization(
   body?: Uint8Array,
 ): Promise<string> {
   const now = Date.now();
-  const text = [method, target, now, hexDigest("sha256", body ?? "")].join("\n");
+  const text = [method, target, now, hexDigest(contentHash(chain), body ?? "")].join("\n");
   const signature = await signer.sign(domainMessage("api-request", chain, utf8(text)));
   return `Sanquan key=${signer.id}, ts=${now}, signature=${toHex(signature)}`;
 }

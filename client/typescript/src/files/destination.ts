@@ -2,6 +2,7 @@
 // The files beside it are those of the command line, so that each continues the other's downloads.
 import { constants, existsSync, statSync } from "node:fs";
 import { type FileHandle, open, rename, rm } from "node:fs/promises";
+import type { Chain } from "../crypto/digest.js";
 import { attempt, check, WrongContent } from "../error.js";
 import { fingerprint, loadOptional, replaceFile, withFiles } from "./disk.js";
 
@@ -27,15 +28,16 @@ export class Destination {
   note: Note = {};
 
   private constructor(
+    private readonly chain: Chain,
     readonly options: DownloadOptions,
     private readonly noteFile: FileHandle,
   ) {}
 
-  static use<T>(options: DownloadOptions, work: (destination: Destination) => Promise<T>): Promise<T> {
+  static use<T>(chain: Chain, options: DownloadOptions, work: (destination: Destination) => Promise<T>): Promise<T> {
     return withFiles(async () => {
       const { to } = options;
       check(to && (statSync(to, { throwIfNoEntry: false })?.isFile() ?? true), "BAD_REQUEST", "`to` must name a file");
-      const destination = new Destination(options, await open(`${to}.part.json`, OPEN_FLAGS));
+      const destination = new Destination(chain, options, await open(`${to}.part.json`, OPEN_FLAGS));
       try {
         const text = await destination.noteFile.readFile("utf8");
         destination.note = { ...attempt(() => JSON.parse(text)) };
@@ -74,7 +76,7 @@ export class Destination {
   async holds(content: string): Promise<boolean> {
     if (!existsSync(this.file)) return false;
     const salt = /^[0-9a-f]{64}/.exec(await loadOptional(this.beside("salt")))?.[0];
-    const isSame = (await fingerprint(this.file, salt)) === content;
+    const isSame = (await fingerprint(this.file, salt, this.chain)) === content;
     check(
       isSame || this.options.overwrite,
       "OUTPUT_EXISTS",
@@ -101,7 +103,7 @@ export class Destination {
     const fill = async () => {
       await complete(part);
       await part.sync();
-      return fingerprint(this.beside("part"), this.note.salt);
+      return fingerprint(this.beside("part"), this.note.salt, this.chain);
     };
     const isResumed = this.note.content === content && (await part.stat()).size > 0;
     if (isResumed && (await fill()) === content) return content;

@@ -1,6 +1,7 @@
 // Reading and writing local files, with stable codes for what fails.
 import { createHash, randomUUID } from "node:crypto";
 import { open, readFile, rename } from "node:fs/promises";
+import { type Chain, contentHash } from "../crypto/digest.js";
 import { SanquanError } from "../error.js";
 
 export async function withFiles<T>(work: () => Promise<T>): Promise<T> {
@@ -11,10 +12,13 @@ export async function withFiles<T>(work: () => Promise<T>): Promise<T> {
   }
 }
 
-/** What the ledger records of a file: SHA-256 of the salt, if there is one, and the content. Both are hexadecimal. */
-export function fingerprint(file: string, salt = ""): Promise<string> {
+/**
+ * What the ledger records of a file: the digest of the salt, if there is one, and the content. Both are hexadecimal.
+ * It is SM3 for a `chain` of the SM suite, and otherwise SHA-256.
+ */
+export function fingerprint(file: string, salt = "", chain?: Chain): Promise<string> {
   return withFiles(async () => {
-    const hash = createHash("sha256").update(salt, "hex");
+    const hash = createHash(contentHash(chain)).update(salt, "hex");
     const [content, buffer] = [await open(file), Buffer.allocUnsafe(1 << 20)];
     try {
       for (;;) {

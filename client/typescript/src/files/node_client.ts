@@ -24,7 +24,7 @@ export class NodeClient extends Client {
    * After any error or crash, repeat the call: it continues, and never pays twice. Wrong bytes throw `WrongContent`.
    */
   buy(listing: Id, options: BuyOptions): Promise<Purchase> {
-    return Destination.use(options, (destination) => buy(new Session(this), destination, listing, options));
+    return Destination.use(this.chain, options, (destination) => buy(new Session(this), destination, listing, options));
   }
 
   /**
@@ -32,7 +32,7 @@ export class NodeClient extends Client {
    * A counted or paid licence spends one use. Repeating an interrupted call spends none.
    */
   fetch(what: Id, options: FetchOptions): Promise<Fetched> {
-    return Destination.use(options, (destination) =>
+    return Destination.use(this.chain, options, (destination) =>
       new Fetcher(new Session(this), destination, options).fetch(idOf(what)),
     );
   }

@@ -77,7 +77,7 @@ export class Seller {
     const served = profileFolder ? new ServedFiles(profileFolder, organisation) : undefined;
     let known = this.options.identifier ? undefined : await served?.find(file);
     if (known && this.options.again && hasEnded(await this.load(known.asset))) known = undefined;
-    const content = await fingerprint(file, known?.salt);
+    const content = await fingerprint(file, known?.salt, this.session.client.chain);
     const asset = known?.asset ?? (await this.register(await this.registration(file, content)));
     let sale = await this.load(asset);
     check(!hasEnded(sale), "SALE_ENDED", `${asset} was refused or cancelled; pass \`again\` to start anew`);

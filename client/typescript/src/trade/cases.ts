@@ -1,6 +1,6 @@
 // `client.cases`: what waits for an office's decision.
 import { encode } from "../codec.js";
-import { digest, hexDigest } from "../crypto/digest.js";
+import { type Chain, contentHash, digest, hexDigest } from "../crypto/digest.js";
 import { check } from "../error.js";
 import type * as decoded from "../generated/decoded.js";
 import type { Level, ListingChange, RecordReview } from "../generated/wire.js";
@@ -52,11 +52,17 @@ export interface Approval {
 const FIRST_SEEN_RULES = 3;
 
 /** The digest of ledger/model/asset_as_seen.h, which binds an office's decision to the asset that it looked at. */
-export function assetAsSeen(asset: decoded.AssetRecord, dataset: decoded.Dataset, description?: decoded.Text): string {
+export function assetAsSeen(
+  asset: decoded.AssetRecord,
+  dataset: decoded.Dataset,
+  description?: decoded.Text,
+  chain?: Pick<Chain, "suite">,
+): string {
   const { level, source_class, access, desensitised, owners, content, responsible_officer, processings } = asset;
   const facts = { level, source_class, access, desensitised, owners, content, responsible_officer, processings };
   const parts = [encode("AssetRecord", facts), encode("Dataset", dataset), encode("Text", description ?? {})];
-  return hexDigest("sha256", ...parts.map((part) => digest("sha256", part)));
+  const hash = contentHash(chain);
+  return hexDigest(hash, ...parts.map((part) => digest(hash, part)));
 }
 const CLOCK_MARGIN_MS = 100;
 
@@ -146,7 +152,7 @@ export class Cases {
   /** Computed here, so that it covers what the caller was shown. */
   private async seen({ raw }: Case, level = raw.asset.level): Promise<string | undefined> {
     if (Number((await this.session.client.status()).rules ?? 1) < FIRST_SEEN_RULES) return undefined;
-    return assetAsSeen({ ...raw.asset, level }, raw.dataset, raw.description);
+    return assetAsSeen({ ...raw.asset, level }, raw.dataset, raw.description, this.session.client.chain);
   }
 
   private async read(raw: RawCase): Promise<Case> {

@@ -1,6 +1,6 @@
 // `client.orders`: each step of an order. In Node.js, `client.buy` takes all of the buyer's steps in one call.
 import { utf8 } from "../bytes.js";
-import { hexDigest } from "../crypto/digest.js";
+import { contentHash, hexDigest } from "../crypto/digest.js";
 import { check } from "../error.js";
 import type * as decoded from "../generated/decoded.js";
 import type { Outcome } from "../http/answers.js";
@@ -127,7 +127,11 @@ export class Orders {
   /** Disputes a delivery, so that the price stays in escrow. `evidence` is a fingerprint, by default that of the reason. */
   complain(order: Id, { reason, evidence }: { reason: string; evidence?: string }): Promise<Order> {
     return this.step(order, {
-      complain: { order: idOf(order), reason, evidence: evidence ?? hexDigest("sha256", utf8(reason)) },
+      complain: {
+        order: idOf(order),
+        reason,
+        evidence: evidence ?? hexDigest(contentHash(this.session.client.chain), utf8(reason)),
+      },
     });
   }
 

@@ -1,5 +1,13 @@
 // Turns a key file into a session.
-import { authorization, Client, openKeyFile, type SanquanError, walletKey, type Signer } from '@sanquan/client';
+import {
+  authorization,
+  type Chain,
+  Client,
+  openKeyFile,
+  type SanquanError,
+  walletKey,
+  type Signer,
+} from '@sanquan/client';
 import { watch } from 'vue';
 import { language, t } from '../language';
 import { get } from '../ledger';
@@ -21,6 +29,13 @@ export const registration = (id: string) => get<Registration>(`/v1/organisations
 export async function readKeyFile(file: File): Promise<string> {
   const pem = file.size > KEY_FILE_BYTES_MAX ? '' : await file.text();
   if (pem.includes('PRIVATE KEY-----')) return pem;
+  if (/^(pkcs11|program):/i.test(pem))
+    throw new Error(
+      t(
+        '该密钥保存在设备中，浏览器无法使用。请在“密钥在别处保管”下填写机构编号，再用 sanquan sign 签名。',
+        'This key is in a device, which a browser cannot reach. Name your organisation under "My key is kept elsewhere", and sign with sanquan sign.',
+      ),
+    );
   throw new Error(
     t(
       '这不是密钥文件。请选择申请加入时保存的文件。',
@@ -68,6 +83,16 @@ export const openKey = (pem: string, passphrase: string): Promise<Signer> =>
     );
   });
 
+export function checkSuite({ suite }: Chain, key: Signer): void {
+  if (suite !== 'sm' || key.publicKey.algorithm === 'SM2') return;
+  throw new Error(
+    t(
+      '本网络只接受 SM2 密钥，不能使用其他密钥或钱包文件。请选择为本网络生成的密钥文件。',
+      'This network takes only SM2 keys, so other keys and wallets do not work. Choose a key file that was made for it.',
+    ),
+  );
+}
+
 /** `named` is needed for a wallet, which holds the keys of many organisations, and when there is no key at all. */
 export async function signIn(pem: string, passphrase: string, named: string): Promise<void> {
   return pem ? signInWith(await openKey(pem, passphrase), named) : enter(named, await registration(named));
@@ -82,11 +107,12 @@ export async function signInWith(opened: Signer, named: string): Promise<void> {
     ),
   );
   const client = await connect();
+  checkSuite(client.chain, opened);
   const id =
     named || (await client.organisationOf(opened).catch((error) => Promise.reject(lookUpFailure(error, unknown))));
   const entry = await registration(id);
   const isListed = (key: Signer) => entry.keys.some(({ key_id }) => key_id === key.id);
-  const signer = isListed(opened) ? opened : await walletKey(opened, id);
+  const signer = isListed(opened) || opened.publicKey.algorithm !== 'ED25519' ? opened : await walletKey(opened, id);
   if (!isListed(signer)) throw unknown;
   enter(id, entry, {
     signer,

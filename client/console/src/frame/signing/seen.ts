@@ -26,7 +26,7 @@ export async function addSeen(operations: wire.Operation[], read: Reading, onSte
     if (!decision) continue;
     const { asset, dataset, details } = await read.asset(decision.code);
     const level = levels.get(decision.code) ?? asset.level;
-    decision.fields.seen ||= assetAsSeen({ ...asset, level }, dataset.dataset, details?.description);
+    decision.fields.seen ||= assetAsSeen({ ...asset, level }, dataset.dataset, details?.description, status.value);
     if (operation.review_grading) levels.set(decision.code, operation.review_grading.level);
     onStep();
   }

@@ -1,10 +1,9 @@
 <script setup lang="ts">
 // Lets an authority freeze the asset or lift its freeze. The dry run before signing applies the exact rules.
-import { sha256 } from '@noble/hashes/sha2';
-import { toHex } from '@sanquan/client';
 import { ElButton, ElDialog, ElInput } from 'element-plus';
 import { computed, ref } from 'vue';
 import { me, t, transact } from '../../frame';
+import { fingerprint } from '../../frame/fingerprint';
 import type { Asset } from './answers';
 
 const HOUR_MS = 3_600_000;
@@ -27,7 +26,7 @@ const hours = ref('0.5');
 async function send(): Promise<void> {
   const terms = { subject: `asset/${props.shown.code}`, reason: reason.value };
   const expires_ms = String(Date.now() + Math.round(Number(hours.value) * HOUR_MS));
-  const freeze = { ...terms, expires_ms, evidence: toHex(sha256(new TextEncoder().encode(evidence.value))) };
+  const freeze = { ...terms, expires_ms, evidence: fingerprint(evidence.value) };
   isOpen.value = false;
   if (await transact([isFrozen.value ? { lift_freeze: terms } : { freeze }])) reason.value = '';
 }

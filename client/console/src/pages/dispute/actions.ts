@@ -1,7 +1,7 @@
 // What each party can do in a dispute. These functions only choose the buttons; the ledger's rules decide.
-import { sha256 } from '@noble/hashes/sha2';
-import { toHex, type wire } from '@sanquan/client';
+import type { wire } from '@sanquan/client';
 import { money, t } from '../../frame';
+import { fingerprint } from '../../frame/fingerprint';
 import {
   action,
   answersTo,
@@ -42,7 +42,7 @@ function filing(form: string, order: string, terms: (answers: Answers) => wire.M
 /** These forms demand evidence. Without a file, the fingerprint of the stated value serves. */
 const stating = (name: string, value: string, evidence: string): wire.MakeStatement => ({
   values: [{ name, value }],
-  evidence: evidence || toHex(sha256(value)),
+  evidence: evidence || fingerprint(value),
 });
 
 const optionalEvidence = (): Field => ({ ...evidenceField(), optional: true });

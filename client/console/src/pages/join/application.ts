@@ -2,6 +2,7 @@
 import { aliasFor, digest, readApplication, toHex, type Application, type Signer } from '@sanquan/client';
 import { shallowRef, watch } from 'vue';
 import { download, link, me, t } from '../../frame';
+import { fingerprint } from '../../frame/fingerprint';
 import { connect } from '../../frame/signing/keys';
 
 const CREDIT_ALPHABET = '0123456789ABCDEFGHJKLMNPQRTUWXY';
@@ -29,8 +30,7 @@ export function idForName(name: string): string {
 }
 
 const fileText = (application: Application) => `${JSON.stringify(application, undefined, 2)}\n`;
-export const fingerprintOf = (application: Application) =>
-  toHex(digest('sha256', encoder.encode(fileText(application))));
+export const fingerprintOf = (application: Application) => fingerprint(fileText(application));
 export const saveApplication = (application: Application) =>
   download(`${application.organisation.id}.application.json`, fileText(application), 'application/json');
 

@@ -1,8 +1,8 @@
 // From the answers of a new company to its key and its signed application.
-import { createKeyFile, signApplication, type Applicant } from '@sanquan/client';
+import { createKeyFile, keyAlgorithm, signApplication, type Applicant } from '@sanquan/client';
 import { download, t } from '../../frame';
 import { officeNames } from '../../frame/offices';
-import { connect, openKey } from '../../frame/signing/keys';
+import { checkSuite, connect, openKey } from '../../frame/signing/keys';
 import { applicationLink, idForName, isCreditCode, newKey } from './application';
 import { loadStanding } from './standing';
 
@@ -63,7 +63,10 @@ export async function apply(answers: Answers): Promise<string> {
     );
   }
   const { chain } = await connect();
-  const key = pem ? { pem, signer: await openKey(pem, passphrase) } : await createKeyFile(passphrase);
+  const key = pem
+    ? { pem, signer: await openKey(pem, passphrase) }
+    : await createKeyFile(passphrase, keyAlgorithm(chain));
+  checkSuite(chain, key.signer);
   const name = { zh: zh || undefined, en: en || undefined };
   const application = await signApplication(chain, { id, name, kind, region }, key.signer);
   newKey.value = { id, ...key };

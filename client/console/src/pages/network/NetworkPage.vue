@@ -5,7 +5,8 @@ import { count, dateTime, genesis, link, LoadState, NoticeBar, PartyName, status
 import { quorumOf } from '../../frame/agreement';
 import { nodes } from '../../frame/pulse';
 import DigestCode from './DigestCode.vue';
-import { conditionOf, describe, loadEvidence, loadRegister } from './health';
+import { conditionOf, describe, kept, loadEvidence, loadRegister } from './health';
+import { troublesOf } from './troubles';
 
 const register = useLoad(loadRegister, { live: true });
 const evidence = reactive(new Map<string, number | undefined>());
@@ -18,7 +19,10 @@ const rows = computed(() =>
   (register.data?.members ?? []).map((member) => {
     const report = nodes.value.find(({ name }) => name === member.name);
     const condition = conditionOf(report);
-    return { ...member, ...describe(condition), condition, status: report?.status };
+    const { halted, divergence, abstaining } = report?.status ?? {};
+    const own = { ...describe(condition), details: [halted || divergence || abstaining || ''] };
+    const troubles = [...(own.advice ? [own] : []), ...troublesOf(report?.status)];
+    return { ...member, ...(troubles[0] ?? own), troubles, condition, status: report?.status };
   }),
 );
 const validators = computed(() => rows.value.filter((row) => row.validator_now));
@@ -27,7 +31,7 @@ const voting = computed(() => validators.value.filter(({ condition }) => conditi
 const margin = computed(() =>
   validators.value.some(({ condition }) => condition === 'unseen') ? undefined : voting.value - quorum.value,
 );
-const troubled = computed(() => rows.value.filter(({ advice }) => advice));
+const troubled = computed(() => rows.value.flatMap(({ name, troubles }) => troubles.map((one) => ({ ...one, name }))));
 const witnesses = computed(() =>
   [...evidence]
     .filter(([, proofs]) => proofs)
@@ -96,12 +100,17 @@ const stalled = computed(
         )
       }}
     </NoticeBar>
-    <NoticeBar v-for="row in troubled" :key="row.name" :kind="row.tone" :title="`${row.name} · ${row.label}`">
+    <NoticeBar
+      v-for="row in troubled"
+      :key="row.name + row.label"
+      :kind="row.tone"
+      :title="`${row.name} · ${row.label}`"
+    >
       {{ row.advice }}
       <details>
         <summary>{{ t('供运维人员参考', 'For its operator') }}</summary>
         <p class="code">{{ row.forOperators }}</p>
-        <p class="code">{{ row.status?.halted || row.status?.divergence || row.status?.abstaining }}</p>
+        <p v-for="detail in row.details" :key="detail" class="code">{{ detail }}</p>
       </details>
     </NoticeBar>
     <div class="stats">
@@ -132,6 +141,7 @@ const stalled = computed(
               <th>{{ t('状态', 'State') }}</th>
               <th>{{ t('运营机构', 'Run by') }}</th>
               <th>{{ t('角色', 'Role') }}</th>
+              <th>{{ t('保存的区块', 'Blocks kept') }}</th>
               <th class="num">{{ t('高度', 'Height') }}</th>
               <th class="num">{{ t('已连节点', 'Peers') }}</th>
               <th class="num">{{ t('所见作恶证据', 'Evidence seen') }}</th>
@@ -145,6 +155,7 @@ const stalled = computed(
               </td>
               <td><PartyName :id="row.node.organisation" /></td>
               <td>{{ row.validator_now ? t('验证节点', 'Validator') : t('审计节点', 'Audit node') }}</td>
+              <td>{{ kept(row.status?.history) }}</td>
               <td class="num">{{ count(row.status?.height ?? '–') }}</td>
               <td class="num">{{ row.status?.peers_connected ?? '–' }}</td>
               <td class="num">{{ evidence.get(row.name) ?? '–' }}</td>

@@ -1,5 +1,5 @@
 // The register of nodes joined with what each reports, and what to do about it.
-import { getAll, t, type NodeStatus } from '../../frame';
+import { count, getAll, t, type NodeStatus } from '../../frame';
 import type { Verdict } from '../../frame/agreement';
 import { ask } from '../../frame/pulse';
 
@@ -16,7 +16,16 @@ interface Epoch {
   validators: { name: string }[];
 }
 
-export type Condition = Verdict | 'abstaining' | 'unseen';
+export type Condition = Verdict | 'abstaining' | 'keyless' | 'unseen';
+
+export interface Finding {
+  label: string;
+  tone?: 'good' | 'bad' | 'warn';
+  advice?: string;
+  forOperators?: string;
+  /** The node's own words. */
+  details?: string[];
+}
 
 export async function loadRegister() {
   const [members, epochs] = await Promise.all([
@@ -34,15 +43,19 @@ export async function loadEvidence(node: string): Promise<number | undefined> {
 }
 
 export function conditionOf(report?: { verdict: Verdict; status?: NodeStatus }): Condition {
-  return report?.verdict === 'agrees' && report.status?.abstaining ? 'abstaining' : (report?.verdict ?? 'unseen');
+  if (report?.verdict !== 'agrees') return report?.verdict ?? 'unseen';
+  if (report.status?.device_fault) return 'keyless';
+  return report.status?.abstaining ? 'abstaining' : 'agrees';
 }
 
-export function describe(condition: Condition): {
-  label: string;
-  tone?: 'good' | 'bad' | 'warn';
-  advice?: string;
-  forOperators?: string;
-} {
+export function kept(history: NodeStatus['history']): string {
+  if (!history) return '–';
+  const first = count(history.first_height);
+  if (Number(history.first_height) > 1) return t(`自高度 ${first} 起`, `From height ${first}`);
+  return history.archive ? t('全部（归档节点）', 'All, as an archive') : t('全部', 'All');
+}
+
+export function describe(condition: Condition): Finding {
   switch (condition) {
     case 'agrees':
       return { label: t('一致', 'Agrees'), tone: 'good' };
@@ -71,6 +84,16 @@ export function describe(condition: Condition): {
         tone: 'warn',
         advice: t('请其运维人员按运维手册恢复节点。', 'Ask its operator to recover it as the manual describes.'),
         forOperators: 'docs/operating/recover.md',
+      };
+    case 'keyless':
+      return {
+        label: t('密码设备故障', 'Key device fails'),
+        tone: 'warn',
+        advice: t(
+          '保管投票密钥的设备过慢、已锁定或无法连接，节点暂停投票。请其运维人员检查设备。',
+          'The device that holds its vote key is slow, locked or gone, so it does not vote. Ask its operator to examine the device.',
+        ),
+        forOperators: 'docs/operating/devices.md',
       };
     case 'disagrees':
       return {

@@ -3,6 +3,7 @@ import type { decoded } from '@sanquan/client';
 import { mediaTypes } from 'virtual:vocabulary';
 import { shallowReactive, watch } from 'vue';
 import { download, errorText, explain, me, Problem, revision, t, text } from '../../frame';
+import { openHasher } from '../../frame/fingerprint';
 import { sourceOf } from './entitlement';
 import { remember } from './notes';
 import { openSpool } from './spool';
@@ -45,7 +46,7 @@ async function receive(id: string, signal: AbortSignal, show: (news: Partial<Arr
   const name = fileName((await loadContact(order)).dataset, order.asset);
   const source = await sourceOf(order, () => probe(order.seller, order.asset, content));
   if (!source) return void arrivals.delete(id);
-  const transfer = unfinished.get(id) ?? new Transfer(await openSpool());
+  const transfer = unfinished.get(id) ?? new Transfer(await openHasher(), await openSpool());
   unfinished.set(id, transfer);
   let shownMs = 0;
   const fingerprint = await transfer.run(source, signal, () => {

@@ -1,7 +1,7 @@
 // One download from a seller's service, as docs/DELIVERY.md defines it. After a cut, it asks for the rest.
-import { sha256 } from '@noble/hashes/sha2';
-import { downloadAuthorization, fromHex, toHex } from '@sanquan/client';
+import { downloadAuthorization, fromHex } from '@sanquan/client';
 import { queryText, status } from '../../frame';
+import { openHasher, type Hasher } from '../../frame/fingerprint';
 import { credentials } from '../../frame/session';
 import { askSeller, sellerProblem, SellerProblem } from './seller';
 import type { Spool } from './spool';
@@ -24,6 +24,7 @@ const isBusy = (error: SellerProblem) => error.status === 429 || error.status ==
 
 /** Throws unless the seller offers the file now. A service that is still hashing it gets some time. */
 export async function probe(seller: string, asset: string, content: string): Promise<void> {
+  await openHasher(); // Nobody should pay for a file that this browser cannot check.
   for (const deadline = Date.now() + PATIENCE_MS; ; await pause()) {
     try {
       await (await askSeller(seller, `/readyz${queryText({ asset, content })}`)).body?.cancel();
@@ -39,10 +40,12 @@ export class Transfer {
   received = 0;
   size?: number;
   private salt = '';
-  private readonly hasher = sha256.create();
   private clockOffsetMs = 0;
 
-  constructor(readonly spool: Spool) {}
+  constructor(
+    private readonly hasher: Hasher,
+    readonly spool: Spool,
+  ) {}
 
   /** Gives the file's fingerprint. It tries until nothing has arrived for half a minute, and a later call continues. */
   async run(source: Source, signal: AbortSignal, onProgress: () => void): Promise<string> {
@@ -63,7 +66,7 @@ export class Transfer {
         else throw error;
       }
     }
-    return toHex(this.hasher.digest());
+    return this.hasher.finish();
   }
 
   private async append(source: Source, signal: AbortSignal, onProgress: () => void): Promise<void> {

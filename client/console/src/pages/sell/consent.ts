@@ -1,6 +1,7 @@
 // The owners' consent to a sample. It names the sample's digest, and the sample itself never reaches the ledger.
-import { digest, toHex, type wire } from '@sanquan/client';
+import type { wire } from '@sanquan/client';
 import { getAll, t } from '../../frame';
+import { fingerprint } from '../../frame/fingerprint';
 import { readTable, SAMPLE_BYTES_MAX } from './sample';
 
 const FORM = 'sample-consent';
@@ -24,7 +25,7 @@ export const mayHaveSample = (data: { access?: string; level?: string; source_cl
 /** `content` is the fingerprint of the whole file. */
 export async function openSample(bytes: Blob, content?: string): Promise<Sample> {
   if (bytes.size > SAMPLE_BYTES_MAX) throw new Error(t('样例不得超过 64 千字节。', 'A sample has at most 64 KB.'));
-  const found = toHex(digest('sha256', new Uint8Array(await bytes.arrayBuffer())));
+  const found = fingerprint(new Uint8Array(await bytes.arrayBuffer()));
   if (found === content) {
     throw new Error(t('这是完整文件，任何人都将免费获得。', 'This is the whole file. Anybody would get it for free.'));
   }

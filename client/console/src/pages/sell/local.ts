@@ -1,6 +1,6 @@
 // `sanquan console` on this computer, which keeps a seller's files and runs its delivery service.
-import type { wire } from '@sanquan/client';
-import { explain, Problem, t } from '../../frame';
+import { keyAlgorithm, type wire } from '@sanquan/client';
+import { explain, Problem, status, t } from '../../frame';
 import { credentials } from '../../frame/session';
 import { myId } from '../desk/records';
 
@@ -34,7 +34,7 @@ export const startService = async () => (await askConsole<{ here: boolean }>('st
 /** New keys for the seller to publish, with a free address on this computer. */
 export const makeServiceKeys = () =>
   askConsole<{ key: wire.KeyRegistration; tls_key: string; address: string }>(
-    `keys/${credentials.value?.signer.publicKey.algorithm ?? 'ED25519'}`,
+    `keys/${credentials.value?.signer.publicKey.algorithm ?? keyAlgorithm(status.value)}`,
   );
 
 export const storeSample = (asset: string, sample: Blob) => askConsole(`samples/${asset}`, sample);

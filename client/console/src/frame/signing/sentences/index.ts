@@ -1,5 +1,6 @@
 // Says what a signature means, from the decoded bytes and from records that this page reads itself.
-import { digest, encode, toHex, type decoded } from '@sanquan/client';
+import { encode, type decoded } from '@sanquan/client';
+import { fingerprint } from '../../fingerprint';
 import { t } from '../../language';
 import { me } from '../../state';
 import { assetWordings } from './assets';
@@ -67,7 +68,7 @@ const WORDINGS: Wordings = {
   async sign_draft({ draft: id, content }, read) {
     const { submitter, draft, signed } = await readDraft(id, read);
     // SECURITY: the digest keeps a node from showing one draft and having another signed.
-    if (toHex(digest('sha256', encode('SubmitDraft', draft))) !== content)
+    if (fingerprint(encode('SubmitDraft', draft)) !== content)
       throw new Error(
         t(
           '节点给出的草案与待签内容不符，请勿签名。',

@@ -1,6 +1,7 @@
 // The decisions of authorities, of the leading group, and of those who are asked to sign a draft.
-import { digest, encode, toHex, type wire } from '@sanquan/client';
+import { encode, type wire } from '@sanquan/client';
 import { get, parseMoney, t, word } from '../../../frame';
+import { fingerprint } from '../../../frame/fingerprint';
 import {
   action,
   choicesOf,
@@ -92,7 +93,7 @@ export const answerDraft = (draft: string) => [
   primary(t('审阅', 'Read the draft'), async () => {
     const { draft: found } = await get<{ draft: { draft: wire.SubmitDraft } }>(`/v1/drafts/${draft}`);
     // SECURITY: the signing dialogue shows the draft only if it has this digest.
-    const content = toHex(digest('sha256', encode('SubmitDraft', found.draft)));
+    const content = fingerprint(encode('SubmitDraft', found.draft));
     return just({ sign_draft: { draft, content } });
   }),
   action(t('拒绝', 'Decline'), () => withReason((reason) => ({ cancel_draft: { draft, reason } }))),

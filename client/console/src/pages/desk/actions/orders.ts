@@ -1,7 +1,6 @@
 // The life of an order. These functions only choose which buttons to show; the ledger's rules decide.
-import { sha256 } from '@noble/hashes/sha2';
-import { toHex } from '@sanquan/client';
 import { assetTitle, duration, money, t } from '../../../frame';
+import { fingerprint } from '../../../frame/fingerprint';
 import { isUndecided, stageOf, WHOLE } from '../../dispute/dispute';
 import { recall } from '../../order/notes';
 import {
@@ -156,7 +155,7 @@ export const complain = (order: string, arrived?: string) =>
     ),
     fields: [reasonField(), { ...evidenceField(), optional: true }],
     operations: ({ reason, evidence }) => [
-      { complain: { order, reason, evidence: evidence || arrived || toHex(sha256(reason)) } },
+      { complain: { order, reason, evidence: evidence || arrived || fingerprint(reason) } },
     ],
   }));
 

@@ -1,9 +1,8 @@
 <!-- Hashes a file in pieces, so that a file of any size fits in memory and the page stays responsive. -->
 <script setup lang="ts">
-import { sha256 } from '@noble/hashes/sha2';
-import { toHex } from '@sanquan/client';
 import { onUnmounted, ref, shallowRef } from 'vue';
-import { FileDrop, t } from '../../../frame';
+import { errorText, FileDrop, t } from '../../../frame';
+import { hashLabel, openHasher } from '../../../frame/fingerprint';
 
 const PIECE_BYTES = 2 << 20;
 defineProps<{ hint?: string }>();
@@ -11,14 +10,15 @@ const digest = defineModel<string>({ required: true });
 const emit = defineEmits<{ file: [File] }>();
 const chosen = shallowRef<File>();
 const hashedBytes = ref(0);
-const isUnreadable = ref(false);
+const failure = ref('');
 
 async function hash(file: File) {
   chosen.value = file;
   digest.value = '';
-  isUnreadable.value = false;
+  failure.value = '';
   emit('file', file);
-  const hasher = sha256.create();
+  const hasher = await openHasher().catch((error) => void (failure.value = errorText(error)));
+  if (!hasher) return;
   let start = 0;
   do {
     hashedBytes.value = start;
@@ -27,12 +27,14 @@ async function hash(file: File) {
       .arrayBuffer()
       .catch(() => undefined);
     if (chosen.value !== file) return;
-    isUnreadable.value = !piece;
-    if (!piece) return;
+    if (!piece) {
+      failure.value = t('无法读取该文件，请重新选择。', 'This file cannot be read. Choose it again.');
+      return;
+    }
     hasher.update(new Uint8Array(piece));
     start += PIECE_BYTES;
   } while (start < file.size);
-  digest.value = toHex(hasher.digest());
+  digest.value = hasher.finish();
 }
 
 onUnmounted(() => (chosen.value = undefined));
@@ -42,11 +44,11 @@ onUnmounted(() => (chosen.value = undefined));
   <div role="group">
     <FileDrop :label="chosen?.name ?? t('选择文件', 'Choose a file')" @file="hash" />
     <div class="desk-hint" role="status">
-      <template v-if="isUnreadable">{{
-        t('无法读取该文件，请重新选择。', 'This file cannot be read. Choose it again.')
-      }}</template>
+      <template v-if="failure">{{ failure }}</template>
       <details v-else-if="digest">
-        <summary>{{ t('已算出指纹', 'Fingerprint taken') }} <span class="code">SHA-256</span></summary>
+        <summary>
+          {{ t('已算出指纹', 'Fingerprint taken') }} <span class="code">{{ hashLabel() }}</span>
+        </summary>
         <span class="code">{{ digest }}</span>
       </details>
       <progress

@@ -9,7 +9,7 @@ export type Answers = Record<string, string>;
 export interface Field {
   name: string;
   label: string;
-  /** A file's answer is its SHA-256 digest, and a party's is its id. */
+  /** A file's answer is its fingerprint, and a party's is its id. */
   kind?: 'long' | 'number' | 'date' | 'file' | 'party';
   choices?: { value: string; label: string }[];
   initial?: string;

@@ -1,5 +1,6 @@
 <!-- Asks which column is which, what empty cells mean, and who owns each publisher's data. -->
 <script setup lang="ts">
+import { contentHash } from '@sanquan/client';
 import { computed, reactive, ref, watchEffect } from 'vue';
 import { status, t, text, visible, type Text } from '../../../frame';
 import { choicesOf } from '../../desk/forms/form';
@@ -23,6 +24,7 @@ const plan = reactive<Plan>({
   owners: new Map([[ownName, myId()]]),
   catalogue: myId().toLowerCase(),
   region: registrant.region,
+  hash: contentHash(status.value),
   hasDetails: (status.value?.rules ?? 1) > 1,
   readSector: oneOf(sectors.map(({ code, zh, en }) => [code, [zh, en]])),
 });

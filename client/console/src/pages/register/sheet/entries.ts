@@ -1,5 +1,5 @@
 // Turns the rows of a table into registrations, and notes what it leaves out.
-import { digest, toHex, type Operation, type wire } from '@sanquan/client';
+import { digest, toHex, type HashName, type Operation, type wire } from '@sanquan/client';
 import type { Text } from '../../../frame';
 import type { Receipt } from '../../../frame/signing/transact';
 import { faultOf, type Row } from './cells';
@@ -17,6 +17,7 @@ export interface Plan {
   catalogue: string;
   region: string;
   /** Rules version 1 has no place for descriptions and distributions. */
+  hash: HashName;
   hasDetails: boolean;
   readSector(cell: string): string | undefined;
 }
@@ -37,7 +38,7 @@ export interface Entry {
 const ROW_CHARACTERS_MAX = 40_000; // More than the rules take, and far less than a transaction holds.
 // Without one of these cells, a row could become another dataset, or get another owner or other rights.
 const DECISIVE = 'identifier title title_en publisher parent access licence sector level source_class'.split(' ');
-const sha256 = (written: string) => toHex(digest('sha256', new TextEncoder().encode(written)));
+const digestOf = (hash: HashName, written: string) => toHex(digest(hash, new TextEncoder().encode(written)));
 
 const oneLine = (cell = '') => cell.replace(/\s+/g, ' ').normalize('NFC');
 const pathOf = (cells: string[], { columns }: Pick<Plan, 'columns'>, ...fields: FieldName[]) =>
@@ -60,7 +61,7 @@ function identifiersOf(rows: Row[], columns: Columns): string[] {
   const firstAddresses = new Map(plain.map((name, index) => [name, addresses[index]] as const).reverse());
   const shared = new Set(plain.filter((name, index) => firstAddresses.get(name) !== addresses[index]));
   return plain.map((name, index) =>
-    shared.has(name) && addresses[index] ? `${name}#${sha256(addresses[index]).slice(0, 12)}` : name,
+    shared.has(name) && addresses[index] ? `${name}#${digestOf('sha256', addresses[index]).slice(0, 12)}` : name,
   );
 }
 
@@ -160,7 +161,7 @@ function datasetOf(row: RowReader, headings: string[], identifier: string, dates
     catalogue: row.plan.catalogue,
     identifier: row.plan.columns.identifier < 0 ? identifier : row.required('identifier'),
     title: bilingual(title, row.line('title_en')),
-    description: sha256(canonical(headings, row.row.cells)),
+    description: digestOf(row.plan.hash, canonical(headings, row.row.cells)),
     publisher,
     access: row.required('access', (cell) =>
       readAccess(cell, ownHeading(headings[row.plan.columns.access] ?? '')),

@@ -16,6 +16,10 @@ record Profile(Chain chain, List<Node> nodes) {
 
     static Profile load(Path folder) throws IOException {
         JsonNode file = new TomlMapper().readTree(folder.resolve("client.toml").toFile());
+        if (file.path("suite").asText().equals("sm")) {
+            throw new IOException("NOT_IN_SUITE: This network takes only SM2 keys, and the example signs with Ed25519."
+                    + " Its command `verify` works here. To trade, use sanquan or the Python or TypeScript client.");
+        }
         List<Node> nodes = new ArrayList<>();
         for (JsonNode node : file.required("nodes")) {
             nodes.add(new Node(node.required("address").asText(), ByteString.fromHex(node.required("tls_pin").asText())));
