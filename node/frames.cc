@@ -46,6 +46,13 @@ bool Node::on_snapshot_frame(const PeerInfo& peer, PeerMessage& message, std::si
     if (const auto* past = std::get_if<FetchPastMessage>(&message)) {
         return answer([this, request = *past] { return range_server_->answer(request); });
     }
+    if (const auto* archived = std::get_if<FetchArchivedMessage>(&message)) {
+        return answer([this, request = *archived] { return pruner_->answer(request); });
+    }
+    if (const auto* archived = std::get_if<ArchivedMessage>(&message)) {
+        pruner_->on_answer(peer, *archived);
+        return true;
+    }
     const bool is_answer = std::holds_alternative<SnapshotMessage>(message) ||
                            std::holds_alternative<ChunkMessage>(message) ||
                            std::holds_alternative<PastMessage>(message);

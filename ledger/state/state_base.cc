@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "ledger/base/assert.h"
 #include "ledger/state/log_walk.h"
@@ -32,6 +33,16 @@ Bytes StateBase::first_record(HashAlgorithm algorithm) {
                     {Height{0}, 0, 1, 0, hasher.root(1, 0, upper)});
     seal_record(record, 0, kNoSalt);
     return record;
+}
+
+std::shared_ptr<const Height> StateBase::history_from() const {
+    const std::lock_guard lock(history_mutex_);
+    return history_from_;
+}
+
+std::weak_ptr<const Height> StateBase::forget_before(Height height) {
+    const std::lock_guard lock(history_mutex_);
+    return std::exchange(history_from_, std::make_shared<const Height>(height));
 }
 
 TwigState StateBase::twig(std::uint64_t number) const {

@@ -9,6 +9,7 @@
 
 #include <functional>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <shared_mutex>
 #include <vector>
@@ -61,8 +62,7 @@ struct StateEnvironment {
     const TombstoneIndex* tombstones = nullptr;  // none: no history is kept
     std::uint32_t reappends_per_entry = 2;
     std::function<void(const Error&)> on_damage;  // must not return
-    Height
-        history_from{};  // of earlier heights nothing can be told: the node began with a snapshot
+    Height history_from{};  // at the start; see StateBase::history_from()
 };
 
 class StateBase {
@@ -85,6 +85,12 @@ class StateBase {
 
     // --- while running ---
     void fold(const StateDelta& delta);
+
+    // Of earlier heights nothing can be told: the node began with a snapshot, or prunes. While somebody holds the
+    // pointer, the log keeps what is needed from that height on. Thread-safe, as the next one.
+    [[nodiscard]] std::shared_ptr<const Height> history_from() const;
+    // Moves that height on, and returns the pointer that it replaces.
+    std::weak_ptr<const Height> forget_before(Height height);
 
     // The rest is read under the lock.
     [[nodiscard]] std::shared_mutex& mutex() const { return mutex_; }
@@ -114,6 +120,9 @@ class StateBase {
     const StateEnvironment environment_;
     mutable TwigCache twig_cache_;
     mutable EntryCache entry_cache_;
+    mutable std::mutex history_mutex_;  // guards the next one
+    std::shared_ptr<const Height> history_from_ =
+        std::make_shared<const Height>(environment_.history_from);
 
     mutable std::shared_mutex mutex_;
     StateTip tip_;

@@ -1,6 +1,7 @@
 #include "ledger/state/state_outline.h"
 
 #include <algorithm>
+#include <functional>
 
 #include "ledger/state/chain_view.h"
 #include "ledger/state/record_format.h"
@@ -28,16 +29,20 @@ Result<RecordPlace> read_record_head(const LogBytes& log, std::uint64_t offset) 
     return place;
 }
 
+using TwigStart = std::function<std::uint64_t(std::size_t twig)>;
+
 // The last record of a block up to `at`, which is the one of `at`.
-Result<RecordPlace> find_record(const LogBytes& log, const std::vector<TwigRoot>& twigs, Height at,
-                                std::uint64_t log_end) {
+Result<RecordPlace> find_record(const LogBytes& log, std::size_t twigs, const TwigStart& start_of,
+                                Height at, std::uint64_t log_end) {
     // Twigs [0, low) begin in such records.
     std::size_t low = 0;
-    std::size_t high = twigs.size();
+    std::size_t high = twigs;
     while (low < high) {
         const std::size_t middle = (low + high) / 2;
-        SANQUAN_TRY_ASSIGN(const RecordPlace place, read_record_head(log, twigs[middle].start));
-        if (place.head.height <= at) {
+        const auto place = read_record_head(log, start_of(middle));
+        const bool is_pruned = !place && place.error().code == Code::kNotFound;
+        SANQUAN_TRY(place || is_pruned ? Status() : tl::unexpected(place.error()));
+        if (is_pruned || place->head.height <= at) {
             low = middle + 1;
         } else {
             high = middle;
@@ -46,7 +51,7 @@ Result<RecordPlace> find_record(const LogBytes& log, const std::vector<TwigRoot>
     if (low == 0) {
         return fail(Code::kHistoryPruned, "the state log begins after that block");
     }
-    SANQUAN_TRY_ASSIGN(RecordPlace found, read_record_head(log, twigs[low - 1].start));
+    SANQUAN_TRY_ASSIGN(RecordPlace found, read_record_head(log, start_of(low - 1)));
     while (found.end < log_end) {
         SANQUAN_TRY_ASSIGN(const RecordPlace next, read_record_head(log, found.end));
         if (next.head.height > at) {
@@ -170,6 +175,19 @@ Status append_twigs(ByteView encoded, StateOutline& outline) {
     return {};
 }
 
+Result<std::uint64_t> offset_needed_at(const StateBase& base, Height at) {
+    std::shared_lock lock(base.mutex());
+    const std::size_t twigs = base.twigs().size();
+    const std::uint64_t end = base.tip().end_offset;
+    lock.unlock();  // it is never held across a read of the disk
+    const auto start_of = [&](std::size_t twig) {
+        const std::shared_lock reading(base.mutex());
+        return base.twigs().at(twig).start;
+    };
+    SANQUAN_TRY_ASSIGN(const RecordPlace record, find_record(base.log(), twigs, start_of, at, end));
+    return start_of(twig_of(record.head.floor));
+}
+
 Result<StateOutline> outline_at(const StateVersion& version, Height at, std::uint64_t bytes_max) {
     const StateBase& base = *version.delta().base;
     const StateHasher& hasher = base.hasher();
@@ -186,8 +204,9 @@ Result<StateOutline> outline_at(const StateVersion& version, Height at, std::uin
             }
         }
     }
+    const auto start_of = [&](std::size_t twig) { return outline.twigs[twig].start; };
     SANQUAN_TRY_ASSIGN(const RecordPlace record,
-                       find_record(base.log(), outline.twigs, at, tip.end_offset));
+                       find_record(base.log(), outline.twigs.size(), start_of, at, tip.end_offset));
     if (tip.end_offset - record.end > bytes_max) {
         return fail(Code::kTooLong, "too much was written since that block");
     }

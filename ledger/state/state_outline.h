@@ -47,6 +47,9 @@ Bytes encode_twigs(const StateOutline& outline, std::uint64_t first, std::size_t
 // more than its entries fill.
 Status append_twigs(ByteView encoded, StateOutline& outline);
 
+// The offset from which on the log holds all that was current after block `at` or later; errors as below.
+Result<std::uint64_t> offset_needed_at(const StateBase& base, Height at);
+
 // The outline after block `at`, from that of a durable version and the log since: whatever a later
 // entry replaced was current. kNotFound, kHistoryPruned; kTooLong when the log grew by more than
 // `bytes_max` since; kIo, kCorrupt.

@@ -24,9 +24,9 @@ Status check_history(const StateBase& base, Height at) {
     if (environment.tombstones == nullptr) {
         return fail(Code::kHistoryPruned, "this node keeps no history");
     }
-    if (at < environment.history_from) {
-        return fail(Code::kHistoryPruned, "this node began with a snapshot of block " +
-                                              std::to_string(environment.history_from.value));
+    if (const Height first = *base.history_from(); at < first) {
+        return fail(Code::kHistoryPruned,
+                    "this node's state begins at block " + std::to_string(first.value));
     }
     return {};
 }

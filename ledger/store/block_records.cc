@@ -10,6 +10,7 @@ namespace {
 
 constexpr std::string_view kMagic = "SQBS";
 constexpr std::uint32_t kVersion = 1;
+constexpr std::uint32_t kVersionPruned = 2;
 constexpr std::size_t kReceiptsMax = limits::kTransactionsPerBlockMax;
 constexpr std::size_t kFrontierHeadBytes = 1 + 8;  // of its encoding, before the hashes
 
@@ -65,9 +66,9 @@ Bytes node_key(const MerkleNodePosition& position) {
     return key;
 }
 
-Bytes encode_meta(HashAlgorithm hash) {
+Bytes encode_meta(HashAlgorithm hash, bool is_pruned) {
     Bytes meta(kMagic);
-    append_u32(meta, kVersion);
+    append_u32(meta, is_pruned ? kVersionPruned : kVersion);
     meta.push_back(static_cast<char>(hash));
     return meta;
 }
@@ -88,6 +89,21 @@ void put_block(KvBatch& batch, const FinalizedBlock& block) {
     }
     for (const auto& [key, entry] : block.extra) {
         batch.put(bytes_key('x', key), entry);
+    }
+}
+
+void erase_block(KvBatch& batch, Height height, const BlockDigest& digest) {
+    if (height.value > 0) {
+        for (const char letter : {'b', 'c', 'r', 'd'}) {
+            batch.erase(number_key(letter, height.value));
+        }
+        batch.erase(bytes_key('i', digest.view()));
+    }
+    // Each node that this block finished stands in for its two children from now on.
+    std::uint32_t level = 0;
+    for (std::uint64_t index = height.value; index % 2 == 1; index /= 2, ++level) {
+        batch.erase(node_key({level, index - 1}));
+        batch.erase(node_key({level, index}));
     }
 }
 

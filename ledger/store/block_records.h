@@ -3,7 +3,7 @@
 //
 // Keys begin with one letter; numbers are big-endian, so that heights sort. docs/DATA_ON_DISK.md has
 // the table.
-//   M                 "SQBS" ‖ version (4) ‖ hash algorithm (1)
+//   M                 "SQBS" ‖ version (4) ‖ hash algorithm (1); the version is 2 once pruned, else 1
 //   H                 first height (8) ‖ last height (8) ‖ history frontier
 //   b/c/r/d height    block · certificate · receipts · block digest; of an imported block the
 //                     certificate may be empty, and the receipts are their root alone
@@ -23,10 +23,12 @@ Bytes bytes_key(char letter, ByteView bytes);
 Bytes node_key(const MerkleNodePosition& position);
 
 // The value of M.
-Bytes encode_meta(HashAlgorithm hash);
+Bytes encode_meta(HashAlgorithm hash, bool is_pruned = false);
 
 // All records of the block but those of the history.
 void put_block(KvBatch& batch, const FinalizedBlock& block);
+// Erases the block's records but those of its transactions, and the nodes of the history that no later block needs.
+void erase_block(KvBatch& batch, Height height, const BlockDigest& digest);
 // kCorrupt; kHistoryPruned where the root alone is kept.
 Result<std::vector<Bytes>> decode_receipts(ByteView bytes);
 Bytes encode_receipts_root(const MerkleRoot& root);

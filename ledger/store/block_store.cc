@@ -27,7 +27,7 @@ Result<std::unique_ptr<BlockStore>> BlockStore::open(std::unique_ptr<KvStore> kv
 Result<std::unique_ptr<BlockStore>> BlockStore::open_recorded(std::unique_ptr<KvStore> kv) {
     SANQUAN_TRY_ASSIGN(const std::optional<Bytes> found, kv->get("M"));
     for (const HashAlgorithm hash : {HashAlgorithm::kSha256, HashAlgorithm::kSm3}) {
-        if (found == encode_meta(hash)) {
+        if (found == encode_meta(hash) || found == encode_meta(hash, /*is_pruned=*/true)) {
             return open(std::move(kv), hash);
         }
     }
@@ -47,7 +47,8 @@ Status BlockStore::load() {
         batch.put("M", meta);
         return kv_->write(batch, /*sync=*/true);
     }
-    if (*found != meta) {
+    is_pruned_ = *found == encode_meta(hash_, /*is_pruned=*/true);
+    if (*found != meta && !is_pruned_) {
         return fail(Code::kUnsupported, "the block store is of another version or hash algorithm");
     }
     if (!heights) {
@@ -76,6 +77,10 @@ std::optional<Height> BlockStore::first_height() const {
 
 Status BlockStore::append(std::span<const FinalizedBlock> blocks) {
     SANQUAN_ASSERT(!blocks.empty());
+    const std::lock_guard writing(write_mutex_);
+    if (is_broken_) {
+        return fail(Code::kIo, "the block store failed before; the node must stop");
+    }
     std::optional<Height> last = height();
     MerkleFrontier frontier = frontier_;
     KvBatch batch;
@@ -101,6 +106,46 @@ Status BlockStore::append(std::span<const FinalizedBlock> blocks) {
     last_ = last;
     frontier_ = std::move(frontier);
     return {};
+}
+
+Status BlockStore::prune(const BlockDrop& drop) {
+    const Height before = first_height().value_or(Height{});
+    SANQUAN_ASSERT(before < drop.first && drop.first <= height());
+    KvBatch batch;
+    for (Height gone = before; gone < drop.first; gone = gone.next()) {
+        SANQUAN_TRY_ASSIGN(const BlockDigest found, digest(gone));
+        erase_block(batch, gone, found);
+    }
+    for (const TransactionId& id : drop.transactions) {
+        batch.erase(bytes_key('t', id.view()));
+    }
+    for (const auto& [key, entry] : drop.extra) {
+        batch.put(bytes_key('x', key), entry);
+    }
+    batch.put("M", encode_meta(hash_, /*is_pruned=*/true));
+    const std::lock_guard writing(write_mutex_);
+    {
+        // ORDER: before the write, so that no reader takes a dropped block for one that never was.
+        const std::lock_guard lock(mutex_);
+        first_ = drop.first;
+        is_pruned_ = true;
+        batch.put("H", encode_heights({drop.first, *last_, frontier_}));
+    }
+    Status written = kv_->write(batch, /*sync=*/true);
+    is_broken_ = is_broken_ || !written;
+    return written;
+}
+
+void BlockStore::compact() {
+    // The other records are small, and LevelDB's own compactions get to them.
+    for (const char letter : {'b', 'c', 'r'}) {
+        kv_->compact(number_key(letter, 1), number_key(letter, pruned_to().value));
+    }
+}
+
+Height BlockStore::pruned_to() const {
+    const std::lock_guard lock(mutex_);
+    return is_pruned_ ? first_.value_or(Height{}) : Height{};
 }
 
 Result<Bytes> BlockStore::value(const Bytes& key) const {

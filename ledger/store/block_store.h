@@ -4,8 +4,8 @@
 // One synced batch for what becomes final at once: after a crash a block is there with everything
 // that belongs to it, or not at all. The caller syncs the state log first, so the block store is at
 // most behind it (design D6). Where a node began with a snapshot (block_import.h) the blocks begin
-// late: what lies before is kHistoryPruned, but for genesis. Key layout: block_records.h. Reads are
-// thread-safe beside the one writer.
+// late, and pruning moves their beginning on: what lies before is kHistoryPruned, but for genesis.
+// Key layout: block_records.h. Reads and prune() are thread-safe beside the one thread that appends.
 #pragma once
 
 #include <memory>
@@ -40,6 +40,13 @@ struct TransactionPlace {
     bool operator==(const TransactionPlace&) const = default;
 };
 
+// The oldest blocks, to be dropped.
+struct BlockDrop {
+    Height first;                                // the first block that stays
+    std::vector<TransactionId> transactions;     // of all that go
+    std::vector<std::pair<Bytes, Bytes>> extra;  // what the caller keeps in their place
+};
+
 class BlockStore {
   public:
     // Reads the height; checks the format version. An empty store stands before its first block.
@@ -59,6 +66,14 @@ class BlockStore {
     // other. After an error: stop.
     Status append(std::span<const FinalizedBlock> blocks);
     Status append(const FinalizedBlock& block) { return append(std::span(&block, 1)); }
+
+    // Drops blocks with all that belongs to them in one synced batch; genesis stays. From then on the releases that
+    // cannot prune refuse the store. After an error: stop.
+    Status prune(const BlockDrop& drop);
+    // Gives the room of the dropped blocks back to the file system; it may take long.
+    void compact();
+    // The first height if blocks were ever dropped here, else 0.
+    [[nodiscard]] Height pruned_to() const;
 
     // kNotFound, kHistoryPruned, kCorrupt, kIo for all getters.
     [[nodiscard]] Result<Bytes> block(Height height) const;
@@ -106,7 +121,10 @@ class BlockStore {
 
     std::unique_ptr<KvStore> kv_;
     HashAlgorithm hash_;
+    std::mutex write_mutex_;    // held around every write, and taken before mutex_
+    bool is_broken_ = false;    // nobody knows which blocks a failed prune() left
     mutable std::mutex mutex_;  // guards what follows
+    bool is_pruned_ = false;
     std::optional<Height> first_;
     std::optional<Height> last_;
     MerkleFrontier frontier_;

@@ -53,6 +53,8 @@ class KvStore {
     virtual Status write(const KvBatch& batch, bool sync) = 0;
     // The pairs of the range in key order.
     virtual Result<std::vector<std::pair<Bytes, Bytes>>> scan(const KvRange& range) const = 0;
+    // Gives back the room of what was erased between the two keys. It may take long, and may run beside the writer.
+    virtual void compact(ByteView /*first*/, ByteView /*last*/) {}
 };
 
 // Opens a LevelDB database with paranoid checks, or creates one where nothing is; a torn tail is cut

@@ -90,6 +90,7 @@ class LevelDbStore final : public KvStore {
     Result<std::optional<Bytes>> get(ByteView key) const override;
     Status write(const KvBatch& batch, bool sync) override;
     Result<std::vector<std::pair<Bytes, Bytes>>> scan(const KvRange& range) const override;
+    void compact(ByteView first, ByteView last) override;
 
   private:
     Status open() const;
@@ -199,6 +200,15 @@ Status LevelDbStore::write(const KvBatch& batch, bool sync) {
         return failure(status);
     }
     return {};
+}
+
+// A failure shows in the next write.
+void LevelDbStore::compact(ByteView first, ByteView last) {
+    if (const auto held = hold()) {
+        const leveldb::Slice begin = slice(first);
+        const leveldb::Slice end = slice(last);
+        db_->CompactRange(&begin, &end);
+    }
 }
 
 // The smallest string above all that begin with `prefix`; empty: there is none.

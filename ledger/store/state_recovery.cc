@@ -1,5 +1,6 @@
 #include "ledger/store/state_recovery.h"
 
+#include <algorithm>
 #include <deque>
 #include <utility>
 
@@ -78,8 +79,8 @@ Result<RecoveredState> Attempt::run(const CheckpointName* checkpoint) const {
     return recovered;
 }
 
-// The block after which the log can tell of the past. A log that begins late begins with a snapshot, or belongs to a
-// node that keeps no history.
+// The block after which the log can tell of the past, at best. A log that begins late begins with a snapshot, or has
+// lost its first segments to pruning.
 Result<Height> history_begins(const StateLog& log) {
     if (log.begin() == 0) {
         return Height{};
@@ -113,7 +114,8 @@ Result<RecoveredState> recover_state(Env& env, const std::string& directory, Sta
         return fail(Code::kCorrupt, "the state log is gone, its index checkpoints are there");
     }
     SANQUAN_TRY(begin_log(log, hash));
-    SANQUAN_TRY_ASSIGN(environment.history_from, history_begins(log));
+    SANQUAN_TRY_ASSIGN(const Height logged_from, history_begins(log));
+    environment.history_from = std::max(environment.history_from, logged_from);
     const Attempt attempt{env, log, hash, environment, tombstones};
     Error last{Code::kCorrupt, "the state log begins late and no index checkpoint is usable"};
     for (const CheckpointName& checkpoint : checkpoints) {

@@ -1,5 +1,6 @@
 #include "ledger/store/state_store.h"
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <deque>
@@ -15,6 +16,7 @@
 #include "ledger/store/state_checkpoint.h"
 #include "ledger/store/state_log.h"
 #include "ledger/store/state_recovery.h"
+#include "ledger/store/state_trim.h"
 #include "ledger/store/storage_faults.h"
 #include "ledger/store/tombstone_store.h"
 
@@ -52,6 +54,7 @@ struct StateStore::Parts {
     std::unique_ptr<TombstoneStore> tombstones;
     std::unique_ptr<StateLog> log;
     std::unique_ptr<StateBase> base;
+    StateTrim trim;
 
     std::mutex mutex;                // guards what follows
     std::deque<VersionPtr> durable;  // oldest first; the base stands before the first
@@ -68,6 +71,7 @@ struct StateStore::Parts {
     void fold_what_nobody_reads();
     Status continue_checkpoint(std::size_t appended);
     Status finish_checkpoint();
+    Status continue_trim(std::size_t appended);
     Status break_off(Error error) {
         broken = true;
         return tl::unexpected(std::move(error));
@@ -104,7 +108,7 @@ Status StateStore::Parts::load() {
     SANQUAN_TRY(remove_unfinished_checkpoints(*env, directory));
     SANQUAN_TRY_ASSIGN(log, StateLog::open(*env, directory, options.segment_bytes));
     const StateEnvironment environment{log.get(), tombstones.get(), options.reappends_per_entry,
-                                       options.on_damage};
+                                       options.on_damage, options.history_from};
     SANQUAN_TRY_ASSIGN(RecoveredState recovered, recover_state(*env, directory, *log, options.hash,
                                                                environment, tombstones.get()));
     base = std::move(recovered.base);
@@ -206,7 +210,21 @@ Status StateStore::commit(const VersionPtr& version) {
     if (Status status = parts.continue_checkpoint(delta.record.size()); !status) {
         return parts.break_off(status.error());
     }
+    if (Status status = parts.continue_trim(delta.record.size()); !status) {
+        return parts.break_off(status.error());
+    }
     return {};
+}
+
+Status StateStore::Parts::continue_trim(std::size_t appended) {
+    // The sweep keeps pace with the log, and so with the deletions in it.
+    constexpr std::size_t kBytesPerSweptKey = 256;
+    constexpr std::size_t kSweptKeysMin = 64;
+    SANQUAN_TRY(
+        trim.remove_segments(*env, directory, *log, base->tip().records, options.segment_bytes));
+    return tombstones == nullptr
+               ? Status()
+               : trim.erase_tombstones(*tombstones, kSweptKeysMin + appended / kBytesPerSweptKey);
 }
 
 void StateStore::Parts::fold_what_nobody_reads() {
@@ -239,6 +257,7 @@ void StateStore::Parts::fold_what_nobody_reads() {
         oldest->delta().folded = true;
         next->delta().parent.reset();
         if (held) {
+            trim.keep_for(oldest, oldest->height());
             const std::lock_guard list_lock(mutex);
             durable.pop_front();
         }
@@ -291,7 +310,18 @@ Status StateStore::checkpoint() {
     }
 }
 
-Height StateStore::history_from() const { return parts_->base->environment().history_from; }
+Height StateStore::history_from() const { return *parts_->base->history_from(); }
+
+Status StateStore::forget_before(Height height) {
+    {
+        // ORDER: before the trim looks at its readers: a version that is held is among them before it leaves this list.
+        const std::lock_guard lock(parts_->mutex);
+        const std::uint64_t oldest = parts_->durable.front()->height().value;
+        // The last version that left the list may not be folded yet.
+        height.value = std::min(height.value, oldest - std::min<std::uint64_t>(oldest, 2));
+    }
+    return parts_->trim.forget_before(*parts_->base, height);
+}
 
 Result<StateOutline> StateStore::outline_at(Height at, std::uint64_t log_bytes_max) const {
     for (;;) {

@@ -37,6 +37,7 @@ struct StateOptions {
     // Called when stored state cannot be read back intact; must not return. Default: report and
     // abort.
     std::function<void(const Error&)> on_damage;
+    Height history_from{};  // BlockStore::pruned_to(); the log may lack what earlier heights need
 };
 
 class StateStore {
@@ -73,8 +74,11 @@ class StateStore {
     // the node.
     Status commit(const std::shared_ptr<const StateVersion>& version);
 
-    // The first block after which this state can tell of the past: not 0 when it began as a snapshot.
+    // The first block after which this state can tell of the past: not 0 when it began as a snapshot or is pruned.
     [[nodiscard]] Height history_from() const;
+    // Gives up the past before block `height`, which the next start must get as StateOptions::history_from. The next
+    // commit removes some segments that nobody needs any more, so call it again and again. Thread-safe; kIo, kCorrupt.
+    Status forget_before(Height height);
     // For a snapshot (state_outline.h, state_chunk.h; their errors), thread-safe: what is current after
     // block `at`, at most `log_bytes_max` of the log ago; and the entries themselves.
     [[nodiscard]] Result<StateOutline> outline_at(Height at, std::uint64_t log_bytes_max) const;

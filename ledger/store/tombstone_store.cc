@@ -63,8 +63,9 @@ Result<StatePlaceInLog> parse_place(ByteView value) {
     return StatePlaceInLog{load_u64(value), load_u64(value.substr(8))};
 }
 
-// Adds every deletion in the state log, durably.
-Status add_all(Env& env, const std::string& directory, TombstoneStore& tombstones) {
+}  // namespace
+
+Status add_all_tombstones(Env& env, const std::string& directory, TombstoneStore& tombstones) {
     SANQUAN_TRY_ASSIGN(const auto log,
                        StateLog::open(env, directory, /*segment_bytes=*/UINT64_MAX));
     SANQUAN_TRY_ASSIGN(const std::uint64_t sequence, log->first_sequence());
@@ -89,8 +90,6 @@ Status add_all(Env& env, const std::string& directory, TombstoneStore& tombstone
     SANQUAN_TRY(log->scan(log->begin(), sequence, StateLog::OnTorn::kLeave, look));
     return tombstones.sync();
 }
-
-}  // namespace
 
 bool has_tombstones(Env& env, const std::string& directory) {
     return env.exists(mark_of(directory));
@@ -118,7 +117,7 @@ Result<std::shared_ptr<KvStore>> open_tombstones(Env& env, const std::string& di
     }
     SANQUAN_TRY_ASSIGN(std::shared_ptr<KvStore> kv, open_leveldb(folder));
     TombstoneStore tombstones(kv);
-    SANQUAN_TRY(add_all(env, directory, tombstones));
+    SANQUAN_TRY(add_all_tombstones(env, directory, tombstones));
     SANQUAN_TRY(write_file_atomically(env, folder, "COMPLETE", {}));
     return kv;
 }
@@ -164,6 +163,20 @@ Status TombstoneStore::sync() {
     }
     unsynced_.clear();
     return {};
+}
+
+Result<Bytes> TombstoneStore::erase_before(std::uint64_t offset, const Bytes& after,
+                                           std::size_t count) {
+    SANQUAN_TRY_ASSIGN(const auto page, kv_->scan({{}, after, count}));
+    KvBatch batch;
+    for (const auto& [key, value] : page) {
+        SANQUAN_TRY_ASSIGN(const StatePlaceInLog place, parse_place(value));
+        if (place.offset < offset) {
+            batch.erase(key);
+        }
+    }
+    SANQUAN_TRY(batch.empty() ? Status() : kv_->write(batch, /*sync=*/false));
+    return page.size() < count ? Bytes() : page.back().first;
 }
 
 Result<std::optional<StatePlaceInLog>> TombstoneStore::first_after(ByteView key, Height at) const {

@@ -39,6 +39,9 @@ class TombstoneStore final : public TombstoneIndex {
     Status write();
     // Makes everything added so far readable and durable.
     Status sync();
+    // Looks at `count` records after the key `after`, and erases those whose tombstone lies before `offset`. Returns the
+    // key to go on after, or empty bytes at the end.
+    Result<Bytes> erase_before(std::uint64_t offset, const Bytes& after, std::size_t count);
 
     Result<std::optional<StatePlaceInLog>> first_after(ByteView key, Height at) const override;
     Result<std::optional<Bytes>> key_before(ByteView key) const override;
@@ -48,5 +51,8 @@ class TombstoneStore final : public TombstoneIndex {
     KvBatch added_;
     std::vector<KvBatch> unsynced_;
 };
+
+// Adds every deletion in the state log in `directory`, durably; kCorrupt, kIo.
+Status add_all_tombstones(Env& env, const std::string& directory, TombstoneStore& tombstones);
 
 }  // namespace sanquan

@@ -56,6 +56,9 @@ void Executor::commit(std::vector<BlockDigest> blocks, Bytes certificate,
                     fail_for_good(place.error());
                     return;
                 }
+                if (!place && parts_.blocks.pruned_to().value > 0) {
+                    continue;  // and pruned already
+                }
                 SANQUAN_ASSERT(place.has_value());
                 const auto held = parts_.blocks.certificate(*place);
                 if (!held) {

@@ -57,7 +57,7 @@ Result<std::optional<IndexExtent>> load_extent(const IndexStore& store,
     if (extent.history_from.value > 1 && ledger.block(Height{extent.history_from.value - 1})) {
         return std::nullopt;
     }
-    if (extent.history_from <= extent.to) {
+    if (extent.history_from <= extent.to && !ledger.history().is_pruned) {
         const auto first = ledger.block(extent.history_from);
         if (!first &&
             (first.error().code == Code::kHistoryPruned || first.error().code == Code::kNotFound)) {
@@ -106,13 +106,15 @@ Status HistoryIndex::add_blocks(Height target, Clock::time_point end) const {
         SANQUAN_TRY(load());
     }
     const IndexExtent& extent = writer_->extent();
-    if (extent.to >= target) {
+    KvBatch batch;
+    if (const Height first = pruned_to(); first > extent.history_from) {
+        writer_->begin_at(first, batch);
+    } else if (extent.to >= target) {
         return {};
     }
-    KvBatch batch;
-    do {
+    for (bool has_time = true; has_time && extent.to < target; has_time = Clock::now() < end) {
         SANQUAN_TRY(writer_->add_block(batch));
-    } while (extent.to < target && Clock::now() < end);
+    }
     batch.put(index_keys::kChain, ledger_.chain().id.bytes() + Bytes(index_keys::kVersion));
     batch.put(index_keys::kHeight, index_keys::with_number({}, extent.to.value));
     batch.put(index_keys::kHistoryFrom, index_keys::with_number({}, extent.history_from.value));
@@ -135,8 +137,38 @@ Status HistoryIndex::follow(Clock::duration time) {
     if (questions_ > 0) {
         return {};
     }
-    const std::lock_guard lock(mutex_);
-    return catch_up(ledger_.state().height, Clock::now() + time);
+    {
+        const std::lock_guard lock(mutex_);
+        SANQUAN_TRY(catch_up(ledger_.state().height, Clock::now() + time));
+    }
+    return pruned_to().value == 0 ? Status() : sweep(Clock::now() + time);
+}
+
+Height HistoryIndex::pruned_to() const {
+    const HistoryStatus history = ledger_.history();
+    return history.is_pruned ? history.first : Height{};
+}
+
+// ORDER: it erases only what lies before the published extent, which is durable.
+Status HistoryIndex::sweep(Clock::time_point end) {
+    while (Clock::now() < end && sweep_.is_due(Height{history_from_}, indexed())) {
+        std::unique_lock lock(mutex_);
+        SANQUAN_TRY_ASSIGN(const auto loose, sweep_.step(store_));
+        lock.unlock();
+        if (loose) {
+            store_.compact(loose->first, loose->second);
+        }
+    }
+    return {};
+}
+
+Status HistoryIndex::check_kept(Height height) const {
+    if (const std::uint64_t first = rows_from_; height.value < first) {
+        return fail(Code::kHistoryPruned,
+                    "this node's journal begins at height " + std::to_string(first) +
+                        "; start there, or ask a node with the whole history");
+    }
+    return {};
 }
 
 Status HistoryIndex::refresh(Height target, std::uint64_t blocks_max) const {
@@ -178,13 +210,11 @@ Status HistoryIndex::walk(const journal::Filter& filter, const journal::Visitor&
         return {};
     }
     SANQUAN_TRY_ASSIGN(const std::uint64_t generation, reach(range.to));
-    if (const std::uint64_t first = rows_from_; range.from.value < first) {
-        return fail(Code::kHistoryPruned,
-                    "this node's journal begins at height " + std::to_string(first) +
-                        "; start there, or ask a node with the whole history");
-    }
+    SANQUAN_TRY(check_kept(range.from));
     Status status = walk_index(store_, range, visit);
     SANQUAN_TRY(check_generation(generation));
+    // ORDER: again, because a sweep may have taken rows away during the walk.
+    SANQUAN_TRY(check_kept(range.from));
     if (!status && status.error().code == Code::kCorrupt) {
         return tl::unexpected(store_.report_damage());
     }
@@ -193,9 +223,15 @@ Status HistoryIndex::walk(const journal::Filter& filter, const journal::Visitor&
 
 Result<Height> HistoryIndex::page_end(Height start, Height last, std::uint64_t size) const {
     SANQUAN_TRY_ASSIGN(const std::uint64_t generation, reach(std::max(start, last)));
+    if (pruned_to().value > 0) {
+        // Pages back in time end where the journal begins, and the one after them is refused.
+        SANQUAN_TRY(check_kept(last < start ? Height{start.value - 1} : start));
+        last = std::max(last, Height{rows_from_});
+    }
     auto end = block_at_distance(store_, start, last, size);
     SANQUAN_TRY(check_generation(generation));
     if (!end && end.error().code == Code::kCorrupt) {
+        SANQUAN_TRY(pruned_to().value > 0 ? check_kept(std::min(start, last)) : Status());
         return tl::unexpected(store_.report_damage());
     }
     return end;
@@ -219,16 +255,16 @@ Result<HistoryPage> HistoryIndex::find(const std::string& subject, const std::st
     const std::uint64_t generation = store_.generation();
     HistoryPage page;
     page.indexed_to = indexed();
-    page.indexed_from = Height{history_from_};
+    page.indexed_from = std::max(Height{history_from_}, pruned_to());
+    const Bytes start = std::max(
+        *after, place_bytes({Height{page.indexed_from.value - 1}, UINT32_MAX, UINT32_MAX}));
     if (!is_subject(subject)) {
         return page;
     }
     std::set<Bytes> places;
     for (const HistoryList part : {HistoryList::kPayments, HistoryList::kDone, HistoryList::kAll}) {
         const Bytes prefix = index_keys::term(static_cast<char>(part), subject);
-        SANQUAN_TRY_ASSIGN(
-            const auto found,
-            store_.scan({prefix, after->empty() ? Bytes() : prefix + *after, limit + 1}));
+        SANQUAN_TRY_ASSIGN(const auto found, store_.scan({prefix, prefix + start, limit + 1}));
         for (const auto& [key, value] : found) {
             places.insert(key.substr(prefix.size()));
         }
@@ -237,6 +273,7 @@ Result<HistoryPage> HistoryIndex::find(const std::string& subject, const std::st
         }
     }
     SANQUAN_TRY(check_generation(generation));
+    page.indexed_from = std::max(page.indexed_from, Height{history_from_});  // after a sweep
     for (const ByteView place : places) {
         using index_keys::number_in;
         if (place.size() != kPlaceBytes) {

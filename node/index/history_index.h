@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "node/index/index_store.h"
+#include "node/index/index_sweep.h"
 #include "node/index/index_writer.h"
 #include "node/ledger_service.h"
 #include "node/reports/journal/journal.h"
@@ -38,7 +39,7 @@ struct HistoryPage {
     std::vector<HistoryPlace> places;  // in ledger order
     std::string next_cursor;           // empty: no more
     Height indexed_to;                 // blocks above are not in the index yet; ask again
-    Height indexed_from{1};            // blocks below are not on this node, which began later
+    Height indexed_from{1};  // blocks below are not on this node, which began later or prunes
 };
 
 Bytes place_bytes(const HistoryPlace& place);
@@ -65,7 +66,10 @@ class HistoryIndex final : public journal::Journal {
     // The currencies in which the party's balance has moved, in the blocks up to `height` at least; errors as walk().
     Result<std::set<std::string>> currencies_of(const std::string& party, Height height) const;
 
-    // Adds blocks for about `time`, unless a question is doing so.
+    // The first block of a ledger that is pruned, else 0.
+    [[nodiscard]] Height pruned_to() const;
+
+    // Adds blocks for about `time`, unless a question is doing so, and erases pruned ones for as long. One thread only.
     Status follow(Clock::duration time);
     [[nodiscard]] Height indexed() const { return Height{indexed_}; }
     // When a question last had to add blocks.
@@ -77,6 +81,9 @@ class HistoryIndex final : public journal::Journal {
     // The store's generation, once it covers `height`.
     Result<std::uint64_t> reach(Height height) const;
     [[nodiscard]] Status check_generation(std::uint64_t generation) const;
+    // kHistoryPruned if the journal begins after `height`.
+    [[nodiscard]] Status check_kept(Height height) const;
+    Status sweep(Clock::time_point end);
     // These need the mutex.
     Status catch_up(Height target, Clock::time_point end) const;
     Status add_blocks(Height target, Clock::time_point end) const;
@@ -86,6 +93,7 @@ class HistoryIndex final : public journal::Journal {
     const LedgerService& ledger_;
     // The index is a cache of the blocks, which even a const question extends.
     mutable IndexStore store_;
+    IndexSweep sweep_;
     mutable std::mutex mutex_;  // held by whoever adds to the index
     mutable std::optional<IndexWriter> writer_;
     mutable std::atomic<unsigned> questions_ = 0;  // that hold the mutex or wait for it

@@ -48,6 +48,13 @@ Status IndexStore::write(const KvBatch& batch) {
     return with_store([&](KvStore& store) { return store.write(batch, /*sync=*/true); });
 }
 
+void IndexStore::compact(ByteView first, ByteView last) {
+    const std::shared_lock lock(mutex_);
+    if (store_ != nullptr) {
+        store_->compact(first, last);
+    }
+}
+
 Error IndexStore::report_damage() const {
     is_damaged_ = true;
     return {Code::kTimeout, "an index of this node was damaged and is being rebuilt; ask again"};

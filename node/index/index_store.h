@@ -29,6 +29,7 @@ class IndexStore {
     Result<Bytes> get(ByteView key) const;
     // Durable on return: otherwise a power cut could keep a later batch and lose an earlier one.
     Status write(const KvBatch& batch);
+    void compact(ByteView first, ByteView last);
 
     // Notes damage that a reader found, and returns the kTimeout that tells a client to ask again.
     Error report_damage() const;

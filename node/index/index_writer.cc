@@ -128,6 +128,16 @@ Status IndexWriter::add_block(KvBatch& batch) {
     return {};
 }
 
+void IndexWriter::begin_at(Height first, KvBatch& batch) {
+    extent_.history_from = first;
+    // A block's rows need the state before it.
+    extent_.rows_from = std::max(extent_.rows_from, first.next());
+    if (extent_.to.next() < first) {
+        extent_.to = Height{first.value - 1};
+        batch.put(index_keys::size(extent_.to.value), index_keys::with_number({}, extent_.size));
+    }
+}
+
 void IndexWriter::add_rows(const std::vector<journal::Row>& rows, KvBatch& batch) {
     const std::uint64_t height = extent_.to.value;
     batch.put(index_keys::rows(height), journal::encode_rows(rows));

@@ -13,7 +13,7 @@
 
 namespace sanquan::node {
 
-// Which blocks an index covers. A node that joined from a snapshot lacks the first ones.
+// Which blocks an index covers. A node that joined from a snapshot, or prunes, lacks the first ones.
 struct IndexExtent {
     Height history_from{1};
     Height rows_from{1};
@@ -32,6 +32,8 @@ class IndexWriter {
 
     // Adds the block after extent().to. After an error, the batch and the writer must be dropped.
     Status add_block(KvBatch& batch);
+    // Gives up the blocks before `first`, which are pruned.
+    void begin_at(Height first, KvBatch& batch);
     [[nodiscard]] const IndexExtent& extent() const { return extent_; }
 
   private:

@@ -344,11 +344,23 @@ struct FrameWriter {
         to_wire(message.range, *frame.mutable_past()->mutable_range());
         frame.mutable_past()->set_history(message.history);
     }
+    void operator()(const FetchArchivedMessage& message) const {
+        frame.mutable_fetch_archived()->set_height(message.height.value);
+    }
+    void operator()(const ArchivedMessage& message) const {
+        frame.mutable_archived()->set_height(message.height.value);
+        frame.mutable_archived()->set_digest(message.digest.bytes());
+    }
     template <typename SnapshotPart>
     void operator()(const SnapshotPart& message) const {
         write_frame(message, frame);
     }
 };
+
+Result<PeerMessage> to_message(const wire::ArchivedAnswer& in) {
+    SANQUAN_TRY_ASSIGN(const auto digest, BlockDigest::from_bytes(in.digest()));
+    return ArchivedMessage{Height{in.height()}, digest};
+}
 
 Result<PeerMessage> to_message(wire::PeerFrame& frame) {
     switch (frame.kind_case()) {
@@ -413,6 +425,10 @@ Result<PeerMessage> to_message(wire::PeerFrame& frame) {
             return node::to_message(*frame.mutable_chunk());
         case wire::PeerFrame::kFetchPast:
             return FetchPastMessage{Height{frame.fetch_past().last_height()}};
+        case wire::PeerFrame::kFetchArchived:
+            return FetchArchivedMessage{Height{frame.fetch_archived().height()}};
+        case wire::PeerFrame::kArchived:
+            return to_message(frame.archived());
         case wire::PeerFrame::kHello:
         case wire::PeerFrame::kGoodbye:
         case wire::PeerFrame::KIND_NOT_SET:

@@ -93,10 +93,20 @@ struct PastMessage {
     Bytes history;       // encoded MerkleFrontier of all blocks before them
 };
 
-using PeerMessage = std::variant<ConsensusMessage, TransactionsMessage, FetchBlockMessage,
-                                 BlockMessage, FetchRangeMessage, RangeMessage, FetchWritesMessage,
-                                 WritesMessage, FetchSnapshotMessage, SnapshotMessage,
-                                 FetchChunkMessage, ChunkMessage, FetchPastMessage, PastMessage>;
+struct FetchArchivedMessage {
+    Height height;
+};
+// The sender has durably stored every block up to this one, and will keep them. Height 0 promises nothing.
+struct ArchivedMessage {
+    Height height;
+    BlockDigest digest;
+};
+
+using PeerMessage =
+    std::variant<ConsensusMessage, TransactionsMessage, FetchBlockMessage, BlockMessage,
+                 FetchRangeMessage, RangeMessage, FetchWritesMessage, WritesMessage,
+                 FetchSnapshotMessage, SnapshotMessage, FetchChunkMessage, ChunkMessage,
+                 FetchPastMessage, PastMessage, FetchArchivedMessage, ArchivedMessage>;
 
 // kBadEncoding, kNotCanonical, kPeerProtocol.
 Result<PeerMessage> decode_peer_message(ByteView body);

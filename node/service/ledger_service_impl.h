@@ -56,6 +56,7 @@ class LedgerServiceImpl final : public LedgerService {
     [[nodiscard]] NodeStatus status() const override;
     [[nodiscard]] NodeHealth health() const override;
     [[nodiscard]] std::vector<EvidenceEntry> evidence() const override;
+    [[nodiscard]] HistoryStatus history() const override { return history_(); }
     void submit(Bytes raw, WaitFor wait, std::chrono::milliseconds timeout,
                 std::function<void(Result<TransactionOutcome>)> done) override;
     [[nodiscard]] Result<TransactionOutcome> find_transaction(
@@ -74,6 +75,9 @@ class LedgerServiceImpl final : public LedgerService {
     std::uint64_t subscribe(std::function<void(Height)> on_block) override;
     void unsubscribe(std::uint64_t handle) override;
     [[nodiscard]] std::string metrics() const override;
+
+    // Before the node starts.
+    void set_history(std::function<HistoryStatus()> history) { history_ = std::move(history); }
 
     // From the timers' strand; returns when it is due again.
     HealthWatch::Clock::time_point watch_health(HealthWatch::Clock::time_point now);
@@ -100,6 +104,7 @@ class LedgerServiceImpl final : public LedgerService {
     [[nodiscard]] Result<BlockHeader> header_of(Height height) const;
 
     ServiceParts parts_;
+    std::function<HistoryStatus()> history_ = [] { return HistoryStatus(); };
     Divergence divergence_;
     HealthWatch watch_{parts_.stall_after, HealthWatch::Clock::now()};
     HealthWatch::Clock::time_point next_look_;

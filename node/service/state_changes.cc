@@ -33,8 +33,10 @@ Result<std::uint64_t> offset_before(const StateBase& base, Height from) {
         const std::size_t middle = low + (high - low) / 2;
         const std::uint64_t start = base.twigs()[middle].start;
         lock.unlock();
-        SANQUAN_TRY_ASSIGN(const LoggedBlock block, load_logged_block(base.log(), start));
-        if (block.height < from) {
+        const auto block = load_logged_block(base.log(), start);
+        const bool is_pruned = !block && block.error().code == Code::kNotFound;
+        SANQUAN_TRY(block || is_pruned ? Status() : tl::unexpected(block.error()));
+        if (is_pruned || block->height < from) {
             found = start;
             low = middle + 1;
         } else {
@@ -51,8 +53,8 @@ Status walk_state_changes(const StateVersion& head, Height from, const ChangesVi
         return {};
     }
     const StateBase& base = *head.delta().base;
-    const Height snapshot = base.environment().history_from;
-    if (base.environment().tombstones == nullptr || (snapshot.value > 0 && from <= snapshot)) {
+    const auto first = base.history_from();  // held, so that the log stays
+    if (base.environment().tombstones == nullptr || (first->value > 0 && from <= *first)) {
         return fail(Code::kHistoryPruned, "this node lacks the changes of block " +
                                               std::to_string(from.value) +
                                               "; ask a node with the whole history");

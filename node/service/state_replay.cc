@@ -23,11 +23,13 @@ using Trails = std::unordered_map<Bytes, Trail>;
 
 class ReplayView final : public ReadView {
   public:
-    ReplayView(std::shared_ptr<const StateVersion> head, Height at, std::shared_ptr<Trails> trails)
+    ReplayView(std::shared_ptr<const StateVersion> head, Height at, std::shared_ptr<Trails> trails,
+               std::shared_ptr<const Height> first)
         : head_(std::move(head)),
           base_(*head_->delta().base),
           at_(at),
-          trails_(std::move(trails)) {}
+          trails_(std::move(trails)),
+          first_(std::move(first)) {}
 
     [[nodiscard]] std::optional<Bytes> get(ByteView key) const override {
         const auto known = trails_->try_emplace(Bytes(key)).first;
@@ -91,6 +93,7 @@ class ReplayView final : public ReadView {
     const StateBase& base_;
     Height at_;
     std::shared_ptr<Trails> trails_;
+    std::shared_ptr<const Height> first_;  // held, so that the log stays
 };
 
 }  // namespace
@@ -99,12 +102,13 @@ StateReplay make_state_replay(std::function<std::shared_ptr<const StateVersion>(
     return [head = std::move(head), trails = std::make_shared<Trails>(),
             last = Height{}](Height at) mutable -> Result<std::shared_ptr<const ReadView>> {
         auto version = head();
-        const StateEnvironment& environment = version->delta().base->environment();
+        const StateBase& base = *version->delta().base;
+        auto first = base.history_from();
         if (at > version->height()) {
             return fail(Code::kNotFound,
                         "this node has not reached block " + std::to_string(at.value));
         }
-        if (environment.tombstones == nullptr || at < environment.history_from) {
+        if (base.environment().tombstones == nullptr || at < *first) {
             return fail(Code::kHistoryPruned, "this node lacks the state after block " +
                                                   std::to_string(at.value) +
                                                   "; ask a node with the whole history");
@@ -113,7 +117,7 @@ StateReplay make_state_replay(std::function<std::shared_ptr<const StateVersion>(
             trails = std::make_shared<Trails>();
         }
         last = at;
-        return std::make_shared<const ReplayView>(std::move(version), at, trails);
+        return std::make_shared<const ReplayView>(std::move(version), at, trails, std::move(first));
     };
 }
 

@@ -1,9 +1,11 @@
 // Preloaded into a node: shifts what time it is by SKEW_SECONDS and leaves the monotonic clock alone.
 // If SKEW_WHILE names a file, removing that file corrects the clock.
+// If SKEW_FILE names one, its size adds so many seconds: a test moves many clocks at once by resizing it.
 //
 // libfaketime does not start beside jemalloc, which asks for the time while it is
 // being set up; this calls the kernel and needs nothing set up.
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
 #include <unistd.h>
@@ -22,6 +24,16 @@ bool is_corrected() {
     return is_gone;
 }
 
+long added_seconds() {
+    const char* file = std::getenv("SKEW_FILE");
+    const int before = errno;
+    struct stat found{};
+    const bool is_there =
+        file != nullptr && ::syscall(SYS_newfstatat, AT_FDCWD, file, &found, 0) == 0;
+    errno = before;
+    return is_there ? found.st_size : 0;
+}
+
 long skew_seconds() {
     const char* text = std::getenv("SKEW_SECONDS");
     return text == nullptr || is_corrected() ? 0 : std::strtol(text, nullptr, 10);
@@ -34,7 +46,7 @@ extern "C" {
 int clock_gettime(clockid_t clock, timespec* time) noexcept {
     const long result = ::syscall(SYS_clock_gettime, clock, time);
     if (result == 0 && (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE)) {
-        time->tv_sec += skew_seconds();
+        time->tv_sec += skew_seconds() + added_seconds();
     }
     return static_cast<int>(result);
 }

@@ -35,6 +35,11 @@ Result<client::LedgerClient> open_ledger(Context& context, const std::string& as
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(auto nodes, context.nodes());
     client::LedgerClient ledger(profile->chain, std::move(nodes));
+    if (context.node.empty()) {
+        std::vector<client::NodeAddress> audit_nodes = profile->nodes;
+        std::erase_if(audit_nodes, [](const auto& node) { return !node.audit; });
+        ledger.read_history_from(std::move(audit_nodes));
+    }
     if (const auto own = own_audit_node(context)) {
         ledger.read_first_from(*own, [&context] {
             static std::once_flag warned;

@@ -95,6 +95,17 @@ test("a dry run withholds the caller's signature", async () => {
   assert.deepEqual(JSON.parse(Buffer.from(calls[0].body)).signatures, []);
 });
 
+test("what a node has pruned is asked of the next one, and is never taken for not found", async () => {
+  const gap = () => json({ code: "NOT_FOUND", detail: "its blocks begin at 9", history_from: "9" }, 404);
+  const partial = () => json({ entries: [], history_from: "9" });
+  const { client, calls } = scripted(gap, sealed, gap, lost, partial, () => json({ entries: [1] }), partial, lost);
+  assert.equal((await client.get("/v1/transactions/00")).stage, "sealed");
+  await assert.rejects(client.get("/v1/transactions/00"), { code: "HISTORY_PRUNED" });
+  assert.deepEqual((await client.get("/v1/assets/A/history")).entries, [1]);
+  assert.equal((await client.get("/v1/assets/A/history")).history_from, "9");
+  assert.equal(calls.map(({ url }) => new URL(url).host[0]).join(""), "abababab");
+});
+
 test("events survive a cut and a gap, and end when every node is pruned", async () => {
   const block = (height) => `event: block\ndata: {"height":"${height}"}\n\n`;
   const streams = [block(1) + block(2).slice(0, -1), block(3), `: idle\n\n${block(2)}${block(3)}`].map(

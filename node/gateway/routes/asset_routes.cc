@@ -20,6 +20,7 @@
 #include "node/gateway/views/effective_status.h"
 #include "node/gateway/views/grant_terms.h"
 #include "node/gateway/views/history_entry.h"
+#include "node/gateway/views/history_gap.h"
 #include "node/gateway/views/lineage.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/payments.h"
@@ -221,6 +222,7 @@ Result<Answer> show_history(const RouteContext& context, const Call& call,
     body["indexed_to"] = std::to_string(std::min(page.indexed_to, stamp.height).value);
     if (page.indexed_from.value > 1) {
         body["indexed_from"] = std::to_string(page.indexed_from.value);
+        add_history_gap(context.ledger, body);
     }
     if (!next_cursor.empty()) {
         body["next_cursor"] = next_cursor;
@@ -322,6 +324,7 @@ Result<Answer> show_provenance(const RouteContext& context, const Call& call,
     json::object body;
     body["nodes"] = std::move(graph.nodes);
     lineage.add_descendants(call.value("code"), body);
+    add_history_gap(context.ledger, body);
     Answer answer = json_answer(graph.stamp, std::move(body));
     answer.work = graph.work + lineage.work();
     return answer;

@@ -24,7 +24,8 @@ Result<std::vector<std::string>> ReferencedJournal::find_orders(
     };
     Status walked = visible_.walk(of_orders, collect);
     // An order may be older than the period, but a node that joined from a snapshot knows only the later ones.
-    if (!walked && walked.error().code == Code::kHistoryPruned) {
+    // One that prunes has an archive to refer to.
+    if (!walked && walked.error().code == Code::kHistoryPruned && index_.pruned_to().value == 0) {
         of_orders.from = filter.from;
         walked = visible_.walk(of_orders, collect);
     }

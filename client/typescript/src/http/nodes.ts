@@ -62,7 +62,15 @@ function refusal(status: number, body: Uint8Array): SanquanError {
   const problem = attempt(() => parseJson<Problem>(body));
   if (typeof problem?.code !== "string")
     return new SanquanError("BAD_ANSWER", `the server answered HTTP ${status}`, { status });
+  // The node keeps the 404 for released clients.
+  if (problem.code === "NOT_FOUND" && "history_from" in problem)
+    return new SanquanError("HISTORY_PRUNED", String(problem.detail), { status: 503, problem });
   return new SanquanError(problem.code, [problem.title, problem.detail].filter(Boolean).join(" "), { status, problem });
+}
+
+/** Whether a node with the whole history would say more. The member stands last but for a cursor and the stamp. */
+function lacksHistory(answer: Uint8Array): boolean {
+  return String.fromCharCode(...answer.subarray(-512)).includes('"history_from":');
 }
 
 /** The target exactly as fetch will send it, since the signature covers it. */
@@ -160,9 +168,18 @@ export class Nodes {
   async ask(call: Call): Promise<Uint8Array> {
     for (let round = 0; ; round++) {
       const errors: SanquanError[] = [];
-      for (let node = this.current; errors.length < this.addresses.length; node = this.leave(node)) {
+      const first = this.current;
+      let partial: Uint8Array | undefined;
+      for (let node = first; errors.length < this.addresses.length; node = this.leave(node)) {
         try {
-          return await this.exchange(node, call);
+          const answer = await this.exchange(node, call);
+          if (!lacksHistory(answer)) {
+            // A node that has pruned is well, so the next call need not go to the archive.
+            if (errors[0]?.code === "HISTORY_PRUNED") this.current = first;
+            return answer;
+          }
+          partial = answer;
+          errors.push(new SanquanError("HISTORY_PRUNED", "a part of the answer is missing"));
         } catch (error) {
           // A node that lags may not know a record or a key yet. A payer who believed its "no such transaction" would pay twice.
           if (!(error instanceof SanquanError && (error.status === 404 || error.status === 401 || isTransient(error))))
@@ -170,6 +187,7 @@ export class Nodes {
           errors.push(error);
         }
       }
+      if (partial) return partial; // it says itself what it lacks
       if (round === RATE_LIMIT_RETRIES || !errors.some(({ status }) => status === 429)) {
         throw errors.find(({ status }) => status === 404) ?? errors.find(({ problem }) => problem) ?? errors[0];
       }

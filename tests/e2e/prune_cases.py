@@ -1,0 +1,193 @@
+"""Validators prune on a fast clock, and an archive node answers for what they have dropped."""
+
+from __future__ import annotations
+
+import json
+import shutil
+import subprocess
+import time
+from typing import Any
+
+from backup_cases import begin_epoch, expect_voucher, start_from_snapshot
+from fast_clock import HOUR, fast_clock
+from network import LONG, Network, Node, expect, heights_of, on_ledger, wait_for
+from trade_fixture import BUYER, SELLER, Trade
+
+PRUNE = "[history]\nkeep_hours = 2\nstate_file_bytes = 65536\n"
+BLOCKS_KEPT = 64  # however old they are
+Json = dict[str, Any]
+
+
+def history(node: Node) -> Json:
+    found: Json = wait_for(f"{node.name} answers", node.status)["history"]
+    return found
+
+
+def has_pruned(node: Node, height: int) -> bool:
+    return int(history(node)["first_height"]) > height
+
+
+def add_blocks(network: Network, count: int = BLOCKS_KEPT + 8, node: Node | None = None) -> list[Json]:
+    asked = [node] if node else network.validators
+    answers, end = [], network.height(asked) + count
+    while network.height(asked) < end:
+        answers += network.submit(12, connections=1, node=node, wait="sealed")
+    return answers
+
+
+def refuses_bad_settings(node: Node) -> None:
+    text = node.config_file.read_text()
+    for table, refusal in (("keep_hours = 1", "must be at least 2"), ("keep_hours = 2\narchive = true", "keep every block")):
+        node.append(f"[history]\n{table}\n")
+        code, output = node.run_to_end()
+        expect(f"{table} is refused: {output}", code == 3 and refusal in output)
+        node.config_file.write_text(text)
+
+
+def waits_for_the_archive(network: Network, validator: Node) -> None:
+    wait_for("the validator says that it waits", lambda: history(validator)["problem"])
+    expect(f"it has dropped nothing: {history(validator)}", history(validator)["first_height"] == "0")
+    expect("a metric says so", validator.metric("sanquan_history_unconfirmed_blocks") > 0)
+    for command in ("status", "doctor"):
+        text = network.cli(command, check=False).stdout
+        expect(f"{command} says so: {text}", "no archive node has confirmed" in text)
+
+
+def old_questions(trade: Trade, sale: Json, transaction: str, signed: str) -> list[tuple[str, ...]]:
+    """Commands that need the pruned blocks."""
+    voucher = str(trade.network.directory / "old.voucher")
+    return [("get", f"/v1/transactions/{transaction}"), ("get", "/v1/blocks/2"), ("get", "/v1/journal?kind=issue"),
+            ("get", f"/v1/statement?party={trade.id_of(BUYER)}"), ("get", "/v1/alerts"),
+            ("prove", "state", f"asset/{sale['asset']}", "--at", "3", "-o", voucher + "1"),
+            ("prove", "receipt", transaction, "-o", voucher + "2"), ("submit", signed)]
+
+
+def asks_the_archive(trade: Trade, questions: list[tuple[str, ...]], asset: str) -> None:
+    network = trade.network
+    validator = network.validators[0]
+    for words in questions:
+        signer = () if words[0] == "submit" else ("--as", "regulator")
+        alone = network.cli("--json", "--node", validator.name, *words, *signer, check=False)
+        expect(f"{words} is refused by the validator: {alone}", alone.returncode and "HISTORY_PRUNED" in alone.stdout + alone.stderr)
+        network.cli(*words, *signer)
+        if words[0] == "prove":
+            network.cli("verify", words[-1])
+    status, body = validator.ask(questions[0][1])
+    expect(f"released clients still get their 404: {body}", status == 404 and "history_from" in json.loads(body))
+    for path in (f"/v1/assets/{asset}/history", f"/v1/assets/{asset}/provenance"):
+        part, whole = (json.loads(network.cli(*flags, "get", path, "--as", "regulator").stdout)
+                       for flags in (("--node", validator.name), ()))
+        expect(f"{path} says what it lacks, and the archive lacks nothing", "history_from" in part and "history_from" not in whole)
+
+
+def serves_the_present(trade: Trade, sale: Json, order: str) -> None:
+    network = trade.network
+    alone = ("--node", network.validators[0].name)
+    trade.run(BUYER, *alone, "waiting")
+    network.cli(*alone, "report", "due", "--as", "regulator")
+    expect("the search finds the old dataset", sale["listing"] in trade.run(BUYER, *alone, "market", "search", "rain").stdout)
+    recent = network.height() - 10
+    network.cli(*alone, "get", f"/v1/journal?from={recent}", "--as", "regulator")
+    network.cli(*alone, "get", "/v1/journal?order=desc&limit=2", "--as", "regulator")
+    for name, words in (("trade", (order,)), ("state", (f"asset/{sale['asset']}", "--at", str(recent)))):
+        voucher = trade.home(BUYER) / f"{name}.voucher"
+        trade.run(BUYER, *alone, "prove", name, *words, "-o", voucher)
+        network.cli("verify", str(voucher))
+
+
+def restores_a_backup(network: Network, node: Node) -> None:
+    backup = str(network.directory / "backup")
+    def run(*words: str) -> None:
+        done = subprocess.run([node.program, *words, "--config", node.config_file], capture_output=True, text=True, check=False, timeout=120)
+        expect(f"{words}: {done.stdout}{done.stderr}", done.returncode == 0)
+    run("backup", "--to", backup)
+    node.stop()
+    shutil.rmtree(node.data)
+    run("restore", "--from", backup)
+    network.start([node])
+    expect("the restored node is pruned", has_pruned(node, 1))
+
+
+def pruning(bin_dir: str) -> None:
+    """A validator prunes only what the archive has confirmed; old questions go there, and all else works as before."""
+    with fast_clock(bin_dir, 3) as advance:
+        trade = Trade(bin_dir, validators=4)
+        network = trade.network
+        validator, archive = network.validators[0], network.audits[0]
+        refuses_bad_settings(validator)
+        for node in network.validators:
+            node.append(PRUNE)
+        with trade:
+            (trade.home(SELLER) / "rain.csv").write_bytes(b"day,mm\n1,12\n")
+            sale = trade.sell("rain.csv", "--title", "Daily rain")
+            trade.serve()
+            order = trade.answer(BUYER, "buy", sale["listing"], "-o", "rain.csv")["order"]
+            signed = str(network.directory / "issue.tx")
+            trade.run("settlement-bank", "org", "issue-money", "--to", trade.id_of(BUYER), "--money", "1.00:CNY", "--reference", "once",
+                      "--out", signed)
+            issued = json.loads(network.cli("--json", "submit", signed).stdout)
+            balance = trade.balance(BUYER)
+            archive.stop()
+            old = max(heights_of(network.submit(1200, connections=64)))
+            advance(3 * HOUR)
+            add_blocks(network)
+            waits_for_the_archive(network, validator)
+            network.start([archive])
+            wait_for("they prune", lambda: all(has_pruned(node, old - 2) and not history(node)["problem"] for node in network.validators))
+            first = validator.data / "state" / f"state-{0:020}.log"
+            wait_for("it removes the dead part of its state", lambda: network.submit(1) and not first.exists())
+            expect("status names the archive", f"{archive.name} is an archive node" in network.cli("status").stdout)
+            asks_the_archive(trade, old_questions(trade, sale, issued["id"], signed), sale["asset"])
+            expect("the replayed transaction has paid nothing", trade.balance(BUYER) == balance)
+            serves_the_present(trade, sale, order)
+            restores_a_backup(network, validator)
+            archive.stop()
+            code, output = archive.verify_data()
+            expect(f"the archive is audited from genesis: {output}", code == 0 and "began_at 0\n" in output)
+
+
+def pruned_rejoin(bin_dir: str) -> None:
+    """A validator is killed while it prunes, stays away longer than the others keep, and loses nothing; a new one joins."""
+    rounds = 8 if LONG else 2
+    with fast_clock(bin_dir, 3 * rounds + 3) as advance, Network(bin_dir, kind="demo") as network:
+        victim, steady, _, fresh = network.validators
+        [archive] = network.audits
+        for node in network.validators:
+            node.append(PRUNE)
+        network.start()
+        answers = network.submit(400, connections=64)
+        begin_epoch(network, 1)
+        for number in range(rounds):
+            before = network.height()
+            advance(3 * HOUR)
+            answers += add_blocks(network, node=steady)
+            load = network.load(200, node=steady)
+            wait_for("it begins to prune", lambda before=before: has_pruned(victim, before - 2))
+            time.sleep(number % 4 * 0.3)  # to die at another step each time
+            victim.kill()
+            answers += load.finish()
+            code, output = victim.verify_data()
+            expect(f"the crash leaves sound data: {output}", code == 0)
+            network.start([victim])
+            network.agreed(network.height())
+        victim.kill()
+        away = network.height()
+        answers += add_blocks(network, 8, steady)
+        advance(3 * HOUR)
+        answers += (recent := add_blocks(network, node=steady))
+        wait_for("no validator has what it lacks", lambda: all(has_pruned(node, away + 2) for node in network.validators[1:]))
+        network.start([victim])
+        network.agreed(network.height())
+        on_ledger(network, recent[-3:])
+        balances = {node.name: network.cli("--node", node.name, "get", "/v1/balances/X-DATA-EXCHANGE", "--as", "data-exchange").stdout
+                    for node in (victim, archive)}
+        expect(f"every acknowledged payment counts once: {balances}", all(answer.get("accepted") for answer in answers) and all(
+            json.loads(text)["balances"] == {"CNY": str(len(answers))} for text in balances.values()))
+        fresh.stop()
+        expect_voucher(network, victim)  # it needs its own vote, and the end of the first epoch
+        archive.stop()
+        start_from_snapshot(network, fresh)
+        network.agreed(network.height())
+
+
+CASES = [pruning, pruned_rejoin]
