@@ -10,6 +10,7 @@
 #include <system_error>
 
 #include "ledger/crypto/random.h"
+#include "ledger/crypto/secret_file.h"
 
 namespace sanquan {
 namespace {
@@ -59,6 +60,33 @@ Status check_owner_only(const std::string& path, int descriptor) {
     return {};
 }
 
+Status sync_directory_of(const std::string& path) {
+    const std::size_t slash = path.rfind('/');
+    const std::string directory = slash == std::string::npos ? "." : path.substr(0, slash + 1);
+    const FileDescriptor handle(::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    if (!handle.is_open() || ::fsync(handle.get()) != 0) {
+        return io_failure(directory, "sync");
+    }
+    return {};
+}
+
+Status write_all(const std::string& path, int descriptor, ByteView content) {
+    while (!content.empty()) {
+        const ::ssize_t count = ::write(descriptor, content.data(), content.size());
+        if (count < 0) {
+            return io_failure(path, "write");
+        }
+        content.remove_prefix(static_cast<std::size_t>(count));
+    }
+    // The umask may have taken bits away, never added any; the mode is set once more to be exact.
+    if (::fchmod(descriptor, kOwnerOnly) != 0 || ::fsync(descriptor) != 0) {
+        return io_failure(path, "sync");
+    }
+    return {};
+}
+
+}  // namespace
+
 // SECURITY: checks the open descriptor, so that the file cannot be swapped between check and read.
 Result<SecretBytes> read_owner_only(const std::string& path) {
     const FileDescriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
@@ -86,31 +114,6 @@ Result<SecretBytes> read_owner_only(const std::string& path) {
     return content;
 }
 
-Status sync_directory_of(const std::string& path) {
-    const std::size_t slash = path.rfind('/');
-    const std::string directory = slash == std::string::npos ? "." : path.substr(0, slash + 1);
-    const FileDescriptor handle(::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    if (!handle.is_open() || ::fsync(handle.get()) != 0) {
-        return io_failure(directory, "sync");
-    }
-    return {};
-}
-
-Status write_all(const std::string& path, int descriptor, ByteView content) {
-    while (!content.empty()) {
-        const ::ssize_t count = ::write(descriptor, content.data(), content.size());
-        if (count < 0) {
-            return io_failure(path, "write");
-        }
-        content.remove_prefix(static_cast<std::size_t>(count));
-    }
-    // The umask may have taken bits away, never added any; the mode is set once more to be exact.
-    if (::fchmod(descriptor, kOwnerOnly) != 0 || ::fsync(descriptor) != 0) {
-        return io_failure(path, "sync");
-    }
-    return {};
-}
-
 Status create_owner_only(const std::string& path, ByteView content) {
     const FileDescriptor file(
         ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, kOwnerOnly));
@@ -123,8 +126,6 @@ Status create_owner_only(const std::string& path, ByteView content) {
     }
     return sync_directory_of(path);
 }
-
-}  // namespace
 
 Result<SecretBytes> load_passphrase(const std::string& path) {
     SANQUAN_TRY_ASSIGN(SecretBytes content, read_owner_only(path));

@@ -10,16 +10,18 @@
 #include "ledger/base/assert.h"
 #include "ledger/crypto/ec_signature.h"
 #include "ledger/crypto/ed25519.h"
+#include "ledger/crypto/key_device.h"
 #include "ledger/crypto/private_pem.h"
 #include "ledger/crypto/random.h"
 
 namespace sanquan {
 
-// Either the seed (Ed25519) or the OpenSSL key (the others) is set.
+// Either the seed (Ed25519), the OpenSSL key (the others) or the device is set.
 struct SigningKey::State {
     PublicKey public_key;
     SecretBytes seed;
     EvpKeyPtr key;
+    std::shared_ptr<KeyDevice> device{};
 };
 
 namespace {
@@ -132,9 +134,28 @@ Result<SigningKey> SigningKey::from_pem(ByteView pem, ByteView passphrase) {
         State{PublicKey{algorithm, std::move(point)}, SecretBytes(), std::move(key)}));
 }
 
+SigningKey SigningKey::in_device(std::shared_ptr<KeyDevice> device) {
+    PublicKey public_key = device->public_key();
+    return SigningKey(std::make_unique<State>(
+        State{std::move(public_key), SecretBytes(), nullptr, std::move(device)}));
+}
+
 const PublicKey& SigningKey::public_key() const { return state_->public_key; }
 
+const std::shared_ptr<KeyDevice>& SigningKey::device() const { return state_->device; }
+
 Bytes SigningKey::sign(ByteView message) const {
+    auto signature = try_sign(message);
+    if (!signature) {
+        assertion_failed(to_string(signature.error()).c_str(), __FILE__, __LINE__);
+    }
+    return std::move(*signature);
+}
+
+Result<Bytes> SigningKey::try_sign(ByteView message) const {
+    if (state_->device) {
+        return state_->device->sign(message);
+    }
     switch (public_key().algorithm) {
         case KeyAlgorithm::kEd25519:
             return ed25519_sign(state_->seed.view(), public_key().bytes, message);
@@ -148,6 +169,7 @@ Bytes SigningKey::sign(ByteView message) const {
 
 EvpKeyPtr OpensslAccess::key_of(const SigningKey& key) {
     const SigningKey::State& state = *key.state_;
+    SANQUAN_ASSERT(!state.device);
     if (state.key) {
         SANQUAN_ASSERT(EVP_PKEY_up_ref(state.key.get()) == 1);
         return EvpKeyPtr(state.key.get());

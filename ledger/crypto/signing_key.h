@@ -1,6 +1,6 @@
-// SigningKey: a private key in memory that can sign and is wiped when it goes.
+// SigningKey: a private key that can sign. It is in a device, or in memory and wiped when it goes.
 //
-// Made by generate(), from a seed, or by key_store.h from an encrypted file. Signing is const and
+// Made by generate(), from a seed, or by key_address.h from a file or a device. Signing is const and
 // may be done from several threads.
 #pragma once
 
@@ -14,6 +14,8 @@
 
 namespace sanquan {
 
+class KeyDevice;  // key_device.h
+
 class SigningKey {
   public:
     // A fresh random key.
@@ -23,6 +25,7 @@ class SigningKey {
     // A PKCS#8 PEM block, "ENCRYPTED PRIVATE KEY" (PBES2 with PBKDF2) when `passphrase` is not
     // empty, "PRIVATE KEY" otherwise; kKeyInvalid, kBadPassphrase.
     static Result<SigningKey> from_pem(ByteView pem, ByteView passphrase);
+    static SigningKey in_device(std::shared_ptr<KeyDevice> device);
 
     SigningKey(SigningKey&&) noexcept;
     SigningKey& operator=(SigningKey&&) noexcept;
@@ -31,9 +34,13 @@ class SigningKey {
     [[nodiscard]] const PublicKey& public_key() const;
     [[nodiscard]] KeyId id() const { return public_key().id(); }
     // The signature of `message` that verify() accepts: deterministic for Ed25519, DER for the
-    // others.
+    // others. Only a key in a device can fail, with the codes of key_device.h.
+    Result<Bytes> try_sign(ByteView message) const;
+    // As try_sign(), for a key that is known to be in memory. If a device fails, the program aborts.
     [[nodiscard]] Bytes sign(ByteView message) const;
 
+    // Null for a key in memory. Only such a key has the two forms below.
+    [[nodiscard]] const std::shared_ptr<KeyDevice>& device() const;
     // PKCS#8 PEM, encrypted with AES-256-CBC under PBKDF2-HMAC-SHA256 (100,000 iterations).
     [[nodiscard]] Bytes encrypted_pem(ByteView passphrase) const;
     // PKCS#8 PEM in the clear: only to hand a TLS key to the TLS library.

@@ -12,8 +12,10 @@
 #include "ledger/base/assert.h"
 #include "ledger/crypto/digest.h"
 #include "ledger/crypto/host_certificate.h"
+#include "ledger/crypto/key_device.h"
 #include "ledger/crypto/private_pem.h"
 #include "ledger/crypto/random.h"
+#include "ledger/crypto/tls_key.h"
 
 namespace sanquan {
 namespace {
@@ -105,7 +107,10 @@ Result<Bytes> make_host_certificate(const SigningKey& key, std::string_view comm
     if (not_before < 0 || not_after <= not_before) {
         return fail(Code::kBadRequest, "the validity must end after it begins");
     }
-    const EvpKeyPtr pair = OpensslAccess::key_of(key);
+    SANQUAN_TRY_ASSIGN(const TlsKey pair, tls_key_of(key));
+    if (key.device()) {
+        SANQUAN_TRY(key.device()->check());  // OpenSSL would not say why it cannot sign
+    }
     const X509Ptr certificate(X509_new());
     SANQUAN_ASSERT(certificate && X509_set_version(certificate.get(), X509_VERSION_3) == 1);
     set_serial(certificate.get());
@@ -124,7 +129,11 @@ Result<Bytes> make_host_certificate(const SigningKey& key, std::string_view comm
     add_extension(certificate.get(), NID_subject_key_identifier, "hash");
     const EVP_MD* digest =
         key.public_key().algorithm == KeyAlgorithm::kEd25519 ? nullptr : EVP_sha256();
-    SANQUAN_ASSERT(X509_sign(certificate.get(), pair.get(), digest) > 0);
+    if (X509_sign(certificate.get(), pair.get(), digest) <= 0) {
+        SANQUAN_ASSERT(key.device() != nullptr);
+        ERR_clear_error();
+        return fail(Code::kDeviceFailed, key.device()->address() + ": cannot sign the certificate");
+    }
 
     const BioPtr bio(BIO_new(BIO_s_mem()));
     SANQUAN_ASSERT(bio && PEM_write_bio_X509(bio.get(), certificate.get()) == 1);
@@ -152,7 +161,7 @@ Result<SpkiHash> spki_hash_of_der(ByteView certificate_der) {
 }
 
 Result<SpkiHash> spki_hash(const SigningKey& key) {
-    const EvpKeyPtr pair = OpensslAccess::key_of(key);
+    SANQUAN_TRY_ASSIGN(const TlsKey pair, tls_key_of(key));
     unsigned char* der = nullptr;
     const int size = i2d_PUBKEY(pair.get(), &der);
     SANQUAN_ASSERT(size > 0);

@@ -343,8 +343,9 @@ Result<Bytes> make_checkpoint(const Chain& chain, const VoucherParts& parts,
         auto& audit = *claim.add_audits();
         audit.set_node(node);
         *audit.mutable_key() = to_wire(auditor->public_key());
-        audit.set_signature(auditor->sign(
-            checkpoint_message(chain, header.height, block_digest(chain, parts.headers.at(0)))));
+        const BlockDigest block = block_digest(chain, parts.headers.at(0));
+        SANQUAN_TRY_ASSIGN(*audit.mutable_signature(),
+                           auditor->try_sign(checkpoint_message(chain, header.height, block)));
     }
     return seal(voucher);
 }
