@@ -7,7 +7,7 @@
 #include <set>
 
 #include "consensus/quorum.h"
-#include "ledger/crypto/key_store.h"
+#include "node/base/node_key.h"
 #include "node/catchup/checked_range.h"
 #include "node/node.h"
 
@@ -87,12 +87,7 @@ Status check_first_start(const NodeConfig& config) {
         return {};
     }
     SANQUAN_TRY_ASSIGN(const Genesis genesis, load_genesis(config));
-    SANQUAN_TRY_ASSIGN(const auto passphrase,
-                       load_passphrase(config.keys.passphrase_file.string()));
-    SANQUAN_TRY_ASSIGN(const SigningKey tls_key,
-                       load_key(config.keys.tls_key.string(), passphrase));
-    SANQUAN_TRY_ASSIGN(const SigningKey vote_key,
-                       load_key(config.keys.vote_key.string(), passphrase));
+    SANQUAN_TRY_ASSIGN(const SigningKey vote_key, open_node_key(config, config.keys.vote_key));
     const ValidatorSet founders = genesis_validators(genesis);
     if (std::none_of(founders.validators.begin(), founders.validators.end(),
                      [&](const Validator& one) { return one.vote_key == vote_key.public_key(); })) {
@@ -102,7 +97,7 @@ Status check_first_start(const NodeConfig& config) {
     options.chain = genesis.chain.id;
     options.name = config.name;
     options.build = build_id();
-    options.key_pem = tls_key.plain_pem();
+    SANQUAN_TRY_ASSIGN(options.key, open_tls_key(config, config.keys.tls_key));
     SANQUAN_TRY_ASSIGN(options.certificate_pem,
                        read_whole_file(posix_env(), config.keys.tls_certificate.string(),
                                        kOwnCertificateBytesMax));

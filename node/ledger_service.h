@@ -50,6 +50,7 @@ struct NodeStatus {
     std::string halted;      // what proved more faulty validators than tolerated; else empty
     std::string abstaining;  // why this validator may not vote for now; empty when it may
     std::string build;
+    std::string device_fault{};  // the code's name while the vote key's device fails; else empty
 
     // What its operator and whoever relies on it must hear at once; empty while the node is well.
     [[nodiscard]] const std::string& alarm() const { return diverged ? divergence : halted; }
@@ -79,8 +80,21 @@ struct NodeHealth {
     std::uint64_t uptime_ms = 0;
     TimeMs clock;
     std::vector<NodePresence> nodes;
+    bool signature_tables = false;  // in use now (D15)
+    std::string table_alarm;        // how a table was found wrong; empty if none was
 
     [[nodiscard]] bool is_ready() const { return state == "ready"; }
+};
+
+// How much history this node keeps, and how pruning fares (D13).
+struct HistoryStatus {
+    Height first;                   // of its blocks; 0 while it has all
+    bool is_pruned = false;         // it has dropped blocks itself
+    bool is_archive = false;        // it keeps everything, and confirms that to the others
+    std::uint32_t keep_hours = 0;   // 0: it does not prune
+    std::string archive;            // the node whose confirmation it relies on now
+    std::uint64_t unconfirmed = 0;  // blocks that are due, and stay because no archive confirmed them
+    std::string problem;            // why it does not prune, or is no archive; empty when well
 };
 
 // The first proof of one kind against one validator.
@@ -140,6 +154,7 @@ class LedgerService {
     [[nodiscard]] virtual Bytes genesis() const = 0;
     [[nodiscard]] virtual NodeStatus status() const = 0;
     [[nodiscard]] virtual NodeHealth health() const { return {}; }
+    [[nodiscard]] virtual HistoryStatus history() const { return {}; }
     // What this process has seen since it started.
     [[nodiscard]] virtual std::vector<EvidenceEntry> evidence() const { return {}; }
 

@@ -10,9 +10,9 @@
 #include <type_traits>
 #include <utility>
 
-#include "ledger/crypto/key_store.h"
 #include "ledger/crypto/x509_chain.h"
 #include "node/base/log.h"
+#include "node/base/node_key.h"
 #include "node/commands/command.h"
 
 namespace sanquan::node {
@@ -32,23 +32,21 @@ bool same_limits(const LimitConfig& left, const LimitConfig& right) {
     return std::memcmp(&left, &right, sizeof left) == 0;
 }
 
-bool certifies(std::string_view certificate_pem, std::string_view key_pem) {
+bool certifies(std::string_view certificate_pem, const TlsKey& key) {
     const auto reader = [](std::string_view text) {
         return std::unique_ptr<BIO, decltype(&BIO_free)>(
             BIO_new_mem_buf(text.data(), static_cast<int>(text.size())), &BIO_free);
     };
     const std::unique_ptr<X509, decltype(&X509_free)> certificate(
         PEM_read_bio_X509(reader(certificate_pem).get(), nullptr, nullptr, nullptr), &X509_free);
-    const std::unique_ptr<EVP_PKEY, decltype(&EVP_PKEY_free)> key(
-        PEM_read_bio_PrivateKey(reader(key_pem).get(), nullptr, nullptr, nullptr), &EVP_PKEY_free);
-    return certificate && key && X509_check_private_key(certificate.get(), key.get()) == 1;
+    return certificate && X509_check_private_key(certificate.get(), key.get()) == 1;
 }
 
 Status check_tls_pair(const std::filesystem::path& certificate_file,
-                      const std::filesystem::path& key_file, const SecretBytes& passphrase) {
+                      const std::filesystem::path& key_file, const NodeConfig& config) {
     SANQUAN_TRY_ASSIGN(const auto certificate, read_text(certificate_file));
-    SANQUAN_TRY_ASSIGN(const auto key, load_key(key_file.string(), passphrase));
-    if (!certifies(certificate, key.plain_pem().view())) {
+    SANQUAN_TRY_ASSIGN(const auto key, open_tls_key(config, key_file));
+    if (!certifies(certificate, key)) {
         return fail(Code::kKeyInvalid,
                     certificate_file.string() + " is not a certificate for " + key_file.string());
     }
@@ -57,15 +55,12 @@ Status check_tls_pair(const std::filesystem::path& certificate_file,
 
 // Reopening reads these files again, and a mistake found only then would stop the node.
 Status check_key_files(const NodeConfig& config) {
-    SANQUAN_TRY_ASSIGN(const auto passphrase,
-                       load_passphrase(config.keys.passphrase_file.string()));
-    SANQUAN_TRY(check_tls_pair(config.keys.tls_certificate, config.keys.tls_key, passphrase));
+    SANQUAN_TRY(check_tls_pair(config.keys.tls_certificate, config.keys.tls_key, config));
     if (config.role == NodeRole::kValidator) {
-        SANQUAN_TRY(load_key(config.keys.vote_key.string(), passphrase));
+        SANQUAN_TRY(open_node_key(config, config.keys.vote_key));
     }
     if (config.client.enabled) {
-        SANQUAN_TRY(
-            check_tls_pair(config.client.tls_certificate, config.client.tls_key, passphrase));
+        SANQUAN_TRY(check_tls_pair(config.client.tls_certificate, config.client.tls_key, config));
     }
     if (!config.client.client_ca.empty()) {
         SANQUAN_TRY_ASSIGN(const auto roots, read_text(config.client.client_ca));

@@ -22,6 +22,7 @@
 #include "node/gateway/views/block_event.h"
 #include "node/net/await.h"
 #include "node/net/handler_loop.h"
+#include "node/net/tls.h"
 
 namespace sanquan::node {
 namespace {
@@ -58,14 +59,10 @@ Status configure_tls(asio::ssl::context& context, const GatewayConfig& config,
     SSL_CTX_set1_groups_list(native, kTlsKeyExchanges);
     boost::system::error_code error;
     context.use_certificate_chain(asio::buffer(config.certificate_pem), error);
-    if (!error) {
-        const auto key = config.key_pem.view();
-        context.use_private_key(asio::buffer(key.data(), key.size()), asio::ssl::context::pem,
-                                error);
-    }
     if (error) {
         return fail(Code::kKeyInvalid, "client port: " + error.message());
     }
+    SANQUAN_TRY(use_tls_key(context, config.key));
     if (config.client_ca_pem.empty()) {
         SSL_CTX_set_cert_verify_callback(native, &accept_any_certificate, nullptr);
         SSL_CTX_set_verify(native, SSL_VERIFY_PEER, nullptr);

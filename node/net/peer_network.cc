@@ -606,7 +606,7 @@ class PeerNetwork::Core : public std::enable_shared_from_this<PeerNetwork::Core>
 
 Result<std::unique_ptr<PeerNetwork>> PeerNetwork::make(PeerNetworkOptions options,
                                                        PeerEvents& events) {
-    SANQUAN_TRY_ASSIGN(auto tls, make_peer_tls_context(options.certificate_pem, options.key_pem));
+    SANQUAN_TRY_ASSIGN(auto tls, make_peer_tls_context(options.certificate_pem, options.key));
     auto core = std::make_shared<Core>(std::move(options), std::move(tls), events);
     SANQUAN_TRY(core->open());
     return std::unique_ptr<PeerNetwork>(new PeerNetwork(std::move(core)));

@@ -15,8 +15,8 @@
 
 #include "consensus/message.h"
 #include "ledger/base/ids.h"
-#include "ledger/crypto/secret.h"
 #include "ledger/crypto/tls_certificate.h"
+#include "ledger/crypto/tls_key.h"
 #include "ledger/model/rules_version.h"
 #include "node/base/config.h"
 
@@ -70,7 +70,7 @@ struct PeerNetworkOptions {
     std::string build;
     Endpoint listen;  // port 0 or empty host: do not listen
     Bytes certificate_pem;
-    SecretBytes key_pem;
+    TlsKey key;
     std::vector<PinnedPeer> peers;  // without ourselves
     bool follower = false;          // we are not pinned, perhaps: dial everybody at once
     std::size_t followers_max = 0;  // connections of keys that are not pinned

@@ -21,7 +21,7 @@ void tune_socket(asio::ip::tcp::socket& socket) {
 }
 
 Result<std::shared_ptr<asio::ssl::context>> make_peer_tls_context(ByteView certificate_pem,
-                                                                  const SecretBytes& key_pem) {
+                                                                  const TlsKey& key) {
     auto context = std::make_shared<asio::ssl::context>(asio::ssl::context::tls);
     SSL_CTX* native = context->native_handle();
     SSL_CTX_set_min_proto_version(native, TLS1_3_VERSION);
@@ -47,12 +47,7 @@ Result<std::shared_ptr<asio::ssl::context>> make_peer_tls_context(ByteView certi
     if (error) {
         return fail(Code::kKeyInvalid, "the TLS certificate cannot be used: " + error.message());
     }
-    context->use_private_key(asio::buffer(key_pem.view().data(), key_pem.size()),
-                             asio::ssl::context::pem, error);
-    if (error) {
-        return fail(Code::kKeyInvalid,
-                    "the TLS key does not fit its certificate: " + error.message());
-    }
+    SANQUAN_TRY(use_tls_key(*context, key));
     return context;
 }
 

@@ -9,8 +9,8 @@
 #include <boost/asio/ssl/stream.hpp>
 #include <memory>
 
-#include "ledger/crypto/secret.h"
 #include "ledger/crypto/tls_certificate.h"
+#include "ledger/crypto/tls_key.h"
 
 namespace sanquan::node {
 
@@ -19,9 +19,19 @@ using TlsStream = boost::asio::ssl::stream<boost::asio::ip::tcp::socket>;
 // A dead peer behind a silent network is noticed by the kernel, without traffic of ours.
 void tune_socket(boost::asio::ip::tcp::socket& socket);
 
+// kKeyInvalid when `key` does not fit the certificate that `context` has.
+inline Status use_tls_key(boost::asio::ssl::context& context, const TlsKey& key) {
+    SSL_CTX* native = context.native_handle();
+    if (SSL_CTX_use_PrivateKey(native, key.get()) != 1 || SSL_CTX_check_private_key(native) != 1) {
+        ERR_clear_error();
+        return fail(Code::kKeyInvalid, "the TLS key does not fit its certificate");
+    }
+    return {};
+}
+
 // One context for both directions; kKeyInvalid when certificate and key do not belong together.
-Result<std::shared_ptr<boost::asio::ssl::context>> make_peer_tls_context(
-    ByteView certificate_pem, const SecretBytes& key_pem);
+Result<std::shared_ptr<boost::asio::ssl::context>> make_peer_tls_context(ByteView certificate_pem,
+                                                                         const TlsKey& key);
 
 struct PeerCertificate {
     SpkiHash key;

@@ -222,11 +222,15 @@ Status EffectsRunner::start(const consensus::Timing& timing) {
         begin(steps.front());
         carry_out(steps);
     });
+    outbox_.start();
     strand_.start([this] { return after_batch(); });
     return {};
 }
 
-void EffectsRunner::stop() { strand_.stop(); }
+void EffectsRunner::stop() {
+    strand_.stop();
+    outbox_.stop();
+}
 
 void EffectsRunner::hold_catch_up(bool is_held) {
     strand_.post([this, is_held] { catch_up_.hold(is_held); });
@@ -254,6 +258,7 @@ void EffectsRunner::update_work() {
 
 void EffectsRunner::publish() {
     const consensus::ReplicaStatus status = replica_->status();
+    outbox_.follow(status);
     if (status.views_failed > views_failed_) {
         views_failed_ = status.views_failed;
         const View failed{status.view.value - 1};
@@ -285,6 +290,7 @@ EffectsRunner::Snapshot EffectsRunner::snapshot() const {
 
 void EffectsRunner::fail_for_good(const Error& error) {
     if (!failed_.exchange(true)) {
+        outbox_.fall_silent();
         log(LogLevel::kError, "vote_log_failed",
             {{"why", to_string(error)}, {"action", "the node stops; nothing more is signed"}});
         parts_.on_failure(error);

@@ -53,6 +53,7 @@ class EffectsRunner {
         bool awaits_snapshot = false;
     };
     [[nodiscard]] Snapshot snapshot() const;
+    [[nodiscard]] std::optional<Error> device_fault() const { return outbox_.device_fault(); }
     [[nodiscard]] const EvidenceBook& evidence() const { return evidence_; }
     [[nodiscard]] std::size_t waiting() const { return strand_.waiting(); }
 

@@ -3,8 +3,31 @@
 #include <variant>
 
 #include "node/net/peer_message.h"
+#include "node/runtime/device_signer.h"
 
 namespace sanquan::node {
+
+Outbox::Outbox(const RunnerParts& parts, const Seat& seat, EventQueue& events,
+               const BlockSupply& blocks)
+    : parts_(parts), seat_(seat), events_(events), blocks_(blocks) {
+    if (parts.vote_key != nullptr && parts.vote_key->device()) {
+        signer_ = std::make_unique<DeviceSigner>(*parts.vote_key->device());
+    }
+}
+
+Outbox::~Outbox() = default;
+
+void Outbox::start() {
+    if (signer_) {
+        signer_->start();
+    }
+}
+
+void Outbox::stop() {
+    if (signer_) {
+        signer_->stop();
+    }
+}
 
 void Outbox::sign(const consensus::Effects& effects) {
     for (const auto& proposal : effects.sign_proposals) {
@@ -24,32 +47,69 @@ void Outbox::send(const consensus::Effects& effects) {
     }
 }
 
-void Outbox::sign(const consensus::Vote& vote) {
-    if (!seat_.votes_in(vote.epoch)) {
+void Outbox::follow(const consensus::ReplicaStatus& status) {
+    if (status.abstaining || status.halted || status.diverged) {
+        fall_silent();
+    } else if (signer_) {
+        signer_->keep_above(status.epoch, status.finalized_view);
+    }
+}
+
+void Outbox::fall_silent() {
+    ++silences_;
+    if (signer_) {
+        signer_->drop_all();
+    }
+}
+
+std::optional<Error> Outbox::device_fault() const {
+    return signer_ ? signer_->fault() : std::nullopt;
+}
+
+void Outbox::sign(Epoch epoch, std::optional<View> view, Bytes message,
+                  std::function<void(Bytes)> on_signed) {
+    if (!seat_.votes_in(epoch)) {
         return;
     }
-    events_.push(consensus::VoteSigned{
-        {vote, *seat_.own, parts_.vote_key->sign(signed_bytes(parts_.chain, vote))}});
-    if (const SharedBlock block = blocks_.memory().find(vote.digest)) {
-        log_block_step(7, parts_.chain, *block);
+    if (!signer_) {
+        on_signed(parts_.vote_key->sign(message));
+        return;
     }
+    // SECURITY: a replica that has fallen silent meanwhile must stay so (SPEC 8.8).
+    auto deliver = [this, epoch, silences = silences_,
+                    on_signed = std::move(on_signed)](Bytes signature) {
+        if (silences == silences_ && seat_.votes_in(epoch)) {
+            on_signed(std::move(signature));
+        }
+    };
+    signer_->sign(
+        {epoch, view, std::move(message), [this, deliver = std::move(deliver)](Bytes signature) {
+             events_.post([deliver, signature = std::move(signature)] { deliver(signature); });
+         }});
+}
+
+void Outbox::sign(const consensus::Vote& vote) {
+    sign(vote.epoch, vote.view, signed_bytes(parts_.chain, vote), [this, vote](Bytes signature) {
+        events_.push(consensus::VoteSigned{{vote, *seat_.own, std::move(signature)}});
+        if (const SharedBlock block = blocks_.memory().find(vote.digest)) {
+            log_block_step(7, parts_.chain, *block);
+        }
+    });
 }
 
 void Outbox::sign(const consensus::Proposal& proposal) {
-    if (!seat_.votes_in(proposal.epoch)) {
-        return;
-    }
-    events_.push(consensus::ProposalSigned{
-        {proposal, parts_.vote_key->sign(signed_bytes(parts_.chain, proposal))}});
+    sign(proposal.epoch, proposal.view, signed_bytes(parts_.chain, proposal),
+         [this, proposal](Bytes signature) {
+             events_.push(consensus::ProposalSigned{{proposal, std::move(signature)}});
+         });
 }
 
 void Outbox::sign(const consensus::SignReport& report) {
-    if (!seat_.votes_in(report.report.epoch)) {
-        return;
-    }
-    const consensus::SignedViewReport message{
-        report.report, parts_.vote_key->sign(signed_bytes(parts_.chain, report.report))};
-    send_frame(report.to, encode_peer_message(ConsensusMessage{message, {}}));
+    sign(report.report.epoch, std::nullopt, signed_bytes(parts_.chain, report.report),
+         [this, report](Bytes signature) {
+             const consensus::SignedViewReport message{report.report, std::move(signature)};
+             send_frame(report.to, encode_peer_message(ConsensusMessage{message, {}}));
+         });
 }
 
 void Outbox::send(const consensus::Send& send) {

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "ledger/base/bytes.h"
-#include "ledger/crypto/secret.h"
+#include "ledger/crypto/tls_key.h"
 
 namespace sanquan::node {
 
@@ -33,7 +33,7 @@ struct GatewayConfig {
     std::string host;
     std::uint16_t port = 0;  // 0: a free one, see Gateway::port
     Bytes certificate_pem;
-    SecretBytes key_pem;
+    TlsKey key;
     Bytes client_ca_pem;  // issuers of client certificates; empty: only the registered key of a
                           // certificate counts
     std::filesystem::path console_dir;  // files served under /console/; empty: none

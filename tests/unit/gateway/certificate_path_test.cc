@@ -43,7 +43,7 @@ std::unique_ptr<Gateway> start(FakeLedger& ledger, const SigningKey& key, const 
     GatewayConfig config;
     config.host = "127.0.0.1";
     config.certificate_pem = certificate;
-    config.key_pem = key.plain_pem();
+    config.key = tls_key_of(key).value();
     config.client_ca_pem = client_ca;
     return std::move(Gateway::start(std::move(config), ledger).value());
 }
@@ -156,7 +156,7 @@ TEST_CASE("a client CA that holds no certificate stops the start", "[gateway][x5
     GatewayConfig config;
     config.host = "127.0.0.1";
     config.certificate_pem = make_self_signed_certificate(key, "n", 0, 4'000'000'000).value();
-    config.key_pem = key.plain_pem();
+    config.key = tls_key_of(key).value();
     config.client_ca_pem = "nothing of the kind";
     FakeLedger ledger;
     const auto started = Gateway::start(std::move(config), ledger);

@@ -544,7 +544,7 @@ TEST_CASE("an address that the machine does not have is told from one in use", "
         config.port = port;
         config.certificate_pem =
             make_self_signed_certificate(server.key, "test", 0, 4'000'000'000).value();
-        config.key_pem = server.key.plain_pem();
+        config.key = tls_key_of(server.key).value();
         const auto started = Gateway::start(std::move(config), server.ledger);
         REQUIRE_FALSE(started);
         return started.error().context;

@@ -60,7 +60,7 @@ TEST_CASE("provenance tells payments to those who may see them", "[gateway]") {
     config.host = "127.0.0.1";
     config.certificate_pem =
         make_self_signed_certificate(tls_key, "test", 0, 4'000'000'000).value();
-    config.key_pem = tls_key.plain_pem();
+    config.key = tls_key_of(tls_key).value();
     const auto gateway = std::move(Gateway::start(std::move(config), ledger).value());
     client::LedgerClient client(ledger.chain(),
                                 {{"test", "127.0.0.1", std::to_string(gateway->port()),

@@ -25,7 +25,7 @@ struct Server {
         config.host = "127.0.0.1";
         config.certificate_pem =
             make_self_signed_certificate(key, "test", 0, 4'000'000'000).value();
-        config.key_pem = key.plain_pem();
+        config.key = tls_key_of(key).value();
         config.limits = limits;
         config.console_dir = console_dir;
         config.index_dir = index_dir;

@@ -35,7 +35,7 @@ node::PeerNetworkOptions options_of(const std::string& name) {
     node::PeerNetworkOptions options;
     options.name = name;
     options.certificate_pem = make_self_signed_certificate(key, name, 0, 4'000'000'000).value();
-    options.key_pem = key.plain_pem();
+    options.key = tls_key_of(key).value();
     return options;
 }
 

@@ -37,7 +37,7 @@ class Villain final : private node::PeerEvents {
         options.name = key_name;
         options.certificate_pem =
             make_self_signed_certificate(key, key_name, now - 60, now + 3'600).value();
-        options.key_pem = key.plain_pem();
+        options.key = tls_key_of(key).value();
         options.follower = true;  // dials, whoever has the smaller key
         options.listen = listen;
         options.peers = {{"node 0", spki_hash(key_of("tls-0")).value(),

@@ -121,7 +121,7 @@ PeerNetworkOptions options_of(const SigningKey& key, const std::string& name, st
     options.build = "test";
     options.listen = {"127.0.0.1", port};
     options.certificate_pem = make_self_signed_certificate(key, name, 0, 4'000'000'000).value();
-    options.key_pem = key.plain_pem();
+    options.key = tls_key_of(key).value();
     return options;
 }
 
@@ -132,7 +132,7 @@ SharedFrame frame(ByteView body) { return std::make_shared<const Bytes>(make_fra
 // Whether the node that listens there says hello to whoever dials it with `key`.
 bool is_greeted(const SigningKey& key, const Endpoint& node) {
     const PeerNetworkOptions own = options_of(key, "caller", 0);
-    const auto tls = make_peer_tls_context(own.certificate_pem, own.key_pem).value();
+    const auto tls = make_peer_tls_context(own.certificate_pem, own.key).value();
     boost::asio::io_context context;
     TlsStream stream(context, *tls);
     stream.next_layer().connect({boost::asio::ip::make_address(node.host), node.port});
@@ -492,7 +492,7 @@ TEST_CASE("of a peer's chain of certificates no signature is checked", "[node][n
     REQUIRE(network);
     (*network)->start();
     const PeerNetworkOptions own = options_of(SigningKey::generate(), "caller", 0);
-    const auto tls = make_peer_tls_context(own.certificate_pem, own.key_pem).value();
+    const auto tls = make_peer_tls_context(own.certificate_pem, own.key).value();
     boost::asio::io_context context;
     TlsStream stream(context, *tls);
     stream.next_layer().connect({boost::asio::ip::make_address(address.host), address.port});
