@@ -22,6 +22,7 @@ struct Vitals {
     std::set<std::string> listed;      // the ledger's register of nodes
     std::set<std::string> validators;  // of the next block
     std::set<std::string> connected;
+    std::set<std::string> rekeyed;  // validators that have registered the next epoch's vote key
     std::map<std::string, std::uint64_t> votes_heard;  // from each validator itself
     std::vector<Height> claims;                        // peers' heights, while catching up
     bool has_listed_key = false;
@@ -48,6 +49,7 @@ class HealthWatch {
         std::uint64_t looks_missed = 0;   // in a row, although the others voted
         std::uint64_t displacements = 0;  // in a row
         Clock::time_point displaced;
+        bool has_voted = false;  // since it last connected
     };
 
     void count_votes(const Vitals& vitals, Clock::time_point now);
@@ -58,6 +60,7 @@ class HealthWatch {
     mutable std::mutex mutex_;  // guards what follows
     Clock::time_point progressed_;
     std::optional<Height> height_;
+    bool has_heard_votes_ = false;
     std::map<std::string, Peer> peers_;          // BOUND: names that the ledger has listed
     std::map<std::string, std::string> logged_;  // the last state of each topic
 };

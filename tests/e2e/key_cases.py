@@ -146,6 +146,12 @@ def machine_lost(bin_dir):
         run(recover.replace("--name data-exchange", "--name platform-company"), "other", refused="NOT_NODE_OWNER")
         run(recover.replace("shared", "nowhere"), "other", refused="nowhere")
         run(recover, "other")
+
+        def sightings():
+            nodes = json.loads(run("sanquan --node platform-company get /v1/status"))["health"]["nodes"]
+            return [node for node in nodes if node["name"] == "data-exchange" and node["connected"]]
+
+        expect("the others do not count on its vote", not wait_for("it connects", sightings)[0]["votes"])
         run(refresh)
         listed = json.loads(run("sanquan node list --json"))
         keys = next(node["tls_pins"] for node in listed["nodes"] if node["name"] == "data-exchange")

@@ -66,6 +66,18 @@ TEST_CASE_METHOD(WatchedNode, "a validator is silent only while the others vote"
     CHECK(health().reason == "stalled: no block for 36 s");
 }
 
+TEST_CASE_METHOD(WatchedNode, "a validator with a new vote key counts only once it has voted",
+                 "[node][health]") {
+    vitals.rekeyed = {"d"};
+    CHECK(health().voting == 4);  // a node that has just started knows no better
+    pass(1, 1, {"b", "c", "d"});
+    CHECK(health().voting == 4);
+    watch.on_connected("d", /*displaces=*/false, now);
+    CHECK(health().voting == 3);
+    pass(1, 1, {"b", "c", "d"});
+    CHECK(health().voting == 4);
+}
+
 TEST_CASE_METHOD(WatchedNode, "restarts with crossed dials are not a second process",
                  "[node][health]") {
     for (int restart = 0; restart < 5; ++restart) {
