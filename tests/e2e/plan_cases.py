@@ -39,6 +39,12 @@ MISTAKES = [  # a piece of the example, what replaces it, and the remedy
     ('["exchange"]', '["platform-company"]', "tender"),
     ('["exchange"]', '["informatisation-authority"]', "only one"),
     ('organisation = "west"', 'organisation = "north"', "alias or id"),
+    ('"order.complaint_periods" = 20', '"order.complaint_days" = 20', "use one of: order."),
+    ('"order.complaint_periods" = 20', "order.complaint_periods = 0", "from 1 to 100000"),
+    ('"order.complaint_periods" = 20', '"order.complaint_periods" = "20"', "write a number"),
+    ('"order.complaint_periods" = 20', '"governance.quorum_members" = 3', "`quorum` decides"),
+    ('"order.complaint_periods" = 20', '"mandate.limits_required" = 0', "`strict` decides"),
+    ('"order.complaint_periods" = 20', 'kind = "demo"', "above [parameters]"),
     ("west-1.example.org", "east-1.example.org", "another port"),
 ]
 
@@ -77,7 +83,15 @@ def plan_on_one_machine(bin_dir):
             line = example[:example.index(right)].count("\n") + 1
             said = run("sanquan network plan --check plan.toml", refused=remedy)
             expect(f"line {line}: {said}", f"plan.toml:{line}:" in said)
+        check = "sanquan network plan --check plan.toml"
+        (root / "plan.toml").write_text("rules = 2\n" + example.replace("order.complaint_periods", "order.hold_periods"))
+        run(check, refused="needs rules = 3")
+        (root / "plan.toml").write_text(example.replace('"settlement-bank", ', "").replace('"J01", "W01"', '"J01"'))
+        bank, sector = json.loads(run(check + " --json"))["warnings"]
+        expect(f"what a trade needs is missed: {bank} {sector}", "settlement-bank" in bank and ": W01." in sector)
         (root / "plan.toml").write_text(example)
+        said = run(check)
+        expect(f"the parameters are shown: {said}", "order.complaint_periods = 20 (default 30)" in said and "Warning" not in said)
         run("sanquan network create --plan plan.toml --dir no", refused="several machines")
         run("sanquan network create --plan plan.toml --dir no --kind demo", refused="--kind")
         with socket.create_server(("127.0.0.1", 0)) as taken:
@@ -104,6 +118,8 @@ def found(root, run, text):
     joining = join.replace("ALIAS", "bank")
     (root / "bank/other.toml").write_text(text.replace(', "auditor"', ""))
     run(joining.replace("plan.toml", "other.toml"), "bank", refused="AUDITOR")
+    (root / "bank/other.toml").write_text(text.replace('periods" = 20', 'periods" = 21'))
+    run(joining.replace("plan.toml", "other.toml"), "bank", refused='"21"')
     run(joining.replace(digest, "0" * 64), "bank", refused="Do not sign")
     run(join.replace("ALIAS", "NONSENSE"), "bank", refused="BAD_ORGANISATION_ID")
     for alias in nodes:
@@ -114,10 +130,35 @@ def found(root, run, text):
     for alias in ("data-office", "transport", "east"):
         run(start.splitlines()[0], alias)
     run(start, "west")
+    return digest
+
+
+def first_day(run, plan, digest):
+    """The founders test their network as the manual says, and leave no business on it."""
+    key, write, payment, stop, start, doctor = blocks(PAGE, "Test the first day")
+    operators = [(node["organisation"], node["name"]) for node in plan["nodes"]]
+
+    def follow(step, alias, name=""):
+        for placeholder, value in {"ALIAS": alias, "NAME": name, "DIGEST": digest, '"ID"': f'"{plan["organisations"][0]["id"]}"'}.items():
+            step = step.replace(placeholder, value)
+        return run("export SANQUAN_PROFILE=mine\n" + step, alias)
+
+    for founder in plan["organisations"]:
+        follow(key, founder["alias"])
+    for operator in operators:
+        follow(write, *operator)
+    follow(payment, "bank")
+    follow(stop, *operators[-1])
+    follow(write, *operators[0])
+    follow(start, *operators[-1])
+    for operator in dict(operators):
+        follow(doctor, operator)
+    expect("no money was issued", "No money has been issued" in follow("sanquan report money --as ALIAS", "data-office"))
+    expect("the plan's parameter is in force", "value: 20" in follow("sanquan record show parameter/order.complaint_periods", "bank"))
 
 
 def plan_on_several_machines(bin_dir):
-    """Five organisations found their own ledger, whose notices follow the calendar."""
+    """Five organisations found their own ledger and test it; its notices follow the calendar."""
     today = datetime.datetime.now(CHINA).date()
     monday = today + datetime.timedelta(days=14 - today.weekday())
 
@@ -129,7 +170,7 @@ def plan_on_several_machines(bin_dir):
     text = re.sub(r"_port = \d+", lambda _: f"_port = {next(ports)}", text)
     text = re.sub("holidays = .*\nworkdays = .*", f'holidays = ["{today}..{day(-1)}"]\nworkdays = ["{day(5)}"]', text)
     with terminal(bin_dir) as (root, run):
-        found(root, run, text)
+        first_day(run, tomllib.loads(text), found(root, run, text))
 
         def act(alias, command, refused=None):
             return run(f"sanquan --json --profile mine {command} --as {alias}", alias, refused)

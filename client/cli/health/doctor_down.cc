@@ -33,7 +33,8 @@ struct SilentNode {
     fs::path configuration;
     NodeCommands commands;
     LastRun run;
-    bool others_go_on;  // a quorum without it, which holds every final block
+    std::string silence;  // what asking it led to
+    bool others_go_on;    // a quorum without it, which holds every final block
 
     [[nodiscard]] bool failed_with(Code code) const {
         return run.failure && run.failure->code == code;
@@ -76,6 +77,17 @@ std::optional<Cause> still_running(const SilentNode& node) {
                       "正在等待地址 {0}，本机尚无该地址", visible(node.run.awaited_address)),
             {"compare `ip address` with the `listen` lines in its node.toml",
              "请核对 `ip address` 的输出与其 node.toml 中的 `listen`"}};
+    }
+    if (node.silence.find("alert internal error") != std::string::npos &&
+        !node.settings.tls.empty()) {
+        const std::string check = node.commands.as_its_user(
+            "sanquan key check " + shell_word(node.settings.tls.back().key.string()));
+        return Cause{
+            {"is running but cannot use its TLS key: the key's device is locked or gone",
+             "正在运行，但无法使用 TLS 密钥：密钥所在的设备已锁定或未连接"},
+            bilingual(
+                "check the device and its PIN file, and the node resumes; to test the key: {0}",
+                "请检查设备及 PIN 文件，节点会自行恢复；测试密钥：{0}", check)};
     }
     return Cause{{"is running but does not answer: it is still opening its data, or it is stuck",
                   "正在运行但未响应：仍在打开数据，或已停滞"},
@@ -243,8 +255,11 @@ Finding explain_silence(const fs::path& directory, const std::string& name, cons
                           "正在运行，但 client.toml 尚未记录其 TLS 密钥：{0}", node.client_pin),
                 only_command("sanquan network refresh --dir " + shell_word(directory.string()))};
     }
-    const SilentNode down{node, directory / "nodes" / name / "node.toml",
-                          NodeCommands(directory, name), last_run_of(directory, name, node),
+    const SilentNode down{node,
+                          directory / "nodes" / name / "node.toml",
+                          NodeCommands(directory, name),
+                          last_run_of(directory, name, node),
+                          silent.failure,
                           std::ranges::count(states, "ready", &NodeState::readiness) != 0};
     for (const auto explain : {still_running, taken_port, missing_directory, full_disk,
                                damaged_data, locked_key, other_failure}) {
