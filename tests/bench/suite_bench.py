@@ -30,8 +30,8 @@ def main() -> None:
     parser.add_argument("bin", help="folder of the optimised programs")
     parser.add_argument("--runs", type=int, default=3, help="of each suite")
     parser.add_argument("--validators", type=int, default=4)
-    parser.add_argument("--transactions", type=int, default=1200)
-    parser.add_argument("--batches", type=int, default=60)
+    parser.add_argument("--transactions", type=int, default=800)
+    parser.add_argument("--batches", type=int, default=40)
     parser.add_argument("--assets", type=int, default=3200)
     options = parser.parse_args()
     runs = [{suite: measure(options, suite) for suite in SUITES} for _ in range(options.runs)]

@@ -213,7 +213,8 @@ class Network:
         self.directory = pathlib.Path(tempfile.mkdtemp(prefix="sanquan-e2e-"))
         self.root = self.directory / "net"
         ports = free_ports(2 * (validators + 1))  # with the audit node
-        algorithms = () if "--suite" in flags else ("--suite", self.suite) if self.suite else ("--hash", hashes)
+        borrowed = self.suite and "--rules" not in flags
+        algorithms = () if "--suite" in flags else ("--suite", self.suite) if borrowed else ("--hash", hashes)
         shape = () if "--plan" in flags else ("--validators", str(validators), "--kind", kind, *algorithms)
         self.cli("network", "create", "--dir", str(self.root), *shape, "--base-port", str(ports[0]), *flags, profile=False)
         folders = sorted(path for path in (self.root / "nodes").iterdir() if path.is_dir())

@@ -59,7 +59,8 @@ def refuses_sealing(trade: Trade, sale: Json) -> None:
     for party, words in ((SELLER, ("sell", "rain.csv")), (BUYER, ("buy", sale["listing"], "-o", "sealed.csv"))):
         expect("the refusal gives its reason", "AES" in trade.refused("NOT_IN_SUITE", party, *words, "--sealed"))
     ordered = trade.run(BUYER, "trade", "order", "--listing", sale["listing"], "--reference", "sealed", "--purpose", "research",
-                        "--price", "500.00:CNY", "--deliver-by", "+1d", "--accept-by", "+2d", "--sealed-content", digest("sm3", RAIN), code=3)
+                        "--price", "500.00:CNY", "--deliver-by", "+1d", "--accept-by", "+2d",
+                        "--sealed-content", digest("sm3", RAIN), code=3)
     expect(f"the ledger refuses it too: {ordered}", "NOT_IN_SUITE" in ordered.stdout + ordered.stderr)
 
 
