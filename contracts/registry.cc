@@ -74,6 +74,11 @@ bool ends_sealed_delivery(const wire::Operation& operation) {
     return operation.has_release_key() || operation.has_prove_bad_chunk();
 }
 
+// A period for appeal runs during a freeze, so an office could otherwise freeze an owner and make its own ruling final.
+bool appeals_ruling(const wire::Operation& operation, const Context& context) {
+    return operation.has_appeal_objection() && context.has(Change::kStopsEnd);
+}
+
 Execution run_contract(const wire::Operation& operation, const Context& context, Overlay& overlay) {
     const Registration* contract = find_contract(operation.kind_case());
     if (contract == nullptr) {
@@ -83,6 +88,7 @@ Execution run_contract(const wire::Operation& operation, const Context& context,
     // A frozen buyer may still complain: it moves no money, and silence past the deadline would pay the seller.
     const bool may_complain = verdict.refused() && verdict.refusal().code == Code::kPartyFrozen;
     const bool complains = operation.has_complain() || operation.has_appeal_stop() ||
+                           appeals_ruling(operation, context) ||
                            operation.make_statement().form() == "dispute-appeal";
     if (verdict.refused() && !(may_complain && (complains || settles_meter(operation) ||
                                                 ends_sealed_delivery(operation)))) {
