@@ -6,13 +6,25 @@
 
 namespace sanquan {
 
+std::shared_ptr<const Ed25519Table> make_table(ByteView key) {
+    return std::make_shared<const Ed25519Table>(key);
+}
+
 Status FrequentSigners::verify(const PublicKey& key, ByteView message, ByteView signature) {
-    if (key.algorithm != KeyAlgorithm::kEd25519) {
+    if (key.algorithm != KeyAlgorithm::kEd25519 || alarm_.is_raised()) {
         return sanquan::verify(key, message, signature);
     }
     const auto table = table_of(key.bytes);
-    Status verdict =
-        table ? table->verify(message, signature) : sanquan::verify(key, message, signature);
+    Status verdict;
+    if (!table || !table->verify(message, signature)) {
+        verdict = sanquan::verify(key, message, signature);
+        if (table && verdict) {
+            // SECURITY: anybody may read the reason, so it leaves out the message.
+            alarm_.raise("the table of key " + to_hex(key.bytes) +
+                         " refused a signature that the library accepts: " + to_hex(signature));
+            return verdict;
+        }
+    }
     if (verdict && count(key.bytes)) {
         build_table(key.bytes);
     }
@@ -44,7 +56,7 @@ bool FrequentSigners::count(const Bytes& key) {
 
 void FrequentSigners::build_table(const Bytes& key) {
     // Other threads go on checking while this one builds.
-    auto table = std::make_shared<const Ed25519Table>(key);
+    auto table = maker_(key);
     const std::lock_guard lock(mutex_);
     if (const auto found = signers_.find(key); found != signers_.end()) {
         found->second.table = std::move(table);

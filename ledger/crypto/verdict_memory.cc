@@ -84,13 +84,17 @@ VerdictKey verdict_key(const PublicKey& key, ByteView message, ByteView signatur
 }
 
 struct VerdictMemory::State {
-    explicit State(std::size_t verdicts_max)
+    State(std::size_t verdicts_max, TableAlarm* alarm)
         : generation_max(verdicts_max < 2 ? 1 : verdicts_max / 2),
           young(generation_max),
-          old(generation_max) {}
+          old(generation_max) {
+        if (alarm != nullptr) {
+            signers.emplace(*alarm);
+        }
+    }
 
     const std::size_t generation_max;
-    FrequentSigners signers;
+    std::optional<FrequentSigners> signers;
     mutable std::mutex mutex;
     Generation young;  // protected by mutex, as all below
     Generation old;
@@ -106,8 +110,8 @@ struct VerdictMemory::State {
     }
 };
 
-VerdictMemory::VerdictMemory(std::size_t verdicts_max)
-    : state_(std::make_unique<State>(verdicts_max)) {}
+VerdictMemory::VerdictMemory(std::size_t verdicts_max, TableAlarm* alarm)
+    : state_(std::make_unique<State>(verdicts_max, alarm)) {}
 VerdictMemory::~VerdictMemory() = default;
 
 std::optional<Code> VerdictMemory::find(const VerdictKey& key) {
@@ -131,7 +135,8 @@ Status VerdictMemory::verify(const PublicKey& key, ByteView message, ByteView si
     if (const auto known = find(digest)) {
         return *known == Code::kOk ? Status() : Status(fail(*known));
     }
-    Status verdict = state_->signers.verify(key, message, signature);
+    Status verdict = state_->signers ? state_->signers->verify(key, message, signature)
+                                     : sanquan::verify(key, message, signature);
     remember(digest, verdict ? Code::kOk : verdict.error().code);
     return verdict;
 }

@@ -15,6 +15,8 @@
 
 namespace sanquan {
 
+class TableAlarm;
+
 using VerdictKey = TypedDigest<struct VerdictKeyTag>;
 
 // SHA-256 over the length-framed key, message and signature.
@@ -24,7 +26,8 @@ class VerdictMemory {
   public:
     // Holds between `verdicts_max` / 2 and `verdicts_max` of the latest verdicts (at least 2);
     // about 50 bytes each.
-    explicit VerdictMemory(std::size_t verdicts_max);
+    // Frequent signers get tables only if there is an `alarm` to watch over them (D15).
+    explicit VerdictMemory(std::size_t verdicts_max, TableAlarm* alarm = nullptr);
     ~VerdictMemory();
     VerdictMemory(const VerdictMemory&) = delete;
     VerdictMemory& operator=(const VerdictMemory&) = delete;

@@ -1,5 +1,6 @@
 #include "node/verifier/verifier.h"
 
+#include "ledger/crypto/table_alarm.h"
 #include "node/net/peer_message.h"
 
 namespace sanquan::node {
@@ -9,7 +10,14 @@ constexpr std::size_t kEpochsKept = 4;
 
 }  // namespace
 
-Verifier::Verifier(Chain chain, std::size_t verdicts_max) : chain_(chain), memory_(verdicts_max) {}
+Verifier::Verifier(Chain chain, std::size_t verdicts_max, TableAlarm* table_alarm)
+    : chain_(chain), table_alarm_(table_alarm), memory_(verdicts_max, table_alarm) {}
+
+bool Verifier::uses_tables() const { return table_alarm_ != nullptr && !table_alarm_->is_raised(); }
+
+std::string Verifier::table_alarm() const {
+    return table_alarm_ == nullptr ? std::string() : table_alarm_->reason();
+}
 
 void Verifier::set_validators(const ValidatorSet& set) {
     std::vector<PublicKey> keys;

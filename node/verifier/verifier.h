@@ -8,6 +8,7 @@
 #include <map>
 #include <mutex>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "consensus/message.h"
@@ -19,7 +20,8 @@ namespace sanquan::node {
 
 class Verifier {
   public:
-    Verifier(Chain chain, std::size_t verdicts_max);
+    // Without `table_alarm` it checks with the library alone (signature_tables.h).
+    Verifier(Chain chain, std::size_t verdicts_max, TableAlarm* table_alarm = nullptr);
 
     // Learns the set that certifies the blocks of set.epoch; keeps the last few epochs.
     void set_validators(const ValidatorSet& set);
@@ -34,6 +36,9 @@ class Verifier {
     bool check(const PublicKey& key, ByteView message, ByteView signature);
 
     [[nodiscard]] VerdictMemory::Counters counters() const { return memory_.counters(); }
+    [[nodiscard]] bool uses_tables() const;
+    // How a table was found wrong; empty if none was.
+    [[nodiscard]] std::string table_alarm() const;
 
   private:
     std::optional<PublicKey> key_of(Epoch epoch, ReplicaIndex index) const;
@@ -50,6 +55,7 @@ class Verifier {
     Result<consensus::Incoming> admit(consensus::ViewQuery query);
 
     const Chain chain_;
+    const TableAlarm* const table_alarm_;
     VerdictMemory memory_;
     mutable std::mutex mutex_;  // guards sets_
     std::map<Epoch, std::vector<PublicKey>> sets_;

@@ -129,7 +129,8 @@ void bench_signatures(const Settings& settings) {
 // The signatures differ, because a single one would keep its few table entries in the cache.
 void bench_frequent_signer(const Settings& settings) {
     const SigningKey key = SigningKey::generate();
-    FrequentSigners signers;
+    TableAlarm alarm;
+    FrequentSigners signers(alarm);
     std::vector<Bytes> messages;
     std::vector<Bytes> signatures;
     for (int i = 0; i < 1'000; ++i) {

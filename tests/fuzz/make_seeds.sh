@@ -218,6 +218,20 @@ raw time/last '9999-12-31T23:59:59-23:59'
 raw time/leap_second '2016-12-31T23:59:60Z'
 raw time/small_letters '2026-01-31t08:00:00z'
 
+# Key (32 bytes), signature (64) and message (tests/fuzz/ed25519_table_fuzz.cc)
+octets() { printf "\\\\x$1%.0s" $(seq "$2"); }
+base_point="\\x58$(octets 66 31)"
+order='\xed\xd3\xf5\x5c\x1a\x63\x12\x58\xd6\x9c\xf7\xa2\xde\xf9\xde\x14'"$(octets 00 15)\\x10"
+raw ed25519_table/undamaged "$base_point$(octets 00 64)a vote"
+raw ed25519_table/one_bit_of_s "$base_point$(octets 00 32)\\x01$(octets 00 31)a vote"
+raw ed25519_table/sign_of_r "$base_point$(octets 00 31)\\x80$(octets 00 32)"
+raw ed25519_table/s_is_the_order "$base_point$base_point$order"
+raw ed25519_table/every_digit_carries "$base_point$base_point$(octets ff 31)\\x0f"
+raw ed25519_table/key_of_small_order "\\x01$(octets 00 31)$base_point\\x01$(octets 00 31)"
+raw ed25519_table/key_off_the_curve "\\x02$(octets 00 31)$base_point\\x01$(octets 00 31)"
+raw ed25519_table/key_not_canonical "\\xf0$(octets ff 30)\\x7f$base_point\\x01$(octets 00 31)"
+raw ed25519_table/cut_signature "$base_point$base_point"
+
 # Moves of three bytes (tests/fuzz/step_fuzz.cc): 2 tick, 1 deliver all, 3 work, 5 cut, 6 crash, 7 restart, 11 and on the villain
 rounds=$(printf '\\x03\\x00\\x00\\x01\\x00\\x00\\x02\\x00\\x05\\x02\\x01\\x05\\x02\\x02\\x05\\x02\\x03\\x05\\x01\\x00\\x00%.0s' {1..6})
 raw step/quiet "\\x00$rounds"

@@ -6,6 +6,7 @@
 #include <future>
 #include <vector>
 
+#include "ledger/crypto/ed25519_self_test.h"
 #include "ledger/crypto/signing_key.h"
 #include "tests/support/catch.h"
 
@@ -26,7 +27,8 @@ std::size_t present(FrequentSigners& signers, const SigningKey& key, std::size_t
 }
 
 TEST_CASE("only valid Ed25519 signatures earn a table", "[crypto][frequent_signers]") {
-    FrequentSigners signers;
+    TableAlarm alarm;
+    FrequentSigners signers(alarm);
     const SigningKey key = SigningKey::generate();
     CHECK(present(signers, key, kEnough, "forged") == 0);
     CHECK(present(signers, key, kEnough - 1) == kEnough - 1);
@@ -41,11 +43,49 @@ TEST_CASE("only valid Ed25519 signatures earn a table", "[crypto][frequent_signe
     const SigningKey other = SigningKey::generate(KeyAlgorithm::kEcdsaP256);
     CHECK(present(signers, other, kEnough + 1) == kEnough + 1);
     CHECK_FALSE(signers.table_of(other.public_key().bytes));
+    CHECK_FALSE(alarm.is_raised());
+}
+
+const SigningKey& stranger() {
+    static const SigningKey key = SigningKey::generate();
+    return key;
+}
+
+// It refuses what the key has signed, and accepts what the stranger has.
+std::shared_ptr<const Ed25519Table> make_wrong_table(ByteView /*key*/) {
+    return make_table(stranger().public_key().bytes);
+}
+
+TEST_CASE("the library overrules a wrong table, and no table is asked again",
+          "[crypto][frequent_signers]") {
+    int heard = 0;
+    TableAlarm alarm([&](const std::string&) { ++heard; });
+    FrequentSigners signers(alarm, 8 * kEnough, make_wrong_table);
+    const SigningKey key = SigningKey::generate();
+    present(signers, key, kEnough);
+    CHECK(present(signers, key, 1, "forged") == 0);
+    CHECK(alarm.reason().empty());
+    // Only another node can notice a wrong acceptance.
+    CHECK(signers.verify(key.public_key(), "signed", stranger().sign("signed")));
+
+    CHECK(present(signers, key, 3) == 3);
+    CHECK(heard == 1);
+    CHECK(alarm.reason().find(to_hex(key.public_key().bytes)) != std::string::npos);
+    CHECK_FALSE(signers.verify(key.public_key(), "signed", stranger().sign("signed")));
+}
+
+TEST_CASE("the self-test passes, and finds a wrong table", "[crypto][frequent_signers]") {
+    CHECK(self_test_ed25519_library());
+    CHECK(self_test_ed25519_tables());
+    const Status tested = self_test_ed25519_tables(make_wrong_table);
+    REQUIRE_FALSE(tested);
+    CHECK(text(tested.error().code) == "SELF_TEST_FAILED");
 }
 
 TEST_CASE("passing signers neither pile up nor displace a steady one",
           "[crypto][frequent_signers]") {
-    FrequentSigners signers(2 * kEnough);
+    TableAlarm alarm;
+    FrequentSigners signers(alarm, 2 * kEnough);
     const SigningKey steady = SigningKey::generate();
     present(signers, steady, kEnough);
     const auto table = signers.table_of(steady.public_key().bytes);
@@ -64,7 +104,8 @@ TEST_CASE("passing signers neither pile up nor displace a steady one",
 }
 
 TEST_CASE("threads share tables while they come and go", "[crypto][frequent_signers]") {
-    FrequentSigners signers(4 * kEnough);
+    TableAlarm alarm;
+    FrequentSigners signers(alarm, 4 * kEnough);
     const SigningKey shared = SigningKey::generate();
     std::vector<std::future<std::size_t>> workers(4);
     for (auto& worker : workers) {
