@@ -106,11 +106,15 @@ Verdict table_allows(const ReadView& view, const Context& context, const GrantLi
                                  fact("asset", code), fact("level", name_of(asset.level()))});
 }
 
+// Far beyond the depth of delegation. Only a forged snapshot has grants that rest on each other.
+constexpr std::size_t kChainLinksMax = 1'024;
+
 template <typename Load>
 std::vector<GrantLink> chain_of(std::string_view grant, const Load& load) {
     std::vector<GrantLink> chain;
     std::string id(grant);
     while (!id.empty()) {
+        SANQUAN_ASSERT(chain.size() < kChainLinksMax);
         chain.push_back({id, load(id)});
         id = chain.back().record.parent();
     }
@@ -190,7 +194,8 @@ EffectiveTerm term_within_parents(const ReadView& view, wire::GrantRecord record
     const wire::Right right = record.right();
     EffectiveTerm term{std::max(record.valid_from_ms(), record.granted_ms()),
                        record.valid_until_ms()};
-    while (record.right() == right) {
+    for (std::size_t links = 0; record.right() == right; ++links) {
+        SANQUAN_ASSERT(links < kChainLinksMax);
         term.until = std::min(term.until, record.valid_until_ms());
         if (record.revoked_ms() != 0) {
             term.until = std::min(term.until, record.revoked_ms());

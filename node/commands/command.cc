@@ -19,6 +19,7 @@ int exit_code_of(const Error& error, bool running) {
         {Code::kBlockInvalid, kExitDamaged},         {Code::kInvariantBreach, kExitDamaged},
         {Code::kAddressInUse, kExitAddress},         {Code::kDiverged, kExitDiverged},
         {Code::kRulesUnknown, kExitConfig},          {Code::kInternal, kExitInternal},
+        {Code::kSelfTestFailed, kExitInternal},      {Code::kSnapshotInvalid, kExitDamaged},
     };
     const auto found = kCodes.find(error.code);
     // A start without room needs what a node needs that ran out of it: room, and another start.

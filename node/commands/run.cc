@@ -15,16 +15,20 @@
 #include <thread>
 #include <utility>
 
-#include "ledger/crypto/key_store.h"
 #include "ledger/display/console_files.h"
+#include "ledger/store/file_check.h"
 #include "ledger/store/storage_faults.h"
 #include "node/base/log.h"
 #include "node/base/log_limiter.h"
+#include "node/base/node_key.h"
 #include "node/commands/command.h"
+#include "node/commands/late_address.h"
 #include "node/commands/live_config.h"
 #include "node/commands/service_manager.h"
 #include "node/gateway/gateway.h"
 #include "node/node.h"
+#include "node/scrub/state_rescue.h"
+#include "node/snapshot_guard.h"
 
 namespace sanquan::node {
 namespace {
@@ -42,7 +46,7 @@ Exit codes:
   3  configuration, genesis or keys: the message names the file
   4  data directory: missing, locked by a running node, another node's, or without its vote log
   5  damaged data: keep a copy, then fetch the blocks again from the other nodes
-  6  the address is in use, or this machine does not have it yet
+  6  the address is in use (one that the machine does not have yet is waited for)
   7  storage failed while running: free some disk space and restart
   8  started with a restart order that its state contradicts: keep the directory, ask the other operators
      (a node whose state diverges keeps running and reports it: `sanquan status`, /metrics, the log)
@@ -87,10 +91,7 @@ Result<std::unique_ptr<Gateway>> start_gateway(const NodeConfig& config, std::si
     gateway.host = config.client.listen.host;
     gateway.port = config.client.listen.port;
     SANQUAN_TRY_ASSIGN(gateway.certificate_pem, read_text(config.client.tls_certificate));
-    SANQUAN_TRY_ASSIGN(const auto passphrase,
-                       load_passphrase(config.keys.passphrase_file.string()));
-    SANQUAN_TRY_ASSIGN(const auto key, load_key(config.client.tls_key.string(), passphrase));
-    gateway.key_pem = key.plain_pem();
+    SANQUAN_TRY_ASSIGN(gateway.key, open_tls_key(config, config.client.tls_key));
     if (!config.client.client_ca.empty()) {
         SANQUAN_TRY_ASSIGN(gateway.client_ca_pem, read_text(config.client.client_ca));
     }
@@ -222,8 +223,12 @@ struct RunningNode {
 };
 
 Result<RunningNode> start_node(const NodeConfig& config, std::size_t connections, bool key_is_new) {
+    wait_for_addresses(config);
     RunningNode running;
-    SANQUAN_TRY_ASSIGN(running.node, Node::open(config, key_is_new));
+    SANQUAN_TRY(guard_against_snapshot([&]() -> Status {
+        SANQUAN_TRY_ASSIGN(running.node, Node::open(config, key_is_new));
+        return {};
+    }));
     SANQUAN_TRY(running.node->start());
     if (config.client.enabled) {
         SANQUAN_TRY_ASSIGN(running.gateway,
@@ -270,13 +275,16 @@ int run(const RunFlags& flags) {
         return refuse(status.error());
     }
     log_storage_faults(config->name);
+    if (config->scrub.megabytes_per_second > 0) {
+        allow_restart_for_repair();
+    }
     LiveConfig live(flags.config, std::move(*config));
     bool must_reopen = false;
     do {
         const std::size_t connections = reserve_descriptors(live.current().limits);
         auto running = start_node(live.current(), connections, flags.key_is_new);
         if (!running) {
-            return refuse(running.error());
+            return refuse(name_damaged_tables(live.current().data_dir, running.error()));
         }
         if (const auto failure = wait_for_end(signals, *running, live)) {
             return refuse(*failure, /*running=*/true);
