@@ -97,6 +97,8 @@ void HealthWatch::count_votes(const Vitals& vitals, Clock::time_point now) {
     for (const auto& [name, votes] : vitals.votes_heard) {
         if (std::exchange(peers_[name].votes_heard, votes) != votes) {
             heard.insert(name);
+            peers_[name].has_voted = true;
+            has_heard_votes_ = true;
         }
     }
     // Silence means nothing while the ledger is idle, or while this node fetches old blocks.
@@ -114,6 +116,7 @@ void HealthWatch::count_votes(const Vitals& vitals, Clock::time_point now) {
 void HealthWatch::on_connected(const std::string& node, bool displaces, Clock::time_point now) {
     const std::lock_guard lock(mutex_);
     Peer& peer = peers_[node];
+    peer.has_voted = false;
     if (!displaces || now - peer.displaced > kTwinMemory) {
         peer.displacements = 0;
     }
@@ -140,9 +143,13 @@ NodeHealth HealthWatch::judge(const Vitals& vitals, Clock::time_point now) const
         node.name = name;
         node.validator = vitals.validators.contains(name);
         node.connected = name == own.name || vitals.connected.contains(name);
+        // A node that was set up anew lacks this epoch's key, so it counts only once it has voted.
+        const bool is_in_doubt =
+            vitals.rekeyed.contains(name) && !peer.has_voted && has_heard_votes_;
         node.votes = name == own.name
                          ? health.votes
-                         : node.validator && node.connected && peer.looks_missed < kSilentLooks;
+                         : node.validator && node.connected && !is_in_doubt &&
+                               peer.looks_missed < kSilentLooks;
         node.duplicated =
             peer.displacements >= kTwinDisplacements && now - peer.displaced <= kTwinMemory;
         health.connected += node.validator && node.connected ? 1U : 0U;

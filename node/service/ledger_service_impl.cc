@@ -5,6 +5,7 @@
 #include "contracts/core/records.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/state_keys.h"
+#include "ledger/model/wire_keys.h"
 #include "ledger/store/storage_faults.h"
 #include "node/base/log.h"
 #include "node/base/outcome_unknown.h"
@@ -73,6 +74,11 @@ NodeStatus LedgerServiceImpl::status() const {
             "until its operator removes votes/HALTED (docs/operating/recover.md)";
     }
     status.abstaining = abstaining_text(consensus.replica);
+    if (const std::optional<Error> fault = parts_.runner.device_fault()) {
+        status.device_fault = text(fault->code);
+        status.abstaining = "the device of its vote key does not sign (" + status.device_fault +
+                            "); the node's log says more";
+    }
     return status;
 }
 
@@ -88,6 +94,10 @@ Vitals LedgerServiceImpl::vitals() const {
     for (const Validator& one : head->epochs->at(head->height().next()).validators.validators) {
         now.listed.insert(one.name);
         now.validators.insert(one.name);
+        const auto record = contracts::load<wire::NodeRecord>(*head->state, keys::node(one.name));
+        if (record && record->has_vote_key() && from_wire(record->vote_key()) != one.vote_key) {
+            now.rekeyed.insert(one.name);
+        }
         now.has_listed_key |= parts_.vote_key != nullptr && one.vote_key == *parts_.vote_key;
     }
     for (const PeerInfo& peer : parts_.network.connected()) {
@@ -102,6 +112,8 @@ Vitals LedgerServiceImpl::vitals() const {
 NodeHealth LedgerServiceImpl::health() const {
     NodeHealth verdict = watch_.judge(vitals(), HealthWatch::Clock::now());
     verdict.clock = parts_.wall_clock();
+    verdict.signature_tables = parts_.verifier.uses_tables();
+    verdict.table_alarm = parts_.verifier.table_alarm();
     return verdict;
 }
 

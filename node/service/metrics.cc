@@ -13,6 +13,7 @@
 #include <fstream>
 #include <memory>
 
+#include "ledger/store/check_report.h"
 #include "ledger/store/storage_faults.h"
 #include "node/service/ledger_service_impl.h"
 
@@ -91,6 +92,20 @@ void add_storage_faults(Sheet& sheet) {
     }
 }
 
+void add_data_check(Sheet& sheet) {
+    const CheckReport report = check_report();
+    sheet.gauge("sanquan_damaged_files", "Stored files that are damaged now.",
+                number(report.damaged.size()));
+    for (const auto& [file, reason] : report.damaged) {
+        sheet.gauge("sanquan_damaged_file", "1 for each damaged file.", 1, {{"file", file}});
+    }
+    sheet.counter("sanquan_repaired_files_total", "Damaged files that the node has repaired.",
+                  number(report.repaired));
+    sheet.gauge("sanquan_data_checked_seconds",
+                "When the background check last ended a pass; 0 if never, or if it is off.",
+                number(report.last_pass.value) / 1e3);
+}
+
 void add_full_check(Sheet& sheet, const FullCheck& check) {
     sheet.gauge("sanquan_whole_state_height",
                 "Height of the last state in which every invariant held.", number(check.height()));
@@ -99,6 +114,10 @@ void add_full_check(Sheet& sheet, const FullCheck& check) {
 }
 
 void add_health(Sheet& sheet, const NodeHealth& health) {
+    sheet.gauge("sanquan_signature_tables_in_use", "1 while frequent signers get Ed25519 tables.",
+                health.signature_tables ? 1 : 0);
+    sheet.gauge("sanquan_signature_table_alarm", "1 after a signature table was found wrong.",
+                health.table_alarm.empty() ? 0 : 1);
     sheet.gauge("sanquan_ready", "1 while /readyz answers 200.", health.is_ready() ? 1 : 0);
     sheet.gauge("sanquan_votes", "1 while this node votes.", health.votes ? 1 : 0);
     sheet.gauge("sanquan_validators", "Validators of this epoch.", number(health.validators));
@@ -147,6 +166,19 @@ void add_outcomes(Sheet& sheet, const OutcomeTally::Figures& figures) {
     }
 }
 
+void add_history(Sheet& sheet, const HistoryStatus& history) {
+    sheet.gauge("sanquan_history_first_height", "The first block that this node keeps.",
+                number(history.first.value));
+    sheet.gauge("sanquan_history_archive", "1 while this node keeps every block for the others.",
+                history.is_archive ? 1 : 0);
+    sheet.gauge("sanquan_history_unconfirmed_blocks",
+                "Old blocks that stay because no archive node has confirmed them.",
+                number(history.unconfirmed));
+    sheet.gauge("sanquan_history_problem",
+                "1 while this node cannot prune, or cannot be the archive that it should be.",
+                history.problem.empty() ? 0 : 1);
+}
+
 // An unreadable certificate counts as expired, so that it raises the same alert.
 void add_certificate(Sheet& sheet, const char* port, const std::filesystem::path& file) {
     const std::unique_ptr<BIO, decltype(&BIO_free)> source(BIO_new_file(file.c_str(), "re"),
@@ -189,13 +221,28 @@ void add_machine(Sheet& sheet, const NodeConfig& config, TimeMs started) {
     }
 }
 
+void add_execution(Sheet& sheet, const Executor::Counters& executor) {
+    sheet.counter("sanquan_blocks_executed_total", "Blocks executed, final or not.",
+                  number(executor.executed));
+    sheet.counter("sanquan_transactions_total", "Transactions executed.",
+                  number(executor.transactions));
+    sheet.counter("sanquan_operations_total", "Operations executed.", number(executor.operations));
+    sheet.counter("sanquan_invariant_alarms_total", "Invariant breaches that were rolled back.",
+                  number(executor.alarms));
+    sheet.counter("sanquan_check_seconds_total", "Processor time spent validating blocks.",
+                  number(executor.check_us) / 1e6);
+    sheet.counter("sanquan_execute_seconds_total", "Processor time spent executing blocks.",
+                  number(executor.execute_us) / 1e6);
+    sheet.counter("sanquan_commit_seconds_total", "Time spent making blocks durable.",
+                  number(executor.commit_us) / 1e6);
+}
+
 }  // namespace
 
 std::string LedgerServiceImpl::metrics() const {
     const NodeStatus now = status();
     const EffectsRunner::Snapshot consensus = parts_.runner.snapshot();
     const VerdictMemory::Counters verdicts = parts_.verifier.counters();
-    const Executor::Counters& executor = parts_.executor.counters();
     Sheet sheet;
     sheet.gauge("sanquan_info", "Constant 1, with the build and role.", 1,
                 {{"build", now.build}, {"role", now.role}, {"node", now.name}});
@@ -212,6 +259,8 @@ std::string LedgerServiceImpl::metrics() const {
                 consensus.replica.timeout_ticks);
     sheet.gauge("sanquan_abstaining", "1 while the node may not vote after a lost vote log.",
                 consensus.replica.abstaining ? 1 : 0);
+    sheet.gauge("sanquan_vote_device_failing", "1 while the vote key's device does not sign.",
+                now.device_fault.empty() ? 0 : 1);
     sheet.gauge("sanquan_halted", "1 after proof of more faulty validators than tolerated.",
                 now.halted.empty() ? 0 : 1);
     sheet.gauge("sanquan_diverged",
@@ -238,23 +287,13 @@ std::string LedgerServiceImpl::metrics() const {
                   number(verdicts.misses), {{"answered", "computed"}});
     sheet.counter("sanquan_signature_checks_total", "Signature checks done.", number(verdicts.hits),
                   {{"answered", "remembered"}});
-    sheet.counter("sanquan_blocks_executed_total", "Blocks executed, final or not.",
-                  number(executor.executed));
-    sheet.counter("sanquan_transactions_total", "Transactions executed.",
-                  number(executor.transactions));
-    sheet.counter("sanquan_operations_total", "Operations executed.", number(executor.operations));
-    sheet.counter("sanquan_invariant_alarms_total", "Invariant breaches that were rolled back.",
-                  number(executor.alarms));
-    sheet.counter("sanquan_check_seconds_total", "Processor time spent validating blocks.",
-                  number(executor.check_us) / 1e6);
-    sheet.counter("sanquan_execute_seconds_total", "Processor time spent executing blocks.",
-                  number(executor.execute_us) / 1e6);
-    sheet.counter("sanquan_commit_seconds_total", "Time spent making blocks durable.",
-                  number(executor.commit_us) / 1e6);
+    add_execution(sheet, parts_.executor.counters());
     if (parts_.full_check != nullptr) {
         add_full_check(sheet, *parts_.full_check);
     }
     add_storage_faults(sheet);
+    add_data_check(sheet);
+    add_history(sheet, history());
     add_network(sheet, parts_.network.counters());
     add_state(sheet, parts_.state.figures());
     sheet.gauge("sanquan_vote_log_bytes", "Vote log on disk.", number(consensus.vote_log_bytes));

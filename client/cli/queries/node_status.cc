@@ -25,6 +25,7 @@ void read_health(const json::object& body, TimeMs asked, NodeState& state) {
     const json::object& health = member_object(body, "health");
     state.readiness = member_text(health, "state");
     state.wrong_vote_key = is_set(health, "wrong_vote_key");
+    state.table_alarm = visible(member_text(health, "table_alarm"));
     state.votes_needed = member_number(health, "needed");
     state.blocks_behind = member_number(health, "blocks_behind");
     state.quiet_ms = member_number(health, "quiet_ms");
@@ -39,6 +40,13 @@ void read_health(const json::object& body, TimeMs asked, NodeState& state) {
                                   is_set(node, "connected"), is_set(node, "votes"),
                                   is_set(node, "duplicated")});
         }
+    }
+    const json::object& check = member_object(body, "data_check");
+    state.checks_data = is_set(check, "enabled");
+    state.last_pass_ms = member_number(check, "last_pass_ms");
+    for (const json::object& one : member_objects(check, "damaged")) {
+        state.damaged_files.push_back(
+            {visible(member_text(one, "file")), visible(member_text(one, "reason"))});
     }
     for (const auto& fault : member_object(body, "storage_faults")) {
         state.damaged_stores.push_back(visible(fault.key()));
@@ -73,6 +81,12 @@ NodeState ask(const client::NodeAddress& node, std::chrono::milliseconds timeout
     state.answered = true;
     read_health(*body, asked, state);
     state.name = visible(member_text(*body, "name"));
+    const json::object& history = member_object(*body, "history");
+    state.first_height = member_number(history, "first_height");
+    state.keep_hours = member_number(history, "keep_hours");
+    state.unconfirmed_blocks = member_number(history, "unconfirmed_blocks");
+    state.is_archive = is_set(history, "archive");
+    state.history_problem = visible(member_text(history, "problem"));
     state.epoch = member_number(*body, "epoch");
     state.role = member_text(*body, "role");
     state.build = member_text(*body, "build");
@@ -91,6 +105,7 @@ NodeState ask(const client::NodeAddress& node, std::chrono::milliseconds timeout
     state.divergence = member_text(*body, "divergence");
     state.halted = member_text(*body, "halted");
     state.abstaining = member_text(*body, "abstaining");
+    state.device_fault = member_text(*body, "device_fault");
     return state;
 }
 

@@ -21,6 +21,11 @@ struct SeenNode {
     bool duplicated = false;  // two processes seem to use its key
 };
 
+struct DamagedFile {
+    std::string file;
+    std::string reason;  // why the node cannot repair it; empty while it tries
+};
+
 struct ClockReading {
     std::int64_t ahead_ms = 0;  // of this machine's clock
     std::int64_t error_ms = 0;  // half the time that the answer took
@@ -53,6 +58,13 @@ struct NodeState {
     // The first release reports none of these.
     std::string readiness;  // as /readyz says
     bool wrong_vote_key = false;
+    std::string device_fault;        // the code with which its vote key's device fails
+    std::string table_alarm;         // how one of its signature tables was found wrong
+    std::uint64_t first_height = 0;  // of the blocks that it keeps
+    std::uint64_t keep_hours = 0;
+    std::uint64_t unconfirmed_blocks = 0;
+    bool is_archive = false;
+    std::string history_problem;  // why it cannot prune, or be an archive
     std::uint64_t votes_needed = 0;
     std::uint64_t blocks_behind = 0;
     std::uint64_t quiet_ms = 0;
@@ -60,6 +72,9 @@ struct NodeState {
     std::optional<ClockReading> clock;
     std::vector<SeenNode> seen;
     std::vector<std::string> damaged_stores;
+    bool checks_data = false;        // in the background
+    std::uint64_t last_pass_ms = 0;  // of that check; 0 before the first
+    std::vector<DamagedFile> damaged_files;
     std::vector<std::string> accused;  // validators against which it holds evidence
 
     [[nodiscard]] bool is_starting() const { return !readiness.empty() && uptime_ms < 3'000; }
