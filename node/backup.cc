@@ -2,7 +2,10 @@
 
 #include <cstdint>
 #include <system_error>
+#include <thread>
 
+#include "ledger/store/file_check.h"
+#include "ledger/store/state_trim.h"
 #include "node/node.h"
 #include "node/store_copy.h"
 #include "node/verify_data.h"
@@ -54,12 +57,28 @@ Status remove_unfinished_copy(const fs::path& target) {
     return error ? fail(Code::kIo, target.string() + ": " + error.message()) : Status();
 }
 
+// The error names the file as it is called in the source, which is where the damage lies.
+Status check_copied_files(const fs::path& copy) {
+    for (const std::string_view folder : {kStateFolder, kBlocksFolder}) {
+        SANQUAN_TRY_ASSIGN(const auto files, list_stored_files(copy, folder));
+        for (const StoredFile& file : files) {
+            Status status = check_stored_file(copy, file, unpaced);
+            if (!status && status.error().code == Code::kCorrupt) {
+                status.error().context.erase(0, copy.native().size() + 1);
+            }
+            SANQUAN_TRY(status);
+        }
+    }
+    return {};
+}
+
 Result<Height> fill_and_install(const fs::path& target, const FillDirectory& fill,
                                 const BackupOptions& options) {
     Env& env = posix_env();
     const fs::path copy = target / kUnfinishedFolder / "data";
     options.on_step("copying blocks and state to " + target.string());
     SANQUAN_TRY_ASSIGN(const Height height, fill(copy));
+    SANQUAN_TRY(check_copied_files(copy));
     if (options.verify) {
         options.on_step("verifying the copy up to block " + std::to_string(height.value));
         SANQUAN_TRY_ASSIGN(const DataReport report,
@@ -69,7 +88,8 @@ Result<Height> fill_and_install(const fs::path& target, const FillDirectory& fil
         }
         if (report.began_at != Height{}) {
             options.on_step(
-                "warning: this copy begins with a snapshot, so it lacks the history up to block " +
+                "warning: this copy begins with a snapshot or is pruned, so it lacks the history "
+                "up to block " +
                 std::to_string(report.began_at.value) +
                 "; an archive needs a copy of a node that has executed every block");
         }
@@ -97,6 +117,21 @@ Result<Height> write_directory(const fs::path& target, const char* remedy,
     return height;
 }
 
+// A node that prunes holds the lock for moments only.
+Result<std::unique_ptr<FileLock>> pause_pruning(const NodeConfig& config) {
+    constexpr int kAttempts = 300;
+    if (config.history.keep_hours == 0) {
+        return nullptr;
+    }
+    for (int attempt = 1;; ++attempt) {
+        auto lock = hold_segments(posix_env(), config.data_dir / "state");
+        if (lock || lock.error().code != Code::kDirectoryLocked || attempt == kAttempts) {
+            return lock;
+        }
+        std::this_thread::sleep_for(std::chrono::milliseconds(100));
+    }
+}
+
 }  // namespace
 
 Result<Height> make_backup(const NodeConfig& config, const fs::path& backup,
@@ -104,6 +139,7 @@ Result<Height> make_backup(const NodeConfig& config, const fs::path& backup,
     SANQUAN_TRY(
         check_copy_source(config, config.data_dir, "check data_dir, and that the node has run"));
     const auto fill = [&](const fs::path& copy) -> Result<Height> {
+        SANQUAN_TRY_ASSIGN(const auto paused, pause_pruning(config));
         SANQUAN_TRY_ASSIGN(const Height height, copy_stores(config.data_dir, copy));
         // ORDER: after the blocks, because the file says whether they need later rules.
         SANQUAN_TRY_ASSIGN(

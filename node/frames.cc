@@ -2,6 +2,7 @@
 #include "node/base/log.h"
 #include "node/net/peer_message.h"
 #include "node/node.h"
+#include "node/scrub/scrubber.h"
 
 namespace sanquan::node {
 
@@ -78,7 +79,9 @@ bool Node::on_frame(const PeerInfo& peer, Bytes body) {
             return true;
         }
         if (auto* range = std::get_if<RangeMessage>(&*message)) {
-            runner_->input().on_range(peer, std::move(*range), bytes);
+            if (scrubber_ == nullptr || !scrubber_->source().take(peer, *range)) {
+                runner_->input().on_range(peer, std::move(*range), bytes);
+            }
             return true;
         }
     }

@@ -35,21 +35,36 @@ Status copy_unless_removed(Env& env, const fs::path& from, const fs::path& to) {
     }
 }
 
+bool is_table_file(std::string_view name) { return name.ends_with(".ldb"); }
+
+using CopyFile = Status (*)(Env&, const fs::path&, const fs::path&);
+
+Status link_if_table(Env& env, const fs::path& from, const fs::path& to) {
+    if (!is_table_file(from.native())) {
+        return copy_unless_removed(env, from, to);
+    }
+    std::error_code error;
+    fs::create_hard_link(from, to, error);
+    return error && error != std::errc::no_such_file_or_directory
+               ? fail(Code::kIo, to.string() + ": " + error.message())
+               : Status();
+}
+
 Status copy_missing_files(Env& env, const fs::path& from, const fs::path& to,
-                          bool (*is_wanted)(std::string_view)) {
+                          bool (*is_wanted)(std::string_view),
+                          CopyFile copy = copy_unless_removed) {
     SANQUAN_TRY(env.make_directory(to));
     SANQUAN_TRY_ASSIGN(const auto names, env.list(from));
     for (const std::string& name : names) {
         SANQUAN_TRY_ASSIGN(const bool is_copied, is_present(env, to / name));
         if (is_wanted(name) && !is_copied) {
-            SANQUAN_TRY(copy_unless_removed(env, from / name, to / name));
+            SANQUAN_TRY(copy(env, from / name, to / name));
         }
     }
     return env.sync_directory(to);
 }
 
 bool is_log_file(std::string_view name) { return name.ends_with(".log"); }
-bool is_table_file(std::string_view name) { return name.ends_with(".ldb"); }
 bool is_checkpoint_file(std::string_view name) { return name.ends_with(".ckpt"); }
 
 // Not the witnesses: they may confirm more than the copy of their log holds.
@@ -77,12 +92,13 @@ Status keep_finished_tables(Env& env, const fs::path& from, const fs::path& to) 
     return {};
 }
 
-Status copy_database(Env& env, const fs::path& from, const fs::path& to) {
+Status copy_database(Env& env, const fs::path& from, const fs::path& to,
+                     CopyFile copy = copy_unless_removed) {
     SANQUAN_TRY(env.make_directory(to));
     for (int round = 0; round < kCopyRoundsMax; ++round) {
         SANQUAN_TRY_ASSIGN(const auto before, load_manifest_stamp(env, from));
         SANQUAN_TRY(keep_finished_tables(env, from, to));
-        SANQUAN_TRY(copy_missing_files(env, from, to, is_database_file));
+        SANQUAN_TRY(copy_missing_files(env, from, to, is_database_file, copy));
         SANQUAN_TRY_ASSIGN(const auto after, load_manifest_stamp(env, from));
         if (before == after) {
             return {};
@@ -94,6 +110,10 @@ Status copy_database(Env& env, const fs::path& from, const fs::path& to) {
 }
 
 }  // namespace
+
+Status link_database(const fs::path& from, const fs::path& to) {
+    return copy_database(posix_env(), from, to, link_if_table);
+}
 
 Result<Height> copy_stores(const fs::path& from, const fs::path& to) {
     Env& env = posix_env();

@@ -14,4 +14,7 @@ namespace sanquan::node {
 // had reported before the call. kNotFound, kCorrupt, kIo.
 Result<Height> copy_stores(const std::filesystem::path& from, const std::filesystem::path& to);
 
+// The same for one LevelDB database, whose tables become hard links and take no room. Errors as above.
+Status link_database(const std::filesystem::path& from, const std::filesystem::path& to);
+
 }  // namespace sanquan::node

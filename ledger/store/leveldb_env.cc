@@ -91,11 +91,11 @@ class DatabaseEnv final : public leveldb::EnvWrapper {
     }
 
     // LevelDB may reuse the number of a file that a crash left behind, and truncates that file. In a shadow directory
-    // (node/base/shadow_directory.h) the file behind the link must not change.
+    // (node/base/shadow_directory.h) and in a linked copy (node/store_copy.h), the file behind the link must not change.
     leveldb::Status NewWritableFile(const std::string& path,
                                     leveldb::WritableFile** file) override {
         std::error_code error;
-        if (std::filesystem::is_symlink(path, error) && !std::filesystem::remove(path, error)) {
+        if (!std::filesystem::remove(path, error) && error) {
             return leveldb::Status::IOError(path, error.message());
         }
         return is_leveldb_log(path) ? begin_log(path, file) : target()->NewWritableFile(path, file);

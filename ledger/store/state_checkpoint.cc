@@ -160,6 +160,25 @@ Status restore_block(ByteView items, StateBase& base) {
     return {};
 }
 
+template <typename Use>
+Result<LoadedCheckpoint> take_blocks(FrontToBack& reader, const Use& use) {
+    for (;;) {
+        SANQUAN_TRY_ASSIGN(const Bytes sizes, reader.take(8));
+        const std::uint32_t bytes = load_u32(sizes);
+        if (bytes > kBlockBytesMax) {
+            return damaged("a block is too long");
+        }
+        SANQUAN_TRY_ASSIGN(const Bytes items, reader.take(bytes == 0 ? 8 : bytes));
+        if (crc32c(items) != load_u32(ByteView(sizes).substr(4))) {
+            return damaged("a block does not match its checksum");
+        }
+        if (bytes == 0) {
+            return LoadedCheckpoint{load_u64(items)};
+        }
+        SANQUAN_TRY(use(items));
+    }
+}
+
 }  // namespace
 
 Result<std::unique_ptr<CheckpointWriter>> CheckpointWriter::begin(Env& env, std::string directory,
@@ -269,21 +288,14 @@ Result<LoadedCheckpoint> load_checkpoint(Env& env, const std::string& path, Stat
     SANQUAN_TRY_ASSIGN(const std::uint64_t size, env.file_size(path));
     SANQUAN_TRY_ASSIGN(Front front, take_front(reader, size));
     base.restore(front.tip, std::move(front.twigs));
-    for (;;) {
-        SANQUAN_TRY_ASSIGN(const Bytes sizes, reader.take(8));
-        const std::uint32_t bytes = load_u32(sizes);
-        if (bytes > kBlockBytesMax) {
-            return damaged("a block is too long");
-        }
-        SANQUAN_TRY_ASSIGN(const Bytes items, reader.take(bytes == 0 ? 8 : bytes));
-        if (crc32c(items) != load_u32(ByteView(sizes).substr(4))) {
-            return damaged("a block does not match its checksum");
-        }
-        if (bytes == 0) {
-            return LoadedCheckpoint{load_u64(items)};
-        }
-        SANQUAN_TRY(restore_block(items, base));
-    }
+    return take_blocks(reader, [&](ByteView items) { return restore_block(items, base); });
+}
+
+Status check_checkpoint(const RandomFile& file, std::uint64_t size) {
+    FrontToBack reader(file);
+    SANQUAN_TRY(take_front(reader, size));
+    SANQUAN_TRY(take_blocks(reader, [](ByteView) { return Status(); }));
+    return {};
 }
 
 Result<std::uint64_t> checkpoint_needs_from(Env& env, const std::string& path) {

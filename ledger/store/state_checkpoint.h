@@ -69,6 +69,9 @@ struct LoadedCheckpoint {
 // Puts the checkpoint into a fresh base; kCorrupt, kUnsupported, kIo.
 Result<LoadedCheckpoint> load_checkpoint(Env& env, const std::string& path, StateBase& base);
 
+// Reads the whole file against its checksums; errors as above.
+Status check_checkpoint(const RandomFile& file, std::uint64_t size);
+
 // Offset of the first log byte that a start from this checkpoint needs; errors as above.
 Result<std::uint64_t> checkpoint_needs_from(Env& env, const std::string& path);
 

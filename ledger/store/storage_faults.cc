@@ -48,6 +48,11 @@ std::map<std::string, std::uint64_t> storage_faults() {
     return fault_book().counts;
 }
 
+void forget_storage_faults(const std::string& folder) {
+    const std::lock_guard lock(fault_book().mutex);
+    fault_book().counts.erase(folder.substr(folder.rfind('/') + 1));
+}
+
 void listen_for_storage_faults(FaultListener listener) {
     const std::lock_guard lock(fault_book().mutex);
     fault_book().listener = std::move(listener);

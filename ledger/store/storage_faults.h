@@ -20,6 +20,9 @@ void note_state_damage(const Error& error);
 // The faults so far, by the name of the store's folder.
 std::map<std::string, std::uint64_t> storage_faults();
 
+// After a repair, the store in `folder` starts again from none.
+void forget_storage_faults(const std::string& folder);
+
 // Sets the one listener. Its calls never overlap, and it must not use a store.
 using FaultListener = std::function<void(const std::string& store, const Error& error)>;
 void listen_for_storage_faults(FaultListener listener);

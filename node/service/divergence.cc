@@ -1,12 +1,10 @@
 #include "node/service/divergence.h"
 
-#include "contracts/apply_block.h"
-#include "contracts/governance/restart.h"
 #include "ledger/base/limits.h"
 #include "ledger/crypto/digest.h"
 #include "ledger/model/block.h"
-#include "ledger/model/transaction.h"
 #include "node/base/log.h"
+#include "node/service/execute_again.h"
 #include "node/service/past_view.h"
 
 namespace sanquan::node {
@@ -33,20 +31,9 @@ Result<WritesMessage> writes_of(const Chain& chain, const BlockStore& blocks,
     }
     SANQUAN_TRY_ASSIGN(Bytes raw, blocks.block(height));
     SANQUAN_TRY_ASSIGN(const Block block, decode_block(std::move(raw), chain));
-    std::vector<Transaction> transactions;
-    for (const Bytes& bytes : block.transactions) {
-        SANQUAN_TRY_ASSIGN(auto transaction, decode_transaction(bytes, chain));
-        transactions.push_back(std::move(transaction));
-    }
-    std::vector<const Transaction*> pointers;
-    pointers.reserve(transactions.size());
-    for (const Transaction& transaction : transactions) {
-        pointers.push_back(&transaction);
-    }
     SANQUAN_TRY_ASSIGN(const auto before,
                        PastView::open(state.snapshot(), Height{height.value - 1}));
-    const auto result = contracts::apply_block(
-        contracts::context_of(*before, chain, block.header, pointers), pointers, *before);
+    SANQUAN_TRY_ASSIGN(const auto result, execute_again(chain, block, *before));
     if (const Status status = before->failure(); !status) {
         return fail(status.error().code,
                     "block " + std::to_string(height.value) + ": " + status.error().context);

@@ -109,6 +109,16 @@ tests:
             exp_annotations: {summary: "a rolled back a breach of an invariant"}
   - interval: 1m
     input_series:
+      - {series: 'sanquan_signature_table_alarm{job="sanquan",instance="a"}', values: 0+0x20 1+0x20}
+    alert_rule_test:
+      - {alertname: SanquanSignatureTableWrong, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanSignatureTableWrong
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: sanquan, severity: critical, instance: a}
+            exp_annotations: {summary: "a found one of its signature tables wrong"}
+  - interval: 1m
+    input_series:
       - {series: 'sanquan_storage_faults_total{job="sanquan",instance="a",store="blocks"}', values: 0+0x20 1+0x20}
     alert_rule_test:
       - {alertname: SanquanStorageFault, eval_time: 20m, exp_alerts: []}
@@ -146,7 +156,7 @@ tests:
         eval_time: 30m
         exp_alerts:
           - exp_labels: {job: sanquan, severity: warning, instance: a, port: client}
-            exp_annotations: {summary: "The client certificate of a has less than 30 days left"}
+            exp_annotations: {summary: "The client certificate of a has less than 30 days left; run sanquan node renew-certificate on its machine"}
   - interval: 1m
     input_series:
       - {series: 'sanquan_clock_skew_ms{job="sanquan",instance="a"}', values: 250+0x20 251+0x20}
@@ -169,3 +179,32 @@ tests:
         exp_alerts:
           - exp_labels: {job: sanquan, severity: warning, instance: a}
             exp_annotations: {summary: "Clients of a wait over 2.5 s for finality"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_vote_device_failing{job="sanquan",instance="a"}', values: 0+0x20 1+0x20}
+    alert_rule_test:
+      - {alertname: SanquanVoteDeviceFailing, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanVoteDeviceFailing
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: sanquan, severity: critical, instance: a}
+            exp_annotations: {summary: "a abstains, because the device of its vote key does not sign; run sanquan doctor"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_damaged_file{job="sanquan",instance="a",file="blocks/000045.ldb"}', values: _x10 1+0x5 stale}
+      - {series: 'sanquan_data_checked_seconds{job="sanquan",instance="a"}', values: 0+0x30}
+      - {series: 'sanquan_repaired_files_total{job="sanquan",instance="a"}', values: 0+0x15 1+0x15}
+    alert_rule_test:
+      - {alertname: SanquanFileDamaged, eval_time: 5m, exp_alerts: []}
+      - alertname: SanquanFileDamaged
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {job: sanquan, severity: critical, instance: a, file: blocks/000045.ldb}
+            exp_annotations: {summary: "a has the damaged file blocks/000045.ldb"}
+      - {alertname: SanquanDataUnchecked, eval_time: 20m, exp_alerts: []}
+      - {alertname: SanquanFileRepaired, eval_time: 12m, exp_alerts: []}
+      - alertname: SanquanFileRepaired
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: sanquan, severity: warning, instance: a}
+            exp_annotations: {summary: "a repaired a damaged file; check its disk"}

@@ -28,6 +28,7 @@ class Victim:
 
     def __init__(self, network):
         self.network, self.node, self.read = network, network.validators[0], Reader(network)
+        self.node.append("[scrub]\nmegabytes_per_second = 0\n")  # scrub_cases.py tests the repairs
         self.data, self.copy = self.node.data.resolve(), network.directory / "copy"
         self.env = {"LD_PRELOAD": str(network.bin_dir.resolve() / "libfaulty_disk.so"),
                     "ASAN_OPTIONS": "verify_asan_link_order=0",

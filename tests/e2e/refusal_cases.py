@@ -180,6 +180,7 @@ def wrong_network(bin_dir):
 def torn_and_flipped(bin_dir):
     """Truncated and flipped files: verify-data names the file, the node refuses or cuts an unconfirmed tail only."""
     with Network(bin_dir) as network:
+        network.validators[0].append("[scrub]\nmegabytes_per_second = 0\n")  # scrub_cases.py tests the repairs
         network.start()
         network.agreed(max(heights_of(network.submit(30, wait="sealed"))))
         for node in network.nodes:

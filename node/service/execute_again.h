@@ -1,0 +1,13 @@
+// Executes a finalized block once more, outside the executor.
+#pragma once
+
+#include "contracts/apply_block.h"
+#include "ledger/model/block.h"
+
+namespace sanquan::node {
+
+// `before` is the state after its parent. Fails only if a transaction cannot be decoded.
+Result<contracts::BlockResult> execute_again(const Chain& chain, const Block& block,
+                                             const ReadView& before);
+
+}  // namespace sanquan::node

@@ -1,0 +1,202 @@
+"""The background check finds zeroed sectors in stored files, and the node repairs them without anybody asking."""
+
+import json
+import os
+import pathlib
+import shutil
+import subprocess
+from typing import Any
+
+from network import Network, Node, expect, heights_of, on_ledger, wait_for
+
+DAMAGED = 5  # the exit code of node/commands/command.h
+SECTOR = 4096
+
+
+def zero_sector(file: pathlib.Path, sector: int) -> None:
+    expect(f"{file} has a sector {sector}", file.stat().st_size >= (sector + 1) * SECTOR)
+    subprocess.run(["dd", "if=/dev/zero", f"of={file}", f"bs={SECTOR}", f"seek={sector}", "count=1", "conv=notrunc"],
+                   check=True, capture_output=True)
+
+
+def zero_end(file: pathlib.Path) -> None:
+    """Without its footer, nothing of a table can be read."""
+    with open(file, "r+b") as opened:
+        opened.seek(-48, os.SEEK_END)
+        opened.write(bytes(48))
+
+
+def largest(node: Node, pattern: str) -> pathlib.Path:
+    return pathlib.Path(max(node.data.glob(pattern), key=lambda file: file.stat().st_size))
+
+
+def name_of(node: Node, file: pathlib.Path) -> str:
+    return str(file.relative_to(node.data))
+
+
+def data_check(node: Node) -> Any:
+    return (node.status() or {}).get("data_check")
+
+
+def restart(network: Network, node: Node) -> None:
+    """A start also moves the records of each database's log into a table."""
+    node.stop()
+    network.start([node])
+
+
+def repairs(network: Network, node: Node, *files: pathlib.Path) -> None:
+    """Starts the stopped node, which must find the files and repair them."""
+    node.log_file.unlink()
+    node.start()
+    for file in files:
+        wait_for(lambda file=file: f"{file} is repaired\n{node.log()[-3000:]}",
+                 lambda file=file: f"file_repaired file={name_of(node, file)}" in node.log() or not node.running(), 90)
+        expect(f"the node runs\n{node.log()[-3000:]}", node.running())
+        expect(f"the log names {file}", f"file_damaged file={name_of(node, file)}" in node.log())
+    status = network.answers(node)
+    expect(f"no damage is left: {status}", not status["data_check"]["damaged"] and not status["storage_faults"])
+
+
+def verifies(node: Node) -> None:
+    expect(f"{node.name} stops", node.stop() == 0)
+    code, output = node.verify_data()
+    expect(f"every byte is right: {output}", code == 0)
+
+
+def check_tools_name(network: Network, node: Node, table: pathlib.Path) -> None:
+    code, output = node.verify_data()
+    expect(f"verify-data names the table: {output}", code == DAMAGED and str(table) in output)
+    for flags in ([], ["--no-verify"]):
+        done = subprocess.run([node.program, "backup", "--config", node.config_file, "--to", network.directory / "backup", *flags],
+                              capture_output=True, text=True, check=False, timeout=120)
+        expect(f"backup {flags} names the table: {done.stderr}", done.returncode == DAMAGED and name_of(node, table) in done.stderr)
+
+
+def check_alone(network: Network, node: Node, table: pathlib.Path) -> None:
+    """With no peer, the node keeps the table as it is, and everything names it."""
+    name, before = name_of(node, table), table.read_bytes()
+    network.start([node])
+    wait_for(lambda: f"it gives up for now\n{node.log()[-2000:]}",
+             lambda: any("no peer" in one["reason"] and one["file"] == name for one in data_check(node)["damaged"]))
+    status = network.cli("status", check=False)
+    row = next(line for line in status.stdout.splitlines() if line.startswith(node.name))
+    expect(f"status: {status.stdout}", status.returncode == 1 and "damaged" in row and name in status.stdout)
+    findings = json.loads(network.cli("--json", "doctor", check=False).stdout)["findings"]
+    expect(f"doctor: {findings}", any(name in one["en"] and name in one["zh"] and "sanquan-node restore" in one["action_en"] for one in findings))
+    expect("the metric names it", node.metric(f'sanquan_damaged_file{{file="{name}"}}') == 1)
+    node.kill()
+    expect("the damage is known at once after a crash", (network.start([node]), data_check(node)["damaged"])[1])
+    expect("the table is kept", table.read_bytes() == before)
+
+
+def check_state_log(network: Network, node: Node) -> None:
+    """A start must replay these records, so the repair comes before it."""
+    log = largest(node, "state/*.log")
+    before = log.read_bytes()
+    for sector in (0, len(before) // SECTOR // 2):
+        zero_sector(log, sector)
+    repairs(network, node, log)
+    expect("the log has its old bytes", log.read_bytes().startswith(before))
+
+
+def zeroed_sectors(bin_dir: str) -> None:
+    """An audit node repairs blocks from its peer, and its state log and index by itself."""
+    with Network(bin_dir, validators=1, kind="demo") as network:
+        peer, node = network.validators[0], network.audits[0]
+        network.start()
+        told = network.submit(2_500, connections=8)
+        network.agreed(max(heights_of(told)))
+        wait_for("the index holds the payments", lambda: node.ask("/v1/journal?kind=issue&limit=1"))
+        restart(network, node)
+        for one in network.nodes:
+            one.stop()
+        table = largest(node, "blocks/*.ldb")
+        zero_sector(table, 100)
+        zero_sector(table, 3)
+        check_tools_name(network, node, table)
+        check_alone(network, node, table)
+        network.start([peer])
+        wait_for(lambda: f"the peer helps\n{node.log()[-3000:]}", lambda: "file_repaired" in node.log(), 60)
+        network.agreed(max(heights_of(network.submit(1))))
+        wait_for("a pass ends", lambda: int(data_check(node)["last_pass_ms"]) > 0)
+        expect("status tells when", "checked in full at" in network.cli("status").stdout)
+        verifies(node)
+        check_state_log(network, node)
+        verifies(node)
+
+
+def check_every_part(network: Network, node: Node) -> None:
+    """Each round hits all kinds of record in the table: blocks, certificates, digests, history, receipts and indexes."""
+    pristine = node.folder / "pristine"
+    shutil.copytree(node.data, pristine)
+    table = largest(node, "blocks/*.ldb")
+    sectors = table.stat().st_size // SECTOR
+    for chosen in (range(sectors // 5, sectors - 4), range(sectors // 5, sectors - 4, 3), [sectors - 2], [sectors - 1]):
+        shutil.rmtree(node.data)
+        shutil.copytree(pristine, node.data)
+        for sector in chosen:
+            zero_sector(table, sector)
+        print(f"  sectors {chosen}", flush=True)
+        repairs(network, node, table)
+        network.agreed(max(heights_of(network.submit(1, node=node))))
+        verifies(node)
+
+
+def check_running_state(network: Network, node: Node) -> None:
+    """Old records lie before a checkpoint. Current values are lost with them, unless the check is quicker than a reader."""
+    for is_read in (False, True):
+        log = min(node.data.glob("state/*.log"))
+        before = log.read_bytes()
+        node.log_file.unlink()
+        network.start([node])
+        for sector in range(1, 12):
+            zero_sector(log, sector)
+        if is_read:
+            node.ask("/v1/organisations")
+        wait_for(lambda: f"the log is repaired\n{node.log()[-3000:]}", lambda: "file_repaired" in node.log())
+        expect("the log has its old bytes", log.read_bytes() == before)
+        network.answers(node)
+        network.agreed(max(heights_of(network.submit(1, node=node))))
+        verifies(node)
+
+
+def check_compaction(network: Network, node: Node) -> None:
+    """LevelDB compacts four young tables, and refuses all writes once it meets the damage."""
+    while len(list(node.data.glob("blocks/*.ldb"))) != 3:
+        network.start([node])
+        network.submit(300, node=node)
+        node.stop()
+    table = largest(node, "blocks/*.ldb")
+    zero_sector(table, table.stat().st_size // SECTOR // 2)
+    load = network.load(50, node=network.validators[1])
+    repairs(network, node, table)
+    network.agreed(max(heights_of(load.finish())))
+    verifies(node)
+
+
+def zeroed_everywhere(bin_dir: str) -> None:
+    """A validator repairs every kind of file, votes again each time, and loses nothing."""
+    with Network(bin_dir, kind="demo") as network:
+        node = network.validators[0]
+        node.append("[history]\nstate_file_bytes = 262144\n")
+        network.start(network.validators)
+        told = network.submit(1_500, node=node) + network.submit(60, connections=1, node=node)
+        network.agreed()
+        restart(network, node)
+        network.agreed(max(heights_of(network.submit(3, connections=1))))
+        node.stop()
+        check_every_part(network, node)
+        check_running_state(network, node)
+        check_compaction(network, node)
+        files = [largest(node, pattern) for pattern in ("state/*.ckpt", "state/tombstones/*.ldb", "index/*.ldb")
+                 if any(node.data.glob(pattern))]
+        for file in files:
+            zero_end(file)
+        print(f"  {[name_of(node, file) for file in files]}", flush=True)
+        repairs(network, node, *files)
+        on_ledger(network, told[::100])
+        expect("it never had to abstain", not network.answers(node)["abstaining"])
+        verifies(node)
+
+
+CASES = [zeroed_sectors, zeroed_everywhere]
