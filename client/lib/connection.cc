@@ -1,5 +1,6 @@
 #include "client/lib/connection.h"
 
+#include <openssl/err.h>
 #include <openssl/x509.h>
 
 #include <boost/asio/connect.hpp>
@@ -258,7 +259,11 @@ awaitable<Status> Connection::shake_hands() {
     if (error) {
         Error failure = network_error(node_, error, "TLS handshake");
         if (error.category() == asio::error::get_ssl_category()) {
-            failure.code = Code::kWrongServer;
+            // A server whose key's device is away sends this alert, and it may well be the right one.
+            const bool cannot_sign = ERR_GET_REASON(static_cast<unsigned long>(error.value())) ==
+                                     SSL_R_TLSV1_ALERT_INTERNAL_ERROR;
+            failure.code = cannot_sign ? Code::kUnreachable : Code::kWrongServer;
+            failure.context += cannot_sign ? "; if its TLS key is in a device, check that" : "";
         }
         co_return tl::unexpected(std::move(failure));
     }

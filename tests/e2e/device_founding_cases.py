@@ -83,7 +83,7 @@ def found_in_devices(desk: Desk, suite: str, options: dict[str, str]) -> str:
         (desk.root / alias).mkdir(exist_ok=True)
         (desk.root / alias / "plan.toml").write_text(plan)
         keys = block(PAGE, "Found a network").replace("ALIAS", alias).strip()
-        if alias == "exchange":
+        if alias == "exchange" and suite == "standard":
             desk.refused(f"{keys} --tls-key '{desk.token.address('none')}'", alias, "DEVICE_KEY_MISSING")
         desk.run(keys.replace('--device "$TOKEN"', options.get(alias, '--device "$TOKEN"')), alias)
     digest = re.findall("[0-9a-f]{64}", desk.run("cp office/plan.toml .; mkdir parts; cp */mine/*.part.json parts\n" + assemble))[0]
@@ -118,12 +118,16 @@ def device_faults(desk: Desk) -> None:
                            ("keys/other.pem", "KEY_ADDRESS_INVALID"), ('"${TOKEN/token=/token=no}"', "DEVICE_ABSENT")]:
         desk.refused(f"sanquan key new office --device {device}", "office", reason)
     desk.refused('sanquan key attach office "${TOKEN/\\?/;object=none?}"', "office", "DEVICE_KEY_MISSING")
-    pin_file = Path(desk.token.pin_file)
+    pin_file = desk.token.pin_file
     away = pin_file.rename(pin_file.with_name("away"))
     for command in ("key check office", "key show office", "waiting --as office", "org set-threshold --threshold 1 --as office"):
         said = desk.run(f"sanquan {command}", "office", refused="DEVICE_LOCKED")
         expect(f"the next command is named: {said}", "sanquan key check" in said)
     away.rename(pin_file)
+    desk.token.unplug()
+    desk.run("sanquan node list", "office", refused="its TLS key is in a device")
+    desk.token.plug_in()
+    wait_for("the node signs again", lambda: "east-1" in desk.run("sanquan node list 2> /dev/null || true", "office"))
     desk.run("sanquan key check office; sanquan key check mine/keys/X-OFFICE.pem", "office")
 
 
