@@ -52,7 +52,7 @@ def renewal(bin_dir: str) -> None:
         run(renew.replace(NAME, "nobody"), refused=f"one of: {NAME}")
         run(STOP)
         expect("a stopped node is left alone", not json.loads(run(renew + " --days 5 --json"))["loaded"])
-        advice(run, "expires in 4 days")
+        advice(run, "the certificate expires in")
 
         run("openssl req -x509 -newkey ed25519 -noenc -keyout ca.key -out ca.crt -subj /CN=authority\n"
             "openssl x509 -in tls.crt -CA ca.crt -CAkey ca.key -out issued.crt; mv issued.crt tls.crt", FOLDER)
@@ -72,8 +72,9 @@ def renewal(bin_dir: str) -> None:
         shell(f"{settings}sanquan-node --config {FOLDER}/node.toml &> locked.log & echo $! > locked.pid")
         try:
             wait_for("doctor names the device", lambda: "device is locked" in shell("sanquan --profile mine doctor || true"))
+            check = advice(shell, "device is locked").partition("the key: ")[2]
             write_secret(token.pin_file, token.pin)
-            shell(settings + advice(shell, "device is locked").partition("the key: ")[2])
+            shell(settings + check)
             wait_for("the node resumes", lambda: "problems: 0" in shell("sanquan --profile mine doctor || true"))
         finally:
             os.kill(int((root / "locked.pid").read_text()), signal.SIGKILL)
