@@ -16,6 +16,8 @@ info:
       whose state root the next header certifies.
     * Refusals are problem details (RFC 9457) with the stable codes of docs/CODES.md; titles are English or 中文 by
       Accept-Language.
+    * Where `suite` in /v1/status is "sm", every digest of content, evidence, a document or a draft is SM3, although the
+      descriptions name SHA-256. Key ids, TLS pins and the catalogue's `fingerprint` stay SHA-256 (docs/operating/sm-suite.md).
     * HEAD answers as GET does, without the content.
     * A node also serves the installed web console, or the folder `client.console_dir`, under /console/, and its index.html at /.
     * Lists have a cursor: pass `next_cursor` back as `cursor` until it is absent. Every node accepts it. A page and its
@@ -387,6 +389,7 @@ paths:
                   entries: {type: array, items: {$ref: "#/components/schemas/HistoryEntry"}}
                   indexed_to: {$ref: "#/components/schemas/Number64"}
                   indexed_from: {$ref: "#/components/schemas/Number64"}
+                  history_from: {$ref: "#/components/schemas/HistoryFrom"}
                   next_cursor: {type: string}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -440,6 +443,7 @@ paths:
                   nodes: {type: array, items: {$ref: "#/components/schemas/ProvenanceNode"}}
                   descendants: {type: array, items: {$ref: "#/components/schemas/ProvenanceNode"}, description: "Up to 256 products made from the asset, nearest first, with `code`, `asset`, `title`, `derivation`, `effective_status` and `trades` as in `nodes`"}
                   descendants_left_off: {type: boolean, description: "There are more, or this node's journal is pruned or still being built"}
+                  history_from: {$ref: "#/components/schemas/HistoryFrom"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -2174,7 +2178,8 @@ paths:
                 required: [chain_id, hash, profile, name, role, build, height, view, epoch, time_ms, state_root, peers_connected, pool_transactions, diverged, divergence, halted, abstaining, stamp]
                 properties:
                   chain_id: {$ref: "#/components/schemas/Hex32"}
-                  hash: {type: string, enum: [sha256, sm3]}
+                  hash: {type: string, enum: [sha256, sm3], description: Of blocks and state}
+                  suite: {type: string, enum: [standard, sm], description: "sm: every key is SM2, and fingerprints and other digests are SM3"}
                   profile: {type: string, enum: [demo, production]}
                   name: {type: string}
                   role: {type: string, enum: [validator, audit]}
@@ -2190,12 +2195,36 @@ paths:
                   divergence: {type: string, description: "which block, and the rule that it breaks or the first key that differs"}
                   halted: {type: string, description: what proved to this node that too many validators are faulty; else empty}
                   abstaining: {type: string, description: why this validator may not vote for now and what ends that; empty when it may}
+                  device_fault: {type: string, description: "the code with which the vote key's device fails, such as DEVICE_LOCKED; else empty"}
                   health: {$ref: "#/components/schemas/NodeHealth"}
                   evidence_against: {type: array, items: {type: string}, description: the validators that /v1/evidence names}
+                  history:
+                    type: object
+                    properties:
+                      first_height: {type: string, description: of the blocks that the node keeps}
+                      keep_hours: {type: integer, description: "0: it does not prune"}
+                      archive: {type: boolean, description: it keeps every block for the others}
+                      confirmed_by: {type: string, description: the archive node that it relies on now}
+                      unconfirmed_blocks: {type: string, description: old blocks that stay because no archive node has confirmed them}
+                      problem: {type: string, description: why it cannot prune or be an archive; normally empty}
                   storage_faults:
                     type: object
                     additionalProperties: {type: integer}
-                    description: reads and writes that failed or found damage since the node started, by store; normally empty
+                    description: reads and writes that failed or found damage since the node started or repaired the store, by store; normally empty
+                  data_check:
+                    type: object
+                    description: the background check of stored files
+                    properties:
+                      enabled: {type: boolean}
+                      last_pass_ms: {type: string, description: when the last complete pass ended; 0 before the first}
+                      repaired: {type: integer, description: files that the node has repaired since it started}
+                      damaged:
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            file: {type: string, description: path within the data directory}
+                            reason: {type: string, description: why the node cannot repair it; empty while it tries}
                   rules: {type: integer, description: the rules version in force at this height}
                   rules_known: {type: integer, description: the newest rules version that this node's program knows}
                   next_rules: {type: integer, description: the version of an enacted upgrade; absent when none is pending}
@@ -2321,7 +2350,7 @@ components:
       description: |
         `Sanquan key=<key id>, ts=<ms since the epoch>, signature=<hex>`. The signature, by a key that the ledger has in
         force, covers "sanquan/api-request/v1" 0x00, the chain id, and the text METHOD LF target LF ts LF
-        hex(SHA-256(body)); ts lies within a minute of the node's clock.
+        hex(SHA-256(body)), with SM3 under the SM suite; ts lies within a minute of the node's clock.
     certificate:
       type: mutualTLS
       description: A certificate that is valid now and carries an Ed25519 or P-256 key that the ledger has in force.
@@ -2675,6 +2704,10 @@ components:
         number: {type: integer}
         detail: {type: string}
         transaction_id: {$ref: "#/components/schemas/Hex32"}
+        history_from: {$ref: "#/components/schemas/HistoryFrom"}
+    HistoryFrom:
+      type: string
+      description: The node lacks the blocks below this height, so an archive node may know more. With NOT_FOUND, treat it as HISTORY_PRUNED
     Readiness:
       type: object
       required: [status, reason, stamp]
@@ -2689,6 +2722,8 @@ components:
         reason: {type: string}
         votes: {type: boolean}
         wrong_vote_key: {type: boolean, description: this epoch lists the node as a validator with another key}
+        signature_tables: {type: boolean, description: the node checks frequent signers with its own Ed25519 tables now}
+        table_alarm: {type: string, description: how a table was found wrong; empty if none was}
         validators: {type: integer}
         connected: {type: integer, description: "validators, including this node"}
         voting: {type: integer}

@@ -1,4 +1,4 @@
-sanquan_library(node_config SOURCES base/config.cc DEPENDS sanquan_base HEADERS commands)
+sanquan_library(node_config SOURCES base/config.cc DEPENDS sanquan_base sanquan_crypto HEADERS commands)
 sanquan_library(node_log SOURCES base/log.cc DEPENDS sanquan_base PRIVATE_DEPENDS spdlog::spdlog)
 # Peers' and clients' listeners alike.
 sanquan_library(address_count SOURCES net/address_count.cc DEPENDS sanquan_base PRIVATE_DEPENDS Threads::Threads)
@@ -10,7 +10,7 @@ sanquan_library(node_net SOURCES net/announced_rules.cc net/framing.cc net/name_
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(sanquan_node_net PRIVATE -Wno-mismatched-new-delete)
 endif()
-sanquan_library(verifier SOURCES verifier/verifier.cc DEPENDS sanquan_node_net HEADERS hot)
+sanquan_library(verifier SOURCES verifier/verifier.cc verifier/signature_tables.cc DEPENDS sanquan_node_net HEADERS hot)
 execute_process(COMMAND git -C ${PROJECT_SOURCE_DIR} describe --always --dirty --abbrev=12
                 OUTPUT_VARIABLE SANQUAN_COMMIT OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
 if(NOT SANQUAN_COMMIT)
@@ -20,7 +20,7 @@ configure_file(build_id.cc.in ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc @ONLY)
 # It changes with every commit, so it stands alone.
 set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/build_id.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 sanquan_library(node
-                FOLDERS . base catchup executor mempool runtime service
+                FOLDERS . base catchup executor mempool prune runtime scrub service
                 EXCEPT vectors.cc base/config.cc base/log.cc
                 SOURCES ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc
                 DEPENDS sanquan_verifier sanquan_node_net sanquan_contracts sanquan_store sanquan_proof sanquan_voucher

@@ -9,19 +9,25 @@
 #include "contracts/genesis_state.h"
 #include "ledger/base/limits.h"
 #include "ledger/base/quorum.h"
-#include "ledger/crypto/key_store.h"
 #include "node/base/log.h"
+#include "node/base/node_key.h"
 #include "node/base/wall_clock.h"
 #include "node/membership.h"
+#include "node/scrub/scrubber.h"
+#include "node/scrub/staged_repair.h"
+#include "node/scrub/state_rescue.h"
+#include "node/snapshot_guard.h"
+#include "node/verifier/signature_tables.h"
 
 namespace sanquan::node {
 namespace {
 
 // A rule cannot be stopped half-way, and nothing may be answered or signed from damaged state.
-[[noreturn]] void exit_for_state_damage(const Error& error) {
+[[noreturn]] void exit_for_state_damage(const std::string& directory, const Error& error) {
     constexpr int kDamagedData = 5;  // kExitDamaged of node/commands/command.h
     log(LogLevel::kError, "state_damaged",
         {{"error", to_string(error)}, {"action", "the node stops; see docs/operating/recover.md"}});
+    restart_for_repair(directory);
     std::_Exit(kDamagedData);
 }
 
@@ -132,11 +138,13 @@ Result<std::unique_ptr<Node>> Node::open(const NodeConfig& config, bool key_is_n
     }
     SANQUAN_TRY(node->open_identity(config));
     SANQUAN_TRY(node->open_stores(config));
+    SANQUAN_TRY(suspect_snapshot(*node->state_));
     SANQUAN_TRY(node->make_parts(config));
     SANQUAN_TRY(node->check_listing(key_is_new || node->restart_order_));
     SANQUAN_TRY(node->make_network(config));
     SANQUAN_TRY(node->make_snapshot_join(config));
     node->make_service(config);
+    node->make_scrubber(config);
     return node;
 }
 
@@ -145,13 +153,12 @@ Node::Node() : questions_(kQuestions) {}
 Node::~Node() { stop(); }
 
 Status Node::open_identity(const NodeConfig& config) {
-    SANQUAN_TRY_ASSIGN(passphrase_, load_passphrase(config.keys.passphrase_file.string()));
-    SANQUAN_TRY_ASSIGN(tls_key_, load_key(config.keys.tls_key.string(), passphrase_));
+    SANQUAN_TRY_ASSIGN(tls_key_, open_node_key(config, config.keys.tls_key));
     SANQUAN_TRY_ASSIGN(tls_certificate_,
                        read_file(config.keys.tls_certificate, 64U << 10U, "keys.tls_certificate"));
     SANQUAN_TRY_ASSIGN(own_key_, spki_hash(*tls_key_));
     if (config.role == NodeRole::kValidator) {
-        SANQUAN_TRY_ASSIGN(vote_key_, load_key(config.keys.vote_key.string(), passphrase_));
+        SANQUAN_TRY_ASSIGN(vote_key_, open_node_key(config, config.keys.vote_key));
     }
     return {};
 }
@@ -205,13 +212,21 @@ Status Node::open_stores(const NodeConfig& config) {
     }
     directory_ = std::move(*directory);
     SANQUAN_TRY(install_snapshot(env, directory_->path()));
+    SANQUAN_TRY(install_repairs(directory_->path()));
+    SANQUAN_TRY_ASSIGN(auto kv, open_leveldb(directory_->file("blocks")));
+    SANQUAN_TRY(restore_version_record(*kv, genesis_.chain.hash));
+    SANQUAN_TRY_ASSIGN(blocks_, BlockStore::open(std::move(kv), genesis_.chain.hash));
     StateOptions options;
+    options.history_from = blocks_->pruned_to();
+    options.segment_bytes = config.history.state_file_bytes;
+    options.checkpoint_bytes = 2 * options.segment_bytes;
     options.hash = genesis_.chain.hash;
     options.reappends_per_entry = genesis_.message.state_reappends_per_entry();
-    options.on_damage = exit_for_state_damage;
-    SANQUAN_TRY_ASSIGN(state_, StateStore::open(env, directory_->file("state"), options));
-    SANQUAN_TRY_ASSIGN(auto kv, open_leveldb(directory_->file("blocks")));
-    SANQUAN_TRY_ASSIGN(blocks_, BlockStore::open(std::move(kv), genesis_.chain.hash));
+    options.on_damage = std::bind_front(exit_for_state_damage, directory_->path());
+    SANQUAN_TRY_ASSIGN(state_,
+                       config.scrub.megabytes_per_second == 0
+                           ? StateStore::open(env, directory_->file("state"), options)
+                           : open_repaired_state({directory_->path(), genesis_, *blocks_}, options));
     if (config.role == NodeRole::kValidator) {
         SANQUAN_TRY_ASSIGN(recorder_,
                            VoteRecorder::open(env, directory_->file("votes"), genesis_.chain));
@@ -220,7 +235,8 @@ Status Node::open_stores(const NodeConfig& config) {
 }
 
 Status Node::make_parts(const NodeConfig& config) {
-    verifier_ = std::make_unique<Verifier>(genesis_.chain, kVerdictsMax);
+    SANQUAN_TRY_ASSIGN(TableAlarm* const table_alarm, choose_signature_tables(config));
+    verifier_ = std::make_unique<Verifier>(genesis_.chain, kVerdictsMax, table_alarm);
     workers_ = std::make_unique<WorkerPool>(config.limits.signature_threads, work_queues(genesis_));
     pool_ = std::make_unique<TxPool>(TxPoolLimits{config.limits.pool_transactions,
                                                   config.limits.pool_bytes,
@@ -314,7 +330,7 @@ Status Node::make_network(const NodeConfig& config) {
     options.build = build_id();
     options.listen = config.peer_listen;
     options.certificate_pem = tls_certificate_;
-    options.key_pem = tls_key_->plain_pem();
+    SANQUAN_TRY_ASSIGN(options.key, node_tls_key(*tls_key_));
     options.peers = peers_of(*executor_->head()->state, config);
     options.follower = config.role == NodeRole::kAudit;
     options.followers_max = config.limits.sync_sessions;
@@ -417,6 +433,10 @@ void Node::make_service(const NodeConfig& config) {
                      config,
                      vote_key_ ? &vote_key_->public_key() : nullptr,
                      stall_after(config, genesis_)});
+    pruner_ = std::make_unique<Pruner>(
+        PrunerParts{genesis_, config.history, *blocks_, *state_, *executor_, *network_,
+                    [this](const Error& error) { fail_for_good(error); }});
+    service_->set_history([this] { return pruner_->status(); });
 }
 
 Status Node::start() {
@@ -427,6 +447,10 @@ Status Node::start() {
         snapshot_join_->start();
     }
     network_->start();
+    pruner_->start();
+    if (scrubber_ != nullptr) {
+        scrubber_->start();
+    }
     timers_->start([this] {
         const auto now = OutcomeWaiters::Clock::now();
         const auto next = std::min(
@@ -454,8 +478,14 @@ void Node::stop() {
     if (waiters_ != nullptr) {
         waiters_->stop();
     }
+    if (scrubber_ != nullptr) {
+        scrubber_->stop();
+    }
     if (network_ != nullptr) {
         network_->stop();
+    }
+    if (pruner_ != nullptr) {
+        pruner_->stop();
     }
     if (snapshot_join_ != nullptr) {
         snapshot_join_->stop();
@@ -479,6 +509,7 @@ void Node::stop() {
 std::optional<Error> Node::wait() {
     std::unique_lock lock(mutex_);
     ended_.wait(lock, [this] { return stop_requested_ || must_reopen_ || failure_.has_value(); });
+    rescue(lock);
     return failure_;
 }
 
@@ -522,14 +553,11 @@ void Node::on_disconnected(const PeerInfo& peer) { runner_->input().on_disconnec
 
 Status initialise(const NodeConfig& config, Beginning beginning) {
     SANQUAN_TRY_ASSIGN(const Genesis genesis, load_genesis(config));
-    SANQUAN_TRY_ASSIGN(const auto passphrase,
-                       load_passphrase(config.keys.passphrase_file.string()));
-    SANQUAN_TRY(load_key(config.keys.tls_key.string(), passphrase));
+    SANQUAN_TRY(open_tls_key(config, config.keys.tls_key));
     Env& env = posix_env();
     const std::string directory = config.data_dir.string();
     if (config.role == NodeRole::kValidator) {
-        SANQUAN_TRY_ASSIGN(const SigningKey vote_key,
-                           load_key(config.keys.vote_key.string(), passphrase));
+        SANQUAN_TRY_ASSIGN(const SigningKey vote_key, open_node_key(config, config.keys.vote_key));
         const bool founder = is_founder(genesis, config.name, vote_key.public_key());
         if (beginning == Beginning::kNew && !founder) {
             return fail(

@@ -20,6 +20,7 @@
 #include "node/catchup/snapshot_join.h"
 #include "node/catchup/snapshot_server.h"
 #include "node/catchup/writes_server.h"
+#include "node/prune/pruner.h"
 #include "node/restart.h"
 #include "node/runtime/effects_runner.h"
 #include "node/service/full_check.h"
@@ -31,6 +32,8 @@ namespace sanquan::node {
 
 // kGenesisInvalid, kIo and others, naming the file.
 Result<Genesis> load_genesis(const NodeConfig& config);
+
+class Scrubber;
 
 class Node final : private PeerEvents {
   public:
@@ -54,7 +57,7 @@ class Node final : private PeerEvents {
 
     // Blocks until stop_requested(), a failure, or must_reopen(); the failure, if any.
     std::optional<Error> wait();
-    // Whether a snapshot is here: stop this node and open it anew, and it goes on from there.
+    // Whether a snapshot or a repair is here: stop this node and open it anew, and it goes on from there.
     [[nodiscard]] bool must_reopen() const;
     // Ends wait(); any thread, not from a signal handler.
     void request_stop();
@@ -75,6 +78,9 @@ class Node final : private PeerEvents {
     Status make_network(const NodeConfig& config);
     void make_service(const NodeConfig& config);
     Status make_snapshot_join(const NodeConfig& config);
+    void make_scrubber(const NodeConfig& config);
+    // If damage has stopped the node, waits for the scrubber to repair it; then the node must reopen and has not failed.
+    void rescue(std::unique_lock<std::mutex>& lock);
     ExecutorEvents executor_events();
     [[nodiscard]] UpgradeGate upgrade_gate() const;
     void fail_for_good(const Error& error);
@@ -88,7 +94,6 @@ class Node final : private PeerEvents {
 
     NodeConfig config_;
     Genesis genesis_;
-    SecretBytes passphrase_;
     std::optional<Bytes> restart_order_;  // that the operator gave
     std::optional<SigningKey> vote_key_;
     std::optional<SigningKey> tls_key_;
@@ -113,6 +118,8 @@ class Node final : private PeerEvents {
     std::unique_ptr<SnapshotJoin> snapshot_join_;  // none: this node executes every block
     std::unique_ptr<LedgerServiceImpl> service_;
     std::unique_ptr<FullCheck> full_check_;  // of an audit node
+    std::unique_ptr<Pruner> pruner_;
+    std::unique_ptr<Scrubber> scrubber_;  // none: the background check is off
     std::unique_ptr<Strand> timers_;
 
     mutable std::mutex mutex_;  // guards what follows

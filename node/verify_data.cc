@@ -9,12 +9,13 @@
 #include "contracts/governance/restart.h"
 #include "contracts/invariants/whole_state.h"
 #include "ledger/base/limits.h"
-#include "ledger/crypto/frequent_signers.h"
+#include "ledger/crypto/ed25519_self_test.h"
 #include "ledger/model/genesis.h"
 #include "ledger/model/header_rules.h"
 #include "ledger/proof/merkle.h"
 #include "ledger/store/block_store.h"
 #include "ledger/store/data_directory.h"
+#include "ledger/store/file_check.h"
 #include "ledger/store/state_import.h"
 #include "ledger/store/state_store.h"
 #include "ledger/store/tombstone_store.h"
@@ -23,6 +24,7 @@
 #include "node/catchup/epoch_ends.h"
 #include "node/executor/epoch_plan.h"
 #include "node/finality_check.h"
+#include "node/snapshot_guard.h"
 
 namespace sanquan::node {
 namespace {
@@ -54,7 +56,7 @@ class Scratch {
     std::filesystem::path path_;
 };
 
-// The state that the node began with, made again in `directory`: genesis, or the snapshot in its own log.
+// The state that the node began with, made again in `directory`: genesis, or the oldest state in its own log.
 Result<std::unique_ptr<StateStore>> first_state(Env& env, const std::string& directory,
                                                 const Genesis& genesis, const StateStore& stored,
                                                 const StateOptions& options) {
@@ -218,8 +220,9 @@ class Checker {
             report.signatures += transaction.signatures.size();
             const auto admitted = contracts::check_admission(
                 transaction, context, *state,
-                [this](const PublicKey& key, ByteView message, ByteView signature) {
-                    return signers_.verify(key, message, signature).has_value();
+                // SECURITY: by the library alone, so that the validators' tables cannot confirm themselves.
+                [](const PublicKey& key, ByteView message, ByteView signature) {
+                    return verify(key, message, signature).has_value();
                 });
             if (!admitted) {
                 return tl::unexpected(admitted.error());
@@ -262,7 +265,6 @@ class Checker {
     BlockDigest parent_digest_;
     MerkleRoot receipts_root_;
     FinalityCheck finality_;
-    FrequentSigners signers_;
 };
 
 Status compare_states(const StateStore& stored, const StateStore& again, DataReport& report) {
@@ -301,6 +303,15 @@ Status check_invariants(const StateStore& state) {
                                         });
 }
 
+// An audit node has none.
+Status verify_votes_if_any(Env& env, const std::string& directory) {
+    SANQUAN_TRY_ASSIGN(const bool has_votes, is_present(env, directory));
+    if (has_votes) {
+        SANQUAN_TRY(verify_votes(env, directory));
+    }
+    return {};
+}
+
 // The gateway's index, which may be missing: every entry, with all checksums.
 Status read_history_index(Env& env, const std::string& directory) {
     SANQUAN_TRY_ASSIGN(const bool has_index, is_present(env, directory));
@@ -319,6 +330,14 @@ Status read_history_index(Env& env, const std::string& directory) {
     }
 }
 
+StateOptions state_options(const Genesis& genesis, const BlockStore& blocks) {
+    StateOptions options;
+    options.hash = genesis.chain.hash;
+    options.reappends_per_entry = genesis.message.state_reappends_per_entry();
+    options.history_from = blocks.pruned_to();
+    return options;
+}
+
 // `held` stands in for `directory`, whose files it links.
 Result<DataReport> verify_shadow(const std::filesystem::path& directory, ShadowDirectory& held,
                                  const Scratch& scratch) {
@@ -326,10 +345,7 @@ Result<DataReport> verify_shadow(const std::filesystem::path& directory, ShadowD
     DataReport report;
     SANQUAN_TRY_ASSIGN(const auto identity, DataDirectory::read_identity(env, directory.string()));
     report.chain = identity.chain;
-    SANQUAN_TRY_ASSIGN(const bool has_votes, is_present(env, held.file("votes")));
-    if (has_votes) {  // an audit node has none
-        SANQUAN_TRY(verify_votes(env, held.file("votes")));
-    }
+    SANQUAN_TRY(verify_votes_if_any(env, held.file("votes")));
     SANQUAN_TRY_ASSIGN(auto kv, open_leveldb(held.file("blocks")));
     SANQUAN_TRY_ASSIGN(const auto blocks, BlockStore::open_recorded(std::move(kv)));
     SANQUAN_TRY_ASSIGN(const Bytes file, blocks->block(Height{0}));
@@ -338,9 +354,7 @@ Result<DataReport> verify_shadow(const std::filesystem::path& directory, ShadowD
         return fail(Code::kCorrupt, "the stored genesis is not the directory's");
     }
     SANQUAN_TRY(blocks->verify());
-    StateOptions options;
-    options.hash = genesis.chain.hash;
-    options.reappends_per_entry = genesis.message.state_reappends_per_entry();
+    const StateOptions options = state_options(genesis, *blocks);
     const std::string state = held.file("state");
     const Height last = blocks->height().value_or(Height{});
     std::optional<StateRoot> root_at_last;
@@ -360,6 +374,7 @@ Result<DataReport> verify_shadow(const std::filesystem::path& directory, ShadowD
     SANQUAN_TRY_ASSIGN(const auto stored, StateStore::open(env, state, options));
     SANQUAN_TRY_ASSIGN(const auto again,
                        first_state(env, scratch.state(), genesis, *stored, options));
+    SANQUAN_TRY(suspect_snapshot(*again));
     SANQUAN_TRY(Checker(genesis, *blocks, *again).run(report));
     // A crash between the two writes of what became final at once leaves the state ahead; the next start cuts it back.
     if (stored->height() < last ||
@@ -377,6 +392,9 @@ Result<DataReport> verify_shadow(const std::filesystem::path& directory, ShadowD
     SANQUAN_TRY(compare_states(*stored, *again, report));
     // ORDER: after the comparisons, so that damage is not taken for a rule that failed.
     if (const Status status = check_invariants(*again); !status) {
+        if (!report.is_start_proven) {  // then the snapshot is to blame, and no rule
+            return fail(Code::kSnapshotInvalid, "no certified block proves the state, and it breaks " + status.error().context);
+        }
         return tl::unexpected(at_block(last, status.error()));
     }
     // ORDER: last, since its message says that all else is in order.
@@ -420,11 +438,17 @@ std::vector<std::string> unproven_parts(const DataReport& report) {
 
 Result<DataReport> verify_data(const std::filesystem::path& directory,
                                const std::filesystem::path& scratch_path) {
+    SANQUAN_TRY(self_test_ed25519_library());
     const Scratch scratch(scratch_path);
     SANQUAN_TRY_ASSIGN(const auto held, ShadowDirectory::make(directory, scratch.shadow()));
-    auto report = verify_shadow(directory, *held, scratch);
-    if (!report) {
-        return tl::unexpected(named_as(directory, scratch.shadow().string(), report.error()));
+    DataReport report;
+    const Status status = guard_against_snapshot([&]() -> Status {
+        SANQUAN_TRY_ASSIGN(report, verify_shadow(directory, *held, scratch));
+        return {};
+    });
+    if (!status) {
+        return tl::unexpected(name_damaged_tables(
+            directory, named_as(directory, scratch.shadow().string(), status.error())));
     }
     return report;
 }

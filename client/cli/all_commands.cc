@@ -2,6 +2,7 @@
 #include "client/cli/approve/commands.h"
 #include "client/cli/buy/commands.h"
 #include "client/cli/call/commands.h"
+#include "client/cli/network/renew_command.h"
 #include "client/cli/queries/proposal_text.h"
 #include "client/cli/sell/sell_command.h"
 #include "client/cli/serve/serve_command.h"
@@ -24,6 +25,7 @@ void add_all_commands(Subcommand& app, Context& context) {
     add_operation_commands(app, context);
     add_query_commands(app, context);
     add_node_commands(app, context);
+    add_renew_command(app, context);
     add_upgrade_command(app, context);
     add_policy_commands(app, context);
     add_proposal_query(app, context);

@@ -47,10 +47,31 @@ groups:
         expr: sanquan_invariant_alarms_total > 0
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} rolled back a breach of an invariant"}
+      - alert: SanquanSignatureTableWrong
+        expr: sanquan_signature_table_alarm == 1
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} found one of its signature tables wrong"}
       - alert: SanquanStorageFault
         expr: sanquan_storage_faults_total{store!~"index.*"} > 0 or increase(sanquan_storage_faults_total[1h]) > 0
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} met damage or a disk error in {{ $labels.store }}"}
+      - alert: SanquanPruningHeld
+        expr: sanquan_history_problem == 1
+        for: 1h
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} cannot prune, or cannot be an archive node; run sanquan doctor"}
+      - alert: SanquanFileDamaged
+        expr: sanquan_damaged_file == 1
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} has the damaged file {{ $labels.file }}"}
+      - alert: SanquanFileRepaired
+        expr: increase(sanquan_repaired_files_total[1d]) > 0 or (sanquan_repaired_files_total > 0 unless sanquan_repaired_files_total offset 1d)
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} repaired a damaged file; check its disk"}
+      - alert: SanquanDataUnchecked
+        expr: time() - (sanquan_data_checked_seconds > 0) > 30 * 86400
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} has not checked all its data for 30 days"}
       - alert: SanquanDiskLow
         expr: sanquan_disk_free_bytes < 8 * 2^30
         for: 5m
@@ -60,11 +81,16 @@ groups:
         expr: sanquan_disk_free_bytes < 2^30
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} has less than 1 GiB of disk left"}
+      - alert: SanquanVoteDeviceFailing
+        expr: sanquan_vote_device_failing == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} abstains, because the device of its vote key does not sign; run sanquan doctor"}
       - alert: SanquanCertificateEnds
         expr: sanquan_certificate_end_seconds - time() < 30 * 86400
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "The {{ $labels.port }} certificate of {{ $labels.instance }} has less than 30 days left"}
+        annotations: {summary: "The {{ $labels.port }} certificate of {{ $labels.instance }} has less than 30 days left; run sanquan node renew-certificate on its machine"}
       - alert: SanquanClocksDiffer
         expr: max by (job) (sanquan_clock_skew_ms) > 250
         for: 5m

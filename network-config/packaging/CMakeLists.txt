@@ -7,6 +7,8 @@ foreach(file README.md README.zh.md SECURITY.md consensus/SPEC.md contracts/vers
   get_filename_component(folder ${documents}/${file} DIRECTORY)
   install(FILES ${PROJECT_SOURCE_DIR}/${file} DESTINATION ${folder} COMPONENT programs)
 endforeach()
+install(PROGRAMS ${PROJECT_SOURCE_DIR}/scripts/mail_event.py ${PROJECT_SOURCE_DIR}/scripts/sm2_signer.py
+        DESTINATION ${documents}/scripts COMPONENT programs)
 install(CODE "execute_process(COMMAND python3 \"${CMAKE_CURRENT_SOURCE_DIR}/mend_links.py\" \"${PROJECT_SOURCE_DIR}\"
               \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/${documents}\" COMMAND_ERROR_IS_FATAL ANY)" COMPONENT programs)
 install(FILES completion.bash DESTINATION share/bash-completion/completions RENAME sanquan COMPONENT programs)
@@ -33,6 +35,8 @@ endmacro()
 
 sanquan_package(programs sanquan "The command line, the web console and the manual.")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS "ca-certificates, jq")
+# For the example scripts, and for rehearsing with keys in a token.
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SUGGESTS "python3, openssl, softhsm2, opensc")
 
 sanquan_package(node sanquan-node "The validator and audit node, with its systemd unit.")
 set(CPACK_DEBIAN_NODE_PACKAGE_DEPENDS "sanquan, passwd")
@@ -44,7 +48,7 @@ endforeach()
 sanquan_package(library libsanquan-dev "The C++ client library and proof verifier.")
 set(CPACK_DEBIAN_LIBRARY_PACKAGE_SECTION libdevel)
 set(CPACK_DEBIAN_LIBRARY_PACKAGE_DEPENDS
-    "libboost1.81-dev, libboost-json1.81-dev, libcrypto++-dev, libexpected-dev, libprotobuf-dev, libssl-dev, pkg-config")
+    "libboost1.81-dev, libboost-json1.81-dev, libcrypto++-dev, libexpected-dev, libp11-kit-dev, libprotobuf-dev, libssl-dev, pkg-config")
 
 foreach(component PROGRAMS NODE)
   set(CPACK_DEBIAN_${component}_PACKAGE_SHLIBDEPS ON)

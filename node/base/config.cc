@@ -12,6 +12,7 @@
 
 #include "ledger/base/host_name.h"
 #include "ledger/base/limits.h"
+#include "ledger/crypto/key_address.h"
 #include "ledger/codec/toml_parser.h"
 
 namespace sanquan::node {
@@ -62,6 +63,19 @@ class Section {
         return refuse(key, "names " + value.string() + ", which is not there; correct the path");
     }
 
+    // As above for a key, which may be in a device instead.
+    Status key_address(std::string_view key, std::filesystem::path& value, bool required) {
+        const std::string found = present() ? (*table_)[key].value_or(std::string()) : "";
+        SANQUAN_TRY(is_device_address(found) ? path(key, value, required) : input(key, value, required));
+        if (is_device_address(found)) {
+            if (const Status valid = check_key_address(found); !valid) {
+                return refuse(key, "is no valid address: " + valid.error().context);
+            }
+            value = found;
+        }
+        return {};
+    }
+
     Status endpoint(std::string_view key, Endpoint& value, bool required) {
         std::string found;
         SANQUAN_TRY(text(key, found, required));
@@ -97,6 +111,17 @@ class Section {
                                   std::to_string(high));
             }
             value = static_cast<std::uint32_t>(*found);
+            return {};
+        });
+    }
+
+    Status yes_or_no(std::string_view key, bool& value) {
+        return read(key, /*required=*/false, [&](const toml::node& node) -> Status {
+            const auto found = node.value_exact<bool>();
+            if (!found) {
+                return refuse(node, key, "must be true or false, without quotes");
+            }
+            value = *found;
             return {};
         });
     }
@@ -232,8 +257,8 @@ bool is_name(std::string_view text) {
 
 Status read_keys(Section section, NodeRole role, KeyConfig& keys) {
     SANQUAN_TRY(section.input("passphrase_file", keys.passphrase_file, /*required=*/true));
-    SANQUAN_TRY(section.input("vote_key", keys.vote_key, role == NodeRole::kValidator));
-    SANQUAN_TRY(section.input("tls_key", keys.tls_key, /*required=*/true));
+    SANQUAN_TRY(section.key_address("vote_key", keys.vote_key, role == NodeRole::kValidator));
+    SANQUAN_TRY(section.key_address("tls_key", keys.tls_key, /*required=*/true));
     SANQUAN_TRY(section.input("tls_certificate", keys.tls_certificate, /*required=*/true));
     return section.finish();
 }
@@ -262,7 +287,7 @@ Status read_client(Section section, ClientConfig& client) {
     }
     SANQUAN_TRY(section.listen("listen", client.listen, /*required=*/true));
     SANQUAN_TRY(section.input("tls_certificate", client.tls_certificate, /*required=*/true));
-    SANQUAN_TRY(section.input("tls_key", client.tls_key, /*required=*/true));
+    SANQUAN_TRY(section.key_address("tls_key", client.tls_key, /*required=*/true));
     SANQUAN_TRY(section.input("client_ca", client.client_ca, /*required=*/false));
     SANQUAN_TRY(section.input("console_dir", client.console_dir, /*required=*/false));
     return section.finish();
@@ -287,6 +312,38 @@ Status read_audit(Section section, NodeRole role, AuditConfig& audit) {
         return section.refuse("whole_state_hours", "is for role \"audit\"; remove the table");
     }
     SANQUAN_TRY(section.number("whole_state_hours", audit.whole_state_hours, 0, 8'760));
+    return section.finish();
+}
+
+Status read_signatures(Section section, NodeRole role, SignatureConfig& signatures) {
+    signatures.tables = role == NodeRole::kValidator;
+    SANQUAN_TRY(section.yes_or_no("tables", signatures.tables));
+    if (signatures.tables && role != NodeRole::kValidator) {
+        return section.refuse("tables", "is for validators, whom an audit node checks without tables; remove the line");
+    }
+    return section.finish();
+}
+
+Status read_scrub(Section section, ScrubConfig& scrub) {
+    SANQUAN_TRY(section.number("megabytes_per_second", scrub.megabytes_per_second, 0, 10'000));
+    return section.finish();
+}
+
+Status read_history(Section section, NodeRole role, HistoryConfig& history) {
+    // SECURITY: replays are refused by the blocks of the validity window. A new node needs them too, for an older snapshot.
+    constexpr std::uint32_t kKeepHoursMin = 2 * limits::kValidityWindowMsMax / 3'600'000;
+    SANQUAN_TRY(section.number("keep_hours", history.keep_hours, 0, 876'000));
+    if (history.keep_hours > 0 && history.keep_hours < kKeepHoursMin) {
+        return section.refuse("keep_hours", "must be at least " + std::to_string(kKeepHoursMin) +
+                                                ", twice a transaction's longest validity; 0 keeps everything");
+    }
+    history.archive = role == NodeRole::kAudit && history.keep_hours == 0;
+    SANQUAN_TRY(section.yes_or_no("archive", history.archive));
+    if (history.archive && history.keep_hours > 0) {
+        return section.refuse("archive", "promises to keep every block; remove it, or keep_hours");
+    }
+    SANQUAN_TRY(section.text("confirmed_by", history.confirmed_by, /*required=*/false));
+    SANQUAN_TRY(section.number("state_file_bytes", history.state_file_bytes, 64U << 10U, 256U << 20U));
     return section.finish();
 }
 
@@ -343,6 +400,12 @@ Status read_all(Section& root, NodeConfig& config) {
     SANQUAN_TRY(read_catch_up(std::move(catch_up), config.role, config.catch_up));
     SANQUAN_TRY_ASSIGN(auto audit, root.table("audit", /*required=*/false));
     SANQUAN_TRY(read_audit(std::move(audit), config.role, config.audit));
+    SANQUAN_TRY_ASSIGN(auto signatures, root.table("signatures", /*required=*/false));
+    SANQUAN_TRY(read_signatures(std::move(signatures), config.role, config.signatures));
+    SANQUAN_TRY_ASSIGN(auto scrub, root.table("scrub", /*required=*/false));
+    SANQUAN_TRY(read_scrub(std::move(scrub), config.scrub));
+    SANQUAN_TRY_ASSIGN(auto history, root.table("history", /*required=*/false));
+    SANQUAN_TRY(read_history(std::move(history), config.role, config.history));
     SANQUAN_TRY_ASSIGN(auto limits, root.table("limits", /*required=*/false));
     SANQUAN_TRY(read_limits(std::move(limits), config.limits));
     SANQUAN_TRY_ASSIGN(auto log, root.table("log", /*required=*/false));

@@ -68,6 +68,22 @@ struct AuditConfig {
     std::uint32_t whole_state_hours = 24;
 };
 
+struct SignatureConfig {
+    bool tables = true;  // for a validator's frequent signers (D15); an audit node never uses them
+};
+
+struct ScrubConfig {
+    // The pace of the background check (node/scrub); 0: nothing is checked or repaired.
+    std::uint32_t megabytes_per_second = 4;
+};
+
+struct HistoryConfig {
+    std::uint32_t keep_hours = 0;  // older blocks are pruned; 0: never
+    bool archive = false;          // promises the others to keep every block
+    std::string confirmed_by;      // the one archive node whose word counts; empty: any listed one
+    std::uint32_t state_file_bytes = 64U << 20U;  // the state log is pruned by whole files
+};
+
 struct LimitConfig {
     std::uint32_t signature_threads = 0;  // 0: one per core
     std::uint32_t pool_transactions = 50'000;
@@ -96,6 +112,9 @@ struct NodeConfig {
     ConsensusConfig consensus;
     CatchUpConfig catch_up;
     AuditConfig audit;
+    SignatureConfig signatures;
+    ScrubConfig scrub;
+    HistoryConfig history;
     LimitConfig limits;
     LogConfig log;
     // Not of the file but of one start: a signed order to restart the ledger, as `sanquan sign --out` writes it (restart.h).

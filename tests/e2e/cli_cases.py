@@ -399,8 +399,9 @@ def printed_examples(bin_dir):
         reading(cli, {(group, name) for group, name in commands if name in ("show", "list", "balance", "history",
                                                                             "provenance", "revisions", "sale", "search")}, settlement)
         # An order is cancelled when a deadline passed; parts_cases.py brings a node; upgrade_cases.py upgrades;
-        # key_cases.py recovers a node.
-        left = {("trade", "cancel"), ("node", "admit"), ("node", "validators"), ("node", "recover"), ("govern", "upgrade")}
+        # key_cases.py recovers a node; first_week_cases.py renews a certificate.
+        left = {("trade", "cancel"), ("node", "admit"), ("node", "validators"), ("node", "recover"), ("node", "renew-certificate"),
+                ("govern", "upgrade")}
         expect(f"all are run but {left}: {commands - cli.done}", commands - cli.done == left)
         network.agreed()
         for node in network.nodes:

@@ -28,9 +28,12 @@ import clock_cases
 import console_cases
 import crash_cases
 import desk_cases
+import device_founding_cases
+import device_cases
 import disk_cases
 import epoch_cases
 import fault_cases
+import first_week_cases
 import follower_cases
 import guarantee
 import health_cases
@@ -47,10 +50,12 @@ import parts_cases
 import plan_cases
 import policy_walk
 import process_cases
+import prune_cases
 import query_cases
 import refusal_cases
 import report_cases
 import s3_cases
+import scrub_cases
 import sealed_cases
 import sealed_kill_cases
 import search_cases
@@ -59,19 +64,21 @@ import serve_cases
 import serve_call_cases
 import service_cases
 import sheet_cases
+import start_check_cases
 import statement_cases
+import suite_cases
 import trade_doubt_cases
 import upgrade_cases
 from network import Failure
 
 CASES = [*process_cases.CASES, *refusal_cases.CASES, *outcome_cases.CASES, *fault_cases.CASES, *hostile_cases.CASES, *api_cases.CASES, *mirror_cases.CASES,
-         *follower_cases.CASES,
+         *first_week_cases.CASES, *follower_cases.CASES, *start_check_cases.CASES,
          *notation_cases.CASES, *journal_cases.CASES, *books_cases.CASES, *alert_cases.CASES, *approve_cases.CASES, *report_cases.CASES, *desk_cases.CASES,
          *import_cases.CASES, *sheet_cases.CASES, *trade_doubt_cases.CASES, *catalogue_import_cases.CASES, *inventory_cases.CASES, *search_cases.CASES, *statement_cases.CASES, *console_cases.CASES, *health_cases.CASES,
-         *plan_cases.CASES, *key_cases.CASES, *service_cases.CASES, *sell_cases.CASES, *serve_cases.CASES, *serve_call_cases.CASES, *s3_cases.CASES,
+         *plan_cases.CASES, *device_founding_cases.CASES, *key_cases.CASES, *service_cases.CASES, *sell_cases.CASES, *serve_cases.CASES, *serve_call_cases.CASES, *s3_cases.CASES,
          *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES, *query_cases.CASES, guarantee.guarantees,
-         *backup_cases.CASES, *buy_cases.CASES, *buy_fault_cases.CASES, *call_cases.CASES, *call_fault_cases.CASES, *sealed_cases.CASES, *sealed_kill_cases.CASES, *bench_cases.CASES,
-         *disk_cases.CASES, *clock_cases.CASES, *crash_cases.CASES, *http_cases.CASES, policy_walk.policy]
+         *backup_cases.CASES, *scrub_cases.CASES, *prune_cases.CASES, *buy_cases.CASES, *buy_fault_cases.CASES, *call_cases.CASES, *call_fault_cases.CASES, *sealed_cases.CASES, *sealed_kill_cases.CASES, *bench_cases.CASES, *suite_cases.CASES,
+         *device_cases.CASES, *disk_cases.CASES, *clock_cases.CASES, *crash_cases.CASES, *http_cases.CASES, policy_walk.policy]
 MOUNTING = (*fault_cases.MOUNTING, *http_cases.MOUNTING)
 
 SKIPPED = 77  # SKIP_RETURN_CODE in CMakeLists.txt

@@ -39,6 +39,7 @@ sanquan_fuzz(genesis SOURCES genesis_fuzz.cc DEPENDS sanquan_model GENERATED mes
 sanquan_fuzz(json SOURCES json_fuzz.cc DEPENDS sanquan_json sanquan_json_format GENERATED json)
 sanquan_fuzz(text SOURCES text_fuzz.cc DEPENDS sanquan_model)
 sanquan_fuzz(key SOURCES key_fuzz.cc DEPENDS sanquan_crypto GENERATED keys certificates)
+sanquan_fuzz(ed25519_table SOURCES ed25519_table_fuzz.cc DEPENDS sanquan_crypto)
 sanquan_fuzz(state_proof SOURCES state_proof_fuzz.cc DEPENDS sanquan_state_proof)
 sanquan_fuzz(merkle SOURCES merkle_fuzz.cc DEPENDS sanquan_proof)
 sanquan_fuzz(state_log SOURCES state_log_fuzz.cc DEPENDS sanquan_state)

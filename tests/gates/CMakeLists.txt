@@ -43,7 +43,9 @@ set_tests_properties(gate_lint_clang-tidy PROPERTIES TIMEOUT 2400 RUN_SERIAL ON)
 add_test(NAME gate_lint_is_red COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/lint_test.py)
 set_tests_properties(gate_lint_is_red PROPERTIES LABELS "gate;lint;thorough" TIMEOUT 600)
 add_test(NAME gate_lint_java COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/java_test.py)
-set_tests_properties(gate_lint_java PROPERTIES LABELS "gate;lint;thorough" TIMEOUT 900)
+# Maven ends before the JVM's optimising compiler pays off.
+set_tests_properties(gate_lint_java PROPERTIES LABELS "gate;lint;thorough" TIMEOUT 900
+                     ENVIRONMENT_MODIFICATION "MAVEN_OPTS=string_append: -XX:TieredStopAtLevel=1")
 
 add_test(NAME install COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/install_test.py)
 set_tests_properties(install PROPERTIES LABELS gate TIMEOUT 60)

@@ -8,7 +8,13 @@ foreach(release 1e4ed69 dc14a9b)
 endforeach()
 
 add_test(NAME released_ledgers COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/ledgers_test.py
-                                       ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+                                       ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${CMAKE_CROSSCOMPILING_EMULATOR})
 set_tests_properties(released_ledgers PROPERTIES LABELS released TIMEOUT 120)
+if(CMAKE_CROSSCOMPILING)
+  set_tests_properties(released_stories released_ledgers PROPERTIES TIMEOUT 1200)
+endif()
+
+add_custom_target(released_programs)
+add_dependencies(released_programs sanquan sanquan-node released_stories_test)
 
 sanquan_allow_for_sanitizers()

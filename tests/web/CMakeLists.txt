@@ -8,6 +8,7 @@ endfunction()
 
 sanquan_web_test(client typescript npm test)
 sanquan_web_test(client_trade typescript npm test -- --trade -k test_trade)
+sanquan_web_test(suite python python3 ${PROJECT_SOURCE_DIR}/tests/clients/run.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} --suite)
 sanquan_web_test(client_long typescript npm test -- --long)
 set_tests_properties(web_client_long PROPERTIES LABELS "e2e;web;long" TIMEOUT 1800)
 

@@ -7,12 +7,14 @@
 #include <set>
 
 #include "client/cli/founding/code_lists.h"
+#include "client/cli/founding/plan_parameters.h"
 #include "client/cli/founding/plan_table.h"
 #include "client/cli/shell/reader.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/day_span.h"
 #include "ledger/model/organisation_id.h"
+#include "ledger/model/suite.h"
 
 namespace sanquan::cli {
 namespace {
@@ -26,8 +28,8 @@ class PlanReader {
     explicit PlanReader(const toml::table& root)
         : root_(
               root,
-              {"name", "kind", "hash", "rules", "policy", "strict", "region", "quorum", "holidays",
-               "workdays", "codes", "sectors", "regions", "currencies", "organisations", "nodes"},
+              {"name", "kind", "suite", "hash", "rules", "policy", "strict", "region", "quorum", "holidays",
+               "workdays", "codes", "sectors", "regions", "currencies", "organisations", "nodes", "parameters"},
               mistake_) {}
 
     Result<NetworkOptions> read(const fs::path& file) {
@@ -96,6 +98,13 @@ class PlanReader {
         options_.demo = root_.choice("kind", {"production", "demo"}) == "demo";
         options_.sm3 = root_.choice("hash", {"sha256", "sm3"}) == "sm3";
         options_.rules = root_.number("rules", kFirstRules, kNewestRules, kNewestRules);
+        if (root_.choice("suite", {"standard", "sm"}) == "sm") {
+            options_.suite = Suite::kSm;
+            root_.require(options_.sm3 || !root_.has("hash"), "hash",
+                          "leave it out, because suite = \"sm\" hashes with SM3");
+            root_.require(options_.rules >= kFirstRulesWithSuites, "rules",
+                          "leave it out, because suite = \"sm\" needs version 3");
+        }
         options_.strict = root_.is_on("strict");
         const std::string policy = root_.choice("policy", {"yunnan", "none"});
         options_.policy = policy == "none" ? "" : policy;
@@ -292,7 +301,11 @@ class PlanReader {
 Result<NetworkOptions> load_plan(const fs::path& file) {
     SANQUAN_TRY_ASSIGN(const Bytes text, read_whole_file(file, kPlanBytesMax));
     SANQUAN_TRY_ASSIGN(const toml::table root, parse_toml(text, file, Code::kBadConfig));
-    return PlanReader(root).read(file);
+    SANQUAN_TRY_ASSIGN(NetworkOptions options, PlanReader(root).read(file));
+    SANQUAN_TRY_ASSIGN(NetworkPlan plan, plan_of(options));
+    SANQUAN_TRY_ASSIGN(plan.parameters, read_parameters(root, file, options));
+    options.plan = std::move(plan);
+    return options;
 }
 
 }  // namespace sanquan::cli

@@ -15,7 +15,7 @@ constexpr const char* kPlanSettings =
 
 name = "sanquan"     # a-z, 0-9 and hyphen
 kind = "production"  # periods are working days; with "demo" they are seconds
-hash = "sha256"      # or "sm3"
+suite = "standard"   # Ed25519 and SHA-256; "sm" is SM2 and SM3 alone (docs/operating/sm-suite.md)
 policy = "yunnan"    # the policy's requirements (docs/POLICY.md), or "none"
 strict = true        # mandate limits and the other duties of docs/GUARANTEES.md
 region = "530000"    # GB/T 2260; an organisation can name its own
@@ -26,6 +26,9 @@ constexpr const char* kPlanLists = R"(
 # Periods count Monday to Friday. Enter the State Council's dates; proposals add later years.
 holidays = []  # such as ["2027-01-01", "2027-10-01..2027-10-07"]
 workdays = []  # weekend days that are worked, such as ["2027-10-09"]
+
+# Rule parameters that shall differ from their defaults in docs/PARAMETERS.md.
+# parameters = { "asset.notice_periods" = 5, "order.complaint_periods" = 20 }
 
 # Provinces, prefectures and the currencies of ISO 4217 are built in. Add others here, or later by proposal.
 regions = []     # such as [{ code = "530102", name_zh = "五华区" }]

@@ -10,6 +10,7 @@
 
 #include "client/cli/founding/network_files.h"
 #include "ledger/codec/json_format.h"
+#include "ledger/model/genesis_checks.h"
 
 namespace sanquan::cli {
 namespace {
@@ -32,6 +33,7 @@ NetworkOptions chosen_options(const wire::Genesis& present) {
     NetworkOptions options;
     options.demo = present.profile() == wire::DEMO;
     options.sm3 = present.hash() == wire::SM3;
+    options.suite = suite_of(present);
     options.network_name = present.network();
     options.region = present.organisations(0).region();  // which all must share
     options.rules = rules_of(present);
@@ -88,17 +90,16 @@ Status compare_lists(const std::string& name, const json::array& present,
 }  // namespace
 
 RulesVersion rules_of(const wire::Genesis& genesis) {
-    for (const auto& parameter : genesis.parameters()) {
-        if (parameter.name() == kRulesParameter) {
-            return static_cast<RulesVersion>(parameter.value());
-        }
-    }
-    return kFirstRules;
+    return static_cast<RulesVersion>(
+        genesis_parameter(genesis, kRulesParameter).value_or(kFirstRules));
 }
 
 bool is_strict(const wire::Genesis& genesis) {
-    return !genesis.parameters().empty() &&
-           genesis.parameters(0).name() == kStrictDuties[0].parameter;
+    return std::ranges::all_of(kStrictDuties, [&](const StrictDuty& duty) {
+        return std::ranges::any_of(genesis.parameters(), [&](const auto& parameter) {
+            return parameter.name() == duty.parameter && parameter.value() == 1;
+        });
+    });
 }
 
 std::string policy_of(const wire::Genesis& genesis) {

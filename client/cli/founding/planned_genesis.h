@@ -16,7 +16,7 @@ namespace sanquan::cli {
 
 // The rules version that the ledger starts with.
 RulesVersion rules_of(const wire::Genesis& genesis);
-// Whether it was made with --strict; check_planned() then demands all of those duties.
+// Whether it switches on every duty of --strict.
 bool is_strict(const wire::Genesis& genesis);
 // What --policy named when it was made; empty without that flag.
 std::string policy_of(const wire::Genesis& genesis);

@@ -2,6 +2,7 @@
 #include <boost/json/array.hpp>
 
 #include "client/cli/health/doctor.h"
+#include "client/cli/health/stored_data.h"
 #include "client/cli/health/survey.h"
 #include "client/cli/shell/command.h"
 
@@ -37,6 +38,7 @@ Status doctor(Context& context) {
         text += context.say("{0}  {1}: {2}\n    {3}\n", "{0}  {1}：{2}\n    {3}\n", mark,
                             one.subject, one.what.in(context), one.action.in(context));
     }
+    text += last_pass_line(context, states);
     text += quorum_line(context, make_survey(states));
     text += context.say("nodes asked: {0}, problems: {1}\n", "已查询节点：{0}，问题：{1}\n",
                         states.size(), serious);

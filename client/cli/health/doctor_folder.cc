@@ -5,13 +5,13 @@
 #include <sys/stat.h>
 
 #include <algorithm>
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/ip/tcp.hpp>
 #include <memory>
 #include <optional>
 #include <set>
 
 #include "client/cli/health/doctor.h"
+#include "client/cli/health/doctor_down.h"
+#include "client/cli/processes/last_run.h"
 #include "client/cli/processes/node_process.h"
 #include "client/cli/processes/node_toml.h"
 #include "client/cli/queries/node_register.h"
@@ -101,16 +101,14 @@ std::optional<int> days_left(const fs::path& certificate) {
     return seconds < 0 ? days - 1 : days;
 }
 
-void check_certificate(const LocalNode& node, Findings& findings) {
-    const auto days = days_left(node.tls_certificate);
+void check_certificate(const fs::path& certificate, const NodeCommands& commands,
+                       Findings& findings) {
+    const auto days = days_left(certificate);
     if (days && *days >= kExpiryDays) {
         return;
     }
-    const Bilingual action = {
-        "replace it with a new certificate for the same key "
-        "(docs/operating/configuration.md, \"Certificates\")",
-        "请为同一密钥签发新证书并替换（见 docs/operating/configuration.md 的“Certificates”一节）"};
-    const std::string file = node.tls_certificate.string();
+    const Bilingual action = {commands.renew_certificate(), commands.renew_certificate()};
+    const std::string file = certificate.string();
     if (!days) {
         findings.push_back({true, file, {"is not a certificate", "不是证书"}, action});
     } else if (*days < 0) {
@@ -136,66 +134,6 @@ void check_disk(const LocalNode& node, Findings& findings) {
                         bilingual("{0} MiB are left on the disk; a node that cannot write stops",
                                   "磁盘仅剩 {0} MiB；节点无法写入时会停止", space.available >> 20U),
                         {"free some disk space or move data_dir", "请腾出空间或迁移 data_dir"}});
-}
-
-bool is_port_taken(const std::string& address) {
-    using boost::asio::ip::tcp;
-    const auto place = client::parse_host_port(address);
-    boost::system::error_code error;
-    const auto host = boost::asio::ip::make_address(place ? place->host : "", error);
-    if (error) {
-        return false;
-    }
-    boost::asio::io_context context;
-    tcp::acceptor acceptor(context);
-    const tcp::endpoint endpoint(host, place->port);
-    acceptor.open(endpoint.protocol(), error);
-    acceptor.set_option(tcp::acceptor::reuse_address(true), error);
-    acceptor.bind(endpoint, error);
-    return error == boost::asio::error::address_in_use;
-}
-
-// A node of this machine that does not answer.
-void explain_silence(const fs::path& directory, const LocalNode& node, const NodeState& state,
-                     Findings& findings) {
-    if (!node.client_pin.empty() &&
-        state.failure.find("presented the key " + node.client_pin) != std::string::npos) {
-        const std::string refresh = "sanquan network refresh --dir " + directory.string();
-        findings.push_back(
-            {true,
-             node.name,
-             bilingual("is running with a TLS key that client.toml does not pin: {0}",
-                       "正在运行，但 client.toml 尚未记录其 TLS 密钥：{0}", node.client_pin),
-             {refresh, refresh}});
-        return;
-    }
-    for (const auto& address : {node.peer_listen, node.client_listen}) {
-        if (is_port_taken(address)) {
-            findings.push_back(
-                {true,
-                 node.name,
-                 bilingual("does not answer, and {0} is in use: the node is stuck, or another "
-                           "program is using the port",
-                           "未响应，而 {0} 已被占用：节点停滞，或端口被其他程序使用", address),
-                 {"run ss -ltnp to see what is listening, and check the end of node.log",
-                  "用 ss -ltnp 查看占用者；详见 node.log 末尾"}});
-            return;
-        }
-    }
-    if (std::error_code ignored; node.validator && !fs::exists(node.data_dir, ignored)) {
-        const std::string init = "sanquan-node init --after-loss --config " +
-                                 (directory / "nodes" / node.name / "node.toml").string();
-        findings.push_back(
-            {true, node.name,
-             bilingual("is not running, and its data directory {0} is missing",
-                       "未运行，且数据目录 {0} 缺失", node.data_dir.string()),
-             bilingual("mount its disk or correct data_dir; if the data is lost: {0}",
-                       "请挂载磁盘或更正 data_dir；若数据已丢失：{0}", init)});
-        return;
-    }
-    const std::string start =
-        fmt::format("sanquan network start --dir {} --only {}", directory.string(), node.name);
-    findings.push_back({true, node.name, {"is not running", "未运行"}, {start, start}});
 }
 
 void check_peers(const LocalNode& node, const std::set<std::string>& listed, Findings& findings) {
@@ -240,7 +178,9 @@ Findings check_folder(Context& context, const std::vector<NodeState>& states) {
         for (const auto& secret : node->secrets) {
             check_secret(secret, findings);
         }
-        check_certificate(*node, findings);
+        for (const TlsFiles& files : node->tls) {
+            check_certificate(files.certificate, NodeCommands(directory, name), findings);
+        }
         check_disk(*node, findings);
         if (!listed.empty()) {
             check_peers(*node, listed, findings);
@@ -249,7 +189,7 @@ Findings check_folder(Context& context, const std::vector<NodeState>& states) {
             return one.address.name == node->name;
         });
         if (state != states.end() && !state->answered) {
-            explain_silence(directory, *node, *state, findings);
+            findings.push_back(explain_silence(directory, name, *node, *state, states));
         }
     }
     return findings;

@@ -21,6 +21,22 @@ constexpr std::uint64_t kLedgerAheadMs = 1'000;
 
 using States = std::vector<const NodeState*>;
 
+Finding device_finding(const NodeState& state) {
+    Bilingual action{"read its log", "请查看其日志"};
+    for (const Code code : {Code::kDeviceAbsent, Code::kDeviceLocked, Code::kDeviceSlow,
+                            Code::kDeviceFailed, Code::kDeviceKeyMissing}) {
+        if (text(code) == state.device_fault) {
+            action = bilingual("{0} Its log says more, under vote_device_failed.",
+                               "{1}详见其日志中的 vote_device_failed。", info(code).english,
+                               info(code).chinese);
+        }
+    }
+    return {true, state.address.name,
+            bilingual("abstains, because the device of its vote key does not sign: {0}",
+                      "投票密钥所在的设备无法签名，节点弃权：{0}", visible(state.device_fault)),
+            action};
+}
+
 void check_answers(const fs::path& directory, const std::vector<NodeState>& states,
                    Findings& findings) {
     const auto here = nodes_of(directory);
@@ -52,7 +68,9 @@ void check_answers(const fs::path& directory, const std::vector<NodeState>& stat
                  {"keep its log; more validators are faulty than the ledger tolerates",
                   "请保留其日志；故障验证节点已超出容许数量"}});
         }
-        if (!state.abstaining.empty()) {
+        if (!state.device_fault.empty()) {
+            findings.push_back(device_finding(state));
+        } else if (!state.abstaining.empty()) {
             findings.push_back(
                 {false,
                  name,

@@ -10,6 +10,8 @@
 
 #include "client/cli/health/alarm_watch.h"
 #include "client/cli/health/evidence_command.h"
+#include "client/cli/health/history_report.h"
+#include "client/cli/health/stored_data.h"
 #include "client/cli/health/survey.h"
 #include "client/cli/queries/node_status.h"
 #include "client/cli/queries/root_comparison.h"
@@ -45,10 +47,13 @@ json::object state_json(const NodeState& state, bool disagrees) {
             {"next_rules", state.next_rules},
             {"next_rules_height", std::to_string(state.next_rules_height)},
             {"readiness", state.readiness},
+            {"history", history_json(state)},
+            {"data_check", data_check_json(state)},
             {"disagrees", disagrees},
             {"diverged", state.diverged},
             {"divergence", state.divergence},
             {"halted", state.halted},
+            {"device_fault", state.device_fault},
             {"abstaining", state.abstaining}};
 }
 
@@ -211,7 +216,9 @@ Status status(Context& context, bool audit_only) {
              ? context.say("the profile names no audit node: nothing was checked",
                            "配置中没有审计节点：未作任何检查")
              : status_table(context, states, survey, dissenters) + rules_text(context, states) +
-                   survey_text(context, survey) + reasons(context, states) + comparison +
+                   history_text(context, states) + last_pass_line(context, states) +
+                   survey_text(context, survey) +
+                   reasons(context, states) + comparison +
                    (well && goes_on
                         ? ""
                         : context.say("next: sanquan doctor\n", "下一步：sanquan doctor\n")));

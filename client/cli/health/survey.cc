@@ -5,6 +5,9 @@
 #include <thread>
 #include <tuple>
 
+#include "client/cli/health/history_report.h"
+#include "client/cli/health/stored_data.h"
+
 namespace sanquan::cli {
 namespace {
 
@@ -86,7 +89,24 @@ void add_progress(const NodeState& state, const NodeState& newest, Symptoms& sym
     }
 }
 
+void add_table_alarm(const NodeState& state, Symptoms& symptoms) {
+    if (state.table_alarm.empty()) {
+        return;
+    }
+    symptoms.push_back(
+        {{"wrong table", "验签表有误"},
+         {true,
+          state.address.name,
+          bilingual("found a signature table wrong, and checks with the library alone: {0}",
+                    "发现验签预计算表有误，现仅用密码库验签：{0}", state.table_alarm),
+          {"set signatures.tables = false on every validator, run sanquan-node verify-data on a "
+           "backup, and report it (docs/operating/monitor.md)",
+           "请在所有验证节点上设置 signatures.tables = false，对备份运行 sanquan-node "
+           "verify-data，并报告此问题（见 docs/operating/monitor.md）"}}});
+}
+
 void add_own_report(const NodeState& state, Symptoms& symptoms) {
+    add_table_alarm(state, symptoms);
     const std::string& name = state.address.name;
     if (state.wrong_vote_key && state.readiness != "catching_up") {
         symptoms.push_back(
@@ -102,6 +122,7 @@ void add_own_report(const NodeState& state, Symptoms& symptoms) {
                "docs/operating/keys.md 的“Replace a vote key”一节）；"
                "若刚执行过 node recover，等待下一纪元即可"}}});
     }
+    add_stored_data(state, symptoms);
     for (const std::string& store : state.damaged_stores) {
         const bool mends_itself = store.starts_with("index");
         symptoms.push_back(
@@ -229,6 +250,7 @@ Survey make_survey(const std::vector<NodeState>& states) {
     add_accusations(states, survey.symptoms);
     for (const NodeState& state : states) {
         add_own_report(state, survey.symptoms);
+        add_history_symptom(state, survey.symptoms);
         if (state.answered && !listed.empty() && find_seen(listed, state.name) == nullptr) {
             survey.symptoms.push_back(
                 {{"not listed", "未登记"},

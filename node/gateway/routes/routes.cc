@@ -6,6 +6,7 @@
 #include "ledger/state/read_meter.h"
 #include "node/gateway/http/problem.h"
 #include "node/gateway/routes/step_routes.h"
+#include "node/gateway/views/history_gap.h"
 #include "node/gateway/views/readable_records.h"
 #include "node/index/index_walk.h"
 
@@ -63,7 +64,7 @@ Answer answer_and_charge(const RouteContext& context, const Call& call, const Ma
         viewer ? context.gate.charge_member(viewer->account(), work, now)
                : context.gate.charge(call.remote, work, now);
     }
-    return answer ? std::move(*answer) : problem(answer.error(), call.language);
+    return answer ? std::move(*answer) : read_problem(context.ledger, call, answer.error());
 }
 
 PublicHandler for_members(std::function<Result<Answer>(const Call&, const Viewer&)> handler) {

@@ -205,7 +205,7 @@ struct Documented {
         config.host = "127.0.0.1";
         config.certificate_pem =
             make_self_signed_certificate(server_key, "test", 0, 4'000'000'000).value();
-        config.key_pem = server_key.plain_pem();
+        config.key = tls_key_of(server_key).value();
         config.limits.anonymous_burst = 10'000;
         gateway = std::move(Gateway::start(std::move(config), ledger).value());
         http = std::make_unique<client::HttpClient>(

@@ -3,7 +3,7 @@ sanquan_test(unit_node SOURCES block_memory_test.cc block_rules_test.cc block_ti
                                 range_server_test.cc read_ahead_test.cc replay_test.cc snapshot_join_test.cc strand_test.cc
                                 tx_pool_test.cc upgrade_test.cc vote_recorder_test.cc worker_pool_test.cc writes_server_test.cc ../contracts/signed_transaction.cc
                      DEPENDS sanquan_node sanquan_logged_errors sanquan_sample_genesis sanquan_virtual_disk LABELS "unit;threads" TIMEOUT 300)
-sanquan_test(node_network SOURCES finality_check_test.cc hostile_validator_test.cc network_test.cc verify_data_test.cc DEPENDS sanquan_test_network LABELS "network;threads" TIMEOUT 300)
+sanquan_test(node_network SOURCES finality_check_test.cc forged_snapshot_test.cc hostile_validator_test.cc network_test.cc verify_data_test.cc DEPENDS sanquan_test_network LABELS "network;threads" TIMEOUT 300)
 sanquan_test(node_epoch SOURCES epoch_test.cc DEPENDS sanquan_test_network LABELS "network;threads" TIMEOUT 300)
 sanquan_test(node_restart SOURCES last_blocks.cc restart_test.cc DEPENDS sanquan_test_network LABELS "network;threads" TIMEOUT 300)
 # contracts::apply_block and contracts::check_admission stand behind the test's own functions here, so that no such door is
