@@ -2,7 +2,7 @@
 """Goal: ledgers of a release re-execute to the same roots, and their vouchers verify.
 
 Method: run today's programs on the recorded ledgers and compare their answers with those of the release.
-Usage: tests/released/ledgers_test.py BIN_DIR
+Usage: tests/released/ledgers_test.py BIN_DIR [EMULATOR...]
 """
 
 import json
@@ -14,10 +14,11 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 NOT_VERIFIED = 3
+EMULATOR = sys.argv[2:]
 
 
 def answer(*command, status=0):
-    done = subprocess.run([*command, "--json"], capture_output=True, text=True, check=False)
+    done = subprocess.run([*EMULATOR, *command, "--json"], capture_output=True, text=True, check=False)
     assert done.returncode == status, done
     return json.loads(done.stdout)
 
