@@ -39,9 +39,11 @@ if $fix; then
     echo "format: ${#existing[@]} files formatted"
     exit 0
 fi
-# shellcheck disable=SC2016  # $0 belongs to the inner shell
-wrong=$(printf '%s\0' "${existing[@]}" | xargs -0 -n 1 -P "$(nproc)" \
-    sh -c 'clang-format-19 --dry-run -Werror "$0" 2>/dev/null || echo "$0:1: differs from clang-format 19"' | sort)
+# Starting the formatter costs more than reading a file, so only a batch that fails is tried file by file.
+# shellcheck disable=SC2016  # the variables belong to the inner shell
+wrong=$(printf '%s\0' "${existing[@]}" | xargs -0 -n 32 -P "$(nproc)" sh -c '
+    clean() { clang-format-19 --dry-run -Werror "$@" 2>/dev/null; }
+    clean "$@" || for file; do clean "$file" || echo "$file:1: differs from clang-format 19"; done' sh | sort)
 if [[ -n $wrong ]]; then
     echo "$wrong"
     echo "format: RED; run ./check --fix"

@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# Gate (slow, part of ./check --sanitize): clang-tidy 19 with .clang-tidy finds nothing in the product's sources.
+# Gate (slow, part of ./check --sanitize): clang-tidy 22 with .clang-tidy finds nothing in the product's sources.
 # Usage: scripts/check_tidy.sh BUILD_DIR [SOURCE.cc...]     BUILD_DIR holds compile_commands.json of a clang build.
 # In one that compiles the files of a folder together, such as build/asan, they are looked at together: in a sixth of the time.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 build=${1:?usage: check_tidy.sh BUILD_DIR [SOURCE.cc...]}
 shift
-if ! command -v clang-tidy-19 >/dev/null; then
-    echo "tidy: RED, clang-tidy-19 is missing; run scripts/install_deps.sh --sanitize"
+if ! command -v clang-tidy-22 >/dev/null; then
+    echo "tidy: RED, clang-tidy-22 is missing; run scripts/install_deps.sh --sanitize"
     exit 1
 fi
 if (($# > 0)); then
@@ -23,7 +23,7 @@ if ((${#files[@]} == 0)); then
     exit 1
 fi
 if ! printf '%s\0' "${files[@]}" |
-    xargs -0 -n 1 -P "${SANQUAN_JOBS:-$(nproc)}" clang-tidy-19 --quiet -p "$build" \
+    xargs -0 -n 1 -P "${SANQUAN_JOBS:-$(nproc)}" clang-tidy-22 --quiet -p "$build" \
         --header-filter="$PWD/(ledger|consensus|contracts|node|client)/.*" \
         --checks=-bugprone-suspicious-include 2>/dev/null; then
     echo "tidy: RED"

@@ -13,7 +13,8 @@ from pathlib import Path
 
 from lint.tools import CACHE, complaints
 
-PROGRAM = "clang-tidy-19"
+# Earlier versions also search the libraries' headers, which takes more than twice as long.
+PROGRAM = "clang-tidy-22"
 INCLUDE = re.compile(r'^\s*#\s*include "([^"]+)"', re.MULTILINE)
 # The static analyser follows included source files only if the main file has this name.
 UNIT = "UnifiedSource.cc"
