@@ -357,6 +357,11 @@ struct FrameWriter {
     }
 };
 
+Result<PeerMessage> to_message(const wire::StatusHint& in) {
+    return ConsensusMessage{
+        consensus::StatusHint{Epoch{in.epoch()}, View{in.view()}, View{in.finalized_view()}}, {}};
+}
+
 Result<PeerMessage> to_message(const wire::ArchivedAnswer& in) {
     SANQUAN_TRY_ASSIGN(const auto digest, BlockDigest::from_bytes(in.digest()));
     return ArchivedMessage{Height{in.height()}, digest};
@@ -379,11 +384,7 @@ Result<PeerMessage> to_message(wire::PeerFrame& frame) {
                                                              View{frame.fetch_proposal().view()}},
                                     {}};
         case wire::PeerFrame::kStatusHint:
-            return ConsensusMessage{
-                consensus::StatusHint{Epoch{frame.status_hint().epoch()},
-                                      View{frame.status_hint().view()},
-                                      View{frame.status_hint().finalized_view()}},
-                {}};
+            return to_message(frame.status_hint());
         case wire::PeerFrame::kViewQuery: {
             SANQUAN_TRY_ASSIGN(const auto nonce, to_nonce(frame.view_query().nonce()));
             return ConsensusMessage{consensus::ViewQuery{Epoch{frame.view_query().epoch()}, nonce},

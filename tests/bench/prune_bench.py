@@ -17,10 +17,11 @@ STORES = ("blocks", "index", "state")
 
 
 def megabytes(folder: pathlib.Path) -> float:
+    """Of the files that grow with history: not manifests and checkpoints."""
     total = 0
     for file in folder.rglob("*"):
         try:
-            total += file.stat().st_size
+            total += file.stat().st_size if file.suffix in (".ldb", ".log") else 0
         except FileNotFoundError:
             continue  # a compaction has removed it
     return total / 1e6
@@ -43,7 +44,7 @@ def index_all(network: Network, node: Node) -> None:
 
 
 def level(options: argparse.Namespace) -> None:
-    """The same load in each hour, over ten times the kept period."""
+    """The same number of payments in each hour, over ten times the kept period."""
     def prepare(nodes: list[Node]) -> None:
         nodes[0].append(PRUNE + "state_file_bytes = 1048576\n")
 
@@ -54,7 +55,7 @@ def level(options: argparse.Namespace) -> None:
             for _ in range(STEPS_PER_PERIOD):
                 began = time.monotonic()
                 advance(2 * HOUR // STEPS_PER_PERIOD)
-                sell(network, options.trades // 10)
+                network.submit(options.trades // 10, connections=24)
                 index_all(network, validator)
                 time.sleep(max(0.0, began + 3 - time.monotonic()))  # the pruner's and the index's turns
             index_all(network, archive)
@@ -64,7 +65,8 @@ def level(options: argparse.Namespace) -> None:
     late = rows[len(rows) // 5:]
     early_size, late_size = (statistics.median(row[1] + row[2] for row in part)
                              for part in (late[:max(1, len(late) // 2)], late[len(late) // 2:]))
-    print(f"blocks, receipts and indexes, later periods / earlier ones: {late_size / early_size:.2f} ({verdict(late_size / early_size, 1.2, True)})")
+    ratio = late_size / early_size
+    print(f"blocks, receipts and indexes, later periods / earlier ones: {ratio:.2f} ({verdict(ratio, 1.2, at_most=True)})")
 
 
 def settled(network: Network, node: Node) -> list[float]:
@@ -81,7 +83,7 @@ def growth(options: argparse.Namespace) -> None:
         for node in nodes:
             node.append("[consensus]\nheartbeat_ms = 500\n")
 
-    rows = []
+    rows: list[tuple[str | float, ...]] = []
     with running(options.bin, options.validators, prepare=prepare) as network:
         node = network.audits[0]
 
@@ -90,14 +92,15 @@ def growth(options: argparse.Namespace) -> None:
             rows.append((title, *((new - old) * scale for new, old in zip(settled(network, node), before, strict=True))))
 
         sell(network, 100)
-        for title, phase, transactions in (("sales of ownership", "singles", options.trades), ("licence trades", "licences", options.trades)):
+        for title, phase in (("sales of ownership", "singles"), ("licence trades", "licences")):
             before = settled(network, node)
-            trades = bench(network, "--phases", phase, "--transactions", transactions, "--assets", 256)["trades_settled"]
+            trades = bench(network, "--phases", phase, "--transactions", options.trades, "--assets", 256)["trades_settled"]
             measure(f"a million {title}, from {trades:,}", 1e6 / trades, before)
         before, height = settled(network, node), network.height()
         time.sleep(options.idle_seconds)
         blocks = network.height() - height
         measure(f"an idle year, from {blocks} blocks", IDLE_BLOCKS_PER_YEAR / blocks, before)
+        rows[-1] = (*rows[-1][:-1], "none")  # empty blocks add no key, and scaling would only magnify the noise
     table(("scaled to", *(f"{store}, MB" for store in STORES), "state keys", "memory after a start, MB"), rows)
 
 
@@ -134,7 +137,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("bin", help="folder of the optimised programs")
     parser.add_argument("--part", choices=parts, default="level")
-    parser.add_argument("--trades", type=int, default=20_000, help="of a measured run; a tenth of it in each hour of level")
+    parser.add_argument("--trades", type=int, default=20_000, help="of a measured run; level sends a tenth as many payments in each hour")
     parser.add_argument("--periods", type=int, default=10)
     parser.add_argument("--validators", type=int, default=4)
     parser.add_argument("--runs", type=int, default=3)

@@ -3,6 +3,7 @@
 Method: scripted TLS servers on loopback give the answers and record the requests.
 """
 
+import dataclasses
 import itertools
 import json
 import pickle
@@ -72,6 +73,20 @@ class Faults(unittest.TestCase):
         client = self.client([HANG_UP], [problem(429, "POOL_FULL"), problem(504, "TIMEOUT"), FINAL])
         self.assertEqual(client.submit(SIGNED).height, 7)
         self.assertEqual([body for _, body in self.seen], [bytes(SIGNED)] * 6)
+
+    def test_pruned_history_is_asked_of_the_audit_node(self):
+        def with_archive(*scripts):
+            validator, audit = self.client(*scripts).profile.nodes
+            return self.enterContext(sanquan.Client(sanquan.Profile(CHAIN, [validator, dataclasses.replace(audit, role="audit")])))
+
+        gap = 404, problem(404, "NOT_FOUND")[1] | {"history_from": "9"}
+        partial, pruned = (200, b'{"history_from":"9"}'), problem(503, "HISTORY_PRUNED")
+        for first in (gap, partial, pruned):
+            self.assertEqual(with_archive([first], [FINAL]).get("/v1/old")["height"], "7")
+        self.assertEqual(error_of(with_archive([gap], [HANG_UP]).get, "/v1/old").code, "HISTORY_PRUNED")
+        self.assertEqual(error_of(with_archive([gap], [problem(404, "NOT_FOUND")]).get, "/v1/old").code, "NOT_FOUND")
+        self.assertEqual(with_archive([partial], [HANG_UP]).get("/v1/old")["history_from"], "9")
+        self.assertEqual(next(iter(with_archive([pruned], [blocks(1)]).events(after=0))).height, 1)
 
     def test_a_lost_answer_leaves_the_outcome_unknown(self):
         expired = problem(400, "EXPIRED")

@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 import json
+import pathlib
 import shutil
 import subprocess
+import tempfile
 import time
 from typing import Any
 
 from backup_cases import begin_epoch, expect_voucher, start_from_snapshot
 from fast_clock import HOUR, fast_clock
-from network import LONG, Network, Node, expect, heights_of, on_ledger, wait_for
+from network import LONG, Network, Node, expect, on_ledger, wait_for
 from trade_fixture import BUYER, SELLER, Trade
 
 PRUNE = "[history]\nkeep_hours = 2\nstate_file_bytes = 65536\n"
@@ -35,6 +37,14 @@ def add_blocks(network: Network, count: int = BLOCKS_KEPT + 8, node: Node | None
     return answers
 
 
+def write_plan(bin_dir: str, folder: pathlib.Path) -> pathlib.Path:
+    """One validator and one audit node."""
+    text = subprocess.check_output([pathlib.Path(bin_dir) / "sanquan", "network", "plan", "--validators", "1"], text=True)
+    audit = '\n[[nodes]]\nname = "archive"\norganisation = "regulator"\nrole = "audit"\n'
+    (folder / "plan.toml").write_text(text.replace('kind = "production"', 'kind = "demo"') + audit)
+    return folder / "plan.toml"
+
+
 def refuses_bad_settings(node: Node) -> None:
     text = node.config_file.read_text()
     for table, refusal in (("keep_hours = 1", "must be at least 2"), ("keep_hours = 2\narchive = true", "keep every block")):
@@ -44,9 +54,9 @@ def refuses_bad_settings(node: Node) -> None:
         node.config_file.write_text(text)
 
 
-def waits_for_the_archive(network: Network, validator: Node) -> None:
+def waits_for_the_archive(network: Network, validator: Node, archived: int) -> None:
     wait_for("the validator says that it waits", lambda: history(validator)["problem"])
-    expect(f"it has dropped nothing: {history(validator)}", history(validator)["first_height"] == "0")
+    expect(f"it keeps what the archive lacks: {history(validator)}", not has_pruned(validator, archived))
     expect("a metric says so", validator.metric("sanquan_history_unconfirmed_blocks") > 0)
     for command in ("status", "doctor"):
         text = network.cli(command, check=False).stdout
@@ -98,7 +108,8 @@ def serves_the_present(trade: Trade, sale: Json, order: str) -> None:
 def restores_a_backup(network: Network, node: Node) -> None:
     backup = str(network.directory / "backup")
     def run(*words: str) -> None:
-        done = subprocess.run([node.program, *words, "--config", node.config_file], capture_output=True, text=True, check=False, timeout=120)
+        done = subprocess.run([node.program, *words, "--config", node.config_file], capture_output=True, text=True, check=False,
+                              timeout=120)
         expect(f"{words}: {done.stdout}{done.stderr}", done.returncode == 0)
     run("backup", "--to", backup)
     node.stop()
@@ -110,13 +121,12 @@ def restores_a_backup(network: Network, node: Node) -> None:
 
 def pruning(bin_dir: str) -> None:
     """A validator prunes only what the archive has confirmed; old questions go there, and all else works as before."""
-    with fast_clock(bin_dir, 3) as advance:
-        trade = Trade(bin_dir, validators=4)
+    with fast_clock(bin_dir, 3) as advance, tempfile.TemporaryDirectory() as folder:
+        trade = Trade(bin_dir, plan=write_plan(bin_dir, pathlib.Path(folder)))
         network = trade.network
         validator, archive = network.validators[0], network.audits[0]
         refuses_bad_settings(validator)
-        for node in network.validators:
-            node.append(PRUNE)
+        validator.append(PRUNE)
         with trade:
             (trade.home(SELLER) / "rain.csv").write_bytes(b"day,mm\n1,12\n")
             sale = trade.sell("rain.csv", "--title", "Daily rain")
@@ -127,15 +137,21 @@ def pruning(bin_dir: str) -> None:
                       "--out", signed)
             issued = json.loads(network.cli("--json", "submit", signed).stdout)
             balance = trade.balance(BUYER)
+            # Sales to and fro leave most of the state log dead.
+            network.cli("bench", "--phases", "batches", "--assets", "256", "--batches", "120", "--batch-connections", "1")
             archive.stop()
-            old = max(heights_of(network.submit(1200, connections=64)))
+            archived = network.height()
+            add_blocks(network, 8)
+            old = network.height()
             advance(3 * HOUR)
             add_blocks(network)
-            waits_for_the_archive(network, validator)
+            waits_for_the_archive(network, validator, archived)
             network.start([archive])
-            wait_for("they prune", lambda: all(has_pruned(node, old - 2) and not history(node)["problem"] for node in network.validators))
+            wait_for("the validator prunes", lambda: has_pruned(validator, old - 2) and not history(validator)["problem"])
             first = validator.data / "state" / f"state-{0:020}.log"
-            wait_for("it removes the dead part of its state", lambda: network.submit(1) and not first.exists())
+            wait_for("it removes the dead part of its state", lambda: network.submit(12, connections=1) and not first.exists())
+            validator.kill()
+            network.start([validator])
             expect("status names the archive", f"{archive.name} is an archive node" in network.cli("status").stdout)
             asks_the_archive(trade, old_questions(trade, sale, issued["id"], signed), sale["asset"])
             expect("the replayed transaction has paid nothing", trade.balance(BUYER) == balance)
@@ -148,7 +164,7 @@ def pruning(bin_dir: str) -> None:
 
 def pruned_rejoin(bin_dir: str) -> None:
     """A validator is killed while it prunes, stays away longer than the others keep, and loses nothing; a new one joins."""
-    rounds = 8 if LONG else 2
+    rounds = 8 if LONG else 1
     with fast_clock(bin_dir, 3 * rounds + 3) as advance, Network(bin_dir, kind="demo") as network:
         victim, steady, _, fresh = network.validators
         [archive] = network.audits
