@@ -96,11 +96,12 @@ def growth(options: argparse.Namespace) -> None:
             before = settled(network, node)
             trades = bench(network, "--phases", phase, "--transactions", options.trades, "--assets", 256)["trades_settled"]
             measure(f"a million {title}, from {trades:,}", 1e6 / trades, before)
-        before, height = settled(network, node), network.height()
+        before, height = settled(network, node), network.height([node])
         time.sleep(options.idle_seconds)
-        blocks = network.height() - height
-        measure(f"an idle year, from {blocks} blocks", IDLE_BLOCKS_PER_YEAR / blocks, before)
-        rows[-1] = (*rows[-1][:-1], "none")  # empty blocks add no key, and scaling would only magnify the noise
+        after, blocks = settled(network, node), network.height([node]) - height
+        added = [(new - old) * IDLE_BLOCKS_PER_YEAR / blocks for new, old in zip(after, before, strict=True)]
+        # Empty blocks add no key, and scaling would only magnify the noise of the memory.
+        rows.append((f"an idle year, from {blocks} blocks", *added[:-1], "none"))
     table(("scaled to", *(f"{store}, MB" for store in STORES), "state keys", "memory after a start, MB"), rows)
 
 
