@@ -77,7 +77,11 @@ Result<Height> fill_and_install(const fs::path& target, const FillDirectory& fil
     Env& env = posix_env();
     const fs::path copy = target / kUnfinishedFolder / "data";
     options.on_step("copying blocks and state to " + target.string());
-    SANQUAN_TRY_ASSIGN(const Height height, fill(copy));
+    const Result<Height> filled = fill(copy);
+    if (!filled) {
+        return tl::unexpected(name_damaged_tables(copy, filled.error()));
+    }
+    const Height height = *filled;
     SANQUAN_TRY(check_copied_files(copy));
     if (options.verify) {
         options.on_step("verifying the copy up to block " + std::to_string(height.value));

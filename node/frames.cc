@@ -121,11 +121,9 @@ bool Node::on_frame(const PeerInfo& peer, Bytes body) {
         }
         return runner_->input().on_message(peer, std::move(*consensus), bytes);
     }
-    if (!peer.pinned) {
-        return false;  // a follower asks, it does not tell; a snapshot holds what is not for it
-    }
-    if (on_snapshot_frame(peer, *message, bytes)) {
-        return true;
+    // A follower asks, it does not tell; a snapshot holds what is not for it.
+    if (!peer.pinned || on_snapshot_frame(peer, *message, bytes)) {
+        return peer.pinned;
     }
     if (auto* transactions = std::get_if<TransactionsMessage>(&*message)) {
         intake_->receive(peer, std::move(transactions->transactions));

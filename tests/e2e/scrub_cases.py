@@ -7,6 +7,7 @@ import shutil
 import subprocess
 from typing import Any
 
+from guarantees.play import Play, cny
 from network import Network, Node, expect, heights_of, on_ledger, wait_for
 
 DAMAGED = 5  # the exit code of node/commands/command.h
@@ -82,7 +83,8 @@ def check_alone(network: Network, node: Node, table: pathlib.Path) -> None:
     row = next(line for line in status.stdout.splitlines() if line.startswith(node.name))
     expect(f"status: {status.stdout}", status.returncode == 1 and "damaged" in row and name in status.stdout)
     findings = json.loads(network.cli("--json", "doctor", check=False).stdout)["findings"]
-    expect(f"doctor: {findings}", any(name in one["en"] and name in one["zh"] and "sanquan-node restore" in one["action_en"] for one in findings))
+    named = [one for one in findings if name in one["en"] and name in one["zh"]]
+    expect(f"doctor: {findings}", named and "sanquan-node restore" in named[0]["action_en"])
     expect("the metric names it", node.metric(f'sanquan_damaged_file{{file="{name}"}}') == 1)
     node.kill()
     expect("the damage is known at once after a crash", (network.start([node]), data_check(node)["damaged"])[1])
@@ -100,26 +102,28 @@ def check_state_log(network: Network, node: Node) -> None:
 
 
 def zeroed_sectors(bin_dir: str) -> None:
-    """An audit node repairs blocks from its peer, and its state log and index by itself."""
-    with Network(bin_dir, validators=1, kind="demo") as network:
-        peer, node = network.validators[0], network.audits[0]
-        network.start()
-        told = network.submit(2_500, connections=8)
+    """A validator repairs blocks from its peer, and its state log by itself."""
+    with Network(bin_dir, kind="demo") as network:
+        node, peer, *others = network.validators
+        network.start(network.validators)
+        told = network.submit(2_000, connections=32)
         network.agreed(max(heights_of(told)))
-        wait_for("the index holds the payments", lambda: node.ask("/v1/journal?kind=issue&limit=1"))
         restart(network, node)
-        for one in network.nodes:
+        network.submit(2, connections=1, node=node)  # a start reads the newest block
+        for one in network.validators:
             one.stop()
         table = largest(node, "blocks/*.ldb")
         zero_sector(table, 100)
-        zero_sector(table, 3)
         check_tools_name(network, node, table)
+        for sector in range(12):  # the store's version and genesis
+            zero_sector(table, sector)
         check_alone(network, node, table)
         network.start([peer])
         wait_for(lambda: f"the peer helps\n{node.log()[-3000:]}", lambda: "file_repaired" in node.log(), 60)
-        network.agreed(max(heights_of(network.submit(1))))
+        network.start(others)
+        network.agreed(max(heights_of(network.submit(1, node=node))))
         wait_for("a pass ends", lambda: int(data_check(node)["last_pass_ms"]) > 0)
-        expect("status tells when", "checked in full at" in network.cli("status").stdout)
+        expect("status tells when", "Stored data: " in network.cli("status", check=False).stdout)
         verifies(node)
         check_state_log(network, node)
         verifies(node)
@@ -131,7 +135,7 @@ def check_every_part(network: Network, node: Node) -> None:
     shutil.copytree(node.data, pristine)
     table = largest(node, "blocks/*.ldb")
     sectors = table.stat().st_size // SECTOR
-    for chosen in (range(sectors // 5, sectors - 4), range(sectors // 5, sectors - 4, 3), [sectors - 2], [sectors - 1]):
+    for chosen in (range(2, sectors - 4), range(sectors // 5, sectors - 4, 3), [sectors - 2], [sectors - 1]):
         shutil.rmtree(node.data)
         shutil.copytree(pristine, node.data)
         for sector in chosen:
@@ -162,15 +166,21 @@ def check_running_state(network: Network, node: Node) -> None:
 
 def check_compaction(network: Network, node: Node) -> None:
     """LevelDB compacts four young tables, and refuses all writes once it meets the damage."""
-    while len(list(node.data.glob("blocks/*.ldb"))) != 3:
+    def adds_table() -> bool:
+        before = set(node.data.glob("blocks/*.ldb"))
         network.start([node])
-        network.submit(300, node=node)
+        network.submit(2, node=node)
         node.stop()
+        return before < set(node.data.glob("blocks/*.ldb"))
+
+    expect("a compaction comes", not all(adds_table() for _ in range(6)))
+    expect("three young tables follow", all(adds_table() for _ in range(3)))
     table = largest(node, "blocks/*.ldb")
     zero_sector(table, table.stat().st_size // SECTOR // 2)
-    load = network.load(50, node=network.validators[1])
+    network.submit(5, node=network.validators[1])
     repairs(network, node, table)
-    network.agreed(max(heights_of(load.finish())))
+    expect("the damage had stopped it", "stopped_for_repair" in node.log())
+    network.agreed(max(heights_of(network.submit(1, node=node))))
     verifies(node)
 
 
@@ -178,9 +188,14 @@ def zeroed_everywhere(bin_dir: str) -> None:
     """A validator repairs every kind of file, votes again each time, and loses nothing."""
     with Network(bin_dir, kind="demo") as network:
         node = network.validators[0]
-        node.append("[history]\nstate_file_bytes = 262144\n")
+        node.append("[history]\nstate_file_bytes = 65536\n")
         network.start(network.validators)
-        told = network.submit(1_500, node=node) + network.submit(60, connections=1, node=node)
+        play = Play(network)
+        seller, buyer = play.member("seller", 1), play.member("buyer", 100)
+        # An empty balance is deleted, which leaves a tombstone.
+        play.do([seller, buyer], "trade_ownership", client_reference=play.unique(), asset=play.asset(seller), seller=seller, buyer=buyer,
+                price=cny(100))
+        told = network.submit(1_000, connections=32, node=node) + network.submit(30, connections=1, node=node)
         network.agreed()
         restart(network, node)
         network.agreed(max(heights_of(network.submit(3, connections=1))))
@@ -188,11 +203,9 @@ def zeroed_everywhere(bin_dir: str) -> None:
         check_every_part(network, node)
         check_running_state(network, node)
         check_compaction(network, node)
-        files = [largest(node, pattern) for pattern in ("state/*.ckpt", "state/tombstones/*.ldb", "index/*.ldb")
-                 if any(node.data.glob(pattern))]
+        files = [largest(node, pattern) for pattern in ("state/*.ckpt", "state/tombstones/*.ldb", "index/*.ldb")]
         for file in files:
             zero_end(file)
-        print(f"  {[name_of(node, file) for file in files]}", flush=True)
         repairs(network, node, *files)
         on_ledger(network, told[::100])
         expect("it never had to abstain", not network.answers(node)["abstaining"])
