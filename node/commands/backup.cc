@@ -87,7 +87,7 @@ std::shared_ptr<BackupFlags> add_backup_flags(CLI::App& command, const char* fol
     command.add_option("--config", flags->config, "TOML file of this node")->required();
     command.add_option(folder, flags->folder, help)->required();
     command.add_flag("--no-verify", flags->no_verify,
-                     "Skip the check of the copy, which executes every block again");
+                     "Compare only the checksums of the copy, and do not execute its blocks again");
     return flags;
 }
 

@@ -50,7 +50,7 @@ endif()
 
 # ./check takes one real path through every feature. The other cases are mostly faults, and wait for ./check --all.
 set(everyday sm_trade whole_calls sealed_trade sheets_as_seen sell whole_trade approve serve_delivers agree walk quick_start usage queries api_contract guides calls_and_sealed_guide policy_guide desk journal books reports alerts statement_views console
-             catalogue_search import_catalogue import_inventory trade_doubts import_trades mirror monitoring plan_on_one_machine backup_restore pruning snapshot
+             catalogue_search import_catalogue import_inventory trade_doubts import_trades mirror monitoring plan_on_one_machine backup_restore snapshot
              restored_ledger busy_node restart_all validators_change node_keys_rotate rules_upgrade)
 list(TRANSFORM everyday PREPEND e2e_)
 sanquan_thorough_except(${everyday})
