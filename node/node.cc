@@ -223,10 +223,15 @@ Status Node::open_stores(const NodeConfig& config) {
     options.hash = genesis_.chain.hash;
     options.reappends_per_entry = genesis_.message.state_reappends_per_entry();
     options.on_damage = std::bind_front(exit_for_state_damage, directory_->path());
-    SANQUAN_TRY_ASSIGN(state_,
-                       config.scrub.megabytes_per_second == 0
-                           ? StateStore::open(env, directory_->file("state"), options)
-                           : open_repaired_state({directory_->path(), genesis_, *blocks_}, options));
+    SANQUAN_TRY_ASSIGN(
+        state_, config.scrub.megabytes_per_second == 0
+                    ? StateStore::open(env, directory_->file("state"), options)
+                    : open_repaired_state({directory_->path(), genesis_, *blocks_}, options));
+    if (blocks_->pruned_to().value > 0 && state_->height().value == 0) {
+        return fail(Code::kCorrupt,
+                    "state/ was lost, and the blocks that made it are pruned; remove blocks/ too, "
+                    "and the node takes a new snapshot");
+    }
     if (config.role == NodeRole::kValidator) {
         SANQUAN_TRY_ASSIGN(recorder_,
                            VoteRecorder::open(env, directory_->file("votes"), genesis_.chain));

@@ -103,6 +103,8 @@ def tls_key_in_token(bin_dir: str) -> None:
         expect(f"the audit node cosigns through its token: {proven}", audit.name in proven)
 
         tokens[node].unplug()
+        told = network.cli("status", check=False).stdout
+        expect(f"status promises no margin that it cannot know: {told}", "no answer from 1" in told and "survives" not in told)
         network.validators[1].stop()
         network.start([network.validators[1]])
         wait_for("the log says why nobody can connect", lambda: "tls_device_failed" in node.log())

@@ -119,6 +119,16 @@ def restores_a_backup(network: Network, node: Node) -> None:
     expect("the restored node is pruned", has_pruned(node, 1))
 
 
+def keeps_the_last_copy(network: Network, archive: Node) -> None:
+    [manifest] = (archive.data / "blocks").glob("MANIFEST-*")
+    sound = manifest.read_bytes()
+    manifest.write_bytes(bytes(len(sound)))
+    network.cli("network", "start", "--dir", str(network.root), "--only", archive.name, check=False)
+    advice = network.cli("doctor", check=False).stdout
+    expect(f"doctor does not set the only history aside: {advice}", "only copy" in advice and "mv -t" not in advice)
+    manifest.write_bytes(sound)
+
+
 def pruning(bin_dir: str) -> None:
     """A validator prunes only what the archive has confirmed; old questions go there, and all else works as before."""
     with fast_clock(bin_dir, 3) as advance, tempfile.TemporaryDirectory() as folder:
@@ -156,6 +166,9 @@ def pruning(bin_dir: str) -> None:
             asks_the_archive(trade, old_questions(trade, sale, issued["id"], signed), sale["asset"])
             expect("the replayed transaction has paid nothing", trade.balance(BUYER) == balance)
             serves_the_present(trade, sale, order)
+            archive.stop()
+            keeps_the_last_copy(network, archive)
+            network.start([archive])
             restores_a_backup(network, validator)
             archive.stop()
             code, output = archive.verify_data()
@@ -202,6 +215,9 @@ def pruned_rejoin(bin_dir: str) -> None:
         fresh.stop()
         expect_voucher(network, victim)  # it needs its own vote, and the end of the first epoch
         archive.stop()
+        shutil.rmtree(fresh.data / "state")
+        code, output = fresh.run_to_end()
+        expect(f"a pruned node without its state names the remedy: {output}", code == 5 and "remove blocks/ too" in output)
         start_from_snapshot(network, fresh)
         network.agreed(network.height())
 

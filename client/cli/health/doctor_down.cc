@@ -10,6 +10,7 @@
 #include <cstring>
 #include <optional>
 
+#include "client/cli/health/history_report.h"
 #include "client/cli/processes/last_run.h"
 #include "client/cli/processes/node_process.h"
 #include "client/cli/shell/record_json.h"
@@ -33,8 +34,9 @@ struct SilentNode {
     fs::path configuration;
     NodeCommands commands;
     LastRun run;
-    std::string silence;  // what asking it led to
-    bool others_go_on;    // a quorum without it, which holds every final block
+    std::string silence;   // what asking it led to
+    bool others_go_on;     // a quorum without it
+    bool others_hold_all;  // one of them has every block from genesis on
 
     [[nodiscard]] bool failed_with(Code code) const {
         return run.failure && run.failure->code == code;
@@ -172,6 +174,17 @@ std::optional<Cause> damaged_data(const SilentNode& node) {
                       node.commands.as_its_user("sanquan-node verify-data " +
                                                 shell_word(node.settings.data_dir.string())))};
     }
+    if (!node.others_hold_all && !is_vote_log) {
+        return Cause{
+            what,
+            bilingual(
+                "keep its folder: the others have pruned, so it may hold the only copy of old "
+                "blocks. Restore a backup (docs/operating/recover.md), or go on with the damage: "
+                "{0}",
+                "请保留其目录：其他节点已裁剪，旧区块可能仅存于此。请恢复备份（见 "
+                "docs/operating/recover.md），或带着损坏继续运行：{0}",
+                node.commands.start())};
+    }
     std::string command;
     // ORDER: the mark comes first, so that no start finds the stores gone without it.
     if (node.settings.validator) {
@@ -260,7 +273,8 @@ Finding explain_silence(const fs::path& directory, const std::string& name, cons
                           NodeCommands(directory, name),
                           last_run_of(directory, name, node),
                           silent.failure,
-                          std::ranges::count(states, "ready", &NodeState::readiness) != 0};
+                          std::ranges::count(states, "ready", &NodeState::readiness) != 0,
+                          is_history_held(states, 0)};
     for (const auto explain : {still_running, taken_port, missing_directory, full_disk,
                                damaged_data, locked_key, other_failure}) {
         if (auto cause = explain(down)) {

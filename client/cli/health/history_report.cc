@@ -1,5 +1,7 @@
 #include "client/cli/health/history_report.h"
 
+#include <algorithm>
+
 namespace sanquan::cli {
 
 void add_history_symptom(const NodeState& state, std::vector<Symptom>& symptoms) {
@@ -42,6 +44,35 @@ void add_history_symptom(const NodeState& state, std::vector<Symptom>& symptoms)
     }
 }
 
+bool is_history_held(const std::vector<NodeState>& states, std::uint64_t height) {
+    std::uint64_t pruned_to = 0;
+    for (const NodeState& state : states) {
+        pruned_to = std::max(pruned_to, state.first_height);
+    }
+    return std::ranges::any_of(states, [&](const NodeState& state) {
+        return state.answered && state.damaged_files.empty() && state.first_height <= height + 1 &&
+               state.height + 1 >= pruned_to;
+    });
+}
+
+void add_gap_symptom(const NodeState& state, const std::vector<NodeState>& states,
+                     std::vector<Symptom>& symptoms) {
+    if (state.readiness != "stalled" || !state.damaged_files.empty() ||
+        is_history_held(states, state.height)) {
+        return;
+    }
+    symptoms.push_back(
+        {{"lacks blocks", "缺少区块"},
+         {true,
+          state.address.name,
+          bilingual("needs block {0}, which the nodes that answer have pruned or lost",
+                    "需要区块 {0}，而有应答的节点均已将其裁剪或丢失", state.height + 1),
+          {"start or restore an archive node; or stop a validator, set catch_up.snapshot_blocks "
+           "= 10, remove its state/ and blocks/, and it takes a snapshot",
+           "请启动或恢复归档节点；验证节点也可在停止后设置 catch_up.snapshot_blocks = 10，删除 "
+           "state/ 和 blocks/，改从快照启动"}}});
+}
+
 std::string history_text(const Context& context, const std::vector<NodeState>& states) {
     std::string text;
     std::string archives;
@@ -51,7 +82,7 @@ std::string history_text(const Context& context, const std::vector<NodeState>& s
             text += context.say("{0} keeps {1} hours of history, from block {2} on\n",
                                 "{0} 保留 {1} 小时的历史，自区块 {2} 起\n", name, state.keep_hours,
                                 state.first_height);
-        } else if (state.is_archive) {
+        } else if (state.is_archive && is_history_held(states, 0)) {
             archives += context.say("{0} is an archive node: it keeps every block\n",
                                     "{0} 是归档节点，保留全部区块\n", name);
         }

@@ -217,8 +217,7 @@ Status status(Context& context, bool audit_only) {
                            "配置中没有审计节点：未作任何检查")
              : status_table(context, states, survey, dissenters) + rules_text(context, states) +
                    history_text(context, states) + last_pass_line(context, states) +
-                   survey_text(context, survey) +
-                   reasons(context, states) + comparison +
+                   survey_text(context, survey) + reasons(context, states) + comparison +
                    (well && goes_on
                         ? ""
                         : context.say("next: sanquan doctor\n", "下一步：sanquan doctor\n")));

@@ -45,9 +45,10 @@ std::vector<SeenNode> merge_register(const NodeState& witness,
             }
             node.duplicated = node.duplicated || seen->duplicated;
             node.connected = node.connected || (!node.validator && seen->connected);
-            // A node knows before the others that it does not vote.
+            // A node knows before the others that it does not vote, or is too far behind to do so.
             if (state.name == node.name) {
-                node.votes = node.votes && seen->votes;
+                node.votes =
+                    node.votes && seen->votes && state.height + kLagBlocks >= witness.height;
             }
         }
     }
@@ -210,6 +211,13 @@ Bilingual Quorum::text() const {
     if (margin() < 0) {
         return bilingual("no quorum: {0}", "不足法定数：{1}", english, chinese);
     }
+    // Peers notice a missing vote only when blocks become final, so a node whose token is away still counts for them.
+    if (unanswering > 0) {
+        return bilingual(
+            "{0}, but no answer from {2}: the ledger may have no failure to spare, or have stopped",
+            "{1}，但其中 {2} 个无应答：账本可能已无容错余量，或已停止", english, chinese,
+            unanswering);
+    }
     if (margin() == 0) {
         return bilingual("{0}: one more failure stops the ledger", "{1}：再有一个故障，账本即停止",
                          english, chinese);
@@ -260,6 +268,7 @@ Survey make_survey(const std::vector<NodeState>& states) {
                    "未在账本登记：已被移除，或尚未获准加入"},
                   {"sanquan node list", "sanquan node list"}}});
         } else if (state.is_well()) {
+            add_gap_symptom(state, states, survey.symptoms);
             add_progress(state, newest, survey.symptoms);
         }
     }
@@ -268,6 +277,8 @@ Survey make_survey(const std::vector<NodeState>& states) {
         add_sighting(node, asked == states.end() ? nullptr : &*asked, survey.symptoms);
         if (asked == states.end()) {
             survey.unasked.push_back(node);
+        } else if (node.votes && !asked->answered) {
+            ++survey.quorum->unanswering;
         }
     }
     return survey;

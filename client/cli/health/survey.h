@@ -16,6 +16,7 @@ struct Quorum {
     std::uint64_t connected = 0;
     std::uint64_t voting = 0;
     std::uint64_t needed = 0;
+    std::uint64_t unanswering = 0;  // counted as voting, but they did not answer this program
 
     // How many more failures the ledger survives; negative without a quorum.
     [[nodiscard]] std::int64_t margin() const { return static_cast<std::int64_t>(voting - needed); }
