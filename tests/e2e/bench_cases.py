@@ -8,7 +8,7 @@ SALES = {"transactions", "operations", "both_signed_transactions", "both_signed_
 
 
 def bench(bin_dir):
-    """The default phases and whole licence trades pass under the policy's requirements."""
+    """The default phases, whole licence trades and a market pass under the policy's requirements."""
     with Network(bin_dir, validators=1, kind="demo", flags=("--policy", "yunnan")) as network:
         network.start()
 
@@ -24,6 +24,13 @@ def bench(bin_dir):
         found, rates = run("--scatter")
         expect(f"the default phases run: {found}", rates == SALES and "finality_ms_p99" in found)
         expect(f"every sale settles: {found}", found["trades_settled"] == found["trades_submitted"] == 4 + 40 + 20 + 20 + 20)
+        found, rates = run("--phases", "market,singles", "--parties", "6", "--seconds", "1", "--connections", "8")
+        licences, sales = found["market_licences"], found["market_sales"]
+        expect(f"a market trades for its time: {found}", rates == {"market_trades", "transactions"} and sales == (licences + sales) // 5
+               and min(found[f"{rate}_per_second_seconds"] for rate in rates) >= 1)
+        expect(f"the regulator reads a row for every step: {found}", found["market_journal_rows"] == 4 * licences + sales)
+        balances = json.loads(network.cli("get", "/v1/balances/X-DATA-EXCHANGE", "--as", "data-exchange").stdout)["balances"]
+        expect(f"the exchange got a fee for each licence: {balances}", balances == {"CNY": str(20 * (10 + licences))})
         refused = network.cli("bench", "--phases", "licenses", check=False)
         expect(f"a wrong phase is refused with the choices: {refused.stderr}", refused.returncode and "both-signed" in refused.stderr)
 

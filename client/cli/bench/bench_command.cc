@@ -8,6 +8,7 @@
 #include <boost/json/array.hpp>
 #include <cstdio>
 
+#include "client/cli/bench/bench_journal.h"
 #include "client/cli/bench/bench_load.h"
 #include "client/cli/bench/bench_world.h"
 #include "client/cli/queries/node_status.h"
@@ -20,6 +21,8 @@ namespace {
 namespace json = boost::json;
 
 constexpr std::size_t kLicenceSteps = 4;  // order, deliver, accept, settle
+constexpr std::size_t kMarketParties = 2'000;
+constexpr std::size_t kMarketSeconds = 60;
 
 struct BenchFlags {
     BenchSizes sizes;
@@ -29,8 +32,11 @@ struct BenchFlags {
     std::size_t light_per_second = 20;
     std::size_t connections = 512;
     std::size_t batch_connections = 24;
-    std::size_t rate = 0;  // 0: as many as the network takes
+    std::size_t rate = 0;     // 0: as many as the network takes
+    std::size_t parties = 0;  // 0: the phases decide
+    std::size_t seconds = 0;  // 0: each phase sends its number of transactions
     unsigned cores = 2;
+    BenchJournal* journal = nullptr;  // while a market or a load with `seconds` is measured
     std::vector<std::string> phases = {"latency", "singles", "batches", "both-signed"};
 
     [[nodiscard]] bool has(std::string_view phase) const {
@@ -93,6 +99,13 @@ class Report {
         failed_ += load.failed;
         count_trades((load.accepted + load.failed) * operations, load.accepted * operations);
         failure_ = load.failed > 0 ? load.failure : failure_;
+    }
+
+    // A figure that has no limit to compare it with.
+    void add_plain(const char* name, const char* english, const char* chinese,
+                   std::uint64_t value) {
+        body_[name] = value;
+        rows_.push_back({english, chinese, static_cast<double>(value), 0});
     }
 
     // `floor`: what the disk alone takes, in milliseconds; 0: not known.
@@ -170,6 +183,41 @@ Result<MeasuredLoad> run_batches(Context& context, const MakeTransaction& make,
                                              (after.operations - before.operations)};
 }
 
+// With --seconds, a load lasts that long and ends only when all nodes have indexed it.
+LoadShape timed(LoadShape shape, const BenchFlags& flags) {
+    shape.seconds = flags.seconds;
+    if (flags.seconds > 0) {
+        shape.finish = [&flags] { return flags.journal->wait_for_indexes(); };
+    }
+    return shape;
+}
+
+Status measure_market(Context& context, const BenchFlags& flags, BenchWorld& world,
+                      Progress& progress, Report& report) {
+    SANQUAN_TRY_ASSIGN(auto all_nodes, context.all_nodes());
+    const std::size_t seconds = flags.seconds > 0 ? flags.seconds : kMarketSeconds;
+    progress.update(context.say("a market, for {0} s", "模拟市场，持续 {0} 秒", seconds));
+    Stopwatch watch(std::move(all_nodes));
+    SANQUAN_TRY(flags.journal->begin_reading());
+    SANQUAN_TRY_ASSIGN(const auto trades, world.trade_market(watch, flags.connections, seconds));
+    progress.update(context.say("waiting for the journals", "等待流水索引完成"));
+    SANQUAN_TRY(flags.journal->wait_for_indexes());
+    SANQUAN_TRY_ASSIGN(const auto rows, flags.journal->end_reading());
+    LoadResult load;
+    load.accepted = trades.licences + trades.sales;
+    watch.stop(load);
+    // A licence trade has three signatures here, and a sale has two.
+    report.add("market_trades_per_second", "whole trades per second in a market, journal included",
+               "市场负载下每秒完整交易数（含流水索引）", load, 1,
+               3 - (1.0 / BenchWorld::kTradesPerSale));
+    report.add_plain("market_licences", "licence trades in that market", "其中许可交易笔数",
+                     trades.licences);
+    report.add_plain("market_sales", "sales in that market", "其中所有权买卖笔数", trades.sales);
+    report.add_plain("market_journal_rows", "rows that the regulator read meanwhile",
+                     "监管方同时读取的流水行数", rows);
+    return {};
+}
+
 Status measure_load(Context& context, const BenchFlags& flags, BenchWorld& world,
                     Progress& progress, Report& report) {
     SANQUAN_TRY_ASSIGN(const auto nodes, context.nodes());
@@ -179,8 +227,9 @@ Status measure_load(Context& context, const BenchFlags& flags, BenchWorld& world
         progress.update(context.say("single sales under mandates", "委托单笔"));
         SANQUAN_TRY_ASSIGN(
             const auto single,
-            run_load(nodes, all_nodes, [&] { return world.under_mandates(1); },
-                     {flags.transactions, flags.connections, world.single_period(1)}));
+            run_load(
+                nodes, all_nodes, [&] { return world.under_mandates(1); },
+                timed({flags.transactions, flags.connections, world.single_period(1)}, flags)));
         report.add("transactions_per_second", "single-operation transactions per second",
                    "每秒单操作提交数", single, 1, 1);
     }
@@ -188,8 +237,10 @@ Status measure_load(Context& context, const BenchFlags& flags, BenchWorld& world
         progress.update(context.say("batches under mandates", "委托批量"));
         SANQUAN_TRY_ASSIGN(
             const auto batches,
-            run_batches(context, [&] { return world.under_mandates(batch); },
-                        {flags.batches, flags.batch_connections, world.single_period(batch)}));
+            run_batches(
+                context, [&] { return world.under_mandates(batch); },
+                timed({flags.batches, flags.batch_connections, world.single_period(batch)},
+                      flags)));
         report.add("operations_per_second", "operations per second in batches, under mandates",
                    "每秒批量操作（委托）", batches.load, batch, 1, batches.execution);
     }
@@ -208,7 +259,8 @@ Status measure_load(Context& context, const BenchFlags& flags, BenchWorld& world
                               .bundled = false};
         SANQUAN_TRY_ASSIGN(
             const auto apart,
-            run_load(nodes, all_nodes, [&] { return world.under_mandates(1); }, shape));
+            run_load(
+                nodes, all_nodes, [&] { return world.under_mandates(1); }, timed(shape, flags)));
         report.add("unbundled_transactions_per_second",
                    "single sales per second, one HTTP request each",
                    "每秒单笔交易数（每笔单独请求）", apart, 1, 1);
@@ -224,16 +276,20 @@ Status measure_both_signed(Context& context, const BenchFlags& flags, BenchWorld
     progress.update(context.say("sales signed by both", "双方签名单笔"));
     SANQUAN_TRY_ASSIGN(
         const auto both,
-        run_load(nodes, all_nodes, [&] { return world.signed_by_both(1); },
-                 {(flags.transactions + 1) / 2, flags.connections, world.single_period(1)}));
+        run_load(
+            nodes, all_nodes, [&] { return world.signed_by_both(1); },
+            timed({(flags.transactions + 1) / 2, flags.connections, world.single_period(1)},
+                  flags)));
     report.add("both_signed_transactions_per_second",
                "single sales per second, signed by both parties", "每秒双方签名单笔交易", both, 1,
                2);
     progress.update(context.say("batches signed by both", "双方签名批量"));
     const std::size_t groups = std::min(flags.batches / 2 + 1, flags.sizes.signed_groups);
-    SANQUAN_TRY_ASSIGN(const auto both_batches,
-                       run_batches(context, [&] { return world.signed_by_both(batch); },
-                                   {groups, flags.batch_connections, flags.sizes.signed_groups}));
+    SANQUAN_TRY_ASSIGN(
+        const auto both_batches,
+        run_batches(
+            context, [&] { return world.signed_by_both(batch); },
+            timed({groups, flags.batch_connections, flags.sizes.signed_groups}, flags)));
     report.add("both_signed_operations_per_second",
                "operations per second in batches, signed by both parties",
                "每秒批量操作（双方签名）", both_batches.load, batch, 2, both_batches.execution);
@@ -279,7 +335,7 @@ Status hold_rate(Context& context, const BenchFlags& flags, BenchWorld& world) {
     return {};
 }
 
-Status bench(Context& context, const BenchFlags& flags) {
+Status bench(Context& context, BenchFlags flags) {
     SANQUAN_TRY_ASSIGN(const auto all_nodes, context.all_nodes());
     std::size_t verifying = 0;
     for (const auto& state : ask_nodes(all_nodes, std::chrono::milliseconds(3'000))) {
@@ -295,7 +351,14 @@ Status bench(Context& context, const BenchFlags& flags) {
         return hold_rate(context, flags, *world);
     }
     progress.update(context.say("waiting for idle nodes", "等待节点空闲"));
-    wait_until_idle(all_nodes);
+    std::unique_ptr<BenchJournal> journal;
+    if (flags.has("market") || flags.seconds > 0) {
+        SANQUAN_TRY_ASSIGN(journal, BenchJournal::open(context));
+        SANQUAN_TRY(journal->wait_for_indexes());
+        flags.journal = journal.get();
+    } else {
+        wait_until_idle(all_nodes);
+    }
     SANQUAN_TRY_ASSIGN(const Chain chain, context.chain());
     const KeyAlgorithm algorithm = key_algorithm(chain.suite);
     Report report(context, flags, verifying, signature_ceiling(algorithm, flags.cores),
@@ -303,6 +366,9 @@ Status bench(Context& context, const BenchFlags& flags) {
     if (flags.has("latency")) {
         progress.update(context.say("latency", "时延"));
         SANQUAN_TRY(measure_latency(context, flags, *world, report));
+    }
+    if (flags.has("market")) {
+        SANQUAN_TRY(measure_market(context, flags, *world, progress, report));
     }
     SANQUAN_TRY(measure_load(context, flags, *world, progress, report));
     if (flags.has("both-signed")) {
@@ -318,12 +384,31 @@ void add_workload_options(Subcommand& command, Context& context, BenchFlags& fla
             "--phases", flags.phases,
             context.say(
                 "What to measure, separated by commas (default: the first four). licences: whole "
-                "trades of four transactions each; unbundled: singles with one HTTP request each",
+                "trades of four transactions each; unbundled: singles with one HTTP request each; "
+                "market: licence trades and sales by parties who sign for themselves, while a "
+                "regulator reads the journal",
                 "测量项目，以逗号分隔（默认为前四项）。licences：完整的许可交易，每笔四次提交；unbu"
-                "ndled：每笔交易单独发送请求"))
+                "ndled：每笔交易单独发送请求；market：各主体自行签名进行许可交易和买卖，监管方同时"
+                "读取流水"))
         ->delimiter(',')
         ->default_str("")
-        ->one_of({"latency", "singles", "batches", "both-signed", "licences", "unbundled"});
+        ->one_of(
+            {"latency", "singles", "batches", "both-signed", "licences", "unbundled", "market"});
+    command
+        .add_option(
+            "--parties", flags.parties,
+            context.say("Number of parties who trade (default: 2,000 with a market, else 32)",
+                        "参与交易的主体数（含 market 时默认为 2000，否则为 32）"))
+        ->default_str("")
+        ->in_range(4, 100'000);
+    command
+        .add_option(
+            "--seconds", flags.seconds,
+            context.say("Run the market (default: 60) and each load of sales for this long, and "
+                        "stop the clock when all nodes have indexed it",
+                        "market（默认 60 秒）及各项买卖负载的持续秒数；全部节点完成索引后停止计时"))
+        ->default_str("")
+        ->in_range(1, 3'600);
     command.add_flag(
         "--scatter", flags.sizes.scattered,
         context.say("Sell the assets in random order, instead of the order of registration",
@@ -341,7 +426,8 @@ void add_bench_command(Subcommand& app, Context& context) {
     command->footer(example_footer(context,
                                    "sanquan bench\n"
                                    "  sanquan bench --transactions 2000 --batches 50 --json\n"
-                                   "  sanquan bench --phases licences"));
+                                   "  sanquan bench --phases licences\n"
+                                   "  sanquan bench --phases market --parties 2000 --seconds 60"));
     add_workload_options(*command, context, *flags);
     command
         ->add_option("--transactions", flags->transactions,
@@ -392,6 +478,10 @@ void add_bench_command(Subcommand& app, Context& context) {
             flags->has("both-signed") ? std::min<std::size_t>(flags->batches / 2 + 1, 128) : 0;
         flags->sizes.licences =
             flags->has("licences") ? (flags->transactions + kLicenceSteps - 1) / kLicenceSteps : 0;
+        flags->sizes.market = flags->has("market");
+        if (flags->parties > 0 || flags->sizes.market) {
+            flags->sizes.pairs = ((flags->parties > 0 ? flags->parties : kMarketParties) + 1) / 2;
+        }
         return bench(context, *flags);
     });
 }

@@ -37,8 +37,16 @@ Result<client::SignedTransaction> BenchWorld::sign_step(const Step& step,
                                                         std::size_t number) const {
     wire::Operation operation;
     const Sender sender = step(number, operation);
+    return sign_as(sender, {operation});
+}
+
+Result<client::SignedTransaction> BenchWorld::sign_as(
+    const Sender& sender, std::vector<wire::Operation> operations) const {
     client::TransactionBuilder builder(profile_.chain, sender.id);
-    return sign(builder.add(std::move(operation)), sender.keys);
+    for (wire::Operation& operation : operations) {
+        builder.add(std::move(operation));
+    }
+    return sign(builder, sender.keys);
 }
 
 Result<std::vector<std::string>> BenchWorld::repeat(std::size_t count, const Step& step) {
@@ -127,35 +135,50 @@ Status BenchWorld::create_listings(Context& context) {
     return {};
 }
 
+// Each round over the listings takes its buyers from the next pair, and never from the owner's own.
+BenchWorld::Sender BenchWorld::buyer_of(std::size_t licence) const {
+    const std::size_t pairs_away = 1 + (licence / listed_.size() % (sizes_.pairs - 1));
+    return as_party((listed_[licence % listed_.size()].owner + (2 * pairs_away)) % parties_.size());
+}
+
+BenchWorld::Sender BenchWorld::place_order(std::size_t licence, wire::Operation& operation) const {
+    auto& order = *operation.mutable_place_order();
+    order.set_client_reference("bench-" + std::to_string(licence));
+    order.set_listing(listings_[licence % listings_.size()]);
+    *order.mutable_price() = licence_price();
+    order.set_purpose("research");
+    order.set_delivery_deadline_ms(ledger_time_.value + kLicenceDayMs);
+    order.set_acceptance_deadline_ms(ledger_time_.value + (2 * kLicenceDayMs));
+    return buyer_of(licence);
+}
+
+BenchWorld::Sender BenchWorld::deliver(std::size_t licence, const std::string& order,
+                                       wire::Operation& operation) const {
+    operation.mutable_deliver()->set_order(order);
+    operation.mutable_deliver()->set_delivered(content_of(kListedPrefix, licence % listed_.size()));
+    return as_party(listed_[licence % listed_.size()].owner ^ 1U);
+}
+
+BenchWorld::Sender BenchWorld::accept(std::size_t licence, const std::string& order,
+                                      wire::Operation& operation) const {
+    auto& acceptance = *operation.mutable_accept_delivery();
+    acceptance.set_order(order);
+    acceptance.set_received(content_of(kListedPrefix, licence % listed_.size()));
+    return buyer_of(licence);
+}
+
 Result<LoadResult> BenchWorld::trade_licences(const std::vector<client::NodeAddress>& all_nodes,
                                               std::size_t connections) {
-    const auto owner = [&](std::size_t i) { return listed_[i % listed_.size()].owner; };
-    const auto buyer = [&](std::size_t i) {
-        return as_party((owner(i) + (2 * (1 + (i / listed_.size())))) % parties_.size());
-    };
-    const auto content = [&](std::size_t i) {
-        return content_of(kListedPrefix, i % listed_.size());
-    };
+    const std::size_t first = std::exchange(next_licence_, next_licence_ + sizes_.licences);
     std::vector<std::string> orders;
     const Step place = [&](std::size_t i, wire::Operation& operation) {
-        auto& order = *operation.mutable_place_order();
-        order.set_client_reference("bench-" + std::to_string(i));
-        order.set_listing(listings_[i % listings_.size()]);
-        *order.mutable_price() = licence_price();
-        order.set_purpose("research");
-        order.set_delivery_deadline_ms(ledger_time_.value + kLicenceDayMs);
-        order.set_acceptance_deadline_ms(ledger_time_.value + (2 * kLicenceDayMs));
-        return buyer(i);
+        return place_order(first + i, operation);
     };
-    const Step deliver = [&](std::size_t i, wire::Operation& operation) {
-        operation.mutable_deliver()->set_order(orders.at(i));
-        operation.mutable_deliver()->set_delivered(content(i));
-        return as_party(owner(i) ^ 1U);
+    const Step delivery = [&](std::size_t i, wire::Operation& operation) {
+        return deliver(first + i, orders.at(i), operation);
     };
-    const Step accept = [&](std::size_t i, wire::Operation& operation) {
-        operation.mutable_accept_delivery()->set_order(orders.at(i));
-        operation.mutable_accept_delivery()->set_received(content(i));
-        return buyer(i);
+    const Step acceptance = [&](std::size_t i, wire::Operation& operation) {
+        return accept(first + i, orders.at(i), operation);
     };
     const Step settle = [&](std::size_t i, wire::Operation& operation) {
         operation.mutable_settle_order()->set_order(orders.at(i));
@@ -163,7 +186,7 @@ Result<LoadResult> BenchWorld::trade_licences(const std::vector<client::NodeAddr
     };
     LoadResult trades;
     trades.began = client::now_ms();
-    for (const Step& step : {place, deliver, accept, settle}) {
+    for (const Step& step : {place, delivery, acceptance, settle}) {
         std::size_t next = 0;
         const LoadShape shape{sizes_.licences, connections, sizes_.licences, orders.empty()};
         SANQUAN_TRY_ASSIGN(

@@ -11,6 +11,8 @@
 #include <cstdlib>
 #include <ctime>
 #include <future>
+#include <limits>
+#include <map>
 #include <optional>
 #include <thread>
 #include <utility>
@@ -92,6 +94,20 @@ void wait_until_idle(const std::vector<client::NodeAddress>& nodes) {
     }
 }
 
+void Stopwatch::start() {
+    spent_before_ = processor_seconds(nodes_);
+    began_ = client::now_ms();
+    start_ = Clock::now();
+}
+
+double Stopwatch::seconds() const { return seconds_since(start_); }
+
+void Stopwatch::stop(LoadResult& result) const {
+    result.began = began_;
+    result.seconds = seconds();
+    result.processor_seconds = processor_seconds(nodes_) - spent_before_;
+}
+
 Rotation::Rotation(std::size_t transactions, std::size_t period)
     : transactions_(transactions), period_(std::max<std::size_t>(period, 1)) {
     for (std::size_t number = 0; number < std::min(transactions_, period_); ++number) {
@@ -115,27 +131,38 @@ void Rotation::answered(std::size_t number) {
 Result<LoadResult> run_load(const std::vector<client::NodeAddress>& nodes,
                             const std::vector<client::NodeAddress>& all_nodes,
                             const MakeTransaction& make, const LoadShape& shape) {
-    SANQUAN_TRY_ASSIGN(auto ready, sign_all(make, shape.transactions));
+    const bool is_timed = shape.seconds > 0;
+    const std::size_t transactions =
+        is_timed ? std::numeric_limits<std::size_t>::max() / 2 : shape.transactions;
+    std::map<std::size_t, client::SignedTransaction> ready;
+    std::size_t made = 0;
+    const auto sign_first = [&](std::size_t count) -> Status {
+        for (; made < count; ++made) {
+            SANQUAN_TRY_ASSIGN(ready[made], make());
+        }
+        return {};
+    };
+    Status signing = sign_first(is_timed ? 0 : transactions);
     LoadResult result;
-    result.answers.resize(shape.keeps_answers ? ready.size() : 0);
-    Rotation rotation(ready.size(), shape.period);
+    result.answers.resize(shape.keeps_answers ? transactions : 0);
+    Rotation rotation(transactions, shape.period);
+    Stopwatch watch(all_nodes);
     client::BulkOptions options;
     options.wait = client::Stage::kFinal;
-    options.connections = std::min({shape.connections, shape.period, ready.size()});
-    double spent_before = 0;
-    Clock::time_point start;
-    options.connected = [&] {
-        spent_before = processor_seconds(all_nodes);
-        result.began = client::now_ms();
-        start = Clock::now();
-    };
+    options.connections = std::min({shape.connections, shape.period, transactions});
+    options.connected = [&] { watch.start(); };
     const auto submit = shape.bundled ? client::submit_bundled : client::submit_all;
     SANQUAN_TRY(submit(
         nodes, options,
         [&]() -> std::optional<client::SubmitTask> {
             const auto at = rotation.next();
-            return at ? std::optional(client::SubmitTask{*at, std::move(ready[*at])})
-                      : std::nullopt;
+            if (at && signing && watch.has_time(shape.seconds)) {
+                signing = sign_first(*at + 1);
+            }
+            // What is signed must be sent even after the end, because the next load counts on those sales.
+            auto one = at && signing ? ready.extract(*at) : decltype(ready)::node_type();
+            return one ? std::optional(client::SubmitTask{*at, std::move(one.mapped())})
+                       : std::nullopt;
         },
         [&](const client::SubmitResult& sent) {
             rotation.answered(sent.number);
@@ -150,8 +177,9 @@ Result<LoadResult> run_load(const std::vector<client::NodeAddress>& nodes,
                                 : tl::unexpected(sent.response.error()),
                   result);
         }));
-    result.seconds = seconds_since(start);
-    result.processor_seconds = processor_seconds(all_nodes) - spent_before;
+    SANQUAN_TRY(signing);
+    SANQUAN_TRY(shape.finish ? shape.finish() : Status());
+    watch.stop(result);
     return result;
 }
 

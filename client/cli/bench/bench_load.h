@@ -1,12 +1,14 @@
 // Load for `sanquan bench`: many transactions at once, or so many a second; and what executing them cost the nodes.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <filesystem>
 #include <functional>
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "client/lib/bulk_submitter.h"
@@ -25,6 +27,25 @@ struct LoadResult {
     double processor_seconds = 0;               // of all nodes and this program, meanwhile
     std::string failure;                        // the last one
     std::vector<client::HttpResponse> answers;  // in the order of making, if the shape keeps them
+};
+
+// Measures the time of a load, and the processor time that all nodes and this program spend meanwhile.
+class Stopwatch {
+  public:
+    explicit Stopwatch(std::vector<client::NodeAddress> all_nodes) : nodes_(std::move(all_nodes)) {}
+
+    void start();
+    [[nodiscard]] double seconds() const;
+    [[nodiscard]] bool has_time(std::size_t limit) const {
+        return seconds() < static_cast<double>(limit);
+    }
+    void stop(LoadResult& result) const;
+
+  private:
+    std::vector<client::NodeAddress> nodes_;
+    double spent_before_ = 0;
+    TimeMs began_;
+    std::chrono::steady_clock::time_point start_;
 };
 
 // Which transaction may be sent next when number k and number k + `period` trade the same assets:
@@ -49,6 +70,9 @@ struct LoadShape {
     std::size_t period = 1;  // of Rotation; no more than so many are under way at once
     bool keeps_answers = false;
     bool bundled = true;  // small transactions share HTTP requests
+    // Unless it is 0, the load lasts this long, whatever `transactions` says, and is signed as it goes.
+    std::size_t seconds = 0;
+    std::function<Status()> finish = nullptr;  // runs after the last answer, before the clock stops
 };
 
 // Whether the ledger accepted every operation. It does not parse the answer, since the load shares its cores with the nodes.

@@ -129,7 +129,8 @@ Status BenchWorld::prepare(Context& context) {
     for (std::size_t i = 0; i < grouped_.size(); ++i) {
         grouped_[i].owner = i / sizes_.batch % sizes_.pairs * 2;
     }
-    listed_.resize((sizes_.licences + kLicencesPerListing - 1) / kLicencesPerListing);
+    listed_.resize(std::max(sizes_.market ? parties_.size() : 0,
+                            (sizes_.licences + kLicencesPerListing - 1) / kLicencesPerListing));
     for (std::size_t i = 0; i < listed_.size(); ++i) {
         listed_[i].owner = i % parties_.size();
     }
@@ -217,7 +218,7 @@ Status BenchWorld::register_parties() {
                 key.sign(possession_message(profile_.chain, party(i), key.public_key())));
             registrations.add(std::move(operation));
             issues.add(with_money(party(i), "XTS"));
-            if (sizes_.licences > 0) {
+            if (sizes_.licences > 0 || sizes_.market) {
                 issues.add(with_money(party(i), "CNY"));
             }
         }
@@ -391,14 +392,18 @@ Result<client::SignedTransaction> BenchWorld::under_mandates(std::size_t operati
 
 Result<client::SignedTransaction> BenchWorld::signed_by_both(std::size_t operations) {
     Asset* first = operations == 1 ? next_singles(1) : &grouped_[next_group_ * sizes_.batch];
+    if (operations != 1) {
+        next_group_ = (next_group_ + 1) % sizes_.signed_groups;
+    }
+    return sign_sales(first, operations);
+}
+
+Result<client::SignedTransaction> BenchWorld::sign_sales(Asset* first, std::size_t operations) {
     const std::size_t seller = first->owner;
     client::TransactionBuilder builder(profile_.chain, party(seller));
     builder.cosigner(party(seller ^ 1U));
     for (std::size_t i = 0; i < operations; ++i) {
         builder.add(sale(first[i]));
-    }
-    if (operations != 1) {
-        next_group_ = (next_group_ + 1) % sizes_.signed_groups;
     }
     return sign(builder, {&parties_[seller], &parties_[seller ^ 1U]});
 }

@@ -25,7 +25,13 @@ struct BenchSizes {
     std::size_t batch = 100;          // operations of one batch
     std::size_t signed_groups = 128;  // groups of `batch` assets, traded in batches that both sign
     std::size_t licences = 0;         // licence trades, for which further assets are listed
+    bool market = false;              // every party has an asset on offer
     bool scattered = false;           // sales take the assets in random order
+};
+
+struct MarketTrades {
+    std::uint64_t licences = 0;
+    std::uint64_t sales = 0;
 };
 
 // Appends the subjects of a receipt's operations; the first refusal is an error.
@@ -47,12 +53,18 @@ class BenchWorld {
     Result<LoadResult> trade_licences(const std::vector<client::NodeAddress>& all_nodes,
                                       std::size_t connections);
 
+    // Starts `watch`, begins trades for `seconds`, and finishes them. One trade in kTradesPerSale is a sale.
+    Result<MarketTrades> trade_market(Stopwatch& watch, std::size_t connections,
+                                      std::size_t seconds);
+    static constexpr std::size_t kTradesPerSale = 5;
+
     // After so many transactions of `operations` singly traded assets the same assets come again.
     [[nodiscard]] std::size_t single_period(std::size_t operations) const {
         return singles_.size() / operations;
     }
 
   private:
+    class Market;
     struct Asset {
         std::string code;
         std::size_t owner = 0;  // index into parties_
@@ -85,6 +97,15 @@ class BenchWorld {
     Result<std::vector<std::string>> repeat(std::size_t count, const Step& step);
     [[nodiscard]] Result<client::SignedTransaction> sign_step(const Step& step,
                                                               std::size_t number) const;
+    [[nodiscard]] Result<client::SignedTransaction> sign_as(
+        const Sender& sender, std::vector<wire::Operation> operations) const;
+    // The steps of the licence trade with that number. Each fills in the operation and says who sends it.
+    Sender place_order(std::size_t licence, wire::Operation& operation) const;
+    Sender deliver(std::size_t licence, const std::string& order, wire::Operation& operation) const;
+    Sender accept(std::size_t licence, const std::string& order, wire::Operation& operation) const;
+    [[nodiscard]] Sender buyer_of(std::size_t licence) const;
+    // Sales of `operations` neighbours from `first` on, which one party owns, signed by it and its partner.
+    Result<client::SignedTransaction> sign_sales(Asset* first, std::size_t operations);
     [[nodiscard]] Sender as_party(std::size_t index) const;
     [[nodiscard]] Sender as_exchange() const;
     [[nodiscard]] Bytes content_of(const std::string& prefix, std::size_t index) const;
@@ -114,6 +135,7 @@ class BenchWorld {
     std::vector<std::string> listings_;  // one for each of listed_
     std::size_t next_single_ = 0;
     std::size_t next_group_ = 0;
+    std::size_t next_licence_ = 0;
     std::uint64_t next_reference_ = 0;
 };
 
