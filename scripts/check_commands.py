@@ -43,7 +43,7 @@ class Program:
         for word in words:
             if is_value:
                 is_value = False
-            elif word.startswith("-"):
+            elif word.startswith("-") and word != "-":  # a lone dash names the standard input
                 option, _, value = word.partition("=")
                 found = [page.takes_value[option] for page in (self.page(path), self.page(())) if option in page.takes_value]
                 if not found:
