@@ -30,7 +30,7 @@ def finality_ms(bin_dir: str, samples: int, *, in_tokens: bool) -> float:
             network.start([node], env=env)
         network.start(network.audits)
         wait_until_connected(network.nodes)
-        return float(bench(network, "--transactions", "256", "--batches", "1", "--assets", "1024", light=samples)["finality_ms_p50"])
+        return float(bench(network, "--phases", "latency", "--light-rate", "60", "--assets", "256", light=samples)["finality_ms_p50"])
 
 
 def main() -> None:

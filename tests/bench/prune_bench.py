@@ -91,17 +91,18 @@ def growth(options: argparse.Namespace) -> None:
             network.agreed(network.height())
             rows.append((title, *((new - old) * scale for new, old in zip(settled(network, node), before, strict=True))))
 
-        sell(network, 100)
-        for title, phase in (("sales of ownership", "singles"), ("licence trades", "licences")):
-            before = settled(network, node)
-            trades = bench(network, "--phases", phase, "--transactions", options.trades, "--assets", 256)["trades_settled"]
-            measure(f"a million {title}, from {trades:,}", 1e6 / trades, before)
+        # First, because a store that is still tidying up after a load would be scaled to the whole year.
         before, height = settled(network, node), network.height([node])
         time.sleep(options.idle_seconds)
         after, blocks = settled(network, node), network.height([node]) - height
         added = [(new - old) * IDLE_BLOCKS_PER_YEAR / blocks for new, old in zip(after, before, strict=True)]
         # Empty blocks add no key, and scaling would only magnify the noise of the memory.
         rows.append((f"an idle year, from {blocks} blocks", *added[:-1], "none"))
+        sell(network, 100)
+        for title, phase in (("sales of ownership", "singles"), ("licence trades", "licences")):
+            before = settled(network, node)
+            trades = bench(network, "--phases", phase, "--transactions", options.trades, "--assets", 256)["trades_settled"]
+            measure(f"a million {title}, from {trades:,}", 1e6 / trades, before)
     table(("scaled to", *(f"{store}, MB" for store in STORES), "state keys", "memory after a start, MB"), rows)
 
 
