@@ -6,6 +6,7 @@
 
 #include "client/cli/catalogue/normalise.h"
 #include "client/cli/catalogue/sector_mapping.h"
+#include "client/cli/operations/file_digest.h"
 #include "client/cli/shell/directory.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/wait_notice.h"
@@ -189,9 +190,8 @@ Status load_records(const CatalogueImport& job) {
         return {};
     };
     await_input_of(job.flags.harvest.files);
-    SANQUAN_TRY_ASSIGN(const Chain chain, job.context.chain());
     HarvestOptions options = job.flags.harvest;
-    options.hash = chain.content_hash();
+    SANQUAN_TRY_ASSIGN(options.hash, load_content_hash(job.context));
     SANQUAN_TRY_ASSIGN(job.catalogue.harvest, harvest_catalogue(options, take));
     return {};
 }

@@ -2,6 +2,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <filesystem>
 #include <fstream>
 #include <iostream>
 #include <vector>
@@ -23,10 +24,20 @@ Result<Bytes> parse_salt(const std::string& hex) {
     return salt;
 }
 
+Result<HashAlgorithm> load_content_hash(const Context& context) {
+    Chain chain;
+    std::error_code ignored;
+    if (std::filesystem::exists(context.profile_dir / "client.toml", ignored) ||
+        std::filesystem::is_regular_file(context.profile_dir, ignored)) {
+        SANQUAN_TRY_ASSIGN(chain, context.chain());
+    }
+    return chain.content_hash();
+}
+
 Result<std::string> load_file_digest(const Context& context, const std::string& path,
                                      ByteView salt) {
-    SANQUAN_TRY_ASSIGN(const Chain chain, context.chain());
-    return load_file_digest(context, chain.content_hash(), path, salt);
+    SANQUAN_TRY_ASSIGN(const HashAlgorithm algorithm, load_content_hash(context));
+    return load_file_digest(context, algorithm, path, salt);
 }
 
 Result<std::string> load_file_digest(const Context& context, HashAlgorithm algorithm,

@@ -1,7 +1,6 @@
 // `sanquan commitment`: the digest of salt || data. Without a salt, anybody could find a name or an identity number by guessing.
 #include <algorithm>
 #include <cctype>
-#include <filesystem>
 #include <memory>
 #include <string>
 
@@ -24,16 +23,13 @@ struct CommitmentFlags {
     std::string suite;
 };
 
-// The command also works where there is no profile.
 Result<HashAlgorithm> commitment_hash(const Context& context, const CommitmentFlags& flags) {
-    Chain chain;
-    std::error_code ignored;
-    if (const auto suite = parse_suite(flags.suite)) {
-        chain.suite = *suite;
-    } else if (std::filesystem::exists(context.profile_dir / "client.toml", ignored) ||
-               std::filesystem::is_regular_file(context.profile_dir, ignored)) {
-        SANQUAN_TRY_ASSIGN(chain, context.chain());
+    const auto suite = parse_suite(flags.suite);
+    if (!suite) {
+        return load_content_hash(context);
     }
+    Chain chain;
+    chain.suite = *suite;
     return chain.content_hash();
 }
 
