@@ -8,13 +8,13 @@
 #include <utility>
 
 #include "client/cli/processes/node_process.h"
+#include "client/cli/shell/receipt_text.h"
 #include "client/cli/shell/shell_word.h"
 
 namespace sanquan::cli {
 namespace {
 
 constexpr std::size_t kLastRunBytes = 64U << 10U;
-constexpr std::uint32_t kCodeNumbersEnd = 8'000;
 
 // The folder that sanquan-node@.service names, also below another root.
 bool is_service_folder(const fs::path& directory) {
@@ -41,12 +41,8 @@ std::optional<Error> failure_in(const std::string& line) {
         return std::nullopt;
     }
     const std::string word = text_after(line, "sanquan-node: ", ':');
-    for (std::uint32_t number = 1; number < kCodeNumbersEnd; ++number) {
-        if (const auto code = code_from_number(number); code && text(*code) == word) {
-            return Error{*code, text_after(line, word + ": ", '\n')};
-        }
-    }
-    return std::nullopt;
+    const auto code = find_code(word);
+    return code ? std::optional(Error{*code, text_after(line, word + ": ", '\n')}) : std::nullopt;
 }
 
 // SECURITY: an event is known by its place in the line, because peers choose the text of some fields.
