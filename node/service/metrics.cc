@@ -96,8 +96,11 @@ void add_data_check(Sheet& sheet) {
     const CheckReport report = check_report();
     sheet.gauge("sanquan_damaged_files", "Stored files that are damaged now.",
                 number(report.damaged.size()));
+    // The series exists on a healthy node too, so that an operator can see that its alert has data.
+    constexpr const char* kHelp = "1 for each damaged file; 0 without a name.";
+    sheet.gauge("sanquan_damaged_file", kHelp, 0, {{"file", ""}});
     for (const auto& [file, reason] : report.damaged) {
-        sheet.gauge("sanquan_damaged_file", "1 for each damaged file.", 1, {{"file", file}});
+        sheet.gauge("sanquan_damaged_file", kHelp, 1, {{"file", file}});
     }
     sheet.counter("sanquan_repaired_files_total", "Damaged files that the node has repaired.",
                   number(report.repaired));
