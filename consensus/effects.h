@@ -5,7 +5,7 @@
 // `sign_proposals`, `reports` and `send` follow, only after that sync succeeded, else a crash lets
 // a replica vote twice. Syncs of consecutive steps may be merged as long as nothing of (2)
 // overtakes its own records. A failed sync stops the node. The other lists do not wait for the
-// sync. If a signature cannot be made the node stops too.
+// sync. A signature from a device may come late or never.
 #pragma once
 
 #include <optional>

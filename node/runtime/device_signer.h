@@ -1,7 +1,7 @@
 // Signs with a vote key that is in a device, on a strand of its own, so that consensus never waits for the device.
 //
 // A statement that the device fails to sign waits and is tried again, for as long as it can still count. It is always the
-// statement that the vote log holds, so a second attempt is never a second vote (SPEC 8.8). Thread-safe.
+// statement that the vote log holds, so a second attempt is never a second vote (SPEC 8). Thread-safe.
 #pragma once
 
 #include <cstdint>

@@ -75,7 +75,7 @@ void Outbox::sign(Epoch epoch, std::optional<View> view, Bytes message,
         on_signed(parts_.vote_key->sign(message));
         return;
     }
-    // SECURITY: a replica that has fallen silent meanwhile must stay so (SPEC 8.8).
+    // SECURITY: a replica that has fallen silent meanwhile must stay so (SPEC 8).
     auto deliver = [this, epoch, silences = silences_,
                     on_signed = std::move(on_signed)](Bytes signature) {
         if (silences == silences_ && seat_.votes_in(epoch)) {
