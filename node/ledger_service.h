@@ -88,13 +88,14 @@ struct NodeHealth {
 
 // How much history this node keeps, and how pruning fares (D13).
 struct HistoryStatus {
-    Height first;                   // of its blocks; 0 while it has all
-    bool is_pruned = false;         // it has dropped blocks itself
-    bool is_archive = false;        // it keeps everything, and confirms that to the others
-    std::uint32_t keep_hours = 0;   // 0: it does not prune
-    std::string archive;            // the node whose confirmation it relies on now
-    std::uint64_t unconfirmed = 0;  // blocks that are due, and stay because no archive confirmed them
-    std::string problem;            // why it does not prune, or is no archive; empty when well
+    Height first;                  // of its blocks; 0 while it has all
+    bool is_pruned = false;        // it has dropped blocks itself
+    bool is_archive = false;       // it keeps everything, and confirms that to the others
+    std::uint32_t keep_hours = 0;  // 0: it does not prune
+    std::string archive;           // the node whose confirmation it relies on now
+    std::uint64_t unconfirmed =
+        0;                // blocks that are due, and stay because no archive confirmed them
+    std::string problem;  // why it does not prune, or is no archive; empty when well
 };
 
 // The first proof of one kind against one validator.

@@ -338,6 +338,14 @@ StateOptions state_options(const Genesis& genesis, const BlockStore& blocks) {
     return options;
 }
 
+// While no certified block proves the state, its snapshot is to blame for a broken invariant, and no rule.
+Error blame_breach(const DataReport& report, Height last, const Error& breach) {
+    return report.is_start_proven
+               ? at_block(last, breach)
+               : Error{Code::kSnapshotInvalid,
+                       "no certified block proves the state, and it breaks " + breach.context};
+}
+
 // `held` stands in for `directory`, whose files it links.
 Result<DataReport> verify_shadow(const std::filesystem::path& directory, ShadowDirectory& held,
                                  const Scratch& scratch) {
@@ -392,10 +400,7 @@ Result<DataReport> verify_shadow(const std::filesystem::path& directory, ShadowD
     SANQUAN_TRY(compare_states(*stored, *again, report));
     // ORDER: after the comparisons, so that damage is not taken for a rule that failed.
     if (const Status status = check_invariants(*again); !status) {
-        if (!report.is_start_proven) {  // then the snapshot is to blame, and no rule
-            return fail(Code::kSnapshotInvalid, "no certified block proves the state, and it breaks " + status.error().context);
-        }
-        return tl::unexpected(at_block(last, status.error()));
+        return tl::unexpected(blame_breach(report, last, status.error()));
     }
     // ORDER: last, since its message says that all else is in order.
     if (Status status = read_history_index(env, held.file("index")); !status) {

@@ -62,7 +62,7 @@ struct StateEnvironment {
     const TombstoneIndex* tombstones = nullptr;  // none: no history is kept
     std::uint32_t reappends_per_entry = 2;
     std::function<void(const Error&)> on_damage;  // must not return
-    Height history_from{};  // at the start; see StateBase::history_from()
+    Height history_from{};                        // at the start; see StateBase::history_from()
 };
 
 class StateBase {

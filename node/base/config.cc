@@ -12,8 +12,8 @@
 
 #include "ledger/base/host_name.h"
 #include "ledger/base/limits.h"
-#include "ledger/crypto/key_address.h"
 #include "ledger/codec/toml_parser.h"
+#include "ledger/crypto/key_address.h"
 
 namespace sanquan::node {
 namespace {
@@ -66,7 +66,8 @@ class Section {
     // As above for a key, which may be in a device instead.
     Status key_address(std::string_view key, std::filesystem::path& value, bool required) {
         const std::string found = present() ? (*table_)[key].value_or(std::string()) : "";
-        SANQUAN_TRY(is_device_address(found) ? path(key, value, required) : input(key, value, required));
+        SANQUAN_TRY(is_device_address(found) ? path(key, value, required)
+                                             : input(key, value, required));
         if (is_device_address(found)) {
             if (const Status valid = check_key_address(found); !valid) {
                 return refuse(key, "is no valid address: " + valid.error().context);
@@ -319,7 +320,9 @@ Status read_signatures(Section section, NodeRole role, SignatureConfig& signatur
     signatures.tables = role == NodeRole::kValidator;
     SANQUAN_TRY(section.yes_or_no("tables", signatures.tables));
     if (signatures.tables && role != NodeRole::kValidator) {
-        return section.refuse("tables", "is for validators, whom an audit node checks without tables; remove the line");
+        return section.refuse(
+            "tables",
+            "is for validators, whom an audit node checks without tables; remove the line");
     }
     return section.finish();
 }
@@ -334,8 +337,9 @@ Status read_history(Section section, NodeRole role, HistoryConfig& history) {
     constexpr std::uint32_t kKeepHoursMin = 2 * limits::kValidityWindowMsMax / 3'600'000;
     SANQUAN_TRY(section.number("keep_hours", history.keep_hours, 0, 876'000));
     if (history.keep_hours > 0 && history.keep_hours < kKeepHoursMin) {
-        return section.refuse("keep_hours", "must be at least " + std::to_string(kKeepHoursMin) +
-                                                ", twice a transaction's longest validity; 0 keeps everything");
+        return section.refuse("keep_hours",
+                              "must be at least " + std::to_string(kKeepHoursMin) +
+                                  ", twice a transaction's longest validity; 0 keeps everything");
     }
     history.archive = role == NodeRole::kAudit && history.keep_hours == 0;
     SANQUAN_TRY(section.yes_or_no("archive", history.archive));
@@ -343,7 +347,8 @@ Status read_history(Section section, NodeRole role, HistoryConfig& history) {
         return section.refuse("archive", "promises to keep every block; remove it, or keep_hours");
     }
     SANQUAN_TRY(section.text("confirmed_by", history.confirmed_by, /*required=*/false));
-    SANQUAN_TRY(section.number("state_file_bytes", history.state_file_bytes, 64U << 10U, 256U << 20U));
+    SANQUAN_TRY(
+        section.number("state_file_bytes", history.state_file_bytes, 64U << 10U, 256U << 20U));
     return section.finish();
 }
 

@@ -74,9 +74,7 @@ Status check_key_files(const NodeConfig& config) {
 }  // namespace
 
 LiveConfig::LiveConfig(std::filesystem::path file, NodeConfig config)
-    : file_(std::move(file)),
-      config_(std::move(config)),
-      certificates_(certificates_of(config_)) {}
+    : file_(std::move(file)), config_(std::move(config)), certificates_(certificates_of(config_)) {}
 
 bool LiveConfig::reload() {
     const auto must_reopen = adopt_file();

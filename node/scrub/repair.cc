@@ -1,6 +1,7 @@
 #include "node/scrub/repair.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include "node/scrub/staged_repair.h"
 #include "node/scrub/state_repair.h"
@@ -84,7 +85,7 @@ RepairOutcome repair_files(const RepairParts& parts, const std::vector<StoredFil
         }
     }
     // What stays behind goes at the next attempt or opening.
-    static_cast<void>(remove_repair_workspace(parts.directory));
+    std::ignore = remove_repair_workspace(parts.directory);
     return outcome;
 }
 

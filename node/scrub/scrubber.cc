@@ -147,7 +147,7 @@ Status Scrubber::check_store(std::string_view folder, const std::string& below,
         if (!below.empty() && !is_earlier_name(file.name, below)) {
             continue;
         }
-        const Status status = check_stored_file(directory, file, pace);
+        Status status = check_stored_file(directory, file, pace);
         if (!status && status.error().code != Code::kCorrupt) {
             return status;
         }

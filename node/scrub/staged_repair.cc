@@ -107,7 +107,7 @@ Status install_repair(const std::string& directory, std::string_view folder) {
 }  // namespace
 
 Result<std::string> make_repair_workspace(const std::string& directory) {
-    const std::string path = repair_stage(directory, "work");
+    std::string path = repair_stage(directory, "work");
     SANQUAN_TRY(remove_repair_folder(path));
     SANQUAN_TRY(posix_env().make_directory(path));
     return path;

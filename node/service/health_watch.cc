@@ -146,10 +146,9 @@ NodeHealth HealthWatch::judge(const Vitals& vitals, Clock::time_point now) const
         // A node that was set up anew lacks this epoch's key, so it counts only once it has voted.
         const bool is_in_doubt =
             vitals.rekeyed.contains(name) && !peer.has_voted && has_heard_votes_;
-        node.votes = name == own.name
-                         ? health.votes
-                         : node.validator && node.connected && !is_in_doubt &&
-                               peer.looks_missed < kSilentLooks;
+        node.votes = name == own.name ? health.votes
+                                      : node.validator && node.connected && !is_in_doubt &&
+                                            peer.looks_missed < kSilentLooks;
         node.duplicated =
             peer.displacements >= kTwinDisplacements && now - peer.displaced <= kTwinMemory;
         health.connected += node.validator && node.connected ? 1U : 0U;

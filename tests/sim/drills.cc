@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <array>
-#include <bit>
 #include <memory>
 #include <set>
 #include <variant>
@@ -130,7 +129,7 @@ std::uint64_t long_absence(Simulator& sim) {
 std::size_t heap_bytes() {
     using Counter = std::size_t (*)();
     static const auto sanitized =
-        std::bit_cast<Counter>(dlsym(RTLD_DEFAULT, "__sanitizer_get_current_allocated_bytes"));
+        reinterpret_cast<Counter>(dlsym(RTLD_DEFAULT, "__sanitizer_get_current_allocated_bytes"));
     return sanitized != nullptr ? sanitized() : mallinfo2().uordblks;
 }
 

@@ -26,11 +26,11 @@ constexpr int kLeadersMax = 64;
 class PlanReader {
   public:
     explicit PlanReader(const toml::table& root)
-        : root_(
-              root,
-              {"name", "kind", "suite", "hash", "rules", "policy", "strict", "region", "quorum", "holidays",
-               "workdays", "codes", "sectors", "regions", "currencies", "organisations", "nodes", "parameters"},
-              mistake_) {}
+        : root_(root,
+                {"name", "kind", "suite", "hash", "rules", "policy", "strict", "region", "quorum",
+                 "holidays", "workdays", "codes", "sectors", "regions", "currencies",
+                 "organisations", "nodes", "parameters"},
+                mistake_) {}
 
     Result<NetworkOptions> read(const fs::path& file) {
         read_settings();

@@ -81,8 +81,8 @@ void add_plan_option(Subcommand& command, const Context& context, fs::path& file
         context.say(
             "The founders' plan, from `sanquan network plan` (default: built-in placeholders)",
             "创始机构约定的组网方案，由 `sanquan network plan` 生成（默认为内置示例机构）"));
-    for (const char* name : {"--validators", "--kind", "--rules", "--strict", "--policy", "--hash", "--suite",
-                             "--template", "--name", "--region", "--codes"}) {
+    for (const char* name : {"--validators", "--kind", "--rules", "--strict", "--policy", "--hash",
+                             "--suite", "--template", "--name", "--region", "--codes"}) {
         if (command.has_option(name)) {
             plan->excludes(name);
         }

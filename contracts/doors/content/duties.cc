@@ -21,7 +21,7 @@ bool is_stricter(wire::SourceClass one, wire::SourceClass other) {
     return one != other && (one == wire::PERSONAL_DATA || other == wire::ENTERPRISE_DATA);
 }
 
-const std::string& or_first(const std::string& twin, const Twins& twins) {
+std::string or_first(const std::string& twin, const Twins& twins) {
     return twin.empty() ? twins.first : twin;
 }
 

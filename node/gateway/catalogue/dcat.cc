@@ -29,7 +29,7 @@ json::object stated(json::object all) {
     return kept;
 }
 
-const std::string& either(const std::string& first, const std::string& second) {
+std::string either(const std::string& first, const std::string& second) {
     return first.empty() ? second : first;
 }
 
@@ -155,7 +155,7 @@ std::vector<wire::Distribution> distributions_of(const CatalogueEntry& entry) {
 json::object json_ld_dataset(const std::string& chain, const CatalogueEntry& entry) {
     const wire::Dataset& dataset = entry.dataset();
     const wire::DatasetDetails& details = entry.details();
-    const std::string& licence = either(details.license_text(), dataset.license());
+    const std::string licence = either(details.license_text(), dataset.license());
     const auto file_node = [&](const wire::Distribution& file) {
         const std::string& type = file.media_type();
         return stated(
@@ -210,8 +210,8 @@ json::object us_dataset(const CatalogueEntry& entry) {
                        {"format", file.format()},
                        {"license", file.license()}});
     };
-    const std::string& title = either(dataset.title().en(), dataset.title().zh());
-    const std::string& about = either(details.description().en(), details.description().zh());
+    const std::string title = either(dataset.title().en(), dataset.title().zh());
+    const std::string about = either(details.description().en(), details.description().zh());
     const std::string registered =
         format_rfc3339(static_cast<std::int64_t>(entry.registration.registered_ms() / 1'000));
     const wire::AccessLevel access = entry.asset.access();
