@@ -15,7 +15,7 @@ test('Network', async (t) => {
 
   const troubles = [
     { device_fault: 'DEVICE_LOCKED', abstaining: 'the token is locked', history: { first_height: '12000' } },
-    { data_check: { damaged: [{ file: 'blocks/000012.ldb', repairing: true, reason: 'a checksum differs' }] } },
+    { data_check: { damaged: [{ file: 'blocks/000012.ldb', reason: '' }] } },
     { health: { table_alarm: 'a table refused a good signature' } },
   ];
   await page.route('**/v1/status', async (route) => {

@@ -22,7 +22,8 @@ export interface NodeStatus {
   rules?: number;
   device_fault?: string;
   health?: { table_alarm?: string };
-  data_check?: { damaged: { file: string; repairing: boolean; reason: string }[] };
+  /** A `reason` says why the node cannot repair the file, and is empty while it tries. */
+  data_check?: { damaged: { file: string; reason: string }[] };
   history?: { first_height: string; archive: boolean };
 }
 

@@ -5,9 +5,10 @@ import type { Finding } from './health';
 function damage(status: NodeStatus): Finding[] {
   const damaged = status.data_check?.damaged ?? [];
   if (!damaged.length) return [];
-  const found = { forOperators: 'sanquan doctor', details: damaged.map(({ file, reason }) => `${file}: ${reason}`) };
+  const details = damaged.map(({ file, reason }) => (reason ? `${file}: ${reason}` : file));
+  const found = { forOperators: 'sanquan doctor', details };
   return [
-    damaged.every(({ repairing }) => repairing)
+    damaged.every(({ reason }) => !reason)
       ? {
           ...found,
           label: t('正在修复损坏的数据', 'Repairing damaged data'),

@@ -16,8 +16,8 @@ export interface Plan {
   owners: Map<string, string>;
   catalogue: string;
   region: string;
-  /** Rules version 1 has no place for descriptions and distributions. */
   hash: HashName;
+  /** Rules version 1 has no place for descriptions and distributions. */
   hasDetails: boolean;
   readSector(cell: string): string | undefined;
 }
