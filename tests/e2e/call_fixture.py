@@ -31,12 +31,15 @@ class WeatherRequest(http.server.BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
     disable_nagle_algorithm = True
     server: WeatherService
+    late_body = b""
 
     def do_GET(self) -> None:
         body = self.rfile.read(int(self.headers.get("Content-Length", "0")))
         self.server.requests.append(Seen(self.command, self.path, dict(self.headers), body))
         target = urlsplit(self.path)
         with contextlib.suppress(OSError):  # `serve` hangs up on what it dislikes
+            self.wfile.write(self.late_body)
+            self.late_body = b""
             if self.headers.get("Authorization") != SECRET:
                 self.reply(401, b"who are you?")
             elif target.path == "/v1/echo":
@@ -76,7 +79,10 @@ class WeatherRequest(http.server.BaseHTTPRequestHandler):
         if status // 100 == 3:
             self.send_header("Location", f"{self.server.url}/v1/private")
         self.end_headers()
-        self.wfile.write(body)
+        if status == 204:  # It may have no body. This one comes at the worst moment: before the connection's next answer.
+            self.late_body = body
+        else:
+            self.wfile.write(body)
 
     def log_message(self, *_: object) -> None:
         pass

@@ -158,8 +158,19 @@ class OriginConnection : public std::enable_shared_from_this<OriginConnection> {
         } else if (parser_->get().result_int() < 200) {
             await_answer();
         } else {
-            finish(parser_->keep_alive() && input_.size() == 0);
+            finish(parser_->keep_alive() && input_.size() == 0 && !may_send_stray_body());
         }
+    }
+
+    // The parser reads no body after these statuses. One that comes all the same would be taken for the next call's answer.
+    [[nodiscard]] bool may_send_stray_body() const {
+        namespace http = boost::beast::http;
+        const auto& head = parser_.value().get();
+        const auto length = head[http::field::content_length];
+        return (head.result() == http::status::no_content ||
+                head.result() == http::status::not_modified) &&
+               ((!length.empty() && length != "0") ||
+                head.count(http::field::transfer_encoding) > 0);
     }
 
     void lose(const Failure& error) {
