@@ -12,7 +12,9 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "e2e"))
 from network import Failure, Network, wait_for
 
 ALL_RULES = ("--policy", "yunnan")  # The newest rules, the invariants and the journal need no option.
+STRICT = (*ALL_RULES, "--strict")
 SINGLES, BATCHES, LICENCES = "transactions_per_second", "operations_per_second", "licence_trades_per_second"
+MARKET = "market_trades_per_second"
 SAMPLE_SECONDS = 0.1
 PROGRESS_SECONDS = 10
 

@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Compares a build with a release in alternating pairs of runs, and prints medians, ranges and goals.
 
-Each run has a new network and uses its own version's client, with the same sizes. A pair takes about a minute.
+Each side gets new networks under its newest rules. This build's client drives both, with the same operations.
+A pair takes about four minutes.
 """
 
 import argparse
@@ -9,14 +10,19 @@ import dataclasses
 import pathlib
 from statistics import median
 
-from harness import ALL_RULES, BATCHES, SINGLES, bench, note, number, run, running, table, verdict
+from harness import ALL_RULES, BATCHES, LICENCES, MARKET, SINGLES, STRICT, bench, note, number, run, running, table, verdict
 from ratio_chart import make_chart
-from released_cases import add_release_options, released_programs
+from released_cases import add_release_options, released_programs, with_client
 
-WORKLOAD = "--transactions 10000 --batches 400 --assets 10000 --light 300 --light-rate 60"
-TRIAL = "--transactions 20 --batches 2 --assets 256 --light 3"
-ALSO_UNBUNDLED = " --phases latency,singles,batches,both-signed,unbundled"
-FIRST_RELEASE = "1e4ed69"  # It has no policy set, and never bundles.
+FIRST_RELEASE = "1e4ed69"  # It has no policy set and no journal.
+UNBUNDLED, BOTH_SIGNED = "unbundled_" + SINGLES, "both_signed_" + SINGLES
+# For each network: its options, and the options of each benchmark on it.
+NETWORKS = (
+    (ALL_RULES, ("--phases latency,unbundled --light 300 --light-rate 100", "--phases batches --seconds 5")),
+    (ALL_RULES, ("--phases both-signed,licences --parties 2048 --assets 2048 --batches 1",)),
+    (STRICT, ("--phases market --parties 2000 --assets 2000 --seconds {seconds}",)),
+)
+TRIAL = "--transactions 20 --batches 2 --assets 256 --light 3 --parties 4 --seconds 1"
 
 
 @dataclasses.dataclass
@@ -34,36 +40,32 @@ class Figure:
         return [new / old for old, new in zip(self.old, self.new, strict=True)]
 
 
-def figures_of(pairs, is_first_release):
+def figures_of(pairs):
     def figure(name, key, goal=0, *, is_delay=False):
-        """`goal` holds against the first release. Against a later one, the goal is to be no slower."""
-        return Figure(name, [old[key] for old, _ in pairs], [new[key] for _, new in pairs],
-                      1 if goal and not is_first_release else goal, is_delay)
+        return Figure(name, [old[key] for old, _ in pairs], [new[key] for _, new in pairs], goal, is_delay)
 
-    unbundled = "unbundled_" + SINGLES
+    rates = (("market trades/s", MARKET, 2), ("licences/s, four transactions", LICENCES, 2),
+             ("sales/s among 2,048 parties", BOTH_SIGNED, 2), ("sales/s, one request each", UNBUNDLED, 1.5),
+             ("sales/s in batches, with journal", BATCHES, 1.5))
     return [
-        figure("sales/s in batches of 100", BATCHES, 2.2),
-        figure("single sales/s", SINGLES, 1.6),
-        figure("final at light load, p50, ms", "finality_ms_p50", 0.8, is_delay=True),
-        figure("final at light load, p99, ms", "finality_ms_p99", 0.8, is_delay=True),
-        figure("single sales/s ÷ L", SINGLES + "_ratio"),
-        Figure("single sales/s, one HTTP request each", [old[SINGLES if is_first_release else unbundled] for old, _ in pairs],
-               [new[unbundled] for _, new in pairs]),
+        *(figure(*rate) for rate in rates),
+        figure("final at light load, p50, ms", "finality_ms_p50", 1, is_delay=True),
+        figure("final at light load, p99, ms", "finality_ms_p99", 1, is_delay=True),
+        *(figure("processor µs for each of: " + name, key + "_processor_us") for name, key, _ in rates),
         figure("V, signature checks/s per core", "signature_verifications_per_second_per_core"),
-        figure("sales/s in batches, signed by both parties", "both_signed_" + BATCHES),
-        figure("single sales/s, signed by both parties", "both_signed_" + SINGLES),
-        figure("sealed at light load, p50, ms", "sealed_ms_p50"),
-        figure("processor µs per batched sale, all processes", BATCHES + "_processor_us"),
-        figure("processor µs per single sale, all processes", SINGLES + "_processor_us"),
     ]
 
 
-def measure(label, programs, flags, workload):
+def measure(label, programs, options):
     note(label)
-    with running(programs, flags=flags) as network:
-        found = bench(network, *workload.split())
-    note(f"  batches {number(found[BATCHES])}/s, singles {number(found[SINGLES])}/s, "
-         f"final {number(found['finality_ms_p50'])} / {number(found['finality_ms_p99'])} ms")
+    found = {}
+    for flags, workloads in NETWORKS:
+        with running(programs, flags=flags) as network:
+            for workload in workloads:
+                words = workload.format(seconds=options.seconds).split()
+                found |= bench(with_client(network, options.programs), *(words[:2] + TRIAL.split() if options.trial else words))
+    note("  " + ", ".join(f"{key} {number(found[key])}" for key in (
+        MARKET, LICENCES, BOTH_SIGNED, UNBUNDLED, BATCHES, "finality_ms_p50", "finality_ms_p99")))
     return found
 
 
@@ -75,22 +77,23 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("programs", type=pathlib.Path, help="folder of sanquan and sanquan-node, built with the preset ci")
     parser.add_argument("--pairs", type=int, choices=range(1, 100), default=5, metavar="N", help="pairs of runs (default 5)")
-    parser.add_argument("--chart", type=pathlib.Path, metavar="FILE", help="also draw the four goals into this SVG file")
+    parser.add_argument("--seconds", type=int, default=10, help="how long each market lasts (default 10)")
+    parser.add_argument("--chart", type=pathlib.Path, metavar="FILE", help="also draw the goals into this SVG file")
     parser.add_argument("--trial", action="store_true", help="use tiny sizes, to try the script; the figures mean nothing")
     add_release_options(parser)
     options = parser.parse_args()
     if not (options.programs / "sanquan-node").exists():
         parser.error(f"{options.programs} has no sanquan-node; run `cmake --build --preset ci` and pass build/ci/bin")
-    workload = TRIAL if options.trial else WORKLOAD
-    release, today = options.release, (ALL_RULES, workload + ALSO_UNBUNDLED)
-    sides = [(release, released_programs(options), *(((), workload) if release == FIRST_RELEASE else today)),
-             ("this build", options.programs, *today)]
+    release = options.release
+    if release == FIRST_RELEASE:
+        parser.error(f"{release} has no journal and cannot carry these loads; leave out --release")
+    sides = [(release, released_programs(options)), ("this build", options.programs)]
     pairs = []
     for count in range(1, options.pairs + 1):
-        found = {name: measure(f"Pair {count} of {options.pairs}: {name}", *side) for name, *side in sides}
+        found = {name: measure(f"Pair {count} of {options.pairs}: {name}", programs, options) for name, programs in sides}
         pairs.append((found[release], found["this build"]))
         sides.reverse()  # so that a drifting machine favours neither
-    figures = figures_of(pairs, release == FIRST_RELEASE)
+    figures = figures_of(pairs)
     table(("figure", release, "this build", "ratio", "goal"),
           [(one.name, spread(one.old), spread(one.new), spread(one.ratios),
             verdict(median(one.ratios), one.goal, at_most=one.is_delay) if one.goal else "") for one in figures])

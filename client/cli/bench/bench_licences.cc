@@ -13,7 +13,6 @@ namespace sanquan::cli {
 namespace {
 
 constexpr std::uint64_t kLicenceDayMs = 24ULL * 3'600 * 1'000;
-constexpr std::size_t kStepsInFlight = 64;
 
 // The policy asks for liability cover when it cannot compare a price with its threshold in yuan.
 wire::Money licence_price() {

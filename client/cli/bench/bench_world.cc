@@ -191,9 +191,9 @@ Status BenchWorld::send_all(std::size_t count, std::size_t connections, const Ma
     return status;
 }
 
-Status BenchWorld::accepted(std::vector<client::SignedTransaction> all) {
+Status BenchWorld::accepted(std::vector<client::SignedTransaction> all, std::size_t connections) {
     return send_all(
-        all.size(), kChunksInFlight, [&](std::size_t at) { return std::move(all[at]); }, nullptr);
+        all.size(), connections, [&](std::size_t at) { return std::move(all[at]); }, nullptr);
 }
 
 Status BenchWorld::register_parties() {
@@ -227,9 +227,8 @@ Status BenchWorld::register_parties() {
         SANQUAN_TRY_ASSIGN(auto issued, sign(issues, bank_keys_));
         money.push_back(std::move(issued));
     }
-    SANQUAN_TRY(accepted(std::move(all)));
-    SANQUAN_TRY(accepted(std::move(money)));
-    return {};
+    SANQUAN_TRY(accepted(std::move(all), kChunksInFlight));
+    return accepted(std::move(money), kChunksInFlight);
 }
 
 // A party and its partner sell their assets back and forth, so both name all of them.
@@ -266,8 +265,7 @@ Status BenchWorld::grant_mandates(bool with_limits) {
         SANQUAN_TRY_ASSIGN(auto one, sign(builder, {&parties_[i]}));
         all.push_back(std::move(one));
     }
-    SANQUAN_TRY(accepted(std::move(all)));
-    return {};
+    return accepted(std::move(all), kStepsInFlight);
 }
 
 Status BenchWorld::register_assets(std::vector<Asset>& assets, const std::string& prefix) {
@@ -341,7 +339,7 @@ Status BenchWorld::certify(const std::vector<Asset>& assets) {
         SANQUAN_TRY_ASSIGN(auto last, batch(assets.size() - 1, assets.size()));
         std::vector<client::SignedTransaction> one;
         one.push_back(std::move(last));
-        const auto done = accepted(std::move(one));
+        const auto done = accepted(std::move(one), 1);
         if (done) {
             break;
         }

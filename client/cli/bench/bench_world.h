@@ -77,6 +77,7 @@ class BenchWorld {
     // Fills in the operation of that number and says who sends it.
     using Step = std::function<Sender(std::size_t, wire::Operation&)>;
     static constexpr std::size_t kLicencesPerListing = 8;
+    static constexpr std::size_t kStepsInFlight = 256;  // small transactions of the preparation
     static constexpr const char* kListedPrefix = "listed-";
 
     BenchWorld(const client::Profile& profile, const BenchSizes& sizes, Progress& progress);
@@ -109,7 +110,7 @@ class BenchWorld {
     [[nodiscard]] Sender as_party(std::size_t index) const;
     [[nodiscard]] Sender as_exchange() const;
     [[nodiscard]] Bytes content_of(const std::string& prefix, std::size_t index) const;
-    Status accepted(std::vector<client::SignedTransaction> all);
+    Status accepted(std::vector<client::SignedTransaction> all, std::size_t connections);
     Result<client::SignedTransaction> sign(client::TransactionBuilder& builder,
                                            const std::vector<const SigningKey*>& keys) const;
     wire::Operation sale(Asset& asset);
