@@ -1,6 +1,7 @@
 #include "contracts/money/mandate.h"
 
 #include <algorithm>
+#include <optional>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
@@ -55,23 +56,34 @@ struct Nearest {
     std::string id;
     Shared<wire::MandateRecord> mandate;
     std::uint64_t ended_ms = 0;
+    std::optional<Amount> left = {};  // of its total, if it has one
 };
 
-// How a mandate that covers asset and price fits the other limits. Its `total` is what is left.
-Fit fit_of_limits(const wire::MandateRecord& mandate, Side side, const Deal& deal) {
+// How a mandate that covers asset and price fits the other limits.
+Fit fit_of_limits(const wire::MandateRecord& mandate, const std::optional<Amount>& left, Side side,
+                  const Deal& deal) {
     const wire::GrantMandate& terms = mandate.terms();
-    if (deal.limits_required && !missing_limits(terms).empty()) {
+    if (deal.limits_required && !missing_limits(terms, left.has_value()).empty()) {
         return Fit::kUnlimited;
     }
     if (side == Side::kSell) {
         return Fit::kCovers;
     }
-    if (terms.has_total() && amount_of(deal.price) > amount_of(terms.total())) {
+    if (left && amount_of(deal.price) > *left) {
         return Fit::kTotal;
     }
     // A client that names an asset means the asset as it was then, whatever the broker names later.
     return !terms.assets().empty() && deal.changed.value >= mandate.granted_ms() ? Fit::kChanged
                                                                                  : Fit::kCovers;
+}
+
+std::optional<Amount> total_left(const std::string& id, const wire::MandateTotalsRecord* totals) {
+    for (int i = totals == nullptr ? 0 : totals->totals_size(); i-- > 0;) {
+        if (totals->totals(i).mandate() == id) {
+            return amount_of(totals->totals(i).left());
+        }
+    }
+    return std::nullopt;
 }
 
 Nearest nearest_of(PartyRecords& records, const ReadView& view, const Context& context,
@@ -90,21 +102,15 @@ Nearest nearest_of(PartyRecords& records, const ReadView& view, const Context& c
                                    : nullptr;
     for (int position = 0; position < index->mandates_size(); ++position) {
         const std::string& id = index->mandates(position);
-        auto mandate = records.mandate(position);
-        for (int i = 0; totals && i < totals->totals_size(); ++i) {
-            if (totals->totals(i).mandate() == id) {
-                auto with_rest = std::make_shared<wire::MandateRecord>(*mandate);
-                *with_rest->mutable_terms()->mutable_total() = totals->totals(i).left();
-                mandate = std::move(with_rest);
-            }
-        }
+        const auto& mandate = records.mandate(position);
+        const std::optional<Amount> left = total_left(id, totals.get());
         const std::uint64_t ended = ended_ms(*mandate, *grantor);
         Fit fit = fit_of(mandate->terms(), ended != 0, context, side, deal.asset, deal.price);
         if (fit == Fit::kCovers && has_limits) {
-            fit = fit_of_limits(*mandate, side, deal);
+            fit = fit_of_limits(*mandate, left, side, deal);
         }
         if (fit > nearest.fit) {
-            nearest = {fit, id, std::move(mandate), ended};
+            nearest = {fit, id, mandate, ended, left};
         }
         if (fit == Fit::kCovers) {
             break;
@@ -153,12 +159,13 @@ Verdict explain(const Nearest& nearest, const Context& context, ByteView party, 
         case Fit::kAsset:
             return refuse(Code::kMandateAsset, std::move(facts));
         case Fit::kUnlimited:
-            facts.push_back(fact("missing_limits", missing_limits(nearest.mandate->terms())));
+            facts.push_back(fact("missing_limits", missing_limits(nearest.mandate->terms(),
+                                                                  nearest.left.has_value())));
             return refuse(Code::kMandateUnlimited, std::move(facts), {fact("signature_of", party)});
         case Fit::kTotal:
             facts.push_back(fact("price", amount_of(price)));
             return refuse(Code::kMandateTotal, std::move(facts),
-                          {fact("price_at_most", amount_of(nearest.mandate->terms().total()))});
+                          {fact("price_at_most", nearest.left.value_or(Amount()))});
         case Fit::kChanged:
             facts.push_back(fact("granted", TimeMs{nearest.mandate->granted_ms()}));
             facts.push_back(fact("changed", deal.changed));
