@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "contracts/admission.h"
+#include "contracts/block_trace.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/party_records.h"
 #include "contracts/invariants/invariant.h"
@@ -60,9 +61,11 @@ void set_refusal(wire::OperationResult& result, const Rule& rule, const Refusal&
 
 // What the transactions of a block share.
 struct Workspace {
-    explicit Workspace(const ReadView& parent) : before(parent) {}
+    Workspace(const ReadView& parent, BlockAids aids)
+        : before(parent, aids.records), trace(aids.trace) {}
 
     const ReadCache before;
+    BlockTrace* trace;
     Overlay overlay{before};
     RuleBook rule_book;
     PartyBook party_book{overlay};
@@ -84,6 +87,7 @@ class TransactionRun {
           body_(body),
           overlay_(workspace.overlay),
           trade_log_(workspace.trade_log),
+          trace_(workspace.trace),
           alarms_(workspace.alarms) {
         context_.valid_until = TimeMs{body.valid_until_ms()};
         context_.rule_book = &workspace.rule_book;
@@ -93,6 +97,7 @@ class TransactionRun {
 
     // Returns the encoded receipt.
     Bytes run(std::uint32_t index, wire::Receipt& receipt) {
+        index_ = index;
         receipt.Clear();
         receipt.set_transaction_id(context_.transaction.bytes());
         receipt.set_height(context_.height.value);
@@ -148,7 +153,7 @@ class TransactionRun {
             return false;
         }
         context_.operation_index = static_cast<std::uint32_t>(index);
-        const Execution execution = execute(body_.operations(index), context_, overlay_);
+        const Execution execution = execute_traced(body_.operations(index));
         if (const auto* refusal = std::get_if<Refusal>(&execution.result)) {
             set_refusal(result, execution.rule, *refusal);
             return false;
@@ -159,6 +164,19 @@ class TransactionRun {
         std::size_t room = kFactsBytesMax;
         set_facts(*result.mutable_facts(), outcome.facts, room);
         return true;
+    }
+
+    Execution execute_traced(const wire::Operation& operation) {
+        if (trace_ == nullptr) {
+            return execute(operation, context_, overlay_);
+        }
+        overlay_.begin();
+        Execution execution = execute(operation, context_, overlay_);
+        if (std::holds_alternative<Outcome>(execution.result)) {
+            trace_->add(index_, context_.operation_index, overlay_);
+        }
+        overlay_.commit();
+        return execution;
     }
 
     // Judges what was written since the innermost savepoint.
@@ -195,6 +213,8 @@ class TransactionRun {
     const wire::TransactionBody& body_;
     Overlay& overlay_;
     TradeLog& trade_log_;
+    BlockTrace* trace_;
+    std::uint32_t index_ = 0;  // in the block
     std::vector<std::string>& alarms_;
     DailyQuota quota_{context_, overlay_};
 };
@@ -221,8 +241,9 @@ Verdict check_still_signed(const Transaction& transaction, TimeMs time, const Ov
 
 // The sum of what single transactions may do must be what the block may do; a difference is
 // nobody's fault but ours.
-bool block_holds(const Overlay& overlay, RulesVersion rules, std::vector<std::string>& alarms) {
-    const auto breach = find_breach(overlay.changes(), overlay, rules);
+bool block_holds(const Changes& changes, const Overlay& overlay, RulesVersion rules,
+                 std::vector<std::string>& alarms) {
+    const auto breach = find_breach(changes, overlay, rules);
     if (breach) {
         alarms.push_back("block: " + *breach);
     }
@@ -232,10 +253,10 @@ bool block_holds(const Overlay& overlay, RulesVersion rules, std::vector<std::st
 }  // namespace
 
 BlockResult apply_block(const BlockContext& context,
-                        const std::vector<const Transaction*>& transactions,
-                        const ReadView& parent) {
+                        const std::vector<const Transaction*>& transactions, const ReadView& parent,
+                        BlockAids aids) {
     BlockResult block;
-    Workspace workspace(parent);
+    Workspace workspace(parent, aids);
     std::uint32_t index = 0;
     for (const Transaction* transaction : transactions) {
         TransactionRun run(
@@ -245,7 +266,14 @@ BlockResult apply_block(const BlockContext& context,
         ++index;
     }
     workspace.trade_log.save(context);
-    block.valid = block_holds(workspace.overlay, context.rules, workspace.alarms);
+    const Changes changes = workspace.overlay.changes();
+    block.valid = block_holds(changes, workspace.overlay, context.rules, workspace.alarms);
+    // ORDER: after the last read of the parent state, which these records answer for.
+    if (aids.records != nullptr) {
+        for (const KeyChange& change : changes) {
+            aids.records->update(change.key, change.after);
+        }
+    }
     block.alarms = std::move(workspace.alarms);
     block.writes = std::move(workspace.overlay).take_writes();
     return block;
@@ -254,7 +282,7 @@ BlockResult apply_block(const BlockContext& context,
 Bytes dry_run(const BlockContext& context, const TransactionId& id,
               const wire::TransactionBody& body, const std::set<std::string>& signers,
               const ReadView& view) {
-    Workspace workspace(view);
+    Workspace workspace(view, {});
     return TransactionRun(context, id, body, signers, kPass, workspace).run(0, workspace.receipt);
 }
 

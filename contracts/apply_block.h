@@ -14,9 +14,19 @@
 
 #include "contracts/core/block_context.h"
 #include "ledger/model/transaction.h"
+#include "ledger/state/kept_records.h"
 #include "ledger/state/read_view.h"
 
 namespace sanquan::contracts {
+
+class BlockTrace;
+
+// Both are optional, and neither affects a result.
+struct BlockAids {
+    KeptRecords* records =
+        nullptr;  // of the parent state; afterwards, of the state that the block leaves
+    BlockTrace* trace = nullptr;  // takes what each operation wrote
+};
 
 struct BlockResult {
     std::vector<Bytes> receipts;      // canonical wire::Receipt, one per transaction, in order
@@ -31,8 +41,8 @@ struct BlockResult {
 // 0, or for a refused ATOMIC transaction the code of its refused operation; results stop there, and
 // those before it are void.
 BlockResult apply_block(const BlockContext& context,
-                        const std::vector<const Transaction*>& transactions,
-                        const ReadView& parent);
+                        const std::vector<const Transaction*>& transactions, const ReadView& parent,
+                        BlockAids aids = {});
 
 // The canonical wire::Receipt that `body` would get in a block at `context`, if `signers` had
 // signed it. Nothing stays.

@@ -24,7 +24,7 @@ bool pays_seller_alone(const wire::TradeOwnership& sale, const Overlay& overlay,
 
 std::vector<TradeCredit> credits_in(const Overlay& overlay) {
     std::vector<TradeCredit> credits;
-    for (BalanceChange& change : balance_changes(overlay)) {
+    for (BalanceChange& change : balance_changes(overlay.changes())) {
         if (!change.is_debit) {
             credits.push_back({std::move(change.party), change.amount});
         }

@@ -17,6 +17,10 @@
 #include "ledger/model/chain.h"
 #include "ledger/state/read_view.h"
 
+namespace sanquan::contracts {
+class BlockTrace;
+}
+
 namespace sanquan::node {
 
 enum class WaitFor : std::uint8_t {
@@ -174,6 +178,13 @@ class LedgerService {
     [[nodiscard]] virtual StateReplay replay() const {
         return [](Height) { return fail(Code::kHistoryPruned, "this node keeps no history"); };
     }
+    // What the operations of a recent block wrote, if the node still has it; else null. A trace can be taken only once,
+    // and earlier ones are then gone too.
+    [[nodiscard]] virtual std::shared_ptr<const contracts::BlockTrace> take_trace(
+        Height /*height*/) const {
+        return nullptr;
+    }
+    [[nodiscard]] virtual std::optional<Height> oldest_trace() const { return std::nullopt; }
     // Visits the blocks from `from` on, genesis being block 0; kHistoryPruned.
     [[nodiscard]] virtual Status walk_changes(Height /*from*/, const ChangesVisitor&) const {
         return fail(Code::kHistoryPruned, "this node keeps no history");

@@ -59,7 +59,7 @@ Found<std::vector<Portion>> revenue_portions(const wire::AgreedLicence& licence,
         return {split_portions(context, terms, licence.seller()), kPass};
     }
     const auto stakes = stakes_in(view, terms.asset(), terms.grant());
-    const Dues dues = dues_of(view, context, stakes.front().record, stakes, licence.seller());
+    const Dues dues = dues_of(view, context, *stakes.front().record, stakes, licence.seller());
     if (const Verdict verdict = require_payable(dues); verdict.refused()) {
         return {{}, verdict};
     }

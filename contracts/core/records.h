@@ -52,6 +52,12 @@ Shared<Record> peek_existing(const ReadView& view, ByteView key) {
     return record;
 }
 
+// An absent record reads as an empty one.
+template <typename Record>
+Shared<Record> or_blank(Shared<Record> record) {
+    return record ? std::move(record) : std::make_shared<const Record>();
+}
+
 inline bool exists(const ReadView& view, ByteView key) {
     return key.size() <= limits::kStateKeyBytesMax && view.share(key) != nullptr;
 }

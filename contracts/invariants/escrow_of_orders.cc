@@ -28,9 +28,9 @@ std::optional<std::string> flaw_of(const ReadView& view, const std::string& id) 
         return std::nullopt;  // escrow_of_meters looks at it
     }
     const auto order = peek<wire::OrderRecord>(view, keys::order(id));
-    const auto escrow = load<wire::EscrowRecord>(view, keys::escrow(id));
+    const auto escrow = peek<wire::EscrowRecord>(view, keys::escrow(id));
     const bool is_held = order && is_open(*order) && order->has_price();
-    if (is_held != escrow.has_value() ||
+    if (is_held != (escrow != nullptr) ||
         (is_held && !same_money(order->price(), escrow->money()))) {
         return "the escrow of order " + id + " is not the price of an open order";
     }

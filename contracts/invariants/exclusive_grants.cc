@@ -38,13 +38,13 @@ class ExclusiveGrants final : public Invariant {
         for (const std::string& id : made_) {
             const auto grant = load_term(view, id);
             const auto index =
-                load_existing<wire::GrantIndexRecord>(view, keys::grants(grant.asset()));
-            for (const std::string& other : index.exclusive()) {
+                peek_existing<wire::GrantIndexRecord>(view, keys::grants(grant.asset()));
+            for (const std::string& other : index->exclusive()) {
                 if (auto breach = clash(view, id, grant, other)) {
                     return breach;
                 }
             }
-            for (const std::string& other : index.grants()) {
+            for (const std::string& other : index->grants()) {
                 if (auto breach =
                         grant.exclusive() ? clash(view, id, grant, other) : std::nullopt) {
                     return breach;

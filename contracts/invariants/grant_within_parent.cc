@@ -64,8 +64,8 @@ class GrantWithinParent final : public Invariant {
 
     [[nodiscard]] std::optional<std::string> finalize(const ReadView& view) override {
         for (const std::string& id : changed_) {
-            const auto grant = load_existing<wire::GrantRecord>(view, keys::grant(id));
-            if (auto flaw = flaw_of(view, id, grant)) {
+            const auto grant = peek_existing<wire::GrantRecord>(view, keys::grant(id));
+            if (auto flaw = flaw_of(view, id, *grant)) {
                 return flaw;
             }
         }

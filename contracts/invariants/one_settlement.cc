@@ -78,17 +78,17 @@ class OneSettlement final : public Invariant {
             return breach_;
         }
         for (const std::string& id : settled_) {
-            const auto order = load_existing<wire::OrderRecord>(view, keys::order(id));
-            if (!made_.contains(order.usage_grant())) {
+            const auto order = peek_existing<wire::OrderRecord>(view, keys::order(id));
+            if (!made_.contains(order->usage_grant())) {
                 return "order " + id + " was settled without a grant of its own";
             }
-            if (auto flaw = flaw_of_settled(view, id, order)) {
+            if (auto flaw = flaw_of_settled(view, id, *order)) {
                 return flaw;
             }
         }
         for (const std::string& id : made_) {
-            const auto grant = load_existing<wire::GrantRecord>(view, keys::grant(id));
-            if (auto flaw = flaw_of_grant(view, id, grant)) {
+            const auto grant = peek_existing<wire::GrantRecord>(view, keys::grant(id));
+            if (auto flaw = flaw_of_grant(view, id, *grant)) {
                 return flaw;
             }
         }

@@ -13,10 +13,11 @@ Verdict AcceptDeliveryContract::preflight(const Operation& operation, const Cont
 }
 
 Verdict AcceptDeliveryContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
-    const auto [order, verdict] = find_order(view, stage.operation.order());
+    const auto [found, verdict] = peek_order(view, stage.operation.order());
     if (verdict.refused()) {
         return verdict;
     }
+    const wire::OrderRecord& order = *found;
     SANQUAN_TRY_PASS(require_buyer(order, stage.context));
     SANQUAN_TRY_PASS(require_order_status(order, wire::DELIVERED));
     if (stage.operation.received() != order.delivered()) {
@@ -29,8 +30,9 @@ Verdict AcceptDeliveryContract::check(const Preflighted<Operation>& stage, const
 Outcome AcceptDeliveryContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     auto order = find_order(overlay, stage.operation.order()).record;
     order.set_status(wire::DELIVERY_ACCEPTED);
-    store(overlay, keys::order(order.id()), order);
-    return {order.id(), {fact("status", "DELIVERY_ACCEPTED")}};
+    const std::string& id = stage.operation.order();
+    store_shared(overlay, keys::order(id), std::move(order));
+    return {id, {fact("status", "DELIVERY_ACCEPTED")}};
 }
 
 }  // namespace sanquan::contracts

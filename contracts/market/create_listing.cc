@@ -110,7 +110,7 @@ Verdict check_owners_allow_exchange(const ReadView& view, const Context& context
                                     const wire::CreateListing& listing) {
     if (listing.mode() == wire::EXCHANGE_MODE) {
         for (const Stake& stake : stakes_in(view, listing.asset(), listing.grant())) {
-            SANQUAN_TRY_PASS(require_owner_signatures(view, context, stake.record));
+            SANQUAN_TRY_PASS(require_owner_signatures(view, context, *stake.record));
         }
     }
     return kPass;

@@ -16,10 +16,11 @@ Verdict DeliverContract::preflight(const Operation& operation, const Context& /*
 }
 
 Verdict DeliverContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
-    const auto [order, verdict] = find_order(view, stage.operation.order());
+    const auto [found, verdict] = peek_order(view, stage.operation.order());
     if (verdict.refused()) {
         return verdict;
     }
+    const wire::OrderRecord& order = *found;
     SANQUAN_TRY_PASS(require_seller(order, stage.context));
     // Otherwise the seller's word alone would be paid, because an undecided complaint pays the seller of a sealed order.
     if (find_seal(view, order.id())) {

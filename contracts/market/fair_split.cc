@@ -23,23 +23,23 @@ std::uint64_t owner_part(const wire::CreateListing& listing, const std::string& 
 // several of the assets sets no rate, since the split does not say what it is for.
 void level_co_owners(Dues& dues, const std::vector<Stake>& stakes,
                      const wire::CreateListing& listing, const std::string& seller) {
-    std::map<std::string, wire::AssetRecord> assets;
+    std::map<std::string, Shared<wire::AssetRecord>> assets;
     for (const Stake& stake : stakes) {
         assets[stake.asset] = stake.record;
     }
     std::map<std::string, int> holdings;
     for (const auto& [code, asset] : assets) {
-        for (const wire::OwnershipShare& owner : asset.owners()) {
+        for (const wire::OwnershipShare& owner : asset->owners()) {
             ++holdings[owner.organisation()];
         }
     }
     for (const auto& [code, asset] : assets) {
-        for (const wire::OwnershipShare& model : asset.owners()) {
+        for (const wire::OwnershipShare& model : asset->owners()) {
             const std::uint64_t part = owner_part(listing, model.organisation());
             if (part == 0 || model.organisation() == seller || holdings[model.organisation()] > 1) {
                 continue;
             }
-            for (const wire::OwnershipShare& owner : asset.owners()) {
+            for (const wire::OwnershipShare& owner : asset->owners()) {
                 std::uint64_t& due = dues[owner.organisation()];
                 // One basis point of the part may come from rounding.
                 due = std::max(due, (part - 1) * owner.basis_points() / model.basis_points());
@@ -89,7 +89,7 @@ Verdict check_fair_split(const ReadView& view, const Context& context,
     if (listing.split().empty()) {
         return kPass;
     }
-    Dues dues = dues_of(view, context, stakes.front().record, stakes, seller);
+    Dues dues = dues_of(view, context, *stakes.front().record, stakes, seller);
     SANQUAN_TRY_PASS(require_payable(dues));
     SANQUAN_TRY_PASS(require_dues(dues, listing, /*by_proportion=*/false));
     level_co_owners(dues, stakes, listing, seller);

@@ -51,13 +51,13 @@ Outcome begin_acceptance(Overlay& overlay, const Context& context, wire::OrderRe
     order.set_status(wire::DELIVERED);
     order.set_acceptance_deadline_ms(acceptance_deadline(overlay, context, order).value);
     spend_negotiation(overlay, order.id());
-    store(overlay, keys::order(order.id()), order);
     Outcome outcome{order.id(),
                     {fact("status", "DELIVERED"), hex_fact("delivered", order.delivered())}};
     if (context.has(Change::kAcceptanceBounded)) {
         outcome.facts.push_back(
             fact("acceptance_deadline", TimeMs{order.acceptance_deadline_ms()}));
     }
+    store_shared(overlay, keys::order(outcome.subject), std::move(order));
     return outcome;
 }
 

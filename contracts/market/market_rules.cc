@@ -33,21 +33,28 @@ Verdict require_party(const Context& context, Code code, const std::string& want
 
 }  // namespace
 
-Found<wire::ListingRecord> find_listing(const ReadView& view, const std::string& id) {
-    // An order asks for its listing several times, and a copy costs less than parsing it again.
+Found<Shared<wire::ListingRecord>> peek_listing(const ReadView& view, const std::string& id) {
     const auto record = peek<wire::ListingRecord>(view, keys::listing(id));
-    if (!record) {
-        return {{}, refuse(Code::kListingUnknown, {fact("listing", id)})};
-    }
-    return {*record, kPass};
+    return {record, record ? kPass : refuse(Code::kListingUnknown, {fact("listing", id)})};
+}
+
+Found<Shared<wire::OrderRecord>> peek_order(const ReadView& view, const std::string& id) {
+    const auto record = peek<wire::OrderRecord>(view, keys::order(id));
+    return {record, record ? kPass : refuse(Code::kOrderUnknown, {fact("order", id)})};
+}
+
+Found<wire::ListingRecord> find_listing(const ReadView& view, const std::string& id) {
+    const auto [record, verdict] = peek_listing(view, id);
+    return {*or_blank(record), verdict};
 }
 
 Found<wire::OrderRecord> find_order(const ReadView& view, const std::string& id) {
-    auto record = load<wire::OrderRecord>(view, keys::order(id));
-    if (!record) {
-        return {{}, refuse(Code::kOrderUnknown, {fact("order", id)})};
-    }
-    return {std::move(*record), kPass};
+    const auto [record, verdict] = peek_order(view, id);
+    return {*or_blank(record), verdict};
+}
+
+Shared<wire::ListingRecord> listing_of(const ReadView& view, const wire::OrderRecord& order) {
+    return or_blank(peek_listing(view, order.listing()).record);
 }
 
 Verdict require_order_status(const wire::OrderRecord& order, wire::OrderStatus wanted) {
@@ -187,14 +194,14 @@ wire::GrantRight usage_terms(const wire::ListingRecord& listing, const std::stri
 }
 
 wire::GrantRight promised_licence(const ReadView& view, const wire::OrderRecord& order) {
-    return usage_terms(find_listing(view, order.listing()).record, order.buyer(),
+    return usage_terms(*listing_of(view, order), order.buyer(),
                        TimeMs{order.acceptance_deadline_ms()});
 }
 
 wire::GrantRight settlement_terms(const ReadView& view, const wire::OrderRecord& order,
                                   TimeMs time) {
     const std::uint64_t until = promised_licence(view, order).valid_until_ms();
-    wire::GrantRight terms = usage_terms(find_listing(view, order.listing()).record, order.buyer(),
+    wire::GrantRight terms = usage_terms(*listing_of(view, order), order.buyer(),
                                          TimeMs{std::min(time.value, until - 1)});
     terms.set_valid_until_ms(std::min(terms.valid_until_ms(), until));
     return terms;
@@ -217,21 +224,21 @@ Amount release_escrow(Overlay& overlay, const wire::OrderRecord& order) {
 }
 
 Verdict may_deliver(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
-    const auto listing = find_listing(view, order.listing()).record;
+    const auto listing = listing_of(view, order);
     // An authority barred the offer. What its seller has withdrawn is still delivered to those who paid.
-    if (listing.status() == wire::LISTING_REVOKED) {
+    if (listing->status() == wire::LISTING_REVOKED) {
         return refuse(Code::kListingStatus,
-                      {fact("listing.status", wire::ListingStatus_Name(listing.status()))});
+                      {fact("listing.status", wire::ListingStatus_Name(listing->status()))});
     }
     const auto licence = promised_licence(view, order);
     SANQUAN_TRY_PASS(check_grant({licence, order.seller(), 0, order.id()}, context, view));
-    if (listing.terms().split_size() != 0) {
-        SANQUAN_TRY_PASS(check_owners_paid(view, context, listing.terms(), order.seller()));
+    if (listing->terms().split_size() != 0) {
+        SANQUAN_TRY_PASS(check_owners_paid(view, context, listing->terms(), order.seller()));
         // Shares may have changed hands since the order.
         SANQUAN_TRY_PASS(
-            check_fair_split(view, context, listing.terms(), order.seller(), order.price()));
+            check_fair_split(view, context, listing->terms(), order.seller(), order.price()));
     }
-    return tradable(view, context, order.asset(), purposes_of(listing.terms(), order.purpose()));
+    return tradable(view, context, order.asset(), purposes_of(listing->terms(), order.purpose()));
 }
 
 Outcome refund(Overlay& overlay, wire::OrderRecord order, const Context& context) {

@@ -21,6 +21,10 @@ struct Found {
 Found<wire::ListingRecord> find_listing(const ReadView& view,
                                         const std::string& id);  // kListingUnknown
 Found<wire::OrderRecord> find_order(const ReadView& view, const std::string& id);  // kOrderUnknown
+// The same without a copy, for the steps of a licence.
+Found<Shared<wire::ListingRecord>> peek_listing(const ReadView& view, const std::string& id);
+Found<Shared<wire::OrderRecord>> peek_order(const ReadView& view, const std::string& id);
+Shared<wire::ListingRecord> listing_of(const ReadView& view, const wire::OrderRecord& order);
 
 Verdict require_order_status(const wire::OrderRecord& order,
                              wire::OrderStatus wanted);                          // kOrderStatus

@@ -56,7 +56,7 @@ TimeMs acceptance_deadline(const ReadView& view, const Context& context,
 
 Verdict check_delivered(const ReadView& view, const Context& context, const std::string& code,
                         const Bytes& delivered) {
-    const Bytes registered = load_asset(view, code).content();
+    const Bytes registered = peek_asset(view, code)->content();
     if (delivered != registered) {
         SANQUAN_TRY_PASS(digest_not_banned(view, context, delivered));
     }

@@ -102,10 +102,11 @@ Verdict PlaceOrderContract::check(const Preflighted<Operation>& stage, const Rea
     SANQUAN_TRY_PASS(
         require_unused_reference(view, context, "order", operation.client_reference()));
     SANQUAN_TRY_PASS(check_deadline(operation, context, view));
-    const auto [listing, verdict] = find_listing(view, operation.listing());
+    const auto [found, verdict] = peek_listing(view, operation.listing());
     if (verdict.refused()) {
         return verdict;
     }
+    const wire::ListingRecord& listing = *found;
     SANQUAN_TRY_PASS(require_open(view, context, listing));
     if (needs_agreement(listing.terms()) &&
         !exists(view, keys::order_agreement(make_id("O", context)))) {
@@ -121,7 +122,7 @@ Verdict PlaceOrderContract::check(const Preflighted<Operation>& stage, const Rea
     SANQUAN_TRY_PASS(check_buyer(view, context));
     SANQUAN_TRY_PASS(check_purpose(operation, listing));
     if (context.has(Change::kAccessMayNarrow) && listing.terms().mode() == wire::AUTHORISE_MODE &&
-        load_asset(view, listing.terms().asset()).access() == wire::NON_PUBLIC) {
+        peek_asset(view, listing.terms().asset())->access() == wire::NON_PUBLIC) {
         return refuse(Code::kRestrictedPublication, {fact("asset.access", "NON_PUBLIC")});
     }
     SANQUAN_TRY_PASS(tradable(view, context, listing.terms().asset(),
@@ -150,14 +151,14 @@ Verdict PlaceOrderContract::check(const Preflighted<Operation>& stage, const Rea
 
 Outcome PlaceOrderContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     const auto& operation = stage.operation;
-    const auto listing = find_listing(overlay, operation.listing()).record;
+    const auto listing = peek_listing(overlay, operation.listing()).record;
     wire::OrderRecord order;
     order.set_id(make_id("O", stage.context));
-    order.set_listing(listing.id());
-    order.set_asset(listing.terms().asset());
+    order.set_listing(listing->id());
+    order.set_asset(listing->terms().asset());
     order.set_buyer(stage.context.sender);
-    order.set_seller(listing.seller());
-    order.set_exchange(listing.terms().exchange());
+    order.set_seller(listing->seller());
+    order.set_exchange(listing->terms().exchange());
     order.set_status(wire::FUNDED);
     order.set_purpose(operation.purpose());
     order.set_delivery_deadline_ms(operation.delivery_deadline_ms());

@@ -99,12 +99,13 @@ Verdict SettleOrderContract::preflight(const Operation& /*operation*/, const Con
 
 Verdict SettleOrderContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
     const auto& context = stage.context;
-    const auto [order, verdict] = find_order(view, stage.operation.order());
+    const auto [found, verdict] = peek_order(view, stage.operation.order());
     if (verdict.refused()) {
         return verdict;
     }
+    const wire::OrderRecord& order = *found;
     const bool is_owner = context.has(Change::kAcceptanceBounded) &&
-                          share_of(load_asset(view, order.asset()), context.sender) > 0;
+                          share_of(*peek_asset(view, order.asset()), context.sender) > 0;
     const bool is_settler = is_owner || context.sender == order.seller() ||
                             context.sender == order.buyer() ||
                             require_exchange(view, context, order).passed();
@@ -122,8 +123,8 @@ Verdict SettleOrderContract::check(const Preflighted<Operation>& stage, const Re
 
 Outcome SettleOrderContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     auto order = find_order(overlay, stage.operation.order()).record;
-    const auto listing = find_listing(overlay, order.listing()).record;
-    std::vector<Fact> facts = pay_out(overlay, stage.context, order, listing);
+    const auto listing = listing_of(overlay, order);
+    std::vector<Fact> facts = pay_out(overlay, stage.context, order, *listing);
     const auto terms = settlement_terms(overlay, order, stage.context.time);
     order.set_usage_grant(
         write_grant({terms, order.seller(), 0, order.id()}, stage.context, overlay));

@@ -27,10 +27,10 @@ Amount balance_in(const SharedValue& value) {
     return value ? *Amount::decode(value->as<wire::BalanceRecord>()->amount()) : Amount();
 }
 
-std::vector<BalanceChange> balance_changes(const Overlay& overlay) {
+std::vector<BalanceChange> balance_changes(const Changes& written) {
     constexpr ByteView kPrefix = "balance/";
     std::vector<BalanceChange> changes;
-    for (const auto& [key, was, is] : overlay.changes()) {
+    for (const auto& [key, was, is] : written) {
         if (!key.starts_with(kPrefix)) {
             continue;
         }

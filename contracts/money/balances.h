@@ -31,7 +31,6 @@ struct BalanceChange {
     Amount amount;
     bool is_debit = false;
 };
-// The balances that changed since the innermost savepoint.
-std::vector<BalanceChange> balance_changes(const Overlay& overlay);
+std::vector<BalanceChange> balance_changes(const Changes& written);
 
 }  // namespace sanquan::contracts

@@ -18,16 +18,16 @@ namespace sanquan::contracts::policy {
 namespace {
 
 template <typename Record>
-Record record_or_blank(const ReadView& view, ByteView key) {
-    return load<Record>(view, key).value_or(Record());
+Shared<Record> record_or_blank(const ReadView& view, ByteView key) {
+    return or_blank(peek<Record>(view, key));
 }
 
 // Whether the sender is an authority of a sector that another one leads.
 bool is_co_authority(const ReadView& view, const Context& context, std::string_view sector) {
     const auto record = record_or_blank<wire::SectorRecord>(view, keys::sector(sector));
-    return record.lead() != context.sender &&
+    return record->lead() != context.sender &&
            holds_role(view, context, context.sender, wire::SECTOR_AUTHORITY, sector) &&
-           holds_role(view, context, record.lead(), wire::SECTOR_AUTHORITY, sector);
+           holds_role(view, context, record->lead(), wire::SECTOR_AUTHORITY, sector);
 }
 
 }  // namespace
@@ -122,9 +122,9 @@ void Occasion::add_destination(std::string_view place) {
 
 void Occasion::set_listing(std::string_view id) {
     const auto listing = record_or_blank<wire::ListingRecord>(view_, keys::listing(id));
-    const wire::CreateListing& terms = listing.terms();
+    const wire::CreateListing& terms = listing->terms();
     set("listing", id);
-    set_deal(terms.asset(), listing.seller(), {});
+    set_deal(terms.asset(), listing->seller(), {});
     set("mode", wire::AgreementMode_Name(terms.mode()));
     set_price(terms.price());
     Values& purposes = values_["purpose"] = named_purposes(terms.constraints());
@@ -134,15 +134,15 @@ void Occasion::set_listing(std::string_view id) {
 void Occasion::set_order(std::string_view id) {
     const auto order = record_or_blank<wire::OrderRecord>(view_, keys::order(id));
     set("order", id);
-    set("listing", order.listing());
-    set_deal(order.asset(), order.seller(), order.buyer());
-    set_price(order.price());
-    set("purpose", order.purpose());
+    set("listing", order->listing());
+    set_deal(order->asset(), order->seller(), order->buyer());
+    set_price(order->price());
+    set("purpose", order->purpose());
 }
 
 void Occasion::describe(const wire::RecordUse& use) {
     const auto grant = record_or_blank<wire::GrantRecord>(view_, keys::grant(use.grant()));
-    set_deal(grant.asset(), grant.grantor(), grant.holder());
+    set_deal(grant->asset(), grant->grantor(), grant->holder());
     set_price(use.paid());
     set("purpose", use.purpose());
     const bool has_recipient = !use.recipient().empty() && context_.has(Change::kRightsUsable);
@@ -153,12 +153,12 @@ void Occasion::describe(const wire::RecordUse& use) {
     }
     if (has_recipient) {
         const Bytes key = keys::organisation(use.recipient());
-        add_destination(record_or_blank<wire::OrganisationRecord>(view_, key).region());
+        add_destination(record_or_blank<wire::OrganisationRecord>(view_, key)->region());
     }
 }
 
 void Occasion::describe(const wire::OpenMeter&) {
-    describe(use_of(view_, record_or_blank<wire::MeterRecord>(view_, keys::meter(created_))));
+    describe(use_of(view_, *record_or_blank<wire::MeterRecord>(view_, keys::meter(created_))));
 }
 
 void Occasion::describe(const wire::RegisterAsset&) { set("asset", created_); }
@@ -214,15 +214,15 @@ void Occasion::describe(const wire::RecordApplication& application) {
 
 void Occasion::describe(const wire::SubmitBid& bid) {
     const Bytes key = keys::tender(bid.tender());
-    set("sector", record_or_blank<wire::TenderRecord>(view_, key).terms().sector());
+    set("sector", record_or_blank<wire::TenderRecord>(view_, key)->terms().sector());
 }
 
 void Occasion::describe(const wire::MakeStatement&) {
     const auto made = record_or_blank<wire::StatementRecord>(view_, keys::statement(created_));
-    set("form", made.terms().form());
-    set("subject", made.terms().subject());
-    set("asset", made.asset());
-    set("sector", made.sector());
+    set("form", made->terms().form());
+    set("subject", made->terms().subject());
+    set("asset", made->asset());
+    set("sector", made->sector());
 }
 
 void Occasion::describe(const wire::RevokeRole& revocation) {
@@ -232,10 +232,10 @@ void Occasion::describe(const wire::RevokeRole& revocation) {
 
 void Occasion::read_dataset() {
     const auto record = record_or_blank<wire::DatasetRecord>(view_, keys::dataset(first("asset")));
-    set_flag("real_time", record.dataset().real_time());
+    set_flag("real_time", record->dataset().real_time());
     for (const std::string_view prefix : {"label:", "class:", "schema:"}) {
         Values& codes = values_[prefix.substr(0, prefix.size() - 1)];
-        for (const std::string& keyword : record.dataset().keywords()) {
+        for (const std::string& keyword : record->dataset().keywords()) {
             if (keyword.starts_with(prefix)) {
                 codes.push_back(keyword.substr(prefix.size()));
             }
@@ -249,22 +249,25 @@ void Occasion::read(std::string_view operand) {
     } else if (operand == "mode") {
         const auto listing =
             record_or_blank<wire::ListingRecord>(view_, keys::listing(first("listing")));
-        set(operand, wire::AgreementMode_Name(listing.terms().mode()));
+        set(operand, wire::AgreementMode_Name(listing->terms().mode()));
     } else if (operand == "destination" || operand.ends_with("_kind")) {
         const auto party = record_or_blank<wire::OrganisationRecord>(
             view_, keys::organisation(first(operand == "sender_kind" ? "sender" : "buyer")));
         if (operand == "destination") {
-            add_destination(party.region());
+            add_destination(party->region());
         } else {
-            set(operand, wire::OrganisationKind_Name(party.kind()));
+            set(operand, wire::OrganisationKind_Name(party->kind()));
         }
     } else if (operand == "real_time" || operand == "label" || operand == "class" ||
                operand == "schema") {
         read_dataset();
-    } else if (const auto asset = load<wire::AssetRecord>(view_, keys::asset(first("asset")))) {
+    } else if (const auto asset = peek<wire::AssetRecord>(view_, keys::asset(first("asset")))) {
         if (operand == "level") {
-            set(operand, wire::Level_Name(
-                             with_all_verdicts(view_, context_, first("asset"), *asset).level()));
+            const std::string_view code = first("asset");
+            set(operand,
+                wire::Level_Name(may_inherit_verdicts(view_, context_, code, *asset)
+                                     ? with_all_verdicts(view_, context_, code, *asset).level()
+                                     : asset->level()));
         } else if (operand == "source_class") {
             // Data of unknown class has the duties of public data, so that silence saves nothing.
             set(operand,

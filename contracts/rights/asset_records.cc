@@ -33,6 +33,10 @@ wire::AssetRecord load_asset(const ReadView& view, std::string_view code) {
     return load_existing<wire::AssetRecord>(view, keys::asset(code));
 }
 
+Shared<wire::AssetRecord> peek_asset(const ReadView& view, std::string_view code) {
+    return peek_existing<wire::AssetRecord>(view, keys::asset(code));
+}
+
 const wire::ReviewMark* find_review(const wire::AssetRecord& asset, wire::ReviewKind kind,
                                     std::string_view sector) {
     for (const wire::ReviewMark& mark : asset.reviews()) {

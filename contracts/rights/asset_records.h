@@ -18,6 +18,8 @@ Verdict require_asset(const ReadView& view, std::string_view code);
 
 // The asset that an earlier question has found.
 wire::AssetRecord load_asset(const ReadView& view, std::string_view code);
+// The same without a copy.
+Shared<wire::AssetRecord> peek_asset(const ReadView& view, std::string_view code);
 
 // The latest review of a kind (and, for SECTOR_REVIEW, of a sector), or nullptr.
 const wire::ReviewMark* find_review(const wire::AssetRecord& asset, wire::ReviewKind kind,

@@ -82,23 +82,23 @@ Verdict certified_record(const ReadView& view, const Context& context, std::stri
 Verdict review_in_force(const Context& context, std::string_view code,
                         const wire::AssetRecord& asset, wire::ReviewKind kind,
                         std::string_view sector = {}) {
+    const wire::ReviewMark* mark = find_review(asset, kind, sector);
+    if (mark != nullptr && mark->passed() && context.time.value < mark->valid_until_ms()) {
+        return kPass;
+    }
     std::vector<Fact> facts = {fact("asset", code), fact("review", name_of(kind))};
     if (!sector.empty()) {
         facts.push_back(fact("sector", sector));
     }
-    const wire::ReviewMark* mark = find_review(asset, kind, sector);
     if (mark == nullptr) {
         return refuse(Code::kReviewMissing, std::move(facts));
     }
     if (!mark->passed()) {
         return refuse(Code::kReviewNegative, std::move(facts));
     }
-    if (context.time.value >= mark->valid_until_ms()) {
-        facts.push_back(fact("ended", TimeMs{mark->valid_until_ms()}));
-        facts.push_back(fact("now", context.time));
-        return refuse(Code::kReviewExpired, std::move(facts));
-    }
-    return kPass;
+    facts.push_back(fact("ended", TimeMs{mark->valid_until_ms()}));
+    facts.push_back(fact("now", context.time));
+    return refuse(Code::kReviewExpired, std::move(facts));
 }
 
 Verdict reviews_in_force(const ReadView& view, const Context& context, std::string_view code,
@@ -195,7 +195,8 @@ Verdict ownership_tradable(const ReadView& view, const Context& context, std::st
 Verdict tradable(const ReadView& view, const Context& context, std::string_view code,
                  const std::vector<std::string>& purposes) {
     SANQUAN_TRY_PASS(require_asset(view, code));
-    const wire::AssetRecord asset = load_asset(view, code);
+    const auto record = peek_asset(view, code);
+    const wire::AssetRecord& asset = *record;
     SANQUAN_TRY_PASS(ownership_tradable(view, context, code, asset, kSourceGrantsMax));
     if (asset.responsible_officer().empty()) {
         return refuse(Code::kNoResponsibleOfficer, {fact("asset", code)},
@@ -208,6 +209,9 @@ Verdict tradable(const ReadView& view, const Context& context, std::string_view 
     }
     if (asset.source_class() == wire::PERSONAL_DATA && !asset.desensitised()) {
         return refuse(Code::kDesensitisingMissing, {fact("asset", code)});
+    }
+    if (!may_inherit_verdicts(view, context, code, asset)) {
+        return reviews_in_force(view, context, code, asset, purposes);
     }
     return reviews_in_force(view, context, code, with_all_verdicts(view, context, code, asset),
                             purposes);
@@ -320,12 +324,12 @@ Verdict require_franchise(const ReadView& view, const Context& context, std::str
 
 Verdict require_no_judge(const ReadView& view, const Context& context, const std::string& code,
                          const std::string& seller) {
-    const auto asset = load_existing<wire::AssetRecord>(view, keys::asset(code));
-    const bool is_judge = authority_of_sector(view, context, seller, sector_of(code)).passed() ||
-                          holds_role(view, context, seller, wire::SECRECY_AUTHORITY) ||
-                          holds_role(view, context, seller, wire::CYBER_SECURITY_AUTHORITY) ||
-                          holds_role(view, context, seller, wire::INFORMATISATION_AUTHORITY);
-    return is_judge && share_of(asset, seller) == 0
+    const bool is_judge =
+        holds_role(view, context, seller, wire::SECTOR_AUTHORITY, sector_of(code)) ||
+        holds_role(view, context, seller, wire::SECRECY_AUTHORITY) ||
+        holds_role(view, context, seller, wire::CYBER_SECURITY_AUTHORITY) ||
+        holds_role(view, context, seller, wire::INFORMATISATION_AUTHORITY);
+    return is_judge && share_of(*peek_asset(view, code), seller) == 0
                ? refuse(Code::kRolesIncompatible,
                         {fact("seller", seller), fact("sector", sector_of(code))})
                : kPass;

@@ -39,8 +39,8 @@ Verdict check_channel_of(const wire::CreateListing& terms, const Context& contex
 
 Verdict check_channel_of(const wire::PlaceOrder& order, const Context& context,
                          const ReadView& view) {
-    const auto listing = load_existing<wire::ListingRecord>(view, keys::listing(order.listing()));
-    return check_channel_of(listing.terms(), context, view);
+    const auto listing = peek_existing<wire::ListingRecord>(view, keys::listing(order.listing()));
+    return check_channel_of(listing->terms(), context, view);
 }
 
 Verdict check_channel_of(const wire::TradeOwnership& sale, const Context& context,

@@ -17,7 +17,7 @@ inline bool is_paid_for(const ReadView& view, const Context& context,
     return order.has_price() ||
            (context.has(Change::kAgreements) &&
             needs_agreement(
-                load_existing<wire::ListingRecord>(view, keys::listing(order.listing())).terms()));
+                peek_existing<wire::ListingRecord>(view, keys::listing(order.listing()))->terms()));
 }
 
 }  // namespace sanquan::contracts

@@ -155,6 +155,12 @@ void inherit_verdicts(const ReadView& view, const Context& context, std::string_
     }
 }
 
+bool may_inherit_verdicts(const ReadView& view, const Context& context, std::string_view code,
+                          const wire::AssetRecord& asset) {
+    return context.has(Change::kVerdictsFollowContent) &&
+           (asset.derived() || verdicts_reaching(view, context, code, asset));
+}
+
 wire::AssetRecord with_all_verdicts(const ReadView& view, const Context& context,
                                     std::string_view code, wire::AssetRecord asset) {
     inherit_verdicts(view, context, code, asset);
@@ -166,9 +172,7 @@ wire::AssetRecord with_all_verdicts(const ReadView& view, const Context& context
 
 Verdict no_inherited_ban(const ReadView& view, const Context& context, std::string_view code,
                          const wire::AssetRecord& asset) {
-    // Nearly every sale ends here, without copying the record.
-    if (!context.has(Change::kVerdictsFollowContent) ||
-        (!asset.derived() && !verdicts_reaching(view, context, code, asset))) {
+    if (!may_inherit_verdicts(view, context, code, asset)) {
         return kPass;
     }
     Verdict verdict = not_banned(code, with_all_verdicts(view, context, code, asset));

@@ -28,6 +28,10 @@ Verdict content_not_stopped(const ReadView& view, const Context& context, std::s
 void inherit_verdicts(const ReadView& view, const Context& context, std::string_view code,
                       wire::AssetRecord& asset);
 
+// False when with_all_verdicts() would only copy the record, as it nearly always does.
+bool may_inherit_verdicts(const ReadView& view, const Context& context, std::string_view code,
+                          const wire::AssetRecord& asset);
+
 // The record with the levels and negative reviews of the same content and of all its sources.
 wire::AssetRecord with_all_verdicts(const ReadView& view, const Context& context,
                                     std::string_view code, wire::AssetRecord asset);

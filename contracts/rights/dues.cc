@@ -57,7 +57,7 @@ Dues dues_of(const ReadView& view, const Context& context, const wire::AssetReco
     Dues dues;
     Dues defaults;
     for (const auto& [code, best] : entitlements_by_asset(stakes, pool)) {
-        for (const wire::OwnershipShare& owner : best.stake->record.owners()) {
+        for (const wire::OwnershipShare& owner : best.stake->record->owners()) {
             const std::string& id = owner.organisation();
             const std::uint64_t given_up =
                 std::max<std::uint64_t>(owned_part(best.by_default, owner), 1);

@@ -1,5 +1,6 @@
 // Whether a grant is in force and what it allows: the lazy cascade of revocation.
 #include <algorithm>
+#include <memory>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
@@ -62,7 +63,7 @@ bool outlasts_operator(const ReadView& view, const Context& context,
     return parameter(view, context, Parameter::kUsageEndsWithOperation) == 0 ||
            (context.has(Change::kPaidLicenceOutlastsSeller) && !licence.order().empty() &&
             is_paid_for(view, context,
-                        load_existing<wire::OrderRecord>(view, keys::order(licence.order()))));
+                        *peek_existing<wire::OrderRecord>(view, keys::order(licence.order()))));
 }
 
 bool allows(const wire::GrantRecord& grant, wire::Action action) {
@@ -95,15 +96,18 @@ rights::AssetState state_of(const ReadView& view, const Context& context, std::s
 Verdict table_allows(const ReadView& view, const Context& context, const GrantLink& link,
                      wire::Action action) {
     const std::string& code = link.record.asset();
-    const wire::AssetRecord asset = load_asset_now(view, context, code);
+    auto asset = peek_asset(view, code);
+    if (has_lapsed(view, context.time, code, *asset)) {
+        asset = std::make_shared<const wire::AssetRecord>(load_asset_now(view, context, code));
+    }
     const auto holder = link.record.franchise().empty() ? rights::Holder::kGrantHolder
                                                         : rights::Holder::kFranchiseGrantHolder;
     const Code answer =
-        rights::decide(link.record.right(), action, holder, state_of(view, context, code, asset));
+        rights::decide(link.record.right(), action, holder, state_of(view, context, code, *asset));
     return answer == Code::kOk
                ? kPass
                : refuse(answer, {fact("grant", link.id), fact("action", name_of(action)),
-                                 fact("asset", code), fact("level", name_of(asset.level()))});
+                                 fact("asset", code), fact("level", name_of(asset->level()))});
 }
 
 // Far beyond the depth of delegation. Only a forged snapshot has grants that rest on each other.
@@ -247,7 +251,7 @@ Verdict may_act_under(const ReadView& view, const Context& context, std::string_
                       std::string_view organisation, std::string_view asset, wire::Action action,
                       Exclusivity exclusivity) {
     SANQUAN_TRY_PASS(require_grant(view, grant));
-    const auto record = load_term(view, grant);
+    auto record = load_term(view, grant);
     if (record.asset() != asset && may_learn_asset(context, record, organisation)) {
         return refuse(Code::kGrantOtherAsset, {fact("grant", grant), fact("asset", record.asset())},
                       {fact("asset", asset)});
@@ -265,7 +269,8 @@ Verdict may_act_under(const ReadView& view, const Context& context, std::string_
     if (exclusivity == Exclusivity::kExclusive && !record.exclusive()) {
         return refuse(Code::kNotExclusive, {fact("grant", grant)});
     }
-    const auto chain = term_chain(view, grant);
+    auto chain = term_chain(view, record.parent());
+    chain.insert(chain.begin(), {std::string(grant), std::move(record)});
     SANQUAN_TRY_PASS(chain_in_force(view, context, chain));
     const LicenseeView of_licensee(view, context, chain.front().record);
     const ReadView& state = action == wire::USE ? of_licensee : view;

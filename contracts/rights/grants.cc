@@ -69,14 +69,16 @@ Verdict check_term(const wire::GrantRight& terms, TimeMs now) {
 // Actions of the child within the parent's. Granting usage under an operation right needs
 // SUBLICENSE in it: the holder licences others, it does not use.
 Verdict check_scope(const wire::GrantRight& terms, const wire::GrantRecord& parent) {
-    const std::vector<Fact> facts = {fact("parent_grant", terms.parent()),
-                                     fact("parent_right", name_of(parent.right())),
-                                     fact("right", name_of(terms.right()))};
+    const auto facts = [&] {
+        return std::vector{fact("parent_grant", terms.parent()),
+                           fact("parent_right", name_of(parent.right())),
+                           fact("right", name_of(terms.right()))};
+    };
     const bool licence =
         parent.right() == wire::OPERATION_MANAGEMENT && terms.right() == wire::USAGE;
     if (licence || (parent.right() == wire::USAGE && terms.right() == wire::USAGE)) {
         if (!includes(parent.actions(), wire::SUBLICENSE)) {
-            return refuse(Code::kGrantorMayNot, facts,
+            return refuse(Code::kGrantorMayNot, facts(),
                           {fact("action_of_parent", name_of(wire::SUBLICENSE))});
         }
     }
@@ -84,7 +86,7 @@ Verdict check_scope(const wire::GrantRight& terms, const wire::GrantRecord& pare
         return kPass;
     }
     if (terms.right() != parent.right()) {
-        return refuse(Code::kDelegationWidened, facts);
+        return refuse(Code::kDelegationWidened, facts());
     }
     for (const int action : terms.actions()) {
         if (!includes(parent.actions(), action)) {
@@ -138,7 +140,8 @@ Verdict check_within_parent(const wire::GrantRight& terms, const wire::GrantReco
 Verdict check_delegate(const GrantRequest& request, const Context& context, const ReadView& view) {
     const wire::GrantRight& terms = request.terms;
     SANQUAN_TRY_PASS(require_grant(view, terms.parent()));
-    const auto parent = load_existing<wire::GrantRecord>(view, keys::grant(terms.parent()));
+    const auto record = peek_existing<wire::GrantRecord>(view, keys::grant(terms.parent()));
+    const wire::GrantRecord& parent = *record;
     if (parent.asset() != terms.asset() && may_learn_asset(context, parent, request.grantor)) {
         return refuse(Code::kGrantOtherAsset,
                       {fact("parent_grant", terms.parent()), fact("asset", parent.asset())});
@@ -366,14 +369,14 @@ void add_to_index(const GrantRequest& request, const std::string& id, const Cont
     // What was given away binds no owner.
     if (!request.order.empty() &&
         is_paid_for(overlay, context,
-                    load_existing<wire::OrderRecord>(overlay, keys::order(request.order)))) {
+                    *peek_existing<wire::OrderRecord>(overlay, keys::order(request.order)))) {
         index.set_sold_until_ms(std::max(index.sold_until_ms(), terms.valid_until_ms()));
     }
     if (terms.exclusive()) {
         remove_over(*index.mutable_exclusive(), context, overlay);
         index.add_exclusive(id);
     }
-    store(overlay, key, index);
+    store_shared(overlay, key, std::move(index));
 }
 
 std::string franchise_of(const GrantRequest& request, const Context& context,
@@ -455,7 +458,7 @@ std::string write_grant(const GrantRequest& request, const Context& context, Ove
     grant.set_franchise(franchise_of(request, context, overlay));
     grant.set_granted_ms(context.time.value);
     grant.set_order(std::string(request.order));
-    store(overlay, keys::grant(id), grant);
+    store_shared(overlay, keys::grant(id), std::move(grant));
     write_revenue_terms(terms, id, context, overlay);
     if (terms.right() == wire::USAGE && has_operand(terms.constraints(), "payAmount")) {
         note_offer(overlay, context, terms.asset(), request.grantor,

@@ -64,7 +64,7 @@ Verdict check_payout(const Payout& payout, const Context& context, const ReadVie
     }
     // A licence from before the upgrade keeps its price, however small.
     const bool has_terms =
-        std::ranges::any_of(stakes, [](const Stake& stake) { return stake.terms.has_value(); });
+        std::ranges::any_of(stakes, [](const Stake& stake) { return stake.terms != nullptr; });
     const wire::AssetRecord asset = load_asset(view, payout.asset);
     for (const auto& [seller, dues] : dues_by_seller(payout, asset, stakes, context, view)) {
         if (dues.size() > limits::kOwnersMax) {  // BOUND: balances that one payment writes

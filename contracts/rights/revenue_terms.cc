@@ -74,16 +74,16 @@ Verdict check_licence_price(const wire::GrantRight& licence, const Stake& stake)
 std::vector<Stake> stakes_in(const ReadView& view, const std::string& asset,
                              const std::string& grant) {
     const auto stake = [&](const std::string& code, const std::string& under) {
-        return Stake{code, load_asset(view, code), code != asset,
-                     under.empty() ? std::nullopt
-                                   : load<wire::RevenueTermsRecord>(view, keys::revenue(under)),
-                     under};
+        return Stake{
+            code, peek_asset(view, code), code != asset,
+            under.empty() ? nullptr : peek<wire::RevenueTermsRecord>(view, keys::revenue(under)),
+            under};
     };
     // BOUND: the inputs that sources_of() finds, but with one read fewer for each that is not derived.
     std::vector<Stake> stakes{stake(asset, grant)};
     std::set<std::string> visited;
     for (std::size_t next = 0; next < stakes.size(); ++next) {
-        if (stakes[next].record.derived() && visited.insert(stakes[next].asset).second) {
+        if (stakes[next].record->derived() && visited.insert(stakes[next].asset).second) {
             const auto derivation =
                 load_existing<wire::DerivationRecord>(view, keys::derivation(stakes[next].asset));
             for (const wire::AggregationInput& input : derivation.inputs()) {

@@ -14,9 +14,9 @@ namespace sanquan::contracts {
 // An asset whose data is being sold.
 struct Stake {
     std::string asset;
-    wire::AssetRecord record;
+    Shared<wire::AssetRecord> record;
     bool is_source = false;
-    std::optional<wire::RevenueTermsRecord> terms;  // absent for a grant of rules version 1
+    Shared<wire::RevenueTermsRecord> terms;  // null for a grant of rules version 1
     std::string grant = {};
 };
 

@@ -60,7 +60,7 @@ void note_grant(Overlay& overlay, const Context& context, const wire::GrantRight
         return;
     }
     const std::string& code = terms.asset();
-    if (terms.parent().empty() && share_of(load_asset(overlay, code), terms.holder()) > 0) {
+    if (terms.parent().empty() && share_of(*peek_asset(overlay, code), terms.holder()) > 0) {
         // Without a record, this grant would later be taken for an unrecorded change.
         store(overlay, keys::revision(code), load_revision(overlay, context, code));
     } else {

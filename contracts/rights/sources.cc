@@ -42,8 +42,8 @@ std::map<std::string, std::uint64_t> owners_with_sources(const ReadView& view,
     }
     std::map<std::string, std::uint64_t> owners;
     for (const std::string& each : assets) {
-        const wire::AssetRecord asset = load_asset(view, each);
-        for (const wire::OwnershipShare& owner : asset.owners()) {
+        const auto asset = peek_asset(view, each);
+        for (const wire::OwnershipShare& owner : asset->owners()) {
             owners[owner.organisation()] += owner.basis_points();
         }
     }

@@ -21,6 +21,7 @@ class KeyNumbers {
     [[nodiscard]] std::uint32_t find(ByteView key, std::uint32_t hash) const;
     // The key's number. A new key gets the next one.
     std::uint32_t add(ByteView key);
+    [[nodiscard]] std::size_t size() const { return starts_.size() - 1; }
 
   private:
     struct Place {

@@ -9,6 +9,7 @@
 #include <optional>
 #include <vector>
 
+#include "ledger/state/kept_records.h"
 #include "ledger/state/key_numbers.h"
 #include "ledger/state/read_view.h"
 
@@ -16,7 +17,12 @@ namespace sanquan {
 
 class ReadCache final : public ReadView {
   public:
-    explicit ReadCache(const ReadView& parent) : parent_(parent) {}
+    // `carried` holds values of `parent` that were read earlier, and takes the new ones.
+    explicit ReadCache(const ReadView& parent, KeptRecords* carried = nullptr)
+        : parent_(parent), answers_(carried == nullptr ? own_ : *carried) {}
+    ReadCache(const ReadCache&) = delete;
+    ReadCache& operator=(const ReadCache&) = delete;
+    ~ReadCache() override = default;
 
     [[nodiscard]] std::optional<Bytes> get(ByteView key) const override {
         return bytes_in(share(key));
@@ -24,14 +30,17 @@ class ReadCache final : public ReadView {
     [[nodiscard]] SharedValue share(ByteView key) const override;
 
   private:
-    // BOUND: answers kept, and their bytes; then it begins anew.
+    // BOUND: answers kept; then it begins anew.
     static constexpr std::size_t kAnswersMax = 16'384;
-    static constexpr std::size_t kBytesMax = std::size_t{16} << 20U;
+
+    void note_table(ByteView table) const;
 
     const ReadView& parent_;
-    mutable KeyNumbers keys_;
-    mutable std::vector<SharedValue> answers_;  // by the key's number
-    mutable std::size_t bytes_ = 0;
+    KeptRecords own_{kAnswersMax};
+    KeptRecords& answers_;
+    // A trade asks about thirty things that hardly ever happen, such as freezes. An empty table answers for all its keys.
+    mutable KeyNumbers tables_;           // that have lacked a key
+    mutable std::vector<bool> is_empty_;  // by the table's number
     // Most absent keys concern one operation only. They replace each other here, by hash, and crowd out no record.
     static constexpr std::size_t kAbsentKeys = 1'024;
     mutable std::array<std::uint32_t, kAbsentKeys> absent_hashes_{};

@@ -28,6 +28,8 @@ class ReadView {
     [[nodiscard]] virtual std::optional<Bytes> get(ByteView key) const = 0;
     // The same without a copy, in views that keep their values.
     [[nodiscard]] virtual SharedValue share(ByteView key) const { return value_from(get(key)); }
+    // False only if no key begins with `prefix`. A view that cannot tell says true.
+    [[nodiscard]] virtual bool may_hold(ByteView /*prefix*/) const { return true; }
 };
 
 }  // namespace sanquan

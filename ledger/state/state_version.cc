@@ -4,6 +4,7 @@
 
 #include "ledger/base/assert.h"
 #include "ledger/base/limits.h"
+#include "ledger/state/chain_cursor.h"
 #include "ledger/state/chain_view.h"
 #include "ledger/state/state_outline.h"
 #include "ledger/state/state_prover.h"
@@ -94,6 +95,16 @@ std::optional<Bytes> StateVersion::get(ByteView key) const {
         return *std::move(value);
     }
     return value_or_stop(base, base.entry_cache().load(base.log(), key, place->offset));
+}
+
+bool StateVersion::may_hold(ByteView prefix) const {
+    const std::shared_lock lock(delta_->base->mutex());
+    if (delta_->folded || !is_key(prefix)) {
+        return true;
+    }
+    const ChainView view(*this);
+    ChainCursor cursor(view);
+    return cursor.seek(prefix).has_value() || cursor.after().starts_with(prefix);
 }
 
 bool StateVersion::has_cold_entries() const {

@@ -25,6 +25,7 @@ class StateVersion final : public ReadView {
     // A value that cannot be read back intact ends the process (StateOptions::on_damage): a node
     // never answers, signs or executes on damaged state.
     [[nodiscard]] std::optional<Bytes> get(ByteView key) const override;
+    [[nodiscard]] bool may_hold(ByteView prefix) const override;
     // Whether some values are so old that they may have left the system's memory.
     [[nodiscard]] bool has_cold_entries() const;
     // Asks the disk for the value of `key` if it is that old, without waiting. It affects no result.

@@ -13,6 +13,10 @@
 #include "node/base/shared.h"
 #include "node/executor/epoch_plan.h"
 
+namespace sanquan::contracts {
+class BlockTrace;
+}
+
 namespace sanquan::node {
 
 struct ExecutedBlock {
@@ -28,6 +32,7 @@ struct ExecutedBlock {
     std::shared_ptr<const EpochPlan> epochs;  // what `state` says of them
     MerkleFrontier history{
         HashAlgorithm::kSha256};  // digests of all blocks up to and with this one
+    std::shared_ptr<const contracts::BlockTrace> trace = nullptr;  // only where it pays
 
     [[nodiscard]] Height height() const { return header.height; }
     [[nodiscard]] TimeMs time() const { return header.time; }

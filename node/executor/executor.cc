@@ -6,6 +6,7 @@
 #include <mutex>
 
 #include "contracts/apply_block.h"
+#include "contracts/block_trace.h"
 #include "contracts/governance/restart.h"
 #include "ledger/base/limits.h"
 #include "node/base/log.h"
@@ -328,16 +329,21 @@ Result<SharedExecution> Executor::run(const Block& block,
     const Stopwatch watch(counters_.execute_us);
     std::vector<const Transaction*> pointers;
     std::vector<TransactionId> ids;
+    std::shared_ptr<contracts::BlockTrace> trace;
     for (const SharedTransaction& transaction : transactions) {
+        if (trace == nullptr && contracts::is_worth_tracing(*transaction)) {
+            trace = std::make_shared<contracts::BlockTrace>();
+        }
         pointers.push_back(transaction.get());
         ids.push_back(transaction->id);
         counters_.operations += static_cast<std::uint64_t>(transaction->body.operations_size());
         log_step(9, transaction->id, block.header.height, block.header.view);
     }
     std::sort(ids.begin(), ids.end());
+    KeptRecords& records = carried_.lend(parent.state->root());
     contracts::BlockResult result = contracts::apply_block(
         contracts::context_of(*parent.state, parts_.chain, block.header, pointers), pointers,
-        ReadAheadView(*parent.state, pointers, parts_.workers));
+        ReadAheadView(*parent.state, pointers, records, parts_.workers), {&records, trace.get()});
     for (const std::string& alarm : result.alarms) {
         ++counters_.alarms;
         log(LogLevel::kError, "invariant_breach",
@@ -348,6 +354,7 @@ Result<SharedExecution> Executor::run(const Block& block,
     }
     SANQUAN_TRY_ASSIGN(auto state,
                        parts_.state.extend(parent.state, block.header.height, result.writes));
+    carried_.settle(state->root());
     auto epochs = EpochPlan::is_changed_by(result.writes) ? EpochPlan::read(parts_.chain, *state)
                                                           : parent.epochs;
     MerkleFrontier history = parent.history;
@@ -358,7 +365,7 @@ Result<SharedExecution> Executor::run(const Block& block,
     return std::make_shared<const ExecutedBlock>(ExecutedBlock{
         block.digest, block.header, block.raw, std::move(transactions), std::move(ids),
         std::move(result.receipts), receipts_root, std::move(result.writes), std::move(state),
-        std::move(epochs), std::move(history)});
+        std::move(epochs), std::move(history), std::move(trace)});
 }
 
 void Executor::build(const consensus::BuildPayload& request, ReplicaIndex proposer,

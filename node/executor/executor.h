@@ -21,6 +21,7 @@
 #include "ledger/store/state_store.h"
 #include "node/base/strand.h"
 #include "node/executor/block_rules.h"
+#include "node/executor/carried_records.h"
 #include "node/executor/upgrade_gate.h"
 
 namespace sanquan::node {
@@ -185,6 +186,7 @@ class Executor {
         built_as_;  // who this node was when it last made a block
     TimeMs pool_expired_at_;
     TimeMs rules_warned_at_;
+    CarriedRecords carried_;
     Counters counters_;
 
     struct OnItsWay {

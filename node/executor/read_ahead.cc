@@ -53,7 +53,7 @@ struct ReadAheadView::Reads {
 
 ReadAheadView::ReadAheadView(const StateVersion& parent,
                              const std::vector<const Transaction*>& transactions,
-                             WorkerPool& workers)
+                             const KeptRecords& kept, WorkerPool& workers)
     : parent_(parent) {
     if (!parent_.has_cold_entries()) {
         return;
@@ -61,7 +61,7 @@ ReadAheadView::ReadAheadView(const StateVersion& parent,
     auto reads = std::make_shared<Reads>();
     for (const Transaction* transaction : transactions) {
         for (Bytes& key : contracts::keys_to_read_ahead(transaction->body)) {
-            if (reads->numbers.add(key) == reads->keys.size()) {
+            if (!kept.holds(key) && reads->numbers.add(key) == reads->keys.size()) {
                 reads->keys.push_back(std::move(key));
             }
         }

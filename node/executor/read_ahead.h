@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "ledger/model/transaction.h"
+#include "ledger/state/kept_records.h"
 #include "ledger/state/state_version.h"
 #include "node/base/worker_pool.h"
 
@@ -20,14 +21,16 @@ void ask_disk_ahead(const Transaction& transaction, const StateVersion& state);
 // The parent state of one block, for the executor's thread. It reads a late record itself instead of waiting for the worker.
 class ReadAheadView final : public ReadView {
   public:
+    // It leaves out what the executor has `kept`.
     ReadAheadView(const StateVersion& parent, const std::vector<const Transaction*>& transactions,
-                  WorkerPool& workers);
+                  const KeptRecords& kept, WorkerPool& workers);
     ~ReadAheadView() override;
     ReadAheadView(const ReadAheadView&) = delete;
     ReadAheadView& operator=(const ReadAheadView&) = delete;
 
     [[nodiscard]] std::optional<Bytes> get(ByteView key) const override;
     [[nodiscard]] SharedValue share(ByteView key) const override;
+    [[nodiscard]] bool may_hold(ByteView prefix) const override { return parent_.may_hold(prefix); }
 
   private:
     struct Reads;

@@ -10,11 +10,15 @@ Follower::Clock::duration HistoryPace::take_turn() {
     using namespace std::chrono_literals;
     using Clock = Follower::Clock;
     constexpr int kRestPerWork = 100;
+    constexpr std::uint64_t kBlocksToTrace = 256;
     const Height head = ledger_.state().height;
     const auto start = Clock::now();
     // After a whole second, one new block may be a mere heartbeat.
     const bool is_busy = head > (pause_ < kQuietPause ? seen_ : seen_.next());
-    const bool yields = is_busy && start > index_.last_awaited() + 1min;
+    // A block that waits loses its trace, and then costs five times as much. An index far behind could not save any.
+    const auto traced = ledger_.oldest_trace();
+    const bool can_use_traces = traced && traced->value <= index_.indexed().value + kBlocksToTrace;
+    const bool yields = is_busy && !can_use_traces && start > index_.last_awaited() + 1min;
     seen_ = head;
     pause_ = kQuietPause;
     if (yields && start < next_work_) {

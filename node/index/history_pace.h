@@ -1,6 +1,7 @@
 // Decides when the follower adds blocks to the history index, so that questions seldom wait for it.
 //
 // Trades come first. While blocks arrive quickly and nobody has waited for the index lately, it takes about 1 % of a core.
+// It does not put off blocks that have a trace (contracts/block_trace.h).
 // Only the follower's thread calls it.
 #pragma once
 

@@ -51,10 +51,16 @@ inline std::uint64_t number_in(ByteView bytes) {
     return number;
 }
 
+inline Bytes& append_term(Bytes& key, char list, ByteView name) {
+    key.push_back(list);
+    key.append(name).push_back('\0');
+    return key;
+}
+
 inline Bytes term(char list, ByteView name) {
     Bytes key;
     key.reserve(name.size() + 18);
-    key.append(1, list).append(name).push_back('\0');
+    append_term(key, list, name);
     return key;
 }
 

@@ -122,8 +122,9 @@ Status IndexWriter::add_block(KvBatch& batch) {
     const auto may_be_shared = [&](const std::string& asset) {
         return extent_.rows_from.value > 1 || shared_assets_.contains(asset);
     };
-    SANQUAN_TRY_ASSIGN(const auto rows,
-                       journal::derive_rows(ledger_.chain(), *block, **parent, may_be_shared));
+    const auto trace = ledger_.take_trace(extent_.to);
+    SANQUAN_TRY_ASSIGN(const auto rows, journal::derive_rows(ledger_.chain(), *block, **parent,
+                                                             may_be_shared, trace.get()));
     add_rows(rows, batch);
     return {};
 }
@@ -142,14 +143,16 @@ void IndexWriter::add_rows(const std::vector<journal::Row>& rows, KvBatch& batch
     const std::uint64_t height = extent_.to.value;
     batch.put(index_keys::rows(height), journal::encode_rows(rows));
     if (height % index_keys::kSpanBlocks == 0) {
-        filed_.clear();
+        filed_ = {};
     }
     const Bytes span = index_keys::with_number({}, height / index_keys::kSpanBlocks);
+    Bytes key;  // reused, because most keys are filed already
     const auto file = [&](char list, std::string_view name, const Bytes& rest) {
         if (is_subject(name)) {
-            if (const auto [key, is_new] = filed_.insert(index_keys::term(list, name) + rest);
-                is_new) {
-                batch.put(*key, "");
+            key.clear();
+            index_keys::append_term(key, list, name).append(rest);
+            if (const std::size_t known = filed_.size(); filed_.add(key) == known) {
+                batch.put(key, "");
             }
         }
     };

@@ -3,10 +3,10 @@
 
 #include <set>
 #include <string>
-#include <unordered_set>
 #include <utility>
 #include <vector>
 
+#include "ledger/state/key_numbers.h"
 #include "ledger/store/kv_store.h"
 #include "node/ledger_service.h"
 #include "node/reports/journal/row.h"
@@ -43,7 +43,7 @@ class IndexWriter {
     StateReplay replay_;
     IndexExtent extent_;
     std::set<std::string> shared_assets_;
-    std::unordered_set<Bytes> filed_;  // keys that the present span has written
+    KeyNumbers filed_;  // keys that the present span has written
 };
 
 }  // namespace sanquan::node

@@ -8,9 +8,8 @@
 #include <iterator>
 
 #include "contracts/agreements/agreement_rules.h"
-#include "ledger/base/limits.h"
+#include "contracts/core/records.h"
 #include "ledger/codec/calls.pb.h"
-#include "ledger/codec/canonical.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
@@ -55,9 +54,7 @@ void collect_subjects(const Message& message, std::set<std::string>& subjects) {
 
 template <typename Record>
 std::string asset_of(const ReadView& view, const Bytes& key) {
-    const auto bytes = view.get(key);
-    const auto record =
-        bytes ? decode<Record>(*bytes, limits::kStateValueBytesMax) : fail(Code::kNotFound);
+    const auto record = contracts::peek<Record>(view, key);
     if (!record) {
         return {};
     }
@@ -66,6 +63,21 @@ std::string asset_of(const ReadView& view, const Bytes& key) {
     } else {
         return record->asset();
     }
+}
+
+// The rules begin each id with the letters of its kind.
+std::string asset_behind(const ReadView& view, const std::string& id) {
+    if (id.starts_with("O-")) {
+        return asset_of<wire::OrderRecord>(view, keys::order(id));
+    }
+    if (id.starts_with("L-")) {
+        return asset_of<wire::ListingRecord>(view, keys::listing(id));
+    }
+    if (id.starts_with("G-")) {
+        return asset_of<wire::GrantRecord>(view, keys::grant(id));
+    }
+    return id.starts_with(keys::kMeterPrefix) ? asset_of<wire::MeterRecord>(view, keys::meter(id))
+                                              : std::string();
 }
 
 }  // namespace
@@ -91,15 +103,8 @@ std::set<std::string> subjects_of(const ReadView& view, const Message& message,
                 assets.insert(licence.asset());
             }
         }
-        for (const auto& asset : {asset_of<wire::GrantRecord>(view, keys::grant(subject)),
-                                  subject.starts_with(keys::kMeterPrefix)
-                                      ? asset_of<wire::MeterRecord>(view, keys::meter(subject))
-                                      : std::string(),
-                                  asset_of<wire::OrderRecord>(view, keys::order(subject)),
-                                  asset_of<wire::ListingRecord>(view, keys::listing(subject))}) {
-            if (is_subject(asset)) {
-                assets.insert(asset);
-            }
+        if (std::string asset = asset_behind(view, subject); is_subject(asset)) {
+            assets.insert(std::move(asset));
         }
     }
     subjects.merge(assets);

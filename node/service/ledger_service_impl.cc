@@ -346,6 +346,9 @@ void LedgerServiceImpl::on_final(const ExecutedBlock& block) {
     for (const SharedTransaction& transaction : block.transactions) {
         log_step(10, transaction->id, block.height(), block.header.view);
     }
+    if (block.trace != nullptr) {
+        traces_.add(block.height(), block.trace);
+    }
     parts_.waiters.on_final(block);
     tally_.add_receipts(block.receipts);
     std::vector<std::function<void(Height)>> listeners;

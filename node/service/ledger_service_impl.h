@@ -20,6 +20,7 @@
 #include "node/service/intake.h"
 #include "node/service/outcome_tally.h"
 #include "node/service/outcome_waiters.h"
+#include "node/service/recent_traces.h"
 
 namespace sanquan::node {
 
@@ -64,6 +65,10 @@ class LedgerServiceImpl final : public LedgerService {
     [[nodiscard]] StateSnapshot state() const override;
     [[nodiscard]] Result<PastState> state_at(Height at) const override;
     [[nodiscard]] StateReplay replay() const override;
+    [[nodiscard]] RecentTraces::Trace take_trace(Height height) const override {
+        return traces_.take(height);
+    }
+    [[nodiscard]] std::optional<Height> oldest_trace() const override { return traces_.oldest(); }
     [[nodiscard]] Status walk_changes(Height from, const ChangesVisitor& visit) const override;
     [[nodiscard]] Result<StoredBlock> block(Height height) const override;
     [[nodiscard]] Result<StoredBlock> bare_block(Height height) const override;
@@ -106,6 +111,7 @@ class LedgerServiceImpl final : public LedgerService {
     ServiceParts parts_;
     std::function<HistoryStatus()> history_ = [] { return HistoryStatus(); };
     Divergence divergence_;
+    mutable RecentTraces traces_;
     HealthWatch watch_{parts_.stall_after, HealthWatch::Clock::now()};
     HealthWatch::Clock::time_point next_look_;
     const TimeMs started_ = parts_.wall_clock();

@@ -52,9 +52,15 @@ class Story final : public ReadView {
         return found == state_.end() ? std::nullopt : found->second;
     }
 
+    [[nodiscard]] bool may_hold(ByteView prefix) const override {
+        const auto first = state_.lower_bound(prefix);
+        return first != state_.end() && first->first.starts_with(prefix);
+    }
+
     void put(std::istream& words) {
         const Bytes key = read_bytes(words);
         state_[key] = read_bytes(words);
+        carried_.clear();
     }
 
     void apply(std::istream& words, Coverage& coverage) {
@@ -77,7 +83,7 @@ class Story final : public ReadView {
         }
 
         const BlockContext context = block_on(*this, chain, height, time, is_restart);
-        const BlockResult block = apply_block(context, {&transaction}, *this);
+        const BlockResult block = apply_block(context, {&transaction}, *this, {&carried_});
         REQUIRE(block.valid);
         if (block.receipts.at(0) != receipt) {
             FAIL(transaction.body.ShortDebugString()
@@ -98,6 +104,7 @@ class Story final : public ReadView {
 
   private:
     StateWrites state_;
+    KeptRecords carried_{1'024};  // as the executor does; the release read every record afresh
 };
 
 void replay(const std::string& path, RulesVersion rules, int recorded_blocks) {

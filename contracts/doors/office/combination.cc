@@ -174,7 +174,7 @@ Verdict count_grant(Passage& passage, const Written<wire::GrantRecord>& grant) {
     }
     const std::string& holder = grant.after->holder();
     const std::string& asset = grant.after->asset();
-    return share_of(load_asset(passage.overlay, asset), holder) > 0
+    return share_of(*peek_asset(passage.overlay, asset), holder) > 0
                ? kPass
                : count_dataset(passage, holder, asset, !passage.context.signers.contains(holder));
 }

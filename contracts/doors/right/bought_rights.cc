@@ -50,8 +50,8 @@ bool is_office_without_stake(const ReadView& view, const Context& context,
 
 // A sale ends the rights of those who leave the owners, and a majority or a broker may sign it for them.
 bool holder_sold_out(const Passage& passage, const wire::GrantRecord& licence) {
-    return share_of(load_asset(passage.before(), licence.asset()), licence.holder()) >
-           share_of(load_asset(passage.overlay, licence.asset()), licence.holder());
+    return share_of(*peek_asset(passage.before(), licence.asset()), licence.holder()) >
+           share_of(*peek_asset(passage.overlay, licence.asset()), licence.holder());
 }
 
 }  // namespace

@@ -78,7 +78,7 @@ Verdict guard_new_grant(Passage& passage, const Written<wire::GrantRecord>& writ
         licensing.mode = wire::TRADE_MODE;
         licensing.price = *fee;
     } else if (is_contributed || grant.right() != wire::USAGE ||
-               share_of(load_asset(view, grant.asset()), grant.holder()) > 0) {
+               share_of(*peek_asset(view, grant.asset()), grant.holder()) > 0) {
         // An unpaid operator only prepares the data for the market, and an owner has the data already.
         return kPass;
     }

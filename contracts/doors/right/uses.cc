@@ -81,7 +81,7 @@ Verdict check_use_as_export(const Passage& passage, const Use& use) {
     const bool holder_is_outside = is_based_outside(view, holder);
     // A delivery was judged once. A direct licence hands the data over at each use, and its level may have risen.
     if (holder_is_outside && use.grant.order().empty() && !use.is_bought &&
-        share_of(load_asset(view, use.grant.asset()), holder) == 0) {
+        share_of(*peek_asset(view, use.grant.asset()), holder) == 0) {
         SANQUAN_TRY_PASS(check_export(licensing_of_use(use, use.grant.grantor(), holder),
                                       passage.operation, passage.context, view));
     }

@@ -81,7 +81,7 @@ bool others_can_revoke(const ReadView& view, const contracts::Context& context,
     if (!context.has(contracts::Change::kSaleShowsBurdens)) {
         return true;
     }
-    const bool owners_pledge = contracts::can_pledge(view, context, source.record, sellers);
+    const bool owners_pledge = contracts::can_pledge(view, context, *source.record, sellers);
     return std::ranges::any_of(chain, [&](const contracts::GrantLink& link) {
         const auto pledge = contracts::load<wire::PledgeRecord>(view, keys::pledge(link.id))
                                 .value_or(wire::PledgeRecord());

@@ -20,6 +20,7 @@
 #include "ledger/model/transaction.h"
 #include "ledger/state/read_cache.h"
 #include "node/reports/journal/describe.h"
+#include "node/reports/journal/traced_state.h"
 
 namespace sanquan::journal {
 namespace {
@@ -43,10 +44,11 @@ bool needs_replay(const wire::Operation& operation, const ReadView& parent,
     return !asset || asset->derived() || asset->owners_size() > 1;
 }
 
-std::vector<Movement> movements_in(const Overlay& overlay) {
+std::vector<Movement> movements_of(const std::vector<contracts::BalanceChange>& changes) {
     std::vector<Movement> movements;
-    for (contracts::BalanceChange& change : contracts::balance_changes(overlay)) {
-        movements.push_back({std::move(change.party), change.amount, change.is_debit});
+    movements.reserve(changes.size());
+    for (const contracts::BalanceChange& change : changes) {
+        movements.push_back({change.party, change.amount, change.is_debit});
     }
     return movements;
 }
@@ -70,8 +72,9 @@ void count_claimed_calls(const wire::MeterRecord& before, const ReadView& state,
 
 class BlockRows {
   public:
-    BlockRows(const Chain& chain, const FinalBlock& block, const ReadView& parent, bool replays)
-        : chain_(chain), block_(block), parent_(parent), replays_(replays) {}
+    BlockRows(const Chain& chain, const FinalBlock& block, const ReadView& parent, bool replays,
+              const contracts::BlockTrace* trace)
+        : chain_(chain), block_(block), parent_(parent), replays_(replays), trace_(trace) {}
 
     Status add_transaction(std::uint32_t index, std::vector<Row>& rows) {
         const BlockTransaction& transaction = block_.transactions[index];
@@ -98,6 +101,12 @@ class BlockRows {
                     transaction.receipt.results(i).code() == 0) {
                     row.detail = "not done: another operation was refused";
                 }
+            } else if (const auto* traced = find_traced(operation, row.place)) {
+                row.subject = transaction.receipt.results(i).subject();
+                const auto claimed = meter_claimed_by(operation);
+                state_.pass(*traced);
+                row.movements = movements_of(traced->balances);
+                describe_done(operation, claimed, row);
             } else if (replays_) {
                 SANQUAN_TRY(replay_draft(operation, context, row.place, drafted));
                 SANQUAN_TRY(replay_legs(operation, context, row.place, drafted));
@@ -136,34 +145,57 @@ class BlockRows {
         }
     }
 
+    // The steps of a draft or an agreement have rows of their own, which carry its money. A trace does not part them.
+    static bool has_steps(const wire::Operation& operation) {
+        return operation.has_sign_draft() || operation.has_sign_agreement();
+    }
+
+    [[nodiscard]] const contracts::TracedOperation* find_traced(const wire::Operation& operation,
+                                                                const Place& place) const {
+        return replays_ && trace_ != nullptr && !has_steps(operation)
+                   ? trace_->find(place.transaction, place.operation)
+                   : nullptr;
+    }
+
+    [[nodiscard]] std::optional<wire::MeterRecord> meter_claimed_by(
+        const wire::Operation& operation) const {
+        return operation.has_claim_meter()
+                   ? contracts::load<wire::MeterRecord>(
+                         state_, keys::meter(operation.claim_meter().meter()))
+                   : std::nullopt;
+    }
+
     Status replay(const wire::Operation& operation, const contracts::Context& context, Row& row) {
-        const auto claimed = operation.has_claim_meter()
-                                 ? contracts::load<wire::MeterRecord>(
-                                       overlay_, keys::meter(operation.claim_meter().meter()))
-                                 : std::nullopt;
-        overlay_.begin();
-        const auto execution = contracts::execute(operation, context, overlay_);
-        // The rows of a draft's or an agreement's steps carry its money.
-        if (!operation.has_sign_draft() && !operation.has_sign_agreement()) {
-            row.movements = movements_in(overlay_);
+        const auto claimed = meter_claimed_by(operation);
+        Overlay& overlay = state_.overlay();
+        overlay.begin();
+        const auto execution = contracts::execute(operation, context, overlay);
+        if (!has_steps(operation)) {
+            row.movements = movements_of(contracts::balance_changes(overlay.changes()));
         }
-        overlay_.commit();
+        overlay.commit();
         const auto* outcome = std::get_if<contracts::Outcome>(&execution.result);
         if (outcome == nullptr) {
             return fail(Code::kStateMismatch, "operation " + id_of(row.place) +
                                                   " does not replay; run sanquan-node verify-data");
         }
         row.subject = outcome->subject;
-        describe(operation, overlay_, row);
+        describe_done(operation, claimed, row);
+        return {};
+    }
+
+    // `claimed` is the meter before the operation. The row has its subject and movements.
+    void describe_done(const wire::Operation& operation,
+                       const std::optional<wire::MeterRecord>& claimed, Row& row) const {
+        describe(operation, state_, row);
         if (claimed) {
-            count_claimed_calls(*claimed, overlay_, row);
+            count_claimed_calls(*claimed, state_, row);
         }
         // A use costs its price once for each seller in the chain of grants.
         if (const Movement* paid = row.movement_of(row.sender);
             row.kind == Kind::kPaidUse && paid != nullptr) {
             row.amount = std::max(row.amount.value_or(Amount()), paid->amount);
         }
-        return {};
     }
 
     // Makes the rows of the draft that `operation` completes, if any, and leaves the state as it was.
@@ -171,7 +203,7 @@ class BlockRows {
                         Place place, std::vector<Row>& rows) {
         const auto draft = operation.has_sign_draft()
                                ? contracts::load<wire::DraftRecord>(
-                                     overlay_, keys::draft(operation.sign_draft().draft()))
+                                     state_, keys::draft(operation.sign_draft().draft()))
                                : std::nullopt;
         if (!draft) {
             return {};
@@ -181,7 +213,8 @@ class BlockRows {
             return {};
         }
         const std::set<std::string> signers = contracts::parties_of(terms, *draft);
-        overlay_.begin();
+        Overlay& overlay = state_.overlay();
+        overlay.begin();
         for (int i = 0; i < terms.operations_size(); ++i) {
             const auto inner = contracts::context_in_draft(context, *draft, signers, i);
             ++place.step;
@@ -189,7 +222,7 @@ class BlockRows {
             SANQUAN_TRY(replay(terms.operations(i), inner, row));
             finish_row(row, signers, /*is_batch=*/false);
         }
-        overlay_.rollback();
+        overlay.rollback();
         return {};
     }
 
@@ -199,8 +232,9 @@ class BlockRows {
         if (!operation.has_sign_agreement()) {
             return {};
         }
+        Overlay& overlay = state_.overlay();
         auto agreement =
-            contracts::find_agreement(overlay_, operation.sign_agreement().agreement()).record;
+            contracts::find_agreement(overlay, operation.sign_agreement().agreement()).record;
         Status replayed;
         const auto run = [&](const wire::Operation& step, const contracts::Context& inner) {
             ++place.step;
@@ -210,10 +244,9 @@ class BlockRows {
             finish_row(row, inner.signers, /*is_batch=*/false);
             return replayed ? contracts::kPass : contracts::refuse(Code::kStateMismatch);
         };
-        overlay_.begin();
-        const contracts::Verdict verdict =
-            contracts::settle_legs(agreement, context, overlay_, run);
-        overlay_.rollback();
+        overlay.begin();
+        const contracts::Verdict verdict = contracts::settle_legs(agreement, context, overlay, run);
+        overlay.rollback();
         return verdict.passed() ? Status() : replayed;
     }
 
@@ -221,8 +254,9 @@ class BlockRows {
     const FinalBlock& block_;
     const ReadCache parent_;
     contracts::RuleBook rule_book_;
-    Overlay overlay_{parent_};
+    TracedState state_{parent_};
     const bool replays_;
+    const contracts::BlockTrace* trace_;
 };
 
 }  // namespace
@@ -243,7 +277,8 @@ bool registers_shared_asset(const Row& row) {
 }
 
 Result<std::vector<Row>> derive_rows(const Chain& chain, const FinalBlock& block,
-                                     const ReadView& parent, const MayBeShared& may_be_shared) {
+                                     const ReadView& parent, const MayBeShared& may_be_shared,
+                                     const contracts::BlockTrace* trace) {
     bool replays = false;
     std::size_t operations = 0;
     for (const BlockTransaction& transaction : block.transactions) {
@@ -255,7 +290,7 @@ Result<std::vector<Row>> derive_rows(const Chain& chain, const FinalBlock& block
     }
     std::vector<Row> rows;
     rows.reserve(operations);
-    BlockRows maker(chain, block, parent, replays);
+    BlockRows maker(chain, block, parent, replays, trace);
     for (std::uint32_t index = 0; index < block.transactions.size(); ++index) {
         SANQUAN_TRY(maker.add_transaction(index, rows));
     }

@@ -1,6 +1,6 @@
-sanquan_test(unit_apply_block SOURCES admission_test.cc appeal_test.cc apply_block_test.cc delivery_key_test.cc periods_test.cc receipt_facts_test.cc
+sanquan_test(unit_apply_block SOURCES admission_test.cc appeal_test.cc apply_block_test.cc block_aids_test.cc delivery_key_test.cc periods_test.cc receipt_facts_test.cc
                      party_records_test.cc registry_test.cc signed_transaction.cc versions_test.cc weight_test.cc
-             DEPENDS sanquan_contracts sanquan_sample_genesis LABELS unit)
+             DEPENDS sanquan_contracts sanquan_reports sanquan_sample_genesis LABELS unit)
 sanquan_test(unit_rights SOURCES odrl_test.cc portions_test.cc rights_table_test.cc DEPENDS sanquan_contracts LABELS unit)
 sanquan_test(unit_alerts SOURCES alerts_test.cc DEPENDS sanquan_reports LABELS unit)
 add_library(sanquan_contract_world STATIC world.cc)

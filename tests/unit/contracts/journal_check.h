@@ -1,11 +1,13 @@
 // Goal: the journal accounts for every operation of every table, to the minor unit, under each rules version.
 // Method: World::run derives the operation's rows, and compares their movements with the balances that really changed.
 // The rows must also give the leaves that the rules hashed, or no node could prove a sale.
+// A trace of the operation must give the same rows as executing it again.
 #pragma once
 
 #include <algorithm>
 #include <vector>
 
+#include "contracts/block_trace.h"
 #include "contracts/core/checks.h"
 #include "contracts/money/balances.h"
 #include "contracts/trade_log.h"
@@ -53,9 +55,13 @@ inline void check_journal(const wire::Operation& operation, const Context& conte
     *transaction.body.add_operations() = operation;
     transaction.receipt.add_results()->set_subject(subject);
     const StateBefore before(after);
-    const auto rows =
-        journal::derive_rows(context.chain, block, before, [](const std::string&) { return true; });
+    const auto may_be_shared = [](const std::string&) { return true; };
+    const auto rows = journal::derive_rows(context.chain, block, before, may_be_shared);
     REQUIRE(rows);
+    BlockTrace trace;
+    trace.add(0, 0, after);
+    const auto traced = journal::derive_rows(context.chain, block, before, may_be_shared, &trace);
+    CHECK((traced && *traced == *rows));
     if (context.trade_log != nullptr) {
         check_trade_leaves(*rows, context);
     }

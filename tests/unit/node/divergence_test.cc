@@ -15,7 +15,7 @@
 #define APPLY_BLOCK                                                             \
     "_ZN7sanquan9contracts11apply_blockERKNS0_12BlockContextERKSt6vectorIPKNS_" \
     "11TransactionESaIS7_"                                                      \
-    "EERKNS_8ReadViewE"
+    "EERKNS_8ReadViewENS0_9BlockAidsE"
 #define CHECK_ADMISSION                                                                    \
     "_ZN7sanquan9contracts15check_admissionERKNS_11TransactionERKNS0_12BlockContextERKNS_" \
     "8ReadViewERKSt8functionIFbRKNS_9PublicKeyESt17basic_string_viewIcSt11char_traitsIcEE" \
@@ -55,15 +55,17 @@ Status lenient_check_admission(const Transaction& transaction, const BlockContex
 
 BlockResult honest_apply_block(const BlockContext& context,
                                const std::vector<const Transaction*>& transactions,
-                               const ReadView& parent) __asm__("__real_" APPLY_BLOCK);
+                               const ReadView& parent,
+                               contracts::BlockAids aids) __asm__("__real_" APPLY_BLOCK);
 BlockResult altered_apply_block(const BlockContext& context,
                                 const std::vector<const Transaction*>& transactions,
-                                const ReadView& parent) __asm__("__wrap_" APPLY_BLOCK);
+                                const ReadView& parent,
+                                contracts::BlockAids aids) __asm__("__wrap_" APPLY_BLOCK);
 
 BlockResult altered_apply_block(const BlockContext& context,
                                 const std::vector<const Transaction*>& transactions,
-                                const ReadView& parent) {
-    BlockResult result = honest_apply_block(context, transactions, parent);
+                                const ReadView& parent, contracts::BlockAids aids) {
+    BlockResult result = honest_apply_block(context, transactions, parent, aids);
     const std::lock_guard lock(alteration_mutex);
     if (alteration && alteration->height == context.height) {
         result.writes[alteration->key] = alteration->value;

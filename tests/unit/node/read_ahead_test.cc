@@ -60,9 +60,9 @@ TEST_CASE("a block's records are read ahead, and nothing waits for that", "[node
     limits.back() = {8, 0};
     WorkerPool workers(1, limits);
     workers.post(WorkClass::kReadAhead, 0, [&] { released.get_future().wait(); });
-    CHECK(read_all_assets(ReadAheadView(*state, {&sales}, workers)) > 0);
+    CHECK(read_all_assets(ReadAheadView(*state, {&sales}, KeptRecords(0), workers)) > 0);
 
-    const ReadAheadView view(*state, {&sales}, workers);
+    const ReadAheadView view(*state, {&sales}, KeptRecords(0), workers);
     workers.post(WorkClass::kReadAhead, 0, [&] { drained.set_value(); });
     released.set_value();
     read_all_assets(view);  // beside the worker
