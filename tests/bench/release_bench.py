@@ -18,9 +18,9 @@ FIRST_RELEASE = "1e4ed69"  # It has no policy set and no journal.
 UNBUNDLED, BOTH_SIGNED = "unbundled_" + SINGLES, "both_signed_" + SINGLES
 # For each network: its options, and the options of each benchmark on it.
 NETWORKS = (
-    (ALL_RULES, ("--phases latency,unbundled --light 300 --light-rate 100", "--phases batches --seconds 5")),
-    (ALL_RULES, ("--phases both-signed,licences --parties 2048 --assets 2048 --batches 1",)),
-    (STRICT, ("--phases market --parties 2000 --assets 2000 --seconds {seconds}",)),
+    (ALL_RULES, ("--phases latency,unbundled --light 300 --light-rate 60", "--phases batches --seconds 5")),
+    (ALL_RULES, ("--phases both-signed --parties 2048 --assets 2048 --batches 1",)),
+    (STRICT, ("--phases market,licences --transactions 6000 --parties 2000 --assets 2000 --seconds {seconds}",)),
 )
 TRIAL = "--transactions 20 --batches 2 --assets 256 --light 3 --parties 4 --seconds 1"
 
@@ -44,7 +44,7 @@ def figures_of(pairs):
     def figure(name, key, goal=0, *, is_delay=False):
         return Figure(name, [old[key] for old, _ in pairs], [new[key] for _, new in pairs], goal, is_delay)
 
-    rates = (("market trades/s", MARKET, 2), ("licences/s, four transactions", LICENCES, 2),
+    rates = (("market trades/s", MARKET, 2), ("licences/s in four transactions", LICENCES, 2),
              ("sales/s among 2,048 parties", BOTH_SIGNED, 2), ("sales/s, one request each", UNBUNDLED, 1.5),
              ("sales/s in batches, with journal", BATCHES, 1.5))
     return [

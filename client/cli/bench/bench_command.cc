@@ -218,6 +218,18 @@ Status measure_market(Context& context, const BenchFlags& flags, BenchWorld& wor
     return {};
 }
 
+Status add_wait_for_indexes(const BenchJournal& journal,
+                            const std::vector<client::NodeAddress>& all_nodes, LoadResult& load) {
+    Stopwatch watch(all_nodes);
+    watch.start();
+    SANQUAN_TRY(journal.wait_for_indexes());
+    LoadResult wait;
+    watch.stop(wait);
+    load.seconds += wait.seconds;
+    load.processor_seconds += wait.processor_seconds;
+    return {};
+}
+
 Status measure_load(Context& context, const BenchFlags& flags, BenchWorld& world,
                     Progress& progress, Report& report) {
     SANQUAN_TRY_ASSIGN(const auto nodes, context.nodes());
@@ -246,7 +258,10 @@ Status measure_load(Context& context, const BenchFlags& flags, BenchWorld& world
     }
     if (flags.has("licences")) {
         progress.update(context.say("licence trades", "许可交易"));
-        SANQUAN_TRY_ASSIGN(const auto trades, world.trade_licences(all_nodes, flags.connections));
+        SANQUAN_TRY_ASSIGN(auto trades, world.trade_licences(all_nodes, flags.connections));
+        if (flags.journal != nullptr) {
+            SANQUAN_TRY(add_wait_for_indexes(*flags.journal, all_nodes, trades));
+        }
         report.add("licence_trades_per_second",
                    "licence trades per second, from order to settlement",
                    "每秒许可交易数（下单至结算）", trades, 1, kLicenceSteps);
