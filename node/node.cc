@@ -250,6 +250,9 @@ Status Node::make_parts(const NodeConfig& config) {
                         upgrade_gate(),
                         [this] { return directory_->mark_later_rules(posix_env()); }};
     parts.behind_ms = std::max(parts.behind_ms, 4 * view_timeout_ms(config, genesis_));
+    // A third of the short turn that a leader gets after a failure (SPEC 6.2).
+    parts.gather_max = std::chrono::milliseconds(
+        std::min<std::uint64_t>(view_timeout_ms(config, genesis_) / 12, 100));
     executor_ = std::make_unique<Executor>(std::move(parts), executor_events());
     GenesisBlock genesis;
     genesis.raw = genesis_.bytes;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <mutex>
+#include <utility>
 
 #include "contracts/apply_block.h"
 #include "contracts/block_trace.h"
@@ -38,6 +39,10 @@ class Stopwatch {
     Stopwatch(const Stopwatch&) = delete;
     Stopwatch& operator=(const Stopwatch&) = delete;
 
+    [[nodiscard]] std::chrono::microseconds computed() const {
+        return std::chrono::microseconds(processor_us() - began_);
+    }
+
   private:
     std::atomic<std::uint64_t>& total_;
     const std::uint64_t began_ = processor_us();
@@ -50,7 +55,9 @@ Executor::Executor(ExecutorParts parts, ExecutorEvents events)
 
 Executor::~Executor() { stop(); }
 
-void Executor::start() { strand_.start(); }
+void Executor::start() {
+    strand_.start([this] { return build_when_due(); });
+}
 void Executor::stop() { strand_.stop(); }
 
 SharedExecution Executor::head() const {
@@ -326,6 +333,7 @@ Result<bool> Executor::execute_now(const Block& block, const ExecutedBlock& pare
 Result<SharedExecution> Executor::run(const Block& block,
                                       std::vector<SharedTransaction> transactions,
                                       const ExecutedBlock& parent) {
+    const auto began = Strand::Clock::now();
     const Stopwatch watch(counters_.execute_us);
     std::vector<const Transaction*> pointers;
     std::vector<TransactionId> ids;
@@ -360,6 +368,7 @@ Result<SharedExecution> Executor::run(const Block& block,
     MerkleFrontier history = parent.history;
     history.append(merkle_leaf_hash(parts_.chain.hash, block.digest.view()));
     const MerkleRoot receipts_root = merkle_root_of_leaves(parts_.chain.hash, result.receipts);
+    gathering_.note_block(transactions.size(), began, Strand::Clock::now(), watch.computed());
     ++counters_.executed;
     counters_.transactions += transactions.size();
     return std::make_shared<const ExecutedBlock>(ExecutedBlock{
@@ -370,7 +379,7 @@ Result<SharedExecution> Executor::run(const Block& block,
 
 void Executor::build(const consensus::BuildPayload& request, ReplicaIndex proposer,
                      std::function<void(SharedBlock)> done) {
-    strand_.post([this, request, proposer, done = std::move(done)] {
+    auto build = [this, request, proposer, done = std::move(done)] {
         // The replica builds on what is executed here: a parent that is not in the tree is not coming.
         const SharedExecution parent = find(request.parent);
         SharedBlock block =
@@ -382,7 +391,24 @@ void Executor::build(const consensus::BuildPayload& request, ReplicaIndex propos
         if (block != nullptr) {
             execute_on(block, parent, [](bool) {});
         }
+    };
+    strand_.post([this, build = std::move(build)] {
+        if (const auto earlier = std::exchange(waiting_build_, build)) {
+            earlier();
+        }
+        build_when_due();
     });
+}
+
+Strand::Clock::time_point Executor::build_when_due() {
+    if (waiting_build_) {
+        if (const auto again = gathering_.wait(Strand::Clock::now(),
+                                               {parts_.pool.arrivals(), parts_.pool.bytes()})) {
+            return *again;
+        }
+        std::exchange(waiting_build_, nullptr)();
+    }
+    return Strand::Clock::time_point::max();
 }
 
 std::vector<SharedTransaction> Executor::choose(const consensus::BuildPayload& request, TimeMs time,

@@ -22,6 +22,7 @@
 #include "node/base/strand.h"
 #include "node/executor/block_rules.h"
 #include "node/executor/carried_records.h"
+#include "node/executor/gathering.h"
 #include "node/executor/upgrade_gate.h"
 
 namespace sanquan::node {
@@ -41,6 +42,8 @@ struct ExecutorParts {
     std::function<Status()> mark_later_rules = [] { return Status(); };
     // How far a proposal's time may be behind the clock (SPEC 12.3).
     std::uint64_t behind_ms = consensus::TimeBounds{}.behind_ms;
+    // How long a busy leader may wait for more transactions (gathering.h).
+    std::chrono::milliseconds gather_max{0};
 };
 
 // Height 0: not a block of transactions, but the state that the genesis file says.
@@ -77,7 +80,8 @@ class Executor {
                std::function<void(consensus::TimeVerdict)> done);
     // Validates (unless check() did) and executes on the parent's state; waits for the parent.
     void execute(SharedBlock block, std::function<void(bool)> done);
-    // A new block on `request.parent`, which is executed; nothing, at once, when the parent is not here (any more).
+    // A new block on `request.parent`, which is executed; nothing when the parent is not here (any more).
+    // Under load it may first wait for more transactions, and a later request ends that wait.
     void build(const consensus::BuildPayload& request, ReplicaIndex proposer,
                std::function<void(SharedBlock)> done);
     // Makes executed blocks durable in order; `certificate` is canonical wire::Certificate. Then `done(stored)`:
@@ -146,6 +150,8 @@ class Executor {
     Result<bool> execute_now(const Block& block, const ExecutedBlock& parent);
     void execute_on(const SharedBlock& block, const SharedExecution& parent,
                     std::function<void(bool)> done);
+    // Runs the build that waits, unless gathering pays; returns when to look again.
+    Strand::Clock::time_point build_when_due();
     SharedBlock build_on(const consensus::BuildPayload& request, ReplicaIndex proposer,
                          const ExecutedBlock& parent);
     std::vector<SharedTransaction> choose(const consensus::BuildPayload& request, TimeMs time,
@@ -187,6 +193,8 @@ class Executor {
     TimeMs pool_expired_at_;
     TimeMs rules_warned_at_;
     CarriedRecords carried_;
+    Gathering gathering_{parts_.gather_max};
+    std::function<void()> waiting_build_;
     Counters counters_;
 
     struct OnItsWay {

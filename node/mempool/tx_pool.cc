@@ -189,6 +189,11 @@ std::size_t TxPool::size() const {
     return by_id_.size();
 }
 
+std::uint64_t TxPool::arrivals() const {
+    const std::lock_guard lock(mutex_);
+    return next_;
+}
+
 std::size_t TxPool::bytes() const {
     const std::lock_guard lock(mutex_);
     return bytes_;

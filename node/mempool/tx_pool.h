@@ -70,6 +70,8 @@ class TxPool {
 
     [[nodiscard]] std::size_t size() const;
     [[nodiscard]] std::size_t bytes() const;
+    // How many were ever added.
+    [[nodiscard]] std::uint64_t arrivals() const;
     [[nodiscard]] bool empty() const { return size() == 0; }
 
   private:
