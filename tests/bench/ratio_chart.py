@@ -5,7 +5,7 @@ from statistics import median
 
 from harness import number
 
-WIDTH, LEFT, BARS, TOP, ROW = 760, 220, 380, 76, 62
+WIDTH, LEFT, BARS, TOP, ROW = 760, 250, 480, 76, 62
 OLD, NEW, GOAL, INK, FAINT = "#b6bec8", "#6aa5e8", "#c2410c", "#1f2328", "#59636e"
 
 
@@ -21,10 +21,10 @@ def row(figure, y, unit):
     ratio, low, high = median(figure.ratios), min(figure.ratios), max(figure.ratios)
     return [text(20, y + 16, figure.name),
             text(20, y + 34, "lower is better" if figure.is_delay else "higher is better", FAINT, 12),
-            box(LEFT, y, unit, 18, OLD), text(LEFT + unit + 8, y + 14, number(median(figure.old)), FAINT),
+            box(LEFT, y, unit, 18, OLD), text(LEFT + 6, y + 14, number(median(figure.old))),
             box(LEFT, y + 22, ratio * unit, 18, NEW), box(LEFT + low * unit, y + 30, (high - low) * unit, 2, INK),
             box(LEFT + figure.goal * unit - 1, y + 19, 3, 24, GOAL),
-            text(LEFT + max(high, figure.goal) * unit + 8, y + 36, f"{number(median(figure.new))} ({ratio:.2f} ×)")]
+            text(LEFT + 6, y + 36, f"{number(median(figure.new))} ({ratio:.2f} ×)")]
 
 
 def make_chart(release, figures):
