@@ -21,10 +21,11 @@ class BankBlocks {
     std::vector<Transaction> next(const Genesis& genesis) {
         std::vector<Transaction> transactions;
         for (int i = 0; i < 4; ++i) {
-            auto body = testing::body_of(genesis, "X-BANK", {operation(), operation()});
+            auto body = sanquan::testing::body_of(genesis, "X-BANK", {operation(), operation()});
             body.set_mode(random_() % 2 == 0 ? wire::ATOMIC : wire::INDEPENDENT);
             body.add_cosigners("X-OW");
-            transactions.push_back(testing::signed_transaction(genesis, body, {"X-BANK", "X-OW"}));
+            transactions.push_back(
+                sanquan::testing::signed_transaction(genesis, body, {"X-BANK", "X-OW"}));
         }
         return transactions;
     }
@@ -32,7 +33,7 @@ class BankBlocks {
   private:
     wire::Operation operation() {
         const std::string reference = std::to_string(++count_);
-        wire::Operation issue = testing::issue("X-OW", 1 + (random_() % 2), reference);
+        wire::Operation issue = sanquan::testing::issue("X-OW", 1 + (random_() % 2), reference);
         if (random_() % 5 < 2) {
             return issue;
         }
@@ -72,8 +73,8 @@ std::vector<journal::Row> rows_with(const BlockTrace* trace, const BlockContext&
 }
 
 TEST_CASE("a block's aids change no result and no row", "[contracts][apply_block]") {
-    const Genesis genesis = testing::decoded_sample();
-    testing::MapView state{*genesis_state(genesis)};
+    const Genesis genesis = sanquan::testing::decoded_sample();
+    sanquan::testing::MapView state{*genesis_state(genesis)};
     const auto room = GENERATE(as<std::size_t>{}, 3, 1'000);
     KeptRecords carried(room);
     BankBlocks blocks(static_cast<unsigned>(room));
