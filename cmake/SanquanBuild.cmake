@@ -20,7 +20,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # gcc 12 reports values inside tl::expected and std::optional as maybe uninitialised; clang and asan cover this.
   list(APPEND SANQUAN_WARNINGS -Wduplicated-cond -Wlogical-op -Wno-maybe-uninitialized)
 elseif(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
-  list(APPEND SANQUAN_WARNINGS -Wthread-safety)
+  # clang 19 blames every caller of std::stable_sort for a deprecated function inside libstdc++ 12; gcc covers this.
+  list(APPEND SANQUAN_WARNINGS -Wthread-safety -Wno-deprecated-declarations)
 endif()
 if(SANQUAN_WERROR)
   list(APPEND SANQUAN_WARNINGS -Werror)

@@ -10,6 +10,7 @@ for word in "${@:2}"; do
 done
 folder=build/$preset
 log=$folder/build.log
+export GLIBC_TUNABLES=glibc.malloc.hugetlb=1 # huge pages save clang a sixth of its time
 
 clock() { printf '%d:%02d' $(($1 / 60)) $(($1 % 60)); }
 

@@ -22,10 +22,26 @@ if ((${#files[@]} == 0)); then
     echo "tidy: RED, $build names no source of this tree"
     exit 1
 fi
-if ! printf '%s\0' "${files[@]}" |
-    xargs -0 -n 1 -P "${SANQUAN_JOBS:-$(nproc)}" clang-tidy-22 --quiet -p "$build" \
-        --header-filter="$PWD/(ledger|consensus|contracts|node|client)/.*" \
-        --checks=-bugprone-suspicious-include 2>/dev/null; then
+
+# Skips a unit that was clean with the same text, headers, flags and settings.
+examine() {
+    local command clean=
+    command=$(jq -r --arg file "$1" 'first(.[] | select(.file == $file)).command' "$build/compile_commands.json")
+    if [[ -n $command ]]; then
+        clean=$build/tidy/$({
+            cat .clang-tidy scripts/check_tidy.sh "$(command -v clang-tidy-22)"
+            echo "$command"
+            env -C "$build" sh -c "${command/ -o * -c / -E -frewrite-includes }"
+        } | sha256sum | cut -d' ' -f1)
+        [[ ! -e $clean ]] || return 0
+    fi
+    clang-tidy-22 --quiet -p "$build" --header-filter="$PWD/(ledger|consensus|contracts|node|client)/.*" \
+        --checks=-bugprone-suspicious-include "$1" 2>/dev/null || return 1
+    [[ -z $clean ]] || install -D /dev/null "$clean"
+}
+export -f examine
+export build GLIBC_TUNABLES=glibc.malloc.hugetlb=1 # as in build.sh
+if ! printf '%s\0' "${files[@]}" | xargs -0 -n 1 -P "${SANQUAN_JOBS:-$(nproc)}" bash -c 'examine "$@"' examine; then
     echo "tidy: RED"
     exit 1
 fi

@@ -7,7 +7,7 @@ sanquan_library(crypto
           aes_ctr.cc derived_key.cc sha256_steps.cc
           device_address.cc device_pin.cc key_address.cc key_device.cc program_link.cc tls_key.cc
           token_keys.cc token_link.cc token_modules.cc
-  ALONE device_address.cc tls_key.cc token_keys.cc token_link.cc token_modules.cc
+  ALONE device_address.cc tls_certificate.cc tls_key.cc token_keys.cc token_link.cc token_modules.cc
         x509_profile.cc x509_rules.cc
   DEPENDS sanquan_base
   PRIVATE_DEPENDS OpenSSL::Crypto PkgConfig::CRYPTOPP PkgConfig::P11KIT Threads::Threads)

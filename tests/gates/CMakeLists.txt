@@ -54,5 +54,6 @@ option(SANQUAN_TIDY_TESTS "Register clang-tidy as a test (of a clang build)" OFF
 if(SANQUAN_TIDY_TESTS)
   sanquan_gate(tidy scripts/check_tidy.sh ${PROJECT_BINARY_DIR})
   set_tests_properties(gate_tidy PROPERTIES LABELS "gate;tidy" TIMEOUT 7200 RUN_SERIAL ON)
-  set_tests_properties(gate_tidy_is_red PROPERTIES LABELS "gate;tidy")
+  add_test(NAME gate_alone_is_red COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/alone_test.py)
+  set_tests_properties(gate_tidy_is_red gate_alone_is_red PROPERTIES LABELS "gate;tidy")
 endif()
