@@ -9,6 +9,7 @@
 #include "contracts/policy/requirement_check.h"
 #include "contracts/policy/rule_book.h"
 #include "ledger/base/limits.h"
+#include "ledger/codec/state_party.pb.h"
 #include "ledger/model/agreement_keys.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/model/weight.h"
