@@ -37,7 +37,7 @@ Result<Answer> cert_verify_op(const Question& question) {
 Result<Bytes> decode_base64(std::string_view text) {
     constexpr std::string_view kAlphabet =
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    const auto refusal = fail(Code::kBadRequest, "expected base64");
+    auto refusal = fail(Code::kBadRequest, "expected base64");
     if (text.size() % 4 != 0) {
         return refusal;
     }

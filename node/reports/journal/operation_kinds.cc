@@ -10,6 +10,7 @@ Kind kind_of(const wire::Operation& operation) {
     if (operation.resolve_complaint().refund()) {
         return Kind::kRefund;
     }
+    // NOLINTBEGIN(bugprone-branch-clone): neighbours in the table often make the same kind of row
     switch (operation.kind_case()) {
 #define SANQUAN_OPERATION(Message, field, rule, since, row_kind, ...) \
     case wire::Operation::k##Message:                                 \
@@ -19,6 +20,7 @@ Kind kind_of(const wire::Operation& operation) {
         case wire::Operation::KIND_NOT_SET:
             break;
     }
+    // NOLINTEND(bugprone-branch-clone)
     return Kind::kRefusal;
 }
 
