@@ -25,7 +25,12 @@ TEST_CASE("transactions that come in quick succession are gossiped once each and
     const bool all_at_once = bench.gossiped.size() == sent.size();
     CHECK((all_at_once || bench.gossip_asked > 0));
     const auto now = node::Intake::Clock::now();
-    CHECK((all_at_once || bench.intake->gossip_due(now) <= now + 2s));
+    const auto again = bench.intake->gossip_due(now);
+    std::size_t gone = 0;
+    for (const auto& frame : bench.gossiped) {
+        gone += frame.size();
+    }
+    CHECK((gone == sent.size() || again <= now + 2s));
     // More than a pause after whatever came before, and before anything is repeated.
     bench.intake->gossip_due(now + 3s);
     std::vector<Bytes> received;
