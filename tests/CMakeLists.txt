@@ -1,4 +1,5 @@
 include(${PROJECT_SOURCE_DIR}/cmake/SanquanTests.cmake)
+add_custom_target(threaded_tests) # what tsan has something to say about: the tests with the label `threads`
 add_subdirectory(support)
 add_subdirectory(unit)
 add_subdirectory(gates)
@@ -27,7 +28,3 @@ add_dependencies(everyday_checks sanquan sanquan-node ${everyday})
 if(SANQUAN_CONSOLE)
   add_dependencies(everyday_checks console)
 endif()
-
-# What tsan has something to say about.
-add_custom_target(threaded_tests DEPENDS node_network_test node_divergence_test node_epoch_test node_restart_test unit_client_test unit_crypto_test
-                                         unit_gateway_test unit_node_test unit_store_test)
