@@ -23,7 +23,9 @@ function(sanquan_fuzz name)
     file(MAKE_DIRECTORY ${found})
     add_test(NAME fuzz_${name} COMMAND fuzz_${name} -max_total_time=60 -timeout=10 -rss_limit_mb=2048 -max_len=4096
                                        -print_final_stats=1 ${found} ${corpus})
-    set_tests_properties(fuzz_${name} PROPERTIES FIXTURES_REQUIRED fuzz_inputs LABELS fuzz TIMEOUT 240)
+    # Without halt_on_error, undefined behaviour prints a line that nobody reads, and the test passes.
+    set_tests_properties(fuzz_${name} PROPERTIES FIXTURES_REQUIRED fuzz_inputs LABELS fuzz TIMEOUT 240
+                                                 ENVIRONMENT UBSAN_OPTIONS=halt_on_error=1:print_stacktrace=1)
   else()
     sanquan_program(replay_${name} SOURCES ${ARG_SOURCES} DEPENDS sanquan_replay_main ${ARG_DEPENDS})
     sanquan_unoptimised(replay_${name})
