@@ -10,6 +10,7 @@
 #include "ledger/store/file_check.h"
 #include "node/base/log.h"
 #include "node/scrub/findings.h"
+#include "node/scrub/staged_repair.h"
 #include "node/scrub/state_repair.h"
 
 namespace sanquan::node {
@@ -22,18 +23,38 @@ std::atomic<bool>& may_restart_for_repair() {
     return may;
 }
 
+// Whether any file of that store is damaged.
+bool find_damage(const std::string& directory, std::string_view folder, Findings& findings) {
+    bool is_damaged = false;
+    for (const StoredFile& file :
+         list_stored_files(directory, folder).value_or(std::vector<StoredFile>())) {
+        if (const Status status = check_stored_file(directory, file, unpaced);
+            !status && status.error().code == Code::kCorrupt) {
+            findings.note_damage(file.path(), status.error());
+            is_damaged = true;
+        }
+    }
+    return is_damaged;
+}
+
+Result<bool> repair_log_and_tombstones(const RepairParts& parts) {
+    Findings findings(parts.directory);
+    SANQUAN_TRY_ASSIGN(const bool repaired_log, find_damage(parts.directory, kStateFolder, findings)
+                                                    ? repair_state_log(parts)
+                                                    : Result<bool>(false));
+    // ORDER: only once the log is whole, because the opening makes the discarded tombstones again from it.
+    if (!find_damage(parts.directory, kTombstonesFolder, findings)) {
+        return repaired_log;
+    }
+    SANQUAN_TRY(stage_repair(parts.directory, kTombstonesFolder, {}));
+    SANQUAN_TRY(install_repairs(parts.directory));
+    return true;
+}
+
 // Whether anything was repaired. The scrubber reports it once it has read the files again.
 bool repair_before_opening(const RepairParts& parts) {
     log(LogLevel::kWarn, "checking_state_log", {{"why", "the node has met damage in its state"}});
-    Findings findings(parts.directory);
-    for (const StoredFile& file :
-         list_stored_files(parts.directory, kStateFolder).value_or(std::vector<StoredFile>())) {
-        if (const Status status = check_stored_file(parts.directory, file, unpaced);
-            !status && status.error().code == Code::kCorrupt) {
-            findings.note_damage(file.path(), status.error());
-        }
-    }
-    const Result<bool> repaired = findings.damaged().empty() ? false : repair_state_log(parts);
+    const Result<bool> repaired = repair_log_and_tombstones(parts);
     if (!repaired) {
         log(LogLevel::kError, "file_not_repaired",
             {{"why", to_string(repaired.error())}, {"action", "see docs/operating/recover.md"}});

@@ -1,7 +1,8 @@
-// Damage in the state log that the node cannot run with: a record that a start must replay, or a current value.
+// Damage in the state that the node cannot run with: a record that a start must replay, a current value, or a tombstone
+// that the journal needs to execute an old block again.
 //
 // A rule cannot be stopped half-way, so a lost value ends the process as a crash would. The program then takes its own
-// place, and repairs the log before it opens the state.
+// place, and repairs the log and the tombstones before it opens the state.
 #pragma once
 
 #include <memory>
@@ -10,7 +11,7 @@
 
 namespace sanquan::node {
 
-// StateStore::open, after a repair of the log if that fails or the last run has asked for one.
+// StateStore::open, after a repair if that fails or the last run has asked for one.
 Result<std::unique_ptr<StateStore>> open_repaired_state(const RepairParts& parts,
                                                         const StateOptions& options);
 

@@ -184,6 +184,36 @@ def check_compaction(network: Network, node: Node) -> None:
     verifies(node)
 
 
+def check_index(network: Network, node: Node) -> None:
+    """The check discards the index, unless the journal meets the damage first and starts over by itself."""
+    table = largest(node, "index/*.ldb")
+    zero_end(table)
+    damaged = table.read_bytes()
+
+    def is_gone() -> bool:
+        try:
+            return table.read_bytes() != damaged
+        except FileNotFoundError:
+            return True
+
+    network.start([node])
+    wait_for(lambda: f"the table goes\n{node.log()[-3000:]}", is_gone)
+    network.answers(node)
+    verifies(node)
+
+
+def check_tombstones_under_journal(network: Network, node: Node) -> None:
+    """A journal that is made anew reads the tombstones, and ends the process before the paced check has reached them."""
+    table = largest(node, "state/tombstones/*.ldb")
+    zero_end(table)
+    shutil.rmtree(node.data / "index")
+    (node.data / "scrub").unlink()  # the check begins with the state and the blocks
+    node.append("[scrub]\nmegabytes_per_second = 1\n")
+    repairs(network, node, table)
+    expect("the damage had stopped it", "state_damaged" in node.log())
+    verifies(node)
+
+
 def zeroed_everywhere(bin_dir: str) -> None:
     """A validator repairs every kind of file, votes again each time, and loses nothing."""
     with Network(bin_dir, kind="demo") as network:
@@ -203,13 +233,15 @@ def zeroed_everywhere(bin_dir: str) -> None:
         check_every_part(network, node)
         check_running_state(network, node)
         check_compaction(network, node)
-        files = [largest(node, pattern) for pattern in ("state/*.ckpt", "state/tombstones/*.ldb", "index/*.ldb")]
+        files = [largest(node, pattern) for pattern in ("state/*.ckpt", "state/tombstones/*.ldb")]
         for file in files:
             zero_end(file)
         repairs(network, node, *files)
         on_ledger(network, told[::100])
         expect("it never had to abstain", not network.answers(node)["abstaining"])
         verifies(node)
+        check_index(network, node)
+        check_tombstones_under_journal(network, node)
 
 
 CASES = [zeroed_sectors, zeroed_everywhere]
