@@ -2960,8 +2960,8 @@ components:
         since_ms: {$ref: "#/components/schemas/Number64"}
         reason: {type: string}
         evidence: {type: string}
-        appeal: {type: object, additionalProperties: true, description: "`decide_by_ms`; for the parties and those who decide also `by`, `stop`, `reason`, `evidence` and `time_ms`"}
-        decision: {type: object, additionalProperties: true, description: "Of an upheld stop: `by`, `upheld`, `reason` and `time_ms`"}
+        appeal: {type: object, title: PendingAppeal, additionalProperties: true, description: "`decide_by_ms`; for the parties and those who decide also `by`, `stop`, `reason`, `evidence` and `time_ms`"}
+        decision: {type: object, title: UpholdingDecision, additionalProperties: true, description: "Of an upheld stop: `by`, `upheld`, `reason` and `time_ms`"}
     ActiveFreeze:
       type: object
       description: "Shown to those who may read the freeze"
