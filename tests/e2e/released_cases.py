@@ -36,7 +36,7 @@ def add_release_options(parser):
                              "without one, the release is built from git history into build/released")
 
 
-def released_programs(options):
+def released_programs(options, *, optimised=True):
     """The folder with the release's programs; later runs reuse the build."""
     release = options.release
     if given := options.released_programs or os.environ.get("SANQUAN_RELEASED_BIN"):
@@ -56,9 +56,11 @@ def released_programs(options):
     if subprocess.run(["git", "checkout", "--quiet", "--detach", release], cwd=source, check=False).returncode != 0:
         sys.exit(f"This clone lacks {release}. Run `git fetch --unshallow` and remove {source}, "
                  "or pass --released-programs.")
-    subprocess.run(["cmake", "--preset", "ci"], cwd=source, check=True)
-    subprocess.run(["cmake", "--build", "build/ci", "--target", "sanquan", "sanquan-node"], cwd=source, check=True)
-    return source / "build" / "ci" / "bin"
+    build = source / "build" / ("ci" if optimised else "unoptimised")
+    flags = [] if optimised else ["-DCMAKE_CXX_FLAGS_RELWITHDEBINFO=-O0 -w"]
+    subprocess.run(["cmake", "--preset", "ci", "-B", build, *flags], cwd=source, check=True)
+    subprocess.run(["cmake", "--build", build, "--target", "sanquan", "sanquan-node"], cwd=source, check=True)
+    return build / "bin"
 
 
 def with_client(network, bin_dir):
@@ -190,8 +192,13 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("programs", type=pathlib.Path, help="folder of today's sanquan and sanquan-node")
     add_release_options(parser)
+    parser.add_argument("--build-only", action="store_true", help="build the release, and run no case")
     options = parser.parse_args()
-    old, new, rules = released_programs(options), options.programs.resolve(), RULES_OF_RELEASE[options.release]
+    # No case measures speed, and optimising a release takes longer than all its cases.
+    old = released_programs(options, optimised=False)
+    if options.build_only:
+        return 0
+    new, rules = options.programs.resolve(), RULES_OF_RELEASE[options.release]
     # A node cannot go back to the first release, which does not read today's data directory.
     upgrades = (rolling_upgrade, missed_upgrade, *([rolling_programs] if rules > 1 else []))
     failed = False
