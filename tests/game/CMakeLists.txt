@@ -20,6 +20,6 @@ set_tests_properties(game_upgrade game_known_harms game_no_harm game_harms_of_ve
                      PROPERTIES TIMEOUT 600 LABELS "game")
 
 add_test(NAME game_twenty_minutes COMMAND sanquan_game --seeds 1000 --seconds 1200)
-set_tests_properties(game_twenty_minutes PROPERTIES TIMEOUT 1800 LABELS "game;long")
+set_tests_properties(game_twenty_minutes PROPERTIES TIMEOUT 1800 LABELS "game;long" COST 1200)
 
 sanquan_allow_for_sanitizers()

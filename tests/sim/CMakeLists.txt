@@ -46,7 +46,7 @@ foreach(nodes 4 7)
   add_test(NAME sim_crash_steps_n${nodes} COMMAND sanquan_sim --seeds 11..16 --nodes ${nodes} --ticks 400 --crash-steps)
   set_tests_properties(sim_crash_steps_n${nodes} PROPERTIES TIMEOUT 3600 LABELS "sim;long")
   add_test(NAME sim_hour_n${nodes} COMMAND sanquan_sim --seeds 100000..100000 --nodes ${nodes} --minutes 30)
-  set_tests_properties(sim_hour_n${nodes} PROPERTIES TIMEOUT 3600 LABELS "sim;long")
+  set_tests_properties(sim_hour_n${nodes} PROPERTIES TIMEOUT 3600 LABELS "sim;long" COST 1800) # the longest tests start first
 endforeach()
 
 sanquan_allow_for_sanitizers()
