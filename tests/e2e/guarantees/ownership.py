@@ -4,7 +4,7 @@ import json
 
 from network import expect
 
-from guarantees.play import IA, LEADERS, cny, digest, facts
+from guarantees.play import DAY, IA, LEADERS, cny, digest, facts, later
 from guarantees.shares import product_of
 
 
@@ -40,6 +40,23 @@ def a_sold_product_stays_sold(play):
     play.do([heir, buyer], "trade_ownership", **named_sale(play, product, buyer, heir))
 
 
+def a_cosigner_is_bound(play):
+    """The buyer is warned that an operator could revoke the seller's own source, and binds it by having it cosign."""
+    seller, operator, buyer = play.member("seller"), play.member("operator"), play.member("buyer", 1_000)
+    direct, delegated = play.asset(seller), play.asset(seller)
+    passed_on = play.do(operator, "grant_right", asset=delegated, holder=seller, right="OPERATION_MANAGEMENT",
+                        parent=play.operate(seller, delegated, operator, delegation_depth=2),
+                        actions=["AGGREGATE", "PROCESS", "LIST", "PRICE", "SUBLICENSE"],
+                        valid_from_ms=later(-30_000), valid_until_ms=later(700 * DAY))
+    product, _ = product_of(play, seller, {direct: play.operate(seller, direct, seller), delegated: passed_on})
+    sale = named_sale(play, product, seller, buyer)
+    shown = preview(play, buyer, seller, {"trade_ownership": sale})
+    expect(f"the dry run warns of one source: {shown}", shown.count("CAN BE REVOKED") == 1)
+    play.do([buyer, seller, operator], "trade_ownership", **sale)
+    revoked = play.refused("OK", operator, "revoke_right", grant=passed_on, reason="my friend has the money")
+    expect(f"the product goes on: {revoked}", "products_go_on_until" in facts(revoked))
+
+
 def a_share_is_only_a_share(play):
     """The buyer of a quarter sees the seller's exclusive right. That right ends once the seller no longer decides alone."""
     seller, buyer = play.member("seller"), play.member("buyer", 2_000)
@@ -65,4 +82,4 @@ def no_office_gives_it_away(play):
     play.do([IA, LEADERS[0]], "separate_asset", **separation)
 
 
-GUARANTEES = [a_sold_product_stays_sold, a_share_is_only_a_share, no_office_gives_it_away]
+GUARANTEES = [a_sold_product_stays_sold, a_cosigner_is_bound, a_share_is_only_a_share, no_office_gives_it_away]
