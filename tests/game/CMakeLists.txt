@@ -19,6 +19,16 @@ add_test(NAME game_harms_of_version_2
 set_tests_properties(game_upgrade game_known_harms game_no_harm game_harms_of_version_2
                      PROPERTIES TIMEOUT 600 LABELS "game")
 
+# Rare games that end in a loss which the guarantees allow. Each must be clean with its waiver, and show the loss without it.
+set(seeds 3032 3141 3771)
+set(waivers ruled-refund source-owners source-owners)
+set(losses seller-kept-waiting:release_key asset-made-useless:revoke_right asset-made-useless:trade_ownership)
+foreach(seed waiver loss IN ZIP_LISTS seeds waivers losses)
+  add_test(NAME game_${seed}_waived COMMAND sanquan_game --rules 3 --seeds ${seed})
+  add_test(NAME game_${seed}_unwaived COMMAND sanquan_game --rules 3 --seeds ${seed} --no-waiver ${waiver} --expect ${loss} --brief)
+  set_tests_properties(game_${seed}_waived game_${seed}_unwaived PROPERTIES TIMEOUT 120 LABELS game)
+endforeach()
+
 add_test(NAME game_twenty_minutes COMMAND sanquan_game --seeds 1000 --seconds 1200)
 set_tests_properties(game_twenty_minutes PROPERTIES TIMEOUT 1800 LABELS "game;long" COST 1200)
 

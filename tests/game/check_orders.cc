@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "tests/game/checks.h"
+#include "tests/game/routine.h"
 
 namespace sanquan::game {
 namespace {
@@ -28,6 +29,23 @@ bool can_end(Board& board, const std::string& party, const wire::OrderRecord& or
     const std::vector<Code> answers = board.try_line(std::move(line));
     return answers[answers.size() - 2] == Code::kOk ||
            (party == order.buyer() && answers.back() == Code::kOk);
+}
+
+// Whether an office has cancelled the asset, and only the decision on the appeal stands between the seller and its price.
+bool is_paid_after_appeal(Board& board, const wire::OrderRecord& order) {
+    const auto is_appealed = [&](const std::string& office) {
+        const auto ruling =
+            board.read<wire::ObjectionRecord>(keys::objection(order.asset(), office));
+        return ruling.state() == wire::OBJECTION_APPEALED &&
+               ruling.appeal().against() == wire::OBJECTION_UPHELD;
+    };
+    if (std::ranges::none_of(board.ids("objection/" + order.asset()), is_appealed)) {
+        return false;
+    }
+    Trial trial(board);
+    seek_remedy(trial, order.asset(), order.seller());
+    trial.wait(kSellersPatienceMs - kDayMs);  // the remedy has taken a day
+    return trial.play(make_order_move(order.seller(), "settle_order", order)).code == Code::kOk;
 }
 
 // A freeze of the buyer is no fault of the licence, if the leading group can end it. PaidTime counts the time that it took.
@@ -114,7 +132,9 @@ Check seller_kept_waiting() {
             return "";
         }
         // An office may cancel the asset while the key of a sealed order is on its way.
-        if (move.operation.has_release_key() && board.asset(order->asset()).appeal_ends_ms() != 0 &&
+        if (move.operation.has_release_key() &&
+            (board.asset(order->asset()).appeal_ends_ms() != 0 ||
+             is_paid_after_appeal(board, *order)) &&
             board.waives(Waiver::kRuledRefund)) {
             return "";
         }

@@ -127,7 +127,7 @@ class Undoing {
   public:
     std::string operator()(Board& board, const Move& move) {
         for (const std::string& id : board.changed("asset")) {
-            note_sale(board, id);
+            note_sale(board, move, id);
         }
         if (!board.is_hostile(move) || is_official(move)) {
             return "";
@@ -147,10 +147,11 @@ class Undoing {
   private:
     struct Purchase {
         Parties sellers;
+        Parties signers;
         Parties sellers_sources;
     };
 
-    void note_sale(const Board& board, const std::string& id) {
+    void note_sale(const Board& board, const Move& move, const std::string& id) {
         const auto was = board.read_before<wire::AssetRecord>(keys::asset(id));
         const auto is = board.asset(id);
         if (share_of(is, board.setup().hostile) >= share_of(was, board.setup().hostile)) {
@@ -169,12 +170,40 @@ class Undoing {
             }
         }
         purchase.sellers.merge(sellers);
+        purchase.signers.insert(move.signers.begin(), move.signers.end());
+    }
+
+    // Whether a signer of the move, which had no part in the sale, has used a power of its own to end a source grant.
+    // On the sellers' sources, only an operator that passed the right on has such a power.
+    static bool has_outsider_revoked(const Board& board, const Move& move, const std::string& asset,
+                                     const Purchase& purchase) {
+        for (const auto& [source, last] : sources_of(board, asset, "")) {
+            for (std::string id = last; !id.empty(); id = board.grant(id).parent()) {
+                const auto grant = board.grant(id);
+                const std::string& revoker = grant.revoked_by();
+                const bool has_revoked =
+                    move.signers.contains(revoker) &&
+                    board.read_before<wire::GrantRecord>(keys::grant(id)).revoked_by() != revoker;
+                const bool is_outsider =
+                    !purchase.sellers.contains(revoker) && !purchase.signers.contains(revoker);
+                const bool has_power = !purchase.sellers_sources.contains(source) ||
+                                       (!grant.parent().empty() && grant.grantor() == revoker);
+                if (has_revoked && is_outsider && has_power) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     bool is_waived(const Board& board, const Move& move, const std::string& asset, Code refusal) {
         const Purchase& purchase = purchases_[asset];
         if (refusal == Code::kExclusiveClash) {
             return board.waives(Waiver::kEarlierGrants);
+        }
+        if (refusal == Code::kParentGrantEnded &&
+            has_outsider_revoked(board, move, asset, purchase)) {
+            return board.waives(Waiver::kSourceOwners);
         }
         const bool is_seller = purchase.sellers.contains(move.sender);
         return std::ranges::any_of(sources_of(board, asset, ""),
