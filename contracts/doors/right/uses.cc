@@ -12,6 +12,8 @@
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/bought.h"
 #include "contracts/rights/channels.h"
+#include "contracts/rights/payout.h"
+#include "contracts/rights/revenue_terms.h"
 #include "contracts/rights/use_chain.h"
 #include "contracts/rights/use_payment.h"
 
@@ -67,6 +69,19 @@ Verdict check_use_as_sale(const Passage& passage, const Use& use, const wire::Mo
     }
     return check_licensing(licensing, {"order", "deliver"}, passage.operation, passage.context,
                            view);
+}
+
+// A delegate that pays an operator for a use is that operator's customer. A licence met the least price when it was
+// granted, but a delegation did not, so an operator could otherwise sell uses below it.
+Verdict check_delegates_price(const ReadView& view, const Use& use) {
+    if (!use.stated.has_paid() || use.grant.right() != wire::OPERATION_MANAGEMENT) {
+        return kPass;
+    }
+    const Payout payout = payout_of(use.stated.paid(), use.chain, view);
+    const bool pays_owners_only = payout.sellers.size() == 1 && payout.sellers.contains("");
+    return pays_owners_only ? kPass
+                            : require_least_price(stakes_in(view, payout.asset, payout.grant),
+                                                  use.stated.paid());
 }
 
 bool is_based_outside(const ReadView& view, const std::string& organisation) {
@@ -154,6 +169,7 @@ Verdict guard_use(Passage& passage, const Written<wire::UsageRecord>& usage) {
     const wire::GrantRecord& grant = chain.front().record;
     const Use use{stated, chain, grant,
                   is_bought_licence(passage.overlay, passage.context, usage.id, grant)};
+    SANQUAN_TRY_PASS(check_delegates_price(passage.overlay, use));
     if (paid) {
         SANQUAN_TRY_PASS(check_use_as_sale(passage, use, *paid));
     }
