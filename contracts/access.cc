@@ -83,8 +83,7 @@ AccessTerms terms_of_order(const ReadView& view, const wire::OrderRecord& order)
     terms.order = order.id();
     terms.must_deliver = order.status() == wire::FUNDED;
     terms.fingerprint = terms.must_deliver
-                            ? content_at(view, order.asset(), load_asset(view, order.asset()),
-                                         TimeMs{order.placed_ms()})
+                            ? ordered_content(view, order, load_asset(view, order.asset()))
                             : order.delivered();
     terms.until_ms = promised_licence(view, order).valid_until_ms();
     terms.calls = find_call_offer(view, order.listing());

@@ -21,8 +21,7 @@ bool is_ordered_earlier_content(const ReadView& view, const Context& context,
         return false;
     }
     const auto asset = peek_existing<wire::AssetRecord>(view, keys::asset(order.asset()));
-    return delivered != asset->content() &&
-           delivered == content_at(view, order.asset(), *asset, TimeMs{order.placed_ms()});
+    return delivered != asset->content() && delivered == ordered_content(view, order, *asset);
 }
 
 }  // namespace

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <string>
 
 #include "contracts/core/records.h"
 #include "contracts/rights/content_claims.h"
+#include "ledger/model/content_keys.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -13,15 +15,30 @@ namespace {
 // BOUND: a delivery looks back over this many processings.
 constexpr std::uint32_t kProcessingsBackMax = 16;
 
+// Ask from the newest processing backwards, and stop at the first that does.
+bool precedes_order(const ReadView& view, const wire::ProcessingRecord& processing,
+                    std::uint32_t number, const wire::OrderRecord& order) {
+    if (processing.time_ms() != order.placed_ms()) {
+        return processing.time_ms() < order.placed_ms();
+    }
+    // Before rules version 3, nothing recorded which came first.
+    if (!exists(view, keys::processing_tracked(order.asset(), number))) {
+        return true;
+    }
+    const auto last = peek<wire::ReferenceRecord>(view, keys::order_processing(order.id()));
+    return last && last->subject() == std::to_string(number);
+}
+
 }  // namespace
 
-Bytes content_at(const ReadView& view, std::string_view code, const wire::AssetRecord& asset,
-                 TimeMs time) {
+Bytes ordered_content(const ReadView& view, const wire::OrderRecord& order,
+                      const wire::AssetRecord& asset) {
     Bytes content = asset.content();
     for (std::uint32_t back = 0; back < asset.processings(); ++back) {
+        const std::uint32_t number = asset.processings() - back;
         const auto processing =
-            peek<wire::ProcessingRecord>(view, keys::processing(code, asset.processings() - back));
-        if (!processing || processing->time_ms() <= time.value) {
+            peek<wire::ProcessingRecord>(view, keys::processing(order.asset(), number));
+        if (!processing || precedes_order(view, *processing, number, order)) {
             break;
         }
         if (back == kProcessingsBackMax) {
@@ -30,6 +47,25 @@ Bytes content_at(const ReadView& view, std::string_view code, const wire::AssetR
         content = processing->steps(0).input();
     }
     return content;
+}
+
+void track_processing(Overlay& overlay, std::string_view code, const wire::AssetRecord& asset) {
+    wire::ReferenceRecord mark;
+    mark.set_subject(std::string(code));
+    store(overlay, keys::processing_tracked(code, asset.processings()), mark);
+}
+
+void track_order(Overlay& overlay, const wire::OrderRecord& order, const wire::AssetRecord& asset) {
+    if (asset.processings() == 0) {
+        return;
+    }
+    const auto processing =
+        peek<wire::ProcessingRecord>(overlay, keys::processing(order.asset(), asset.processings()));
+    if (processing && processing->time_ms() == order.placed_ms()) {
+        wire::ReferenceRecord last;
+        last.set_subject(std::to_string(asset.processings()));
+        store(overlay, keys::order_processing(order.id()), last);
+    }
 }
 
 bool is_earlier_content(const ReadView& view, std::string_view code, const wire::AssetRecord& asset,

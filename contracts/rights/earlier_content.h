@@ -5,12 +5,18 @@
 
 #include "contracts/core/contract.h"
 #include "ledger/codec/state_asset.pb.h"
+#include "ledger/codec/state_market.pb.h"
 
 namespace sanquan::contracts {
 
-// The asset's content at `time`. It is empty if too many processings have followed.
-Bytes content_at(const ReadView& view, std::string_view code, const wire::AssetRecord& asset,
-                 TimeMs time);
+// The asset's content when the order was placed. It is empty if too many processings have followed.
+Bytes ordered_content(const ReadView& view, const wire::OrderRecord& order,
+                      const wire::AssetRecord& asset);
+
+// All operations of a block have the same time, so times cannot tell whether an order or a processing came first.
+// The door for content calls these for each new one. Otherwise a seller could swap the content in the order's own block.
+void track_processing(Overlay& overlay, std::string_view code, const wire::AssetRecord& asset);
+void track_order(Overlay& overlay, const wire::OrderRecord& order, const wire::AssetRecord& asset);
 
 // Whether the asset has had `digest` and has other content now.
 bool is_earlier_content(const ReadView& view, std::string_view code, const wire::AssetRecord& asset,

@@ -3,6 +3,7 @@
 #include "contracts/core/rows.h"
 #include "contracts/doors/content/guards.h"
 #include "contracts/doors/doors.h"
+#include "contracts/rights/earlier_content.h"
 
 namespace sanquan::contracts {
 namespace content_door {
@@ -12,6 +13,9 @@ Verdict guard_asset(Passage& passage, const Written<wire::AssetRecord>& asset) {
     // Registering a copy is never refused, because only a certificate gives rights.
     if (!asset.before || !asset.after || asset.after->certificate().empty()) {
         return kPass;
+    }
+    if (asset.after->processings() != asset.before->processings()) {
+        track_processing(passage.overlay, asset.id, *asset.after);
     }
     note_source_class(passage, asset);
     SANQUAN_TRY_PASS(guard_content(passage, asset));

@@ -80,7 +80,7 @@ Verdict check_delivered_content(const Passage& passage, const wire::OrderRecord&
         }
         return require_not_withdrawn(view, context, code, digest);
     }
-    const Bytes ordered = content_at(view, code, asset, TimeMs{order.placed_ms()});
+    const Bytes ordered = ordered_content(view, order, asset);
     if (ordered == digest || context.signers.contains(order.buyer())) {
         return kPass;
     }
@@ -128,6 +128,7 @@ Verdict guard_order(Passage& passage, const Written<wire::OrderRecord>& written)
     const auto asset = peek_existing<wire::AssetRecord>(view, keys::asset(order.asset()));
     if (!written.before) {
         SANQUAN_TRY_PASS(tie_old_twin(passage, order.asset(), *asset));
+        track_order(passage.overlay, order, *asset);
     }
     if (asset->derived() || exists(view, keys::content_ties(order.asset()))) {
         const auto listing = peek<wire::ListingRecord>(view, keys::listing(order.listing()));

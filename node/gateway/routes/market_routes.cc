@@ -276,8 +276,8 @@ Result<Answer> show_record(const RouteContext& context, const Bytes& key, const 
         add_hearing(state, record, viewer, body);
         add_seal(contracts::find_seal(*state.view, record.id()), body);
         if (const auto asset = load_asset(state, record.asset())) {
-            body["ordered_content"] = to_hex(contracts::content_at(
-                *state.view, record.asset(), *asset, TimeMs{record.placed_ms()}));
+            body["ordered_content"] =
+                to_hex(contracts::ordered_content(*state.view, record, *asset));
         }
     } else {
         body["about"] = listing_about(state, context.ledger.chain(), record);
