@@ -6,6 +6,7 @@
 
 #include "contracts/core/records.h"
 #include "contracts/rights/content_claims.h"
+#include "ledger/codec/state_party.pb.h"
 #include "ledger/model/content_keys.h"
 #include "ledger/model/state_keys.h"
 
