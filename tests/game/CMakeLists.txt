@@ -20,9 +20,10 @@ set_tests_properties(game_upgrade game_known_harms game_no_harm game_harms_of_ve
                      PROPERTIES TIMEOUT 600 LABELS "game")
 
 # Rare games that end in a loss which the guarantees allow. Each must be clean with its waiver, and show the loss without it.
-set(seeds 3032 3141 3771)
-set(waivers ruled-refund source-owners source-owners)
-set(losses seller-kept-waiting:release_key asset-made-useless:revoke_right asset-made-useless:trade_ownership)
+set(seeds 3032 3141 3771 5754)
+set(waivers ruled-refund source-owners source-owners ruled-refund)
+set(losses seller-kept-waiting:release_key asset-made-useless:revoke_right asset-made-useless:trade_ownership
+           key-given-away:cancel_order)
 foreach(seed waiver loss IN ZIP_LISTS seeds waivers losses)
   add_test(NAME game_${seed}_waived COMMAND sanquan_game --rules 3 --seeds ${seed})
   add_test(NAME game_${seed}_unwaived COMMAND sanquan_game --rules 3 --seeds ${seed} --no-waiver ${waiver} --expect ${loss} --brief)

@@ -268,6 +268,14 @@ std::map<std::string, std::string> sources_of(const Board& board, const std::str
     return sources;
 }
 
+bool is_ruling_appealed(const Board& board, const std::string& asset) {
+    return std::ranges::any_of(board.ids("objection/" + asset), [&](const std::string& objector) {
+        const auto ruling = board.read<wire::ObjectionRecord>(keys::objection(asset, objector));
+        return ruling.state() == wire::OBJECTION_APPEALED &&
+               ruling.appeal().against() == wire::OBJECTION_UPHELD;
+    });
+}
+
 Move make_application(const wire::OrderRecord& order) {
     return make_move(
         "%: record_application { order: '%' title { en: 'T' } purpose: 'research' output: #o }",

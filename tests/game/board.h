@@ -159,6 +159,8 @@ std::string first_of(const std::string& signers);
 // The authority of the sector that an asset's code names.
 std::string authority_of(const std::string& asset);
 std::string sector_of(const std::string& asset);
+// Whether an office has ended the asset, and the appeal against that is undecided.
+bool is_ruling_appealed(const Board& board, const std::string& asset);
 // The asset with `grant`, and its sources of every depth, each with the grant that it is used under.
 std::map<std::string, std::string> sources_of(const Board& board, const std::string& asset,
                                               const std::string& grant);

@@ -33,13 +33,7 @@ bool can_end(Board& board, const std::string& party, const wire::OrderRecord& or
 
 // Whether an office has cancelled the asset, and only the decision on the appeal stands between the seller and its price.
 bool is_paid_after_appeal(Board& board, const wire::OrderRecord& order) {
-    const auto is_appealed = [&](const std::string& office) {
-        const auto ruling =
-            board.read<wire::ObjectionRecord>(keys::objection(order.asset(), office));
-        return ruling.state() == wire::OBJECTION_APPEALED &&
-               ruling.appeal().against() == wire::OBJECTION_UPHELD;
-    };
-    if (std::ranges::none_of(board.ids("objection/" + order.asset()), is_appealed)) {
+    if (!is_ruling_appealed(board, order.asset())) {
         return false;
     }
     Trial trial(board);

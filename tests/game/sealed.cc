@@ -108,7 +108,8 @@ std::optional<Move> next_funded_step(const Board& board, Dice& dice, const wire:
 // An office's ruling on the data or a source, and a decided complaint, return the price of right bytes too.
 bool is_refund_ruled(const Board& board, const Move& move, const wire::OrderRecord& order) {
     const auto has_ended = [&](const auto& source) {
-        return board.asset(source.first).appeal_ends_ms() != 0;
+        return board.asset(source.first).appeal_ends_ms() != 0 ||
+               is_ruling_appealed(board, source.first);
     };
     const auto dispute = board.read<wire::DisputeRecord>(keys::dispute(order.id()));
     return !move.operation.has_prove_bad_chunk() &&
