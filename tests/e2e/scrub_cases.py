@@ -9,6 +9,7 @@ from typing import Any
 
 from guarantees.play import Play, cny
 from network import Network, Node, expect, heights_of, on_ledger, wait_for
+from table_layout import FOOTER, filter_span
 
 DAMAGED = 5  # the exit code of node/commands/command.h
 SECTOR = 4096
@@ -23,8 +24,8 @@ def zero_sector(file: pathlib.Path, sector: int) -> None:
 def zero_end(file: pathlib.Path) -> None:
     """Without its footer, nothing of a table can be read."""
     with open(file, "r+b") as opened:
-        opened.seek(-48, os.SEEK_END)
-        opened.write(bytes(48))
+        opened.seek(-FOOTER, os.SEEK_END)
+        opened.write(bytes(FOOTER))
 
 
 def largest(node: Node, pattern: str) -> pathlib.Path:
@@ -129,19 +130,41 @@ def zeroed_sectors(bin_dir: str) -> None:
         verifies(node)
 
 
+def replaces(network: Network, node: Node, table: pathlib.Path) -> None:
+    """LevelDB reads on without a damaged filter, and may compact the table before the check has reached it."""
+    node.log_file.unlink()
+    node.start()
+
+    def is_sound() -> bool:
+        is_gone, log = not table.exists(), node.log()
+        return "file_repaired" in log or (is_gone and "file_damaged" not in log)
+
+    wait_for(lambda: f"{table} is repaired or compacted\n{node.log()[-3000:]}", is_sound, 90)
+    network.answers(node)
+
+
 def check_every_part(network: Network, node: Node) -> None:
-    """Each round hits all kinds of record in the table: blocks, certificates, digests, history, receipts and indexes."""
+    """The first rounds hit all kinds of record: blocks, certificates, digests, history, receipts and indexes."""
     pristine = node.folder / "pristine"
     shutil.copytree(node.data, pristine)
     table = largest(node, "blocks/*.ldb")
-    sectors = table.stat().st_size // SECTOR
-    for chosen in (range(2, sectors - 4), range(sectors // 5, sectors - 4, 3), [sectors - 2], [sectors - 1]):
+    whole = table.read_bytes()
+    sectors, bloom = len(whole) // SECTOR, filter_span(whole)
+    thirds = [(sector * SECTOR, (sector + 1) * SECTOR) for sector in range(sectors // 5, sectors - 4, 3)]
+    rounds = (("most records", [(2 * SECTOR, (sectors - 4) * SECTOR)], repairs),
+              ("every third sector", thirds, repairs),
+              ("the last records and half the filter", [(bloom.start - SECTOR // 2, bloom.start + len(bloom) // 2)], repairs),
+              ("the filter", [(bloom.start, bloom.stop)], replaces),
+              ("the index", [(bloom.stop, len(whole) - FOOTER)], repairs))
+    for name, spans, recovers in rounds:
         shutil.rmtree(node.data)
         shutil.copytree(pristine, node.data)
-        for sector in chosen:
-            zero_sector(table, sector)
-        print(f"  sectors {chosen}", flush=True)
-        repairs(network, node, table)
+        damaged = bytearray(whole)
+        for start, end in spans:
+            damaged[start:end] = bytes(end - start)
+        table.write_bytes(damaged)
+        print(f"  zeroed: {name}", flush=True)
+        recovers(network, node, table)
         network.agreed(max(heights_of(network.submit(1, node=node))))
         verifies(node)
 
