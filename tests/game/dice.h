@@ -1,4 +1,5 @@
 // The game's only source of chance. It avoids the standard distributions, which differ between libraries.
+// Never roll in two arguments of one call: gcc and clang evaluate them in opposite orders. A braced list is safe.
 #pragma once
 
 #include <cstddef>

@@ -90,10 +90,11 @@ Move Guide::hear_dispute(const wire::OrderRecord& order) {
             return make_move(
                 "%: % { order: '%' }",
                 {order.buyer(), dice_.word({"settle_order", "cancel_order"}), order.id()});
-        default:
+        default: {
+            const std::uint64_t refund = dice_.number({0, 3'000, 10'000});
             return state(dice_.word({"KA", "LG2", "SP"}), "dispute-opinion",
-                         fill("values { name: 'refund_basis_points' value: '%' }",
-                              {dice_.number({0, 3'000, 10'000})}));
+                         fill("values { name: 'refund_basis_points' value: '%' }", {refund}));
+        }
     }
 }
 

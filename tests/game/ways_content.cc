@@ -88,7 +88,8 @@ bool aggregate(Plot& plot, const std::string& source, const Bytes& content) {
 }
 
 bool replace_with_junk(Plot& plot) {
-    return process(plot, plot.relative(), Bytes(32, static_cast<char>('a' + plot.dice.below(26))));
+    const Bytes content(32, static_cast<char>('a' + plot.dice.below(26)));
+    return process(plot, plot.relative(), content);
 }
 
 bool copy_by_registration(Plot& plot) {

@@ -47,7 +47,8 @@ std::string offer(Plot& plot, wire::AgreementMode mode) {
         return "";
     }
     commission(plot, seller);
-    Move move = make_listing(plot.board, right, any_price(plot), plot.dice.number({2'500, 4'500}));
+    const std::uint64_t owners_share = plot.dice.number({2'500, 4'500});
+    Move move = make_listing(plot.board, right, any_price(plot), owners_share);
     auto& terms = *move.operation.mutable_create_listing();
     terms.set_exclusive(plot.board.grant(right).exclusive() && plot.dice.one_in(2));
     terms.set_acceptance_ms_max(plot.dice.number({0, 0, 0, 1}));
