@@ -46,6 +46,11 @@ def restart(network: Network, node: Node) -> None:
     network.start([node])
 
 
+def reports_no_damage(network: Network, node: Node) -> None:
+    status = network.answers(node)
+    expect(f"no damage is left: {status}", not status["data_check"]["damaged"] and not status["storage_faults"])
+
+
 def repairs(network: Network, node: Node, *files: pathlib.Path) -> None:
     """Starts the stopped node, which must find the files and repair them."""
     node.log_file.unlink()
@@ -55,8 +60,7 @@ def repairs(network: Network, node: Node, *files: pathlib.Path) -> None:
                  lambda file=file: f"file_repaired file={name_of(node, file)}" in node.log() or not node.running(), 90)
         expect(f"the node runs\n{node.log()[-3000:]}", node.running())
         expect(f"the log names {file}", f"file_damaged file={name_of(node, file)}" in node.log())
-    status = network.answers(node)
-    expect(f"no damage is left: {status}", not status["data_check"]["damaged"] and not status["storage_faults"])
+    reports_no_damage(network, node)
 
 
 def verifies(node: Node) -> None:
@@ -65,13 +69,22 @@ def verifies(node: Node) -> None:
     expect(f"every byte is right: {output}", code == 0)
 
 
+def back_up(network: Network, node: Node, *flags: str) -> subprocess.CompletedProcess[str]:
+    """A backup checks every table in use, with the code of the background check."""
+    return subprocess.run([node.program, "backup", "--config", node.config_file, "--to", network.directory / "backup", *flags],
+                          capture_output=True, text=True, check=False, timeout=120)
+
+
+def backup_names(network: Network, node: Node, table: pathlib.Path, *flags: str) -> None:
+    done = back_up(network, node, *flags)
+    expect(f"backup {flags} names the table: {done.stderr}", done.returncode == DAMAGED and name_of(node, table) in done.stderr)
+
+
 def check_tools_name(network: Network, node: Node, table: pathlib.Path) -> None:
     code, output = node.verify_data()
     expect(f"verify-data names the table: {output}", code == DAMAGED and str(table) in output)
-    for flags in ([], ["--no-verify"]):
-        done = subprocess.run([node.program, "backup", "--config", node.config_file, "--to", network.directory / "backup", *flags],
-                              capture_output=True, text=True, check=False, timeout=120)
-        expect(f"backup {flags} names the table: {done.stderr}", done.returncode == DAMAGED and name_of(node, table) in done.stderr)
+    backup_names(network, node, table)
+    backup_names(network, node, table, "--no-verify")
 
 
 def check_alone(network: Network, node: Node, table: pathlib.Path) -> None:
@@ -131,16 +144,18 @@ def zeroed_sectors(bin_dir: str) -> None:
 
 
 def replaces(network: Network, node: Node, table: pathlib.Path) -> None:
-    """LevelDB reads on without a damaged filter, and may compact the table before the check has reached it."""
+    """LevelDB reads on without a damaged filter, and may compact the table before the check has reached it.
+
+    The file proves nothing: if a reader holds it during the compaction, it stays on the disk, unused, until the next one.
+    """
+    backup_names(network, node, table, "--no-verify")
+    (node.data / "scrub").unlink(missing_ok=True)  # the next pass is a whole one
     node.log_file.unlink()
     node.start()
-
-    def is_sound() -> bool:
-        is_gone, log = not table.exists(), node.log()
-        return "file_repaired" in log or (is_gone and "file_damaged" not in log)
-
-    wait_for(lambda: f"{table} is repaired or compacted\n{node.log()[-3000:]}", is_sound, 90)
-    network.answers(node)
+    wait_for(lambda: f"a pass finds no damage\n{node.log()[-3000:]}", lambda: "data_checked damaged_files=0" in node.log(), 90)
+    reports_no_damage(network, node)
+    done = back_up(network, node, "--no-verify")
+    expect(f"no damaged table is in use: {done.stderr}", done.returncode == 0)
 
 
 def check_every_part(network: Network, node: Node) -> None:
