@@ -2853,7 +2853,7 @@ components:
           properties:
             key_id: {$ref: "#/components/schemas/Hex"}
     Meter:
-      description: "A buyer's deposit for calls (docs/CALLS.md)"
+      description: "A buyer's deposit for calls (docs/DELIVERY.md)"
       allOf:
         - {$ref: "#/components/schemas/MeterRecord"}
         - type: object
