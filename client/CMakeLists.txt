@@ -1,5 +1,6 @@
 add_subdirectory(lib)
 if(SANQUAN_PROGRAMS)
+  add_subdirectory(support)
   add_subdirectory(formats)
   add_subdirectory(cli)
 endif()

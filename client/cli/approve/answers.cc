@@ -11,8 +11,8 @@
 #include <utility>
 
 #include "client/cli/shell/confirm.h"
-#include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

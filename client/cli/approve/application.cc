@@ -8,12 +8,13 @@
 #include <vector>
 
 #include "client/cli/policy/form_text.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
 #include "client/formats/catalogues/decode.h"
 #include "client/formats/catalogues/loose_json.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/read_file.h"
+#include "client/support/visible.h"
 #include "ledger/base/limits.h"
 #include "ledger/base/text.h"
 #include "ledger/codec/canonical.h"

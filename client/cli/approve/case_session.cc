@@ -11,10 +11,11 @@
 #include "client/cli/approve/case_wait.h"
 #include "client/cli/approve/decisions.h"
 #include "client/cli/operations/operation_fields.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/shell_word.h"
+#include "client/cli/shell/command.h"
+#include "client/support/directory.h"
+#include "client/support/reader.h"
+#include "client/support/shell_word.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

@@ -7,10 +7,11 @@
 
 #include "client/cli/policy/form_text.h"
 #include "client/cli/queries/call_price.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/money_text.h"
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/directory.h"
+#include "client/support/money_text.h"
+#include "client/support/visible.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/asset_code.h"
 

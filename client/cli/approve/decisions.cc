@@ -2,12 +2,13 @@
 
 #include <utility>
 
-#include "client/cli/operations/batcher.h"
 #include "client/cli/operations/send_transaction.h"
+#include "client/cli/shell/command.h"
 #include "client/cli/shell/fact_text.h"
-#include "client/cli/shell/patience.h"
-#include "client/cli/shell/receipt_text.h"
-#include "client/cli/shell/record_json.h"
+#include "client/support/answer.h"
+#include "client/support/batcher.h"
+#include "client/support/patience.h"
+#include "client/support/visible.h"
 #include "ledger/base/limits.h"
 #include "ledger/base/text.h"
 #include "ledger/model/asset_as_seen.h"

@@ -4,8 +4,8 @@
 #include <system_error>
 #include <utility>
 
-#include "client/cli/operations/file_digest.h"
-#include "client/cli/shell/write_file.h"
+#include "client/support/file_digest.h"
+#include "client/support/write_file.h"
 #include "ledger/crypto/digest.h"
 #include "ledger/crypto/random.h"
 

@@ -5,8 +5,8 @@
 #include <functional>
 #include <utility>
 
-#include "client/cli/queries/pages.h"
-#include "client/cli/shell/record_json.h"
+#include "client/support/answer.h"
+#include "client/support/pages.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/asset_as_seen.h"
 #include "ledger/model/asset_code.h"

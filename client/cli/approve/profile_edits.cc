@@ -4,10 +4,10 @@
 #include <iostream>
 #include <system_error>
 
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/write_file.h"
 #include "client/lib/toml_text.h"
+#include "client/support/read_file.h"
+#include "client/support/visible.h"
+#include "client/support/write_file.h"
 #include "ledger/model/genesis.h"
 
 namespace sanquan::cli {

@@ -2,9 +2,10 @@
 
 #include <algorithm>
 
-#include "client/cli/queries/pages.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/shell_word.h"
+#include "client/support/answer.h"
+#include "client/support/pages.h"
+#include "client/support/shell_word.h"
+#include "client/support/visible.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::cli {

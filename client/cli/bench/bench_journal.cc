@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "client/cli/queries/node_status.h"
-#include "client/cli/shell/signing_keys.h"
+#include "client/support/signing_keys.h"
 
 namespace sanquan::cli {
 namespace {

@@ -6,7 +6,8 @@
 #include <vector>
 
 #include "client/cli/bench/bench_world.h"
-#include "client/cli/shell/signing_keys.h"
+#include "client/cli/shell/command.h"
+#include "client/support/signing_keys.h"
 #include "ledger/base/amount.h"
 
 namespace sanquan::cli {

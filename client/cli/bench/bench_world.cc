@@ -9,8 +9,8 @@
 #include <thread>
 
 #include "client/cli/founding/protections.h"
-#include "client/cli/shell/signing_keys.h"
-#include "client/cli/shell/wait_notice.h"
+#include "client/support/signing_keys.h"
+#include "client/support/wait_notice.h"
 #include "ledger/base/amount.h"
 #include "ledger/base/bytes.h"
 #include "ledger/crypto/digest.h"

@@ -6,13 +6,13 @@
 #include <utility>
 
 #include "client/cli/operations/send_transaction.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/patience.h"
-#include "client/cli/shell/reader.h"
 #include "client/cli/shell/receipt_text.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/signing_keys.h"
 #include "client/lib/submit_doubt.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/patience.h"
+#include "client/support/reader.h"
+#include "client/support/signing_keys.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::cli::buy {

@@ -3,9 +3,10 @@
 #include <algorithm>
 
 #include "client/cli/queries/call_price.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/shell_word.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/shell_word.h"
+#include "client/support/visible.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/calls.pb.h"
 #include "ledger/codec/json_format.h"

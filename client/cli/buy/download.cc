@@ -7,8 +7,8 @@
 #include <optional>
 #include <thread>
 
-#include "client/cli/shell/record_json.h"
 #include "client/lib/ledger_client.h"
+#include "client/support/visible.h"
 #include "ledger/base/number.h"
 
 namespace sanquan::cli::buy {

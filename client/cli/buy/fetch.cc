@@ -7,10 +7,11 @@
 #include <utility>
 
 #include "client/cli/buy/purchase_text.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/receipt_text.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/shell_word.h"
+#include "client/cli/shell/command.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/shell_word.h"
+#include "client/support/visible.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/crypto/random.h"

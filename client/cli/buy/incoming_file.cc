@@ -13,11 +13,12 @@
 #include <thread>
 #include <utility>
 
-#include "client/cli/operations/file_digest.h"
-#include "client/cli/shell/patience.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/write_file.h"
+#include "client/support/answer.h"
+#include "client/support/file_digest.h"
+#include "client/support/patience.h"
+#include "client/support/read_file.h"
+#include "client/support/visible.h"
+#include "client/support/write_file.h"
 #include "ledger/codec/strict_json.h"
 
 namespace sanquan::cli::buy {

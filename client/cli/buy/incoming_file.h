@@ -11,8 +11,8 @@
 #include <string>
 
 #include "client/cli/buy/download.h"
-#include "client/cli/operations/running_digest.h"
 #include "client/cli/shell/command.h"
+#include "client/support/running_digest.h"
 
 namespace sanquan::cli::buy {
 

@@ -6,10 +6,10 @@
 
 #include "client/cli/buy/call_offer.h"
 #include "client/cli/queries/answer_text.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/receipt_text.h"
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::cli::buy {

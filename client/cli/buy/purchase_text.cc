@@ -1,7 +1,8 @@
 #include "client/cli/buy/purchase_text.h"
 
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/shell_word.h"
+#include "client/cli/shell/command.h"
+#include "client/support/shell_word.h"
+#include "client/support/visible.h"
 #include "ledger/display/time_text.h"
 
 namespace sanquan::cli::buy {

@@ -9,10 +9,11 @@
 #include <thread>
 #include <utility>
 
+#include "client/cli/shell/command.h"
 #include "client/cli/shell/confirm.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/patience.h"
-#include "client/cli/shell/record_json.h"
+#include "client/support/directory.h"
+#include "client/support/patience.h"
+#include "client/support/visible.h"
 #include "ledger/base/number.h"
 #include "ledger/display/time_text.h"
 

@@ -11,8 +11,8 @@
 #include <utility>
 
 #include "client/cli/buy/pinned_curl.h"
-#include "client/cli/shell/record_json.h"
 #include "client/lib/host_port.h"
+#include "client/support/answer.h"
 #include "ledger/base/ids.h"
 
 namespace sanquan::cli::buy {

@@ -4,8 +4,9 @@
 #include <utility>
 
 #include "client/cli/buy/call_offer.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/record_json.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/visible.h"
 #include "ledger/model/meter_messages.h"
 #include "ledger/model/wire_keys.h"
 

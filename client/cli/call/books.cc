@@ -5,10 +5,11 @@
 #include <system_error>
 
 #include "client/cli/buy/incoming_file.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/write_file.h"
 #include "client/lib/download_request.h"
+#include "client/support/answer.h"
+#include "client/support/read_file.h"
+#include "client/support/visible.h"
+#include "client/support/write_file.h"
 #include "ledger/codec/strict_json.h"
 #include "ledger/crypto/derived_key.h"
 #include "ledger/crypto/digest.h"

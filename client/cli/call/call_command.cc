@@ -15,10 +15,11 @@
 #include "client/cli/buy/call_offer.h"
 #include "client/cli/call/caller.h"
 #include "client/cli/call/commands.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/wait_notice.h"
-#include "client/cli/shell/write_file.h"
+#include "client/cli/shell/command.h"
+#include "client/cli/shell/input.h"
+#include "client/support/visible.h"
+#include "client/support/wait_notice.h"
+#include "client/support/write_file.h"
 #include "ledger/base/text.h"
 
 namespace sanquan::cli::call {

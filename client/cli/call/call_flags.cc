@@ -3,8 +3,8 @@
 #include <iostream>
 
 #include "client/cli/buy/receive.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/shell_word.h"
+#include "client/support/shell_word.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli::call {
 

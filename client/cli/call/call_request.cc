@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstddef>
 
-#include "client/cli/shell/record_json.h"
 #include "client/lib/call_protocol.h"
 
 namespace sanquan::cli::call {

@@ -7,7 +7,7 @@
 #include <thread>
 #include <utility>
 
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
 #include "client/lib/call_protocol.h"
 #include "ledger/model/meter_messages.h"
 

@@ -4,10 +4,12 @@
 #include <thread>
 
 #include "client/cli/buy/call_offer.h"
-#include "client/cli/shell/patience.h"
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
-#include "client/cli/shell/shell_word.h"
+#include "client/support/answer.h"
+#include "client/support/patience.h"
+#include "client/support/shell_word.h"
+#include "client/support/visible.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::cli::call {

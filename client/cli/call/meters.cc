@@ -5,9 +5,11 @@
 #include <thread>
 
 #include "client/cli/call/call_flags.h"
-#include "client/cli/shell/patience.h"
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
 #include "client/lib/download_request.h"
+#include "client/support/answer.h"
+#include "client/support/patience.h"
+#include "client/support/visible.h"
 #include "ledger/display/time_text.h"
 
 namespace sanquan::cli::call {

@@ -11,9 +11,11 @@
 #include "client/cli/call/commands.h"
 #include "client/cli/call/meters.h"
 #include "client/cli/call/tally.h"
-#include "client/cli/queries/pages.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/pages.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli::call {
 namespace {

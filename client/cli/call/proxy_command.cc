@@ -7,7 +7,8 @@
 #include "client/cli/call/caller.h"
 #include "client/cli/call/commands.h"
 #include "client/cli/console/browser_connection.h"
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
+#include "client/support/visible.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::cli::call {

@@ -12,7 +12,7 @@
 #include <mutex>
 #include <string>
 
-#include "client/cli/serve/open_file.h"
+#include "client/support/open_file.h"
 #include "ledger/base/ids.h"
 
 namespace sanquan::cli::call {

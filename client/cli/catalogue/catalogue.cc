@@ -6,10 +6,11 @@
 
 #include "client/cli/catalogue/normalise.h"
 #include "client/cli/catalogue/sector_mapping.h"
-#include "client/cli/operations/file_digest.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/wait_notice.h"
+#include "client/cli/shell/input.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/file_digest.h"
+#include "client/support/wait_notice.h"
 #include "ledger/base/assert.h"
 #include "ledger/crypto/digest.h"
 

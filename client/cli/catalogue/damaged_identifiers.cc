@@ -11,9 +11,9 @@
 #include <utility>
 
 #include "client/cli/catalogue/normalise.h"
-#include "client/cli/shell/record_json.h"
 #include "client/cli/trades/damaged_references.h"
 #include "client/formats/sheets/cell_values.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "client/cli/catalogue/normalise.h"
-#include "client/cli/operations/batcher.h"
-#include "client/cli/shell/patience.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/signing_keys.h"
+#include "client/support/answer.h"
+#include "client/support/batcher.h"
+#include "client/support/patience.h"
+#include "client/support/signing_keys.h"
 #include "ledger/base/amount.h"
 #include "ledger/codec/json_format.h"
 

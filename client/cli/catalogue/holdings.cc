@@ -5,9 +5,9 @@
 #include <functional>
 
 #include "client/cli/catalogue/normalise.h"
-#include "client/cli/queries/pages.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
+#include "client/support/answer.h"
+#include "client/support/pages.h"
+#include "client/support/reader.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::cli {

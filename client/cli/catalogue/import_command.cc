@@ -8,9 +8,10 @@
 #include "client/cli/catalogue/preview.h"
 #include "client/cli/catalogue/read_command.h"
 #include "client/cli/founding/network_files.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/signing_keys.h"
+#include "client/cli/shell/command.h"
+#include "client/support/directory.h"
+#include "client/support/signing_keys.h"
+#include "client/support/visible.h"
 #include "ledger/base/text.h"
 
 namespace sanquan::cli {

@@ -11,9 +11,10 @@
 #include "client/cli/catalogue/preview.h"
 #include "client/cli/catalogue/read_command.h"
 #include "client/cli/catalogue/sector_mapping.h"
+#include "client/cli/shell/command.h"
 #include "client/cli/shell/fact_text.h"
-#include "client/cli/shell/receipt_text.h"
-#include "client/cli/shell/record_json.h"
+#include "client/support/answer.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

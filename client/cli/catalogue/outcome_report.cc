@@ -4,9 +4,9 @@
 
 #include "client/cli/catalogue/normalise.h"
 #include "client/cli/catalogue/outcome.h"
-#include "client/cli/shell/receipt_text.h"
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
 #include "client/formats/sheets/sheet.h"
+#include "client/support/answer.h"
 #include "ledger/display/csv_writer.h"
 
 namespace sanquan::cli {

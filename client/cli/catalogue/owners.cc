@@ -4,8 +4,9 @@
 
 #include "client/cli/catalogue/normalise.h"
 #include "client/cli/catalogue/pair_table.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/write_file.h"
+#include "client/cli/shell/command.h"
+#include "client/support/visible.h"
+#include "client/support/write_file.h"
 #include "ledger/display/csv_writer.h"
 #include "ledger/model/organisation_id.h"
 

@@ -1,9 +1,9 @@
 #include "client/cli/catalogue/pair_table.h"
 
 #include "client/cli/catalogue/normalise.h"
-#include "client/cli/shell/reader.h"
 #include "client/formats/sheets/cell_faults.h"
 #include "client/formats/sheets/cell_values.h"
+#include "client/support/read_file.h"
 
 namespace sanquan::cli {
 

@@ -5,7 +5,8 @@
 #include <algorithm>
 #include <boost/json/serialize.hpp>
 
-#include "client/cli/shell/record_json.h"
+#include "client/support/answer.h"
+#include "client/support/visible.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::cli {

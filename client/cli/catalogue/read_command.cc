@@ -9,9 +9,10 @@
 #include <set>
 #include <utility>
 
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/wait_notice.h"
+#include "client/cli/shell/input.h"
 #include "client/formats/catalogues/terms.h"
+#include "client/support/visible.h"
+#include "client/support/wait_notice.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::cli {

@@ -6,7 +6,7 @@
 
 #include "client/cli/catalogue/normalise.h"
 #include "client/cli/catalogue/pair_table.h"
-#include "client/cli/shell/reader.h"
+#include "client/support/read_file.h"
 #include "ledger/codec/strict_json.h"
 #include "ledger/model/asset_code.h"
 

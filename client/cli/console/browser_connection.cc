@@ -16,7 +16,7 @@
 #include <vector>
 
 #include "client/cli/console/local_user.h"
-#include "client/cli/shell/problem_document.h"
+#include "client/support/problem_document.h"
 #include "ledger/base/limits.h"
 
 namespace sanquan::cli {

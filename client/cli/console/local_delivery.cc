@@ -8,13 +8,13 @@
 #include <vector>
 
 #include "client/cli/console/uploads.h"
-#include "client/cli/processes/free_ports.h"
-#include "client/cli/serve/open_file.h"
 #include "client/cli/serve/samples.h"
 #include "client/cli/serve/served_files.h"
 #include "client/cli/serve/service_keys.h"
-#include "client/cli/shell/record_json.h"
 #include "client/lib/host_port.h"
+#include "client/support/free_ports.h"
+#include "client/support/open_file.h"
+#include "client/support/visible.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/json_format.h"
 

@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "client/cli/buy/transfer.h"
-#include "client/cli/shell/record_json.h"
 #include "client/lib/download_request.h"
 #include "client/lib/ledger_client.h"
+#include "client/support/answer.h"
 #include "ledger/codec/strict_json.h"
 
 namespace sanquan::cli {

@@ -8,7 +8,7 @@
 #include <csignal>
 #include <vector>
 
-#include "client/cli/serve/open_file.h"
+#include "client/support/open_file.h"
 
 namespace sanquan::cli {
 namespace {

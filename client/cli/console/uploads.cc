@@ -6,8 +6,8 @@
 #include <fstream>
 
 #include "client/cli/serve/fingerprints.h"
-#include "client/cli/serve/open_file.h"
 #include "client/cli/serve/samples.h"
+#include "client/support/open_file.h"
 #include "ledger/base/ids.h"
 
 namespace sanquan::cli {

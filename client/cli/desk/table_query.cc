@@ -8,11 +8,13 @@
 #include <utility>
 
 #include "client/cli/queries/steps_text.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/patience.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/shell_word.h"
+#include "client/cli/shell/command.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/patience.h"
+#include "client/support/reader.h"
+#include "client/support/shell_word.h"
+#include "client/support/visible.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/strict_json.h"
 

@@ -4,11 +4,11 @@
 #include <boost/json/array.hpp>
 #include <set>
 
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/receipt_text.h"
-#include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
 #include "client/cli/shell/terminal_table.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

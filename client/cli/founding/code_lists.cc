@@ -6,7 +6,7 @@
 #include <tuple>
 
 #include "client/cli/founding/embedded_codes.h"
-#include "client/cli/shell/reader.h"
+#include "client/support/read_file.h"
 #include "ledger/base/number.h"
 #include "ledger/base/text.h"
 

@@ -7,10 +7,10 @@
 
 #include "client/cli/founding/code_lists.h"
 #include "client/cli/founding/suite_choice.h"
-#include "client/cli/processes/free_ports.h"
-#include "client/cli/shell/write_file.h"
 #include "client/lib/key_ring.h"
 #include "client/lib/transaction_builder.h"
+#include "client/support/free_ports.h"
+#include "client/support/write_file.h"
 #include "ledger/base/assert.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/model/genesis.h"

@@ -6,8 +6,8 @@
 #include <map>
 
 #include "client/cli/founding/part_file.h"
-#include "client/cli/shell/write_file.h"
 #include "client/lib/key_ring.h"
+#include "client/support/write_file.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/key_possession.h"
 #include "ledger/model/organisation_id.h"

@@ -6,7 +6,7 @@
 #include <boost/json/object.hpp>
 #include <boost/json/serialize.hpp>
 
-#include "client/cli/shell/reader.h"
+#include "client/support/read_file.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/strict_json.h"

@@ -9,7 +9,7 @@
 #include "client/cli/founding/code_lists.h"
 #include "client/cli/founding/plan_parameters.h"
 #include "client/cli/founding/plan_table.h"
-#include "client/cli/shell/reader.h"
+#include "client/support/read_file.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/day_span.h"

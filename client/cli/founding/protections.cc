@@ -1,6 +1,6 @@
 #include "client/cli/founding/protections.h"
 
-#include "client/cli/shell/record_json.h"
+#include "client/support/answer.h"
 
 namespace sanquan::cli {
 

@@ -5,7 +5,7 @@
 #include <map>
 
 #include "client/cli/health/doctor.h"
-#include "client/cli/shell/record_json.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

@@ -13,8 +13,8 @@
 #include "client/cli/health/history_report.h"
 #include "client/cli/processes/last_run.h"
 #include "client/cli/processes/node_process.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/shell_word.h"
+#include "client/support/shell_word.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

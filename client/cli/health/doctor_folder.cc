@@ -15,7 +15,9 @@
 #include "client/cli/processes/node_process.h"
 #include "client/cli/processes/node_toml.h"
 #include "client/cli/queries/node_register.h"
-#include "client/cli/shell/reader.h"
+#include "client/cli/shell/command.h"
+#include "client/support/read_file.h"
+#include "client/support/reader.h"
 #include "ledger/model/genesis.h"
 
 namespace sanquan::cli {

@@ -8,9 +8,10 @@
 #include "client/cli/health/survey.h"
 #include "client/cli/processes/node_process.h"
 #include "client/cli/queries/root_comparison.h"
+#include "client/cli/shell/command.h"
 #include "client/cli/shell/program.h"
-#include "client/cli/shell/record_json.h"
 #include "client/lib/transaction_builder.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

@@ -4,8 +4,9 @@
 
 #include <boost/json/array.hpp>
 
-#include "client/cli/shell/record_json.h"
 #include "client/lib/http_client.h"
+#include "client/support/answer.h"
+#include "client/support/visible.h"
 #include "ledger/codec/strict_json.h"
 
 namespace sanquan::cli {

@@ -16,12 +16,13 @@
 #include "client/cli/queries/node_status.h"
 #include "client/cli/queries/root_comparison.h"
 #include "client/cli/shell/command.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/wait_notice.h"
 #include "client/lib/host_port.h"
 #include "client/lib/ledger_client.h"
 #include "client/lib/ledger_position.h"
+#include "client/support/answer.h"
+#include "client/support/reader.h"
+#include "client/support/visible.h"
+#include "client/support/wait_notice.h"
 #include "ledger/base/number.h"
 
 namespace sanquan::cli {

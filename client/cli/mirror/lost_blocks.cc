@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
-#include "client/cli/shell/patience.h"
+#include "client/support/patience.h"
 
 namespace sanquan::cli::mirror {
 namespace {

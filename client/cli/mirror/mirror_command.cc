@@ -12,9 +12,9 @@
 #include "client/cli/mirror/lost_blocks.h"
 #include "client/cli/mirror/store.h"
 #include "client/cli/shell/command.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/wait_notice.h"
+#include "client/support/reader.h"
+#include "client/support/visible.h"
+#include "client/support/wait_notice.h"
 
 namespace sanquan::cli {
 namespace {

@@ -6,7 +6,7 @@
 #include <array>
 #include <utility>
 
-#include "client/cli/shell/wait_notice.h"
+#include "client/support/wait_notice.h"
 
 namespace sanquan::cli::mirror {
 namespace {

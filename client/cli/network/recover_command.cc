@@ -10,7 +10,7 @@
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/processes/node_process.h"
 #include "client/cli/queries/node_register.h"
-#include "client/cli/shell/reader.h"
+#include "client/support/reader.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::cli {

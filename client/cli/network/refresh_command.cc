@@ -11,9 +11,10 @@
 
 #include "client/cli/queries/node_register.h"
 #include "client/cli/queries/node_status.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/write_file.h"
+#include "client/cli/shell/input.h"
 #include "client/lib/host_port.h"
+#include "client/lib/ledger_client.h"
+#include "client/support/write_file.h"
 #include "ledger/base/quorum.h"
 
 namespace sanquan::cli {

@@ -17,9 +17,9 @@
 
 #include "client/cli/processes/last_run.h"
 #include "client/cli/processes/node_process.h"
-#include "client/cli/shell/wait_notice.h"
-#include "client/cli/shell/write_file.h"
 #include "client/lib/transaction_builder.h"
+#include "client/support/wait_notice.h"
+#include "client/support/write_file.h"
 #include "ledger/crypto/host_certificate.h"
 #include "ledger/crypto/key_address.h"
 

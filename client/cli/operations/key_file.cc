@@ -2,8 +2,8 @@
 
 #include <sstream>
 
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
+#include "client/support/answer.h"
+#include "client/support/read_file.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/operations_party.pb.h"
 #include "ledger/codec/strict_json.h"

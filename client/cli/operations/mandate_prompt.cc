@@ -9,7 +9,7 @@
 #include <sstream>
 #include <string_view>
 
-#include "client/cli/shell/reader.h"
+#include "client/support/reader.h"
 #include "ledger/base/assert.h"
 #include "ledger/model/mandate_limits.h"
 

@@ -8,7 +8,6 @@
 #include <iostream>
 
 #include "client/cli/operations/document_faults.h"
-#include "client/cli/operations/file_digest.h"
 #include "client/cli/operations/key_file.h"
 #include "client/cli/operations/key_registration.h"
 #include "client/cli/operations/mandate_prompt.h"
@@ -18,9 +17,10 @@
 #include "client/cli/queries/node_register.h"
 #include "client/cli/queries/steps_text.h"
 #include "client/cli/shell/command.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/answer.h"
+#include "client/support/file_digest.h"
+#include "client/support/reader.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::cli {

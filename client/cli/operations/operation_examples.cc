@@ -9,7 +9,7 @@
 #include <sstream>
 
 #include "client/cli/operations/operation_fields.h"
-#include "client/cli/shell/money_text.h"
+#include "client/support/money_text.h"
 #include "ledger/base/assert.h"
 #include "ledger/display/time_text.h"
 

@@ -5,8 +5,8 @@
 
 #include "client/cli/operations/document_faults.h"
 #include "client/cli/operations/operation_file.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/reader.h"
+#include "client/cli/shell/input.h"
+#include "client/support/directory.h"
 #include "ledger/base/rfc3339.h"
 
 namespace sanquan::cli {

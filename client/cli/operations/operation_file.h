@@ -11,9 +11,9 @@
 #include <utility>
 #include <vector>
 
-#include "client/cli/shell/signing_keys.h"
 #include "client/lib/profile.h"
 #include "client/lib/transaction_builder.h"
+#include "client/support/signing_keys.h"
 #include "ledger/base/result.h"
 
 namespace sanquan::cli {

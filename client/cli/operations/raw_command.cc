@@ -3,11 +3,12 @@
 #include <iostream>
 
 #include "client/cli/shell/command.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/wait_notice.h"
-#include "client/cli/shell/write_file.h"
+#include "client/cli/shell/input.h"
 #include "client/lib/ledger_client.h"
+#include "client/support/directory.h"
+#include "client/support/reader.h"
+#include "client/support/wait_notice.h"
+#include "client/support/write_file.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/crypto/random.h"
 #include "ledger/model/bid_commitment.h"

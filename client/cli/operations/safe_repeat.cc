@@ -4,8 +4,8 @@
 #include <memory>
 #include <optional>
 
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/shell_word.h"
+#include "client/support/reader.h"
+#include "client/support/shell_word.h"
 #include "ledger/base/amount.h"
 
 namespace sanquan::cli {

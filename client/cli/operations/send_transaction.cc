@@ -5,11 +5,11 @@
 
 #include "client/cli/operations/safe_repeat.h"
 #include "client/cli/operations/signing_terms.h"
-#include "client/cli/shell/reader.h"
 #include "client/cli/shell/receipt_text.h"
-#include "client/cli/shell/signing_keys.h"
-#include "client/cli/shell/write_file.h"
 #include "client/lib/ledger_client.h"
+#include "client/support/reader.h"
+#include "client/support/signing_keys.h"
+#include "client/support/write_file.h"
 #include "ledger/model/transaction.h"
 
 namespace sanquan::cli {

@@ -8,8 +8,9 @@
 #include "client/cli/operations/signing_terms.h"
 #include "client/cli/operations/transaction_file.h"
 #include "client/cli/shell/command.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/write_file.h"
+#include "client/cli/shell/input.h"
+#include "client/support/read_file.h"
+#include "client/support/write_file.h"
 #include "ledger/base/limits.h"
 
 namespace sanquan::cli {

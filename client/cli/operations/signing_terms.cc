@@ -10,11 +10,12 @@
 #include "client/cli/operations/transaction_file.h"
 #include "client/cli/queries/proposal_text.h"
 #include "client/cli/queries/sale_words.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/money_text.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/money_text.h"
+#include "client/support/reader.h"
+#include "client/support/visible.h"
 #include "ledger/base/amount.h"
 #include "ledger/base/assert.h"
 #include "ledger/codec/canonical.h"
@@ -34,11 +35,6 @@ constexpr std::uint64_t kShortestWindowMs = 600'000;
 template <typename Sale>
 std::string sale_target(const Sale& sale) {
     return "/v1/assets/" + client::percent_encode(sale.asset()) + "/sale";
-}
-
-bool member_is_true(const boost::json::object& object, std::string_view name) {
-    const auto* value = object.if_contains(name);
-    return value != nullptr && value->is_bool() && value->get_bool();
 }
 
 std::string term_line(std::string_view label, std::string_view value = {}) {

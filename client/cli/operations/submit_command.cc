@@ -15,13 +15,14 @@
 #include "client/cli/operations/signing_terms.h"
 #include "client/cli/operations/transaction_file.h"
 #include "client/cli/shell/command.h"
-#include "client/cli/shell/reader.h"
+#include "client/cli/shell/input.h"
 #include "client/cli/shell/receipt_text.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/signing_keys.h"
-#include "client/cli/shell/wait_notice.h"
 #include "client/lib/bundles.h"
 #include "client/lib/ledger_client.h"
+#include "client/support/answer.h"
+#include "client/support/reader.h"
+#include "client/support/signing_keys.h"
+#include "client/support/wait_notice.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::cli {

@@ -5,11 +5,12 @@
 #include <iostream>
 
 #include "client/cli/operations/operation_table.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
 #include "client/lib/ledger_client.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/read_file.h"
+#include "client/support/visible.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/crypto/signature.h"
 #include "ledger/model/genesis.h"

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "client/cli/shell/command.h"
-#include "client/cli/shell/signing_keys.h"
 #include "client/lib/transaction_builder.h"
+#include "client/support/signing_keys.h"
 #include "ledger/model/transaction.h"
 
 namespace sanquan::cli {

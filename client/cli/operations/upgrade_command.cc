@@ -9,9 +9,10 @@
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/queries/node_status.h"
 #include "client/cli/shell/command.h"
-#include "client/cli/shell/patience.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
+#include "client/support/answer.h"
+#include "client/support/patience.h"
+#include "client/support/reader.h"
+#include "client/support/visible.h"
 #include "ledger/display/time_text.h"
 #include "ledger/model/rules_version.h"
 

@@ -4,14 +4,16 @@
 #include <utility>
 #include <vector>
 
-#include "client/cli/operations/file_digest.h"
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/policy/commands.h"
 #include "client/cli/policy/notation.h"
 #include "client/cli/policy/rows.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
+#include "client/support/answer.h"
+#include "client/support/file_digest.h"
+#include "client/support/reader.h"
+#include "client/support/visible.h"
 #include "ledger/model/form_words.h"
 
 namespace sanquan::cli {

@@ -4,8 +4,9 @@
 #include <memory>
 #include <string>
 
-#include "client/cli/operations/file_digest.h"
 #include "client/cli/policy/commands.h"
+#include "client/cli/shell/command.h"
+#include "client/support/file_digest.h"
 #include "ledger/crypto/digest.h"
 #include "ledger/crypto/random.h"
 #include "ledger/model/suite.h"

@@ -4,8 +4,10 @@
 #include <cstddef>
 #include <vector>
 
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/answer.h"
+#include "client/support/visible.h"
 #include "ledger/model/form_words.h"
 
 namespace sanquan::cli {

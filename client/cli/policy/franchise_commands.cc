@@ -7,7 +7,8 @@
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/policy/commands.h"
 #include "client/cli/policy/notation.h"
-#include "client/cli/shell/directory.h"
+#include "client/cli/shell/command.h"
+#include "client/support/directory.h"
 
 namespace sanquan::cli {
 namespace {

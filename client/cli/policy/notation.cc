@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "client/cli/operations/operation_fields.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/directory.h"
+#include "client/support/visible.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/organisation_id.h"
 

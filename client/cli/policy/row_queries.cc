@@ -7,11 +7,13 @@
 
 #include "client/cli/policy/commands.h"
 #include "client/cli/policy/form_text.h"
+#include "client/cli/shell/command.h"
 #include "client/cli/shell/condition_text.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/reader.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "client/cli/queries/pages.h"
-#include "client/cli/shell/record_json.h"
+#include "client/support/answer.h"
+#include "client/support/pages.h"
+#include "client/support/visible.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::cli {

@@ -5,9 +5,8 @@
 
 #include "client/cli/policy/notation.h"
 #include "client/cli/queries/answer_text.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
 #include "client/lib/ledger_client.h"
+#include "client/support/reader.h"
 
 namespace sanquan::cli {
 namespace {

@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "client/cli/processes/node_process.h"
-#include "client/cli/shell/receipt_text.h"
-#include "client/cli/shell/shell_word.h"
+#include "client/support/answer.h"
+#include "client/support/shell_word.h"
 
 namespace sanquan::cli {
 namespace {

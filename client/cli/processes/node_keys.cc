@@ -1,7 +1,7 @@
 #include "client/cli/processes/node_keys.h"
 
-#include "client/cli/shell/write_file.h"
 #include "client/lib/transaction_builder.h"
+#include "client/support/write_file.h"
 #include "ledger/crypto/host_certificate.h"
 
 namespace sanquan::cli {

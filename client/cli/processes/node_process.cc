@@ -17,7 +17,7 @@
 
 #include "client/cli/processes/node_toml.h"
 #include "client/cli/queries/node_status.h"
-#include "client/cli/shell/wait_notice.h"
+#include "client/support/wait_notice.h"
 
 namespace sanquan::cli {
 namespace {

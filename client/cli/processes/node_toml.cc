@@ -4,8 +4,8 @@
 
 #include <sstream>
 
-#include "client/cli/shell/reader.h"
 #include "client/lib/toml_text.h"
+#include "client/support/read_file.h"
 #include "ledger/codec/toml_parser.h"
 #include "ledger/crypto/key_address.h"
 #include "ledger/crypto/tls_certificate.h"

@@ -10,6 +10,8 @@
 #include "client/cli/proofs/trade_proof.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/answer.h"
+#include "client/support/visible.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/organisation_id.h"
 #include "ledger/model/state_keys.h"

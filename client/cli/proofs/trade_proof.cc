@@ -4,9 +4,9 @@
 #include <boost/json/array.hpp>
 #include <thread>
 
-#include "client/cli/shell/money_text.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/wait_notice.h"
+#include "client/support/money_text.h"
+#include "client/support/visible.h"
+#include "client/support/wait_notice.h"
 #include "ledger/display/time_text.h"
 
 namespace sanquan::cli {

@@ -6,8 +6,9 @@
 #include <utility>
 
 #include "client/cli/queries/proposal_text.h"
-#include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/answer.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

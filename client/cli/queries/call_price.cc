@@ -1,8 +1,8 @@
 #include "client/cli/queries/call_price.h"
 
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/money_text.h"
-#include "client/cli/shell/record_json.h"
+#include "client/support/directory.h"
+#include "client/support/money_text.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

@@ -8,8 +8,9 @@
 
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/fact_text.h"
-#include "client/cli/shell/reader.h"
 #include "client/cli/shell/receipt_text.h"
+#include "client/support/answer.h"
+#include "client/support/reader.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/organisation_id.h"
 

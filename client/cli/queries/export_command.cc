@@ -5,10 +5,12 @@
 #include <iostream>
 
 #include "client/cli/queries/catalogue_queries.h"
-#include "client/cli/queries/pages.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/pages.h"
+#include "client/support/reader.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

@@ -4,7 +4,7 @@
 #include <boost/json/array.hpp>
 
 #include "client/cli/queries/node_status.h"
-#include "client/cli/shell/record_json.h"
+#include "client/support/answer.h"
 
 namespace sanquan::cli {
 namespace {
@@ -13,11 +13,6 @@ namespace json = boost::json;
 
 constexpr auto kStatusTimeout = std::chrono::milliseconds(5'000);
 constexpr int kTries = 5;
-
-bool flag_of(const json::object& object, std::string_view name) {
-    const auto* value = object.if_contains(name);
-    return value != nullptr && value->is_bool() && value->get_bool();
-}
 
 Result<ListedNode> read_entry(const json::value& value) {
     const auto* entry = value.if_object();
@@ -33,8 +28,8 @@ Result<ListedNode> read_entry(const json::value& value) {
     listed.ready_height = member_number(node, "ready_height");
     listed.has_vote_key = node.contains("vote_key");
     listed.removed = member_number(node, "removed_ms") != 0;
-    listed.validator_now = flag_of(*entry, "validator_now");
-    listed.validator_next = flag_of(*entry, "validator_next");
+    listed.validator_now = member_is_true(*entry, "validator_now");
+    listed.validator_next = member_is_true(*entry, "validator_next");
     if (const auto* pins = node.if_contains("tls_keys"); pins != nullptr && pins->is_array()) {
         for (const auto& pin : pins->get_array()) {
             if (!pin.is_string()) {

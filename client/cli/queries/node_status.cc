@@ -4,8 +4,9 @@
 #include <boost/json/value.hpp>
 #include <thread>
 
-#include "client/cli/shell/record_json.h"
 #include "client/lib/transaction_builder.h"
+#include "client/support/answer.h"
+#include "client/support/visible.h"
 #include "ledger/codec/strict_json.h"
 #include "ledger/model/rules_version.h"
 
@@ -14,17 +15,12 @@ namespace {
 
 namespace json = boost::json;
 
-bool is_set(const json::object& object, std::string_view name) {
-    const auto* value = object.if_contains(name);
-    return value != nullptr && *value == json::value(true);
-}
-
 void read_health(const json::object& body, TimeMs asked, NodeState& state) {
     constexpr std::uint64_t kClockMsMax = 1ULL << 60U;  // so that differences cannot overflow
     constexpr std::size_t kSeenMax = 4'096;
     const json::object& health = member_object(body, "health");
     state.readiness = member_text(health, "state");
-    state.wrong_vote_key = is_set(health, "wrong_vote_key");
+    state.wrong_vote_key = member_is_true(health, "wrong_vote_key");
     state.table_alarm = visible(member_text(health, "table_alarm"));
     state.votes_needed = member_number(health, "needed");
     state.blocks_behind = member_number(health, "blocks_behind");
@@ -36,13 +32,14 @@ void read_health(const json::object& body, TimeMs asked, NodeState& state) {
     }
     for (const json::object& node : member_objects(health, "nodes")) {
         if (state.seen.size() < kSeenMax) {
-            state.seen.push_back({visible(member_text(node, "name")), is_set(node, "validator"),
-                                  is_set(node, "connected"), is_set(node, "votes"),
-                                  is_set(node, "duplicated")});
+            state.seen.push_back({visible(member_text(node, "name")),
+                                  member_is_true(node, "validator"),
+                                  member_is_true(node, "connected"), member_is_true(node, "votes"),
+                                  member_is_true(node, "duplicated")});
         }
     }
     const json::object& check = member_object(body, "data_check");
-    state.checks_data = is_set(check, "enabled");
+    state.checks_data = member_is_true(check, "enabled");
     state.last_pass_ms = member_number(check, "last_pass_ms");
     for (const json::object& one : member_objects(check, "damaged")) {
         state.damaged_files.push_back(
@@ -85,7 +82,7 @@ NodeState ask(const client::NodeAddress& node, std::chrono::milliseconds timeout
     state.first_height = member_number(history, "first_height");
     state.keep_hours = member_number(history, "keep_hours");
     state.unconfirmed_blocks = member_number(history, "unconfirmed_blocks");
-    state.is_archive = is_set(history, "archive");
+    state.is_archive = member_is_true(history, "archive");
     state.history_problem = visible(member_text(history, "problem"));
     state.epoch = member_number(*body, "epoch");
     state.role = member_text(*body, "role");
@@ -101,7 +98,7 @@ NodeState ask(const client::NodeAddress& node, std::chrono::milliseconds timeout
     state.rules_known = std::max<std::uint64_t>(member_number(*body, "rules_known"), kFirstRules);
     state.next_rules = member_number(*body, "next_rules");
     state.next_rules_height = member_number(*body, "next_rules_height");
-    state.diverged = is_set(*body, "diverged");
+    state.diverged = member_is_true(*body, "diverged");
     state.divergence = member_text(*body, "divergence");
     state.halted = member_text(*body, "halted");
     state.abstaining = member_text(*body, "abstaining");

@@ -4,10 +4,11 @@
 #include <iostream>
 #include <memory>
 
-#include "client/cli/queries/pages.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/answer.h"
+#include "client/support/pages.h"
+#include "client/support/reader.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

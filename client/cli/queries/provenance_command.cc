@@ -8,11 +8,14 @@
 #include <iostream>
 #include <set>
 
-#include "client/cli/queries/pages.h"
 #include "client/cli/queries/provenance_graph.h"
-#include "client/cli/shell/reader.h"
 #include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/answer.h"
+#include "client/support/pages.h"
+#include "client/support/read_file.h"
+#include "client/support/reader.h"
+#include "client/support/visible.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/proof/voucher.h"
 

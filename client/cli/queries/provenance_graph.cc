@@ -7,9 +7,10 @@
 #include <set>
 
 #include "client/cli/queries/answer_text.h"
-#include "client/cli/shell/money_text.h"
-#include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/answer.h"
+#include "client/support/money_text.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

@@ -5,7 +5,8 @@
 #include <string_view>
 
 #include "client/cli/queries/provenance_graph.h"
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

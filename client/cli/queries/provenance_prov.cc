@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "client/cli/queries/provenance_graph.h"
-#include "client/cli/shell/record_json.h"
+#include "client/support/answer.h"
 
 namespace sanquan::cli {
 namespace {

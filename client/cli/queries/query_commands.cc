@@ -8,15 +8,15 @@
 
 #include "client/cli/queries/answer_text.h"
 #include "client/cli/queries/catalogue_queries.h"
-#include "client/cli/queries/pages.h"
 #include "client/cli/queries/provenance_command.h"
 #include "client/cli/queries/sale_words.h"
 #include "client/cli/queries/steps_text.h"
 #include "client/cli/shell/command.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
 #include "client/lib/ledger_client.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/pages.h"
+#include "client/support/reader.h"
 
 namespace sanquan::cli {
 namespace {

@@ -6,7 +6,9 @@
 #include <set>
 #include <utility>
 
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
+#include "client/support/answer.h"
+#include "client/support/visible.h"
 #include "ledger/codec/strict_json.h"
 
 namespace sanquan::cli {

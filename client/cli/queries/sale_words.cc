@@ -4,20 +4,15 @@
 #include <cstdint>
 #include <string_view>
 
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/money_text.h"
-#include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/money_text.h"
 
 namespace sanquan::cli {
 namespace {
 
 using BurdenList = std::vector<std::string>;
-
-bool sale_says(const boost::json::object& object, std::string_view name) {
-    const auto* value = object.if_contains(name);
-    return value != nullptr && value->is_bool() && value->get_bool();
-}
 
 std::string burden_date(const Context& context, const boost::json::object& object,
                         const char* name) {
@@ -56,8 +51,8 @@ void add_dated_burdens(const Context& context, const boost::json::object& sale, 
 // The dates above cover the rights of strangers that shut nobody out.
 void add_right_burdens(const Context& context, const boost::json::object& sale, BurdenList& list) {
     for (const boost::json::object& right : member_objects(sale, "rights")) {
-        const bool exclusive = sale_says(right, "exclusive");
-        const bool of_owner = sale_says(right, "held_by_owner");
+        const bool exclusive = member_is_true(right, "exclusive");
+        const bool of_owner = member_is_true(right, "held_by_owner");
         if (!exclusive && !of_owner) {
             continue;
         }
@@ -71,15 +66,15 @@ void add_right_burdens(const Context& context, const boost::json::object& sale, 
             actions == nullptr ? std::string() : value_text(context, "actions", *actions),
             burden_date(context, right, "valid_from_ms"),
             burden_date(context, right, "valid_until_ms"),
-            sale_says(right, "revocable")
+            member_is_true(right, "revocable")
                 ? context.say("it lasts until owners with a blocking share revoke it",
                               "持有否决份额的所有权人撤销前一直有效")
                 : context.say("the owners cannot revoke it", "所有权人不得撤销")));
     }
-    if (sale_says(sale, "open_exclusive_deliveries")) {
+    if (member_is_true(sale, "open_exclusive_deliveries")) {
         list.emplace_back(context.say("a delivery that will become an EXCLUSIVE licence",
                                       "已交付的订单，结算后成为独占许可"));
-    } else if (sale_says(sale, "open_deliveries")) {
+    } else if (member_is_true(sale, "open_deliveries")) {
         list.emplace_back(
             context.say("deliveries that will become licences", "已交付的订单，结算后成为许可"));
     }
@@ -101,7 +96,7 @@ void add_source_burdens(const Context& context, const boost::json::object& sale,
             text += context.say("; no price may be below {0}", "；任何价格不得低于 {0}",
                                 value_text(context, "price_min", *least));
         }
-        if (sale_says(source, "revocable")) {
+        if (member_is_true(source, "revocable")) {
             text += context.say("; it CAN BE REVOKED at any time, which ends trade in the product",
                                 "；该授权可随时被撤销，产品随之不能交易");
         }
@@ -120,11 +115,11 @@ std::vector<std::string> burden_sentences(const Context& context, const boost::j
     add_dated_burdens(context, sale, list);
     add_right_burdens(context, sale, list);
     add_source_burdens(context, sale, list);
-    if (sale_says(sale, "shares_content")) {
+    if (member_is_true(sale, "shares_content")) {
         list.emplace_back(
             context.say("other assets may sell the same content", "其他资产也可出售相同内容"));
     }
-    if (sale_says(sale, "former_owner_may_object")) {
+    if (member_is_true(sale, "former_owner_may_object")) {
         list.emplace_back(context.say(
             "an authority moved the asset from an owner without keys, which may still object",
             "该资产由主管部门从尚无密钥的所有权人名下转出，原所有权人仍可提出异议"));

@@ -5,12 +5,14 @@
 #include <map>
 
 #include "client/cli/queries/catalogue_queries.h"
-#include "client/cli/queries/pages.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/patience.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/pages.h"
+#include "client/support/patience.h"
+#include "client/support/reader.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
-#include "client/cli/queries/pages.h"
-#include "client/cli/shell/directory.h"
 #include "client/cli/shell/fact_text.h"
-#include "client/cli/shell/receipt_text.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/shell_word.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/pages.h"
+#include "client/support/shell_word.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

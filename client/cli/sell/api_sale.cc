@@ -6,10 +6,11 @@
 
 #include "client/cli/queries/call_price.h"
 #include "client/cli/serve/served_apis.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/money_text.h"
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
 #include "client/lib/take_text.h"
+#include "client/support/directory.h"
+#include "client/support/money_text.h"
+#include "client/support/visible.h"
 #include "ledger/base/number.h"
 #include "ledger/model/meter_messages.h"
 

@@ -3,12 +3,14 @@
 #include <algorithm>
 #include <iostream>
 
-#include "client/cli/queries/pages.h"
 #include "client/cli/sell/moves.h"
 #include "client/cli/sell/sale_text.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/shell_word.h"
+#include "client/cli/shell/command.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/pages.h"
+#include "client/support/shell_word.h"
+#include "client/support/visible.h"
 #include "ledger/model/asset_code.h"
 
 namespace sanquan::cli {

@@ -5,7 +5,8 @@
 #include "client/cli/queries/steps_text.h"
 #include "client/cli/sell/publicity.h"
 #include "client/cli/sell/sealed_offer.h"
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
+#include "client/support/answer.h"
 #include "ledger/base/amount.h"
 #include "ledger/codec/json_format.h"
 

@@ -2,13 +2,15 @@
 
 #include <algorithm>
 
-#include "client/cli/queries/pages.h"
 #include "client/cli/sell/moves.h"
 #include "client/cli/serve/samples.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/shell_word.h"
+#include "client/cli/shell/command.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/pages.h"
+#include "client/support/read_file.h"
+#include "client/support/shell_word.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

@@ -3,13 +3,14 @@
 #include <algorithm>
 #include <iostream>
 
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
 #include "client/cli/trades/price_column.h"
 #include "client/formats/sheets/cell_faults.h"
 #include "client/formats/sheets/cell_values.h"
 #include "client/formats/sheets/columns.h"
+#include "client/support/directory.h"
+#include "client/support/read_file.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

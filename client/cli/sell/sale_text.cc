@@ -9,11 +9,13 @@
 #include "client/cli/sell/moves.h"
 #include "client/cli/sell/publicity.h"
 #include "client/cli/sell/sealed_offer.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/money_text.h"
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
-#include "client/cli/shell/shell_word.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/money_text.h"
+#include "client/support/shell_word.h"
+#include "client/support/visible.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::cli {

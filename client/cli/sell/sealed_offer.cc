@@ -5,8 +5,10 @@
 #include "client/cli/sell/publicity.h"
 #include "client/cli/serve/fingerprints.h"
 #include "client/cli/serve/sealed/chunk_states.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/visible.h"
 #include "ledger/base/amount.h"
 
 namespace sanquan::cli {

@@ -12,9 +12,10 @@
 #include "client/cli/sell/selling.h"
 #include "client/cli/serve/service_keys.h"
 #include "client/cli/shell/confirm.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/signing_keys.h"
+#include "client/support/answer.h"
+#include "client/support/reader.h"
+#include "client/support/signing_keys.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

@@ -4,15 +4,15 @@
 #include <array>
 
 #include "client/cli/operations/send_transaction.h"
-#include "client/cli/queries/pages.h"
 #include "client/cli/sell/later_choices.h"
 #include "client/cli/sell/publicity.h"
 #include "client/cli/sell/sealed_offer.h"
-#include "client/cli/shell/patience.h"
-#include "client/cli/shell/receipt_text.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/shell_word.h"
-#include "client/cli/shell/wait_notice.h"
+#include "client/support/answer.h"
+#include "client/support/pages.h"
+#include "client/support/patience.h"
+#include "client/support/shell_word.h"
+#include "client/support/visible.h"
+#include "client/support/wait_notice.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/crypto/digest.h"
 

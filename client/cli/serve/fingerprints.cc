@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <fstream>
 
-#include "client/cli/operations/running_digest.h"
-#include "client/cli/serve/open_file.h"
+#include "client/support/open_file.h"
+#include "client/support/running_digest.h"
 #include "ledger/crypto/digest.h"
 
 namespace sanquan::cli {

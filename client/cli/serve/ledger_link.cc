@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "client/cli/shell/record_json.h"
+#include "client/support/answer.h"
 
 namespace sanquan::cli {
 namespace {
@@ -37,11 +37,6 @@ std::string access_target(const AccessQuestion& question) {
     return target;
 }
 
-bool is_true_member(const boost::json::object& object, std::string_view name) {
-    const auto* value = object.if_contains(name);
-    return value != nullptr && *value == true;
-}
-
 // SECURITY: whoever is not the holder learns nothing about the order, not even that this seller has it.
 Code access_code(const boost::json::object& body, const AccessQuestion& question,
                  const std::string& seller) {
@@ -57,7 +52,7 @@ Code access_code(const boost::json::object& body, const AccessQuestion& question
             return Code::kAccessUnknown;
         }
     }
-    if (is_true_member(body, "allowed")) {
+    if (member_is_true(body, "allowed")) {
         return Code::kOk;
     }
     const auto code = code_from_number(static_cast<std::uint32_t>(member_number(body, "number")));
@@ -145,8 +140,8 @@ Result<AccessAnswer> LedgerLink::ask(const AccessQuestion& question) {
                         member_text(member_object(body, "signer"), "organisation"),
                         member_text(body, "grant"),
                         member_text(body, "fingerprint"),
-                        is_true_member(body, "deliver"),
-                        is_true_member(body, "metered"),
+                        member_is_true(body, "deliver"),
+                        member_is_true(body, "metered"),
                         asked + kAnswerLifetime};
     if (answer.code != Code::kMeterUnknown) {
         answer.meter = member_object(body, "meter");

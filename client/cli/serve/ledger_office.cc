@@ -2,8 +2,7 @@
 
 #include "client/cli/serve/served_apis.h"
 #include "client/cli/serve/service_problem.h"
-#include "client/cli/shell/receipt_text.h"
-#include "client/cli/shell/record_json.h"
+#include "client/support/answer.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::cli {

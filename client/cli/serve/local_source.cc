@@ -7,8 +7,8 @@
 #include <thread>
 #include <tuple>
 
-#include "client/cli/serve/open_file.h"
 #include "client/cli/serve/source.h"
+#include "client/support/open_file.h"
 
 namespace sanquan::cli {
 namespace {

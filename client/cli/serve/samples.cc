@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <cctype>
 
-#include "client/cli/serve/open_file.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/write_file.h"
+#include "client/support/open_file.h"
+#include "client/support/read_file.h"
+#include "client/support/write_file.h"
 #include "ledger/base/limits.h"
 
 namespace sanquan::cli {

@@ -3,16 +3,17 @@
 #include <ctime>
 #include <iostream>
 
-#include "client/cli/processes/free_ports.h"
 #include "client/cli/serve/calls/call_desk.h"
 #include "client/cli/serve/delivery_service.h"
 #include "client/cli/serve/ledger_office.h"
-#include "client/cli/serve/open_file.h"
 #include "client/cli/serve/served_apis.h"
 #include "client/cli/serve/service_keys.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/shell_word.h"
+#include "client/lib/ledger_client.h"
+#include "client/support/free_ports.h"
+#include "client/support/open_file.h"
+#include "client/support/read_file.h"
+#include "client/support/shell_word.h"
+#include "client/support/visible.h"
 #include "ledger/crypto/key_device.h"
 #include "ledger/crypto/tls_certificate.h"
 #include "ledger/display/time_text.h"

@@ -5,11 +5,11 @@
 #include <cctype>
 
 #include "client/cli/serve/samples.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/write_file.h"
 #include "client/lib/call_protocol.h"
 #include "client/lib/take_text.h"
 #include "client/lib/toml_text.h"
+#include "client/support/read_file.h"
+#include "client/support/write_file.h"
 #include "ledger/codec/toml_parser.h"
 #include "ledger/display/time_text.h"
 

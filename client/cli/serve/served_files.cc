@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <initializer_list>
 
-#include "client/cli/serve/open_file.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/write_file.h"
 #include "client/lib/toml_text.h"
+#include "client/support/open_file.h"
+#include "client/support/read_file.h"
+#include "client/support/write_file.h"
 #include "ledger/codec/toml_parser.h"
 
 namespace sanquan::cli {

@@ -1,14 +1,15 @@
 // `sanquan serve prepare | rotate | revoke`. They run where the seller's ordinary keys are.
 #include <algorithm>
 
-#include "client/cli/serve/open_file.h"
 #include "client/cli/serve/serve_command.h"
 #include "client/cli/serve/served_apis.h"
 #include "client/cli/serve/served_files.h"
 #include "client/cli/serve/service_keys.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/shell_word.h"
-#include "client/cli/shell/write_file.h"
+#include "client/cli/shell/command.h"
+#include "client/support/open_file.h"
+#include "client/support/shell_word.h"
+#include "client/support/visible.h"
+#include "client/support/write_file.h"
 
 namespace sanquan::cli {
 namespace {

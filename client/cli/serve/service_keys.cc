@@ -3,12 +3,12 @@
 #include <algorithm>
 
 #include "client/cli/operations/send_transaction.h"
-#include "client/cli/serve/open_file.h"
-#include "client/cli/shell/reader.h"
 #include "client/cli/shell/receipt_text.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/signing_keys.h"
 #include "client/lib/download_request.h"
+#include "client/support/answer.h"
+#include "client/support/open_file.h"
+#include "client/support/reader.h"
+#include "client/support/signing_keys.h"
 #include "ledger/crypto/key_address.h"
 #include "ledger/crypto/tls_certificate.h"
 #include "ledger/model/key_possession.h"

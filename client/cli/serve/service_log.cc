@@ -3,7 +3,7 @@
 #include <ctime>
 #include <iostream>
 
-#include "client/cli/shell/record_json.h"
+#include "client/support/visible.h"
 #include "ledger/base/rfc3339.h"
 
 namespace sanquan::cli {

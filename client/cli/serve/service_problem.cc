@@ -2,8 +2,8 @@
 
 #include <map>
 
-#include "client/cli/shell/problem_document.h"
 #include "client/lib/call_protocol.h"
+#include "client/support/problem_document.h"
 
 namespace sanquan::cli {
 

@@ -10,7 +10,7 @@
 #include <memory>
 #include <string>
 
-#include "client/cli/serve/open_file.h"
+#include "client/support/open_file.h"
 
 namespace sanquan::cli {
 

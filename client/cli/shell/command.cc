@@ -7,11 +7,10 @@
 #include <cstdio>
 #include <iostream>
 #include <iterator>
+#include <tuple>
 
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/wait_notice.h"
-#include "client/lib/ledger_client.h"
+#include "client/support/visible.h"
+#include "client/support/wait_notice.h"
 
 namespace sanquan::cli {
 namespace {
@@ -99,67 +98,20 @@ const char* advice(const Context& context, Code code) {
     return found == std::end(kAdvice) ? nullptr : context.say(found->english, found->chinese);
 }
 
+void write_notice(const std::string& sentence) {
+    // It replaces a line of progress. std::cerr would first flush std::cout, which belongs to the command's thread.
+    const std::string line = (::isatty(STDERR_FILENO) == 1 ? "\r\x1b[K" : "") + sentence + '\n';
+    std::ignore = ::write(STDERR_FILENO, line.data(), line.size());
+}
+
 }  // namespace
 
-Context::Context() : directory_(std::make_unique<Directory>(*this)) {}
+void Context::warn(const std::string& sentence) const { std::cerr << sentence + '\n'; }
 
-Context::~Context() = default;
+bool Context::draws_progress() const { return !json && ::isatty(STDERR_FILENO) == 1; }
 
-Result<client::Profile*> Context::profile() {
-    if (!profile_) {
-        SANQUAN_TRY_ASSIGN(profile_, client::load_profile(profile_dir));
-    }
-    return &*profile_;
-}
-
-Result<Chain> Context::chain() const {
-    if (!profile_) {
-        SANQUAN_TRY_ASSIGN(profile_, client::load_profile(profile_dir));
-    }
-    return profile_->chain;
-}
-
-Result<client::KeyRing*> Context::keys() {
-    if (!keys_) {
-        SANQUAN_TRY_ASSIGN(const auto* known, profile());
-        keys_.emplace(known->keys_dir, known->passphrase_file);
-    }
-    return &*keys_;
-}
-
-Result<std::vector<client::NodeAddress>> Context::nodes() {
-    SANQUAN_TRY_ASSIGN(auto found, all_nodes());
-    if (node.empty()) {
-        std::erase_if(found, [](const auto& address) { return address.audit; });
-    }
-    return found;
-}
-
-Result<std::vector<client::NodeAddress>> Context::all_nodes() {
-    SANQUAN_TRY_ASSIGN(const auto* known, profile());
-    if (node.empty()) {
-        return known->nodes;
-    }
-    for (const auto& address : known->nodes) {
-        if (address.name == node) {
-            return std::vector<client::NodeAddress>{address};
-        }
-    }
-    return fail(Code::kBadProfile, "the profile has no node '" + node + "'");
-}
-
-TimeMs Context::ledger_time() {
-    if (!ledger_time_) {
-        if (!profile()) {
-            return client::now_ms();
-        }
-        // SECURITY: --node only chooses whom to ask first. Other nodes must confirm a time ahead of the clock.
-        auto asked = profile_->nodes;
-        std::partition(asked.begin(), asked.end(),
-                       [this](const auto& address) { return address.name == node; });
-        ledger_time_ = client::LedgerClient(profile_->chain, std::move(asked)).ledger_time();
-    }
-    return std::max(*ledger_time_, client::now_ms());
+void Context::draw_progress(const std::string& line) const {
+    std::cerr << "\r\x1b[K" << line << std::flush;
 }
 
 void report(Context& context, const Error& error) {
@@ -217,41 +169,12 @@ std::string example_footer(const Context& context, const std::string& lines) {
 
 void on_call(Subcommand* app, Context& context, std::function<Status()> body) {
     app->callback([&context, body = std::move(body)] {
-        const WaitNotices notices(context);
+        const WaitNotices notices(context.chinese, context.json ? nullptr : &write_notice);
         const Status status = body();
         if (!status) {
             report(context, status.error());
         }
     });
-}
-
-Progress::Progress(const Context& context, std::string what)
-    : visible_(!context.json && ::isatty(STDERR_FILENO) == 1),
-      what_(std::move(what)),
-      start_(std::chrono::steady_clock::now()),
-      drawn_(start_) {}
-
-void Progress::update(const std::string& state) {
-    const auto now = std::chrono::steady_clock::now();
-    // A log gets one line, so that a command that takes long never looks dead.
-    if (!visible_ && now - drawn_ >= std::chrono::seconds(5)) {
-        drawn_ = std::chrono::steady_clock::time_point::max();
-        const std::string line = what_ + ": " + state;
-        WaitNotices::announce(line, line);
-    }
-    if (!visible_ || now - start_ < std::chrono::seconds(2) ||
-        now - drawn_ < std::chrono::milliseconds(200)) {
-        return;
-    }
-    drawn_ = now;
-    drawn_once_ = true;
-    std::cerr << "\r\x1b[K" << what_ << ": " << state << std::flush;
-}
-
-Progress::~Progress() {
-    if (drawn_once_) {
-        std::cerr << "\r\x1b[K" << std::flush;
-    }
 }
 
 }  // namespace sanquan::cli

@@ -21,6 +21,8 @@
 #include "client/lib/http_client.h"
 #include "client/lib/key_ring.h"
 #include "client/lib/profile.h"
+#include "client/support/progress.h"
+#include "client/support/session.h"
 #include "ledger/base/result.h"
 
 namespace sanquan::cli {
@@ -32,55 +34,17 @@ enum class ExitCode : int {
     kRefused = 3,  // the ledger or a verification said no
 };
 
-class Directory;
-
-struct Context {
-    Context();
-    ~Context();
-    Context(const Context&) = delete;
-    Context& operator=(const Context&) = delete;
-
+// A session with a terminal.
+struct Context final : Session {
     bool json = false;
-    bool chinese = false;
     bool colour = false;
-    Zone zone;                // --zone
     std::size_t columns = 0;  // of the terminal; 0: the output is a file or a pipe
-    std::filesystem::path profile_dir = ".";
-    std::string node;  // --node NAME: only this one is asked
     ExitCode exit = ExitCode::kOk;
 
-    // The English or the Chinese text, as --lang says.
-    [[nodiscard]] const char* say(const char* english, const char* chinese_text) const {
-        return chinese ? chinese_text : english;
-    }
-    // A whole sentence in each language, so that each can put {0} and {1} where its grammar wants them.
-    // The compiler checks both against the values.
-    template <typename... Values>
-        requires(sizeof...(Values) > 0)
-    [[nodiscard]] std::string say(fmt::format_string<const Values&...> english,
-                                  fmt::format_string<const Values&...> chinese_text,
-                                  const Values&... values) const {
-        return fmt::vformat(chinese ? chinese_text : english, fmt::make_format_args(values...));
-    }
-
-    Result<client::Profile*> profile();
-    // The profile's chain, also for code that only reads.
-    [[nodiscard]] Result<Chain> chain() const;
-    Result<client::KeyRing*> keys();
-    // The profile's validators, or the one node that --node names.
-    Result<std::vector<client::NodeAddress>> nodes();
-    // Audit nodes too.
-    Result<std::vector<client::NodeAddress>> all_nodes();
-    // The clock, or block time if that is later (LedgerClient::ledger_time). Only the first call asks the nodes.
-    TimeMs ledger_time();
-    // A cache, so that code that only prints may use it too.
-    [[nodiscard]] Directory& directory() const { return *directory_; }
-
-  private:
-    mutable std::optional<client::Profile> profile_;  // read when first needed
-    std::optional<client::KeyRing> keys_;
-    std::optional<TimeMs> ledger_time_;
-    std::unique_ptr<Directory> directory_;
+    void warn(const std::string& sentence) const override;
+    [[nodiscard]] bool shows_names() const override { return !json; }
+    [[nodiscard]] bool draws_progress() const override;
+    void draw_progress(const std::string& line) const override;
 };
 
 // Shows a failure with its code, what it is about and what to do next, and sets the exit code.
@@ -104,24 +68,6 @@ std::string example_footer(const Context& context, const std::string& lines);
 
 // Runs `body` when the subcommand is chosen and reports what it refuses.
 void on_call(Subcommand* app, Context& context, std::function<Status()> body);
-
-// A line that is rewritten while something lasts longer than two seconds; silent with --json.
-// Without a terminal it prints one line, after five seconds.
-class Progress {
-  public:
-    Progress(const Context& context, std::string what);
-    ~Progress();
-    Progress(const Progress&) = delete;
-    Progress& operator=(const Progress&) = delete;
-    void update(const std::string& state);
-
-  private:
-    bool visible_;
-    std::string what_;
-    std::chrono::steady_clock::time_point start_;
-    std::chrono::steady_clock::time_point drawn_;
-    bool drawn_once_ = false;
-};
 
 void add_network_commands(Subcommand& app, Context& context);
 void add_network_part_commands(Subcommand& network, Context& context);

@@ -5,9 +5,9 @@
 #include <sstream>
 #include <vector>
 
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/money_text.h"
-#include "client/cli/shell/record_json.h"
+#include "client/support/directory.h"
+#include "client/support/money_text.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

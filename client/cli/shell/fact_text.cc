@@ -4,9 +4,10 @@
 #include <array>
 #include <sstream>
 
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/visible.h"
 #include "ledger/model/fact_money.h"
 #include "ledger/model/fact_names.h"
 #include "ledger/model/form_words.h"

@@ -5,7 +5,8 @@
 #include <vector>
 
 #include "client/cli/shell/fact_text.h"
-#include "client/cli/shell/record_json.h"
+#include "client/support/answer.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {
@@ -13,7 +14,6 @@ namespace {
 namespace json = boost::json;
 
 constexpr std::size_t kFactIndent = 6;
-constexpr std::uint32_t kCodesEnd = 10'000;
 
 std::string shown_text(const json::object& object, std::string_view name) {
     const auto* value = object.if_contains(name);
@@ -97,17 +97,6 @@ std::string stage_text(const Context& context, const json::object& answer) {
 }
 
 }  // namespace
-
-std::optional<Code> find_code(std::string_view name_or_number) {
-    for (std::uint32_t number = 0; number < kCodesEnd; ++number) {
-        const auto code = code_from_number(number);
-        if (code &&
-            (info(*code).text == name_or_number || std::to_string(number) == name_or_number)) {
-            return code;
-        }
-    }
-    return std::nullopt;
-}
 
 std::string receipt_text(const Context& context, const json::object& answer) {
     std::string text;

@@ -10,9 +10,6 @@
 
 namespace sanquan::cli {
 
-// The code with this name or number.
-std::optional<Code> find_code(std::string_view name_or_number);
-
 // A paragraph per operation: what happened, or which rule refused it, what it read and what would
 // pass. `answer` is an answer of the API that holds "receipt".
 std::string receipt_text(const Context& context, const boost::json::object& answer);

@@ -7,10 +7,11 @@
 #include <map>
 
 #include "client/cli/shell/condition_text.h"
-#include "client/cli/shell/directory.h"
 #include "client/cli/shell/fact_text.h"
-#include "client/cli/shell/money_text.h"
-#include "client/cli/shell/record_json.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/money_text.h"
+#include "client/support/visible.h"
 #include "ledger/base/number.h"
 
 namespace sanquan::cli {

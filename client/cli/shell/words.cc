@@ -4,8 +4,9 @@
 #include <string>
 #include <string_view>
 
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/visible.h"
 #include "ledger/display/word_tables.h"
 #include "ledger/model/fact_names.h"
 

@@ -3,9 +3,9 @@
 #include <cstdint>
 #include <set>
 
-#include "client/cli/shell/patience.h"
-#include "client/cli/shell/record_json.h"
 #include "client/cli/trades/node_answers.h"
+#include "client/support/answer.h"
+#include "client/support/patience.h"
 
 namespace sanquan::cli {
 namespace {

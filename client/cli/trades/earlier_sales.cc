@@ -3,8 +3,8 @@
 #include <deque>
 #include <map>
 
-#include "client/cli/shell/directory.h"
 #include "client/cli/trades/damaged_references.h"
+#include "client/support/directory.h"
 
 namespace sanquan::cli {
 namespace {

@@ -7,10 +7,10 @@
 #include <map>
 #include <utility>
 
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/record_json.h"
 #include "client/cli/trades/earlier_results.h"
 #include "client/formats/sheets/column_report.h"
+#include "client/support/directory.h"
+#include "client/support/visible.h"
 #include "ledger/display/csv_writer.h"
 
 namespace sanquan::cli {

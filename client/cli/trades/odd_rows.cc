@@ -3,11 +3,12 @@
 #include <array>
 #include <map>
 
-#include "client/cli/shell/directory.h"
+#include "client/cli/shell/command.h"
 #include "client/cli/trades/damaged_references.h"
 #include "client/cli/trades/sale_status.h"
 #include "client/cli/trades/trade_table.h"
 #include "client/cli/trades/trade_warnings.h"
+#include "client/support/directory.h"
 
 namespace sanquan::cli {
 namespace {

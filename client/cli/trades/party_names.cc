@@ -1,9 +1,9 @@
 #include "client/cli/trades/party_names.h"
 
-#include "client/cli/shell/patience.h"
-#include "client/cli/shell/record_json.h"
 #include "client/cli/trades/node_answers.h"
 #include "client/formats/sheets/cell_values.h"
+#include "client/support/answer.h"
+#include "client/support/patience.h"
 #include "ledger/model/organisation_id.h"
 
 namespace sanquan::cli {

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "client/cli/shell/shell_word.h"
 #include "client/formats/sheets/cell_values.h"
 #include "client/formats/sheets/heading_parts.h"
+#include "client/support/shell_word.h"
 
 namespace sanquan::cli {
 namespace {

@@ -4,9 +4,10 @@
 #include <map>
 #include <set>
 
-#include "client/cli/shell/patience.h"
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
 #include "client/cli/trades/node_answers.h"
+#include "client/support/answer.h"
+#include "client/support/patience.h"
 #include "ledger/base/limits.h"
 
 namespace sanquan::cli {

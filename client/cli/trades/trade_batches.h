@@ -6,10 +6,11 @@
 #include <utility>
 #include <vector>
 
-#include "client/cli/operations/batcher.h"
-#include "client/cli/shell/signing_keys.h"
+#include "client/cli/shell/command.h"
 #include "client/cli/trades/trade_rows.h"
 #include "client/lib/ledger_client.h"
+#include "client/support/batcher.h"
+#include "client/support/signing_keys.h"
 
 namespace sanquan::cli {
 

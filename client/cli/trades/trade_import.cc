@@ -6,10 +6,6 @@
 #include <system_error>
 
 #include "client/cli/shell/confirm.h"
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/write_file.h"
 #include "client/cli/trades/earlier_results.h"
 #include "client/cli/trades/earlier_sales.h"
 #include "client/cli/trades/held_rows.h"
@@ -19,6 +15,11 @@
 #include "client/cli/trades/trade_batches.h"
 #include "client/cli/trades/trade_table.h"
 #include "client/formats/sheets/column_report.h"
+#include "client/support/directory.h"
+#include "client/support/read_file.h"
+#include "client/support/reader.h"
+#include "client/support/visible.h"
+#include "client/support/write_file.h"
 
 namespace sanquan::cli {
 namespace {

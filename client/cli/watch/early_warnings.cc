@@ -4,7 +4,7 @@
 #include <boost/json/array.hpp>
 #include <boost/json/value.hpp>
 
-#include "client/cli/shell/record_json.h"
+#include "client/support/answer.h"
 
 namespace sanquan::cli {
 namespace {

@@ -2,8 +2,10 @@
 #include <algorithm>
 
 #include "client/cli/queries/root_comparison.h"
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
 #include "client/cli/watch/sources.h"
+#include "client/support/answer.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

@@ -3,11 +3,13 @@
 #include <array>
 #include <cstdlib>
 
-#include "client/cli/shell/directory.h"
-#include "client/cli/shell/record_json.h"
+#include "client/cli/shell/command.h"
 #include "client/cli/watch/restored_ledger.h"
 #include "client/cli/watch/sources.h"
 #include "client/lib/ledger_client.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/visible.h"
 #include "ledger/display/time_text.h"
 
 namespace sanquan::cli {

@@ -4,8 +4,8 @@
 #include <cstdlib>
 #include <utility>
 
-#include "client/cli/shell/record_json.h"
 #include "client/cli/watch/sources.h"
+#include "client/support/answer.h"
 #include "ledger/display/time_text.h"
 
 namespace sanquan::cli {

@@ -8,9 +8,9 @@
 #include <boost/json/value_from.hpp>
 #include <cstdlib>
 
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/write_file.h"
+#include "client/support/answer.h"
+#include "client/support/read_file.h"
+#include "client/support/write_file.h"
 
 namespace sanquan::cli {
 

@@ -5,13 +5,14 @@
 #include <thread>
 #include <utility>
 
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
-#include "client/cli/shell/wait_notice.h"
 #include "client/cli/watch/destination.h"
 #include "client/cli/watch/early_warnings.h"
 #include "client/cli/watch/restored_ledger.h"
 #include "client/cli/watch/sources.h"
+#include "client/support/answer.h"
+#include "client/support/reader.h"
+#include "client/support/visible.h"
+#include "client/support/wait_notice.h"
 #include "ledger/crypto/digest.h"
 
 namespace sanquan::cli {

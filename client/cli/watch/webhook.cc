@@ -8,9 +8,10 @@
 #include <ctime>
 #include <memory>
 
-#include "client/cli/shell/reader.h"
-#include "client/cli/shell/record_json.h"
 #include "client/cli/watch/destination.h"
+#include "client/support/answer.h"
+#include "client/support/read_file.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {

@@ -1,6 +1,6 @@
 // Goal: every operation is delivered once, in order, in a transaction that is within the limits.
 // Method: numbered operations go through a Batcher whose deliveries are recorded.
-#include "client/cli/operations/batcher.h"
+#include "client/support/batcher.h"
 
 #include <string>
 #include <vector>

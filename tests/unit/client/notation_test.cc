@@ -7,10 +7,10 @@
 #include <random>
 #include <sstream>
 
-#include "client/cli/shell/directory.h"
 #include "client/cli/shell/fact_text.h"
-#include "client/cli/shell/money_text.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/directory.h"
+#include "client/support/money_text.h"
 #include "tests/support/catch.h"
 
 namespace sanquan::cli {

@@ -16,7 +16,7 @@
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/operation_file.h"
 #include "client/cli/operations/operation_table.h"
-#include "client/cli/shell/signing_keys.h"
+#include "client/support/signing_keys.h"
 #include "contracts/genesis_state.h"
 #include "contracts/registry.h"
 #include "ledger/codec/canonical.h"

@@ -1,6 +1,6 @@
 // Goal: commands wait for a busy node, and never repeat a transaction whose outcome is open.
 // Method: failures and moments are handed to Patience, so that nothing sleeps.
-#include "client/cli/shell/patience.h"
+#include "client/support/patience.h"
 
 #include <chrono>
 
@@ -29,9 +29,8 @@ TEST_CASE("a request that may have taken effect is not repeated", "[cli]") {
 }
 
 TEST_CASE("a reader waits for as long as the node makes progress", "[cli]") {
-    Context context;
-    context.json = true;
-    Progress progress(context, "waiting");
+    const Session session;
+    Progress progress(session, "waiting");
     Patience patience(progress, std::chrono::seconds(60));
     const auto allows = [&](Code code, const char* sentence, int second) {
         return patience.allows_retry({code, sentence},

@@ -12,7 +12,7 @@
 
 #include "client/cli/founding/network_files.h"
 #include "client/cli/shell/command.h"
-#include "client/cli/shell/record_json.h"
+#include "client/support/visible.h"
 #include "ledger/model/genesis.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/proof/trust.h"

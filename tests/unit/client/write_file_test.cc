@@ -1,6 +1,6 @@
 // Goal: a file that a command replaces is the old or the new one, never half or gone. Method: a limit on the size of files,
 // which the system enforces as it would a full disk.
-#include "client/cli/shell/write_file.h"
+#include "client/support/write_file.h"
 
 #include <sys/resource.h>
 

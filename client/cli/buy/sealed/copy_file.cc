@@ -7,7 +7,8 @@
 #include <system_error>
 #include <utility>
 
-#include "client/cli/shell/wait_notice.h"
+#include "client/cli/shell/command.h"
+#include "client/support/wait_notice.h"
 #include "ledger/proof/big_endian.h"
 
 namespace sanquan::cli::buy {

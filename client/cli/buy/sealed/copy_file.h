@@ -9,7 +9,8 @@
 #include <optional>
 
 #include "client/cli/buy/receive.h"
-#include "client/cli/serve/open_file.h"
+#include "client/cli/shell/command.h"
+#include "client/support/open_file.h"
 #include "ledger/proof/sealed_copy.h"
 
 namespace sanquan::cli::buy {

@@ -20,7 +20,7 @@
 #include <unordered_map>
 
 #include "client/cli/serve/https/call_handler.h"
-#include "client/cli/serve/open_file.h"
+#include "client/support/open_file.h"
 #include "ledger/base/ids.h"
 
 namespace sanquan::cli {

@@ -6,7 +6,7 @@
 #include <array>
 #include <system_error>
 
-#include "client/cli/serve/open_file.h"
+#include "client/support/open_file.h"
 #include "ledger/crypto/random.h"
 #include "ledger/proof/big_endian.h"
 

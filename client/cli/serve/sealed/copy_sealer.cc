@@ -7,7 +7,7 @@
 #include <system_error>
 #include <utility>
 
-#include "client/cli/serve/open_file.h"
+#include "client/support/open_file.h"
 
 namespace sanquan::cli {
 namespace {

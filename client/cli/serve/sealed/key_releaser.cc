@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "client/cli/shell/receipt_text.h"
-#include "client/cli/shell/record_json.h"
+#include "client/support/answer.h"
 
 namespace sanquan::cli {
 namespace {

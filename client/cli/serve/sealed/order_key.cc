@@ -6,9 +6,9 @@
 #include <fstream>
 #include <system_error>
 
-#include "client/cli/serve/open_file.h"
-#include "client/cli/shell/write_file.h"
 #include "client/lib/download_request.h"
+#include "client/support/open_file.h"
+#include "client/support/write_file.h"
 #include "ledger/crypto/random.h"
 
 namespace sanquan::cli {

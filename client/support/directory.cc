@@ -1,0 +1,311 @@
+#include "client/support/directory.h"
+
+#include <algorithm>
+#include <boost/json/array.hpp>
+#include <cctype>
+#include <map>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+#include "client/support/answer.h"
+#include "client/support/money_text.h"
+#include "client/support/read_file.h"
+#include "client/support/reader.h"
+#include "client/support/visible.h"
+#include "ledger/model/asset_code.h"
+#include "ledger/model/genesis.h"
+#include "ledger/model/organisation_id.h"
+
+namespace sanquan::inline support {
+namespace {
+
+// BOUND: names are a courtesy, so they must leave most of a node's rate limit to the command itself.
+constexpr std::size_t kNameLookUpsMax = 256;
+constexpr std::size_t kCandidatesMax = 8;
+constexpr std::uint64_t kExponentMax = 38;
+
+using NamesById = std::map<std::string, wire::Text>;
+
+wire::Text name_in(const boost::json::object& name) {
+    wire::Text text;
+    text.set_zh(member_text(name, "zh"));
+    text.set_en(member_text(name, "en"));
+    return text;
+}
+
+std::string name_and_id(const Session& session, const wire::Text& name, const std::string& id) {
+    const std::string& chosen =
+        name.en().empty() || (session.chinese && !name.zh().empty()) ? name.zh() : name.en();
+    return visible(chosen.empty() || chosen == id ? id : chosen + " (" + id + ")");
+}
+
+std::string folded_name(std::string name) {
+    std::ranges::transform(name, name.begin(), [](unsigned char letter) {
+        return static_cast<char>(std::tolower(letter));
+    });
+    return name;
+}
+
+// The entries with exactly that name, or otherwise those whose name starts with it: 云南 finds 云南省.
+NamesById entries_named(const NamesById& entries, const std::string& text) {
+    const std::string wanted = folded_name(text);
+    NamesById exact;
+    NamesById partial;
+    for (const auto& [code, name] : entries) {
+        for (const std::string& one : {folded_name(name.zh()), folded_name(name.en())}) {
+            if (one.starts_with(wanted)) {
+                (one == wanted ? exact : partial).emplace(code, name);
+            }
+        }
+    }
+    return exact.empty() ? partial : exact;
+}
+
+// A mistyped code goes to the ledger, which refuses it with its own result code.
+bool is_meant_as_code(const std::string& text) {
+    return text.find_first_not_of("0123456789", 1) == std::string::npos;
+}
+
+Result<std::string> code_named(const Session& session, const NamesById& entries,
+                               const std::string& text, std::string_view list) {
+    const NamesById found = entries_named(entries, text);
+    if (found.size() == 1) {
+        return found.begin()->first;
+    }
+    if (found.empty()) {
+        return fail(
+            Code::kBadRequest,
+            session.say("'{0}' is neither a code nor a known name; see sanquan record show {1}",
+                        "'{0}' 既不是代码，也不是已知名称；请查看 sanquan record show {1}", text,
+                        list));
+    }
+    std::string message = session.say("'{0}' is ambiguous; give one of these codes:",
+                                      "'{0}' 对应多项，请填写其中一个代码：", text);
+    std::size_t shown = 0;
+    for (const auto& [code, name] : found) {
+        if (shown++ == kCandidatesMax) {
+            message += "\n  …";
+            break;
+        }
+        message.append("\n  ").append(name_and_id(session, name, code));
+    }
+    return fail(Code::kBadRequest, message);
+}
+
+}  // namespace
+
+class Directory::Sources {
+  public:
+    explicit Sources(Session& session) : session_(session) {}
+
+    // SECURITY: the chain id vouches for the genesis, so a node cannot move the decimal point of what is signed.
+    void load_genesis() {
+        if (std::exchange(has_tried_genesis, true) || !session_.profile()) {
+            return;
+        }
+        const client::Profile& profile = **session_.profile();
+        auto file = read_whole_file(profile.genesis, kGenesisBytesMax);
+        if (!file && connect()) {
+            file = ledger_->get_file("/v1/genesis?format=binary");
+        }
+        const auto genesis = file ? decode_genesis(*file) : tl::unexpected(file.error());
+        if (genesis && genesis->chain.id == profile.chain.id) {
+            add(genesis->message);
+        }
+    }
+
+    void add(const wire::Genesis& genesis) {
+        for (const auto& entry : genesis.currencies()) {
+            exponents[entry.code()] = entry.exponent();
+        }
+        for (const auto& entry : genesis.organisations()) {
+            organisations[entry.id()] = entry.name();
+        }
+        for (const auto& entry : genesis.sectors()) {
+            sectors[entry.code()] = entry.name();
+        }
+        for (const auto& entry : genesis.regions()) {
+            regions[entry.code()].set_zh(entry.name_zh());
+        }
+    }
+
+    void load_pilot_sectors() {
+        if (std::exchange(has_tried_sectors_, true)) {
+            return;
+        }
+        const auto answer = ask("/v1/records?key=sector/&limit=200");
+        for (const auto& entry : member_objects(answer, "records")) {
+            const std::string key = member_text(entry, "key");
+            sectors.emplace(key.substr(key.find('/') + 1),
+                            name_in(member_object(member_object(entry, "record"), "name")));
+        }
+    }
+
+    // Empty when there is no answer.
+    boost::json::object ask(const std::string& target) {
+        if (!connect()) {
+            return {};
+        }
+        --look_ups_left;
+        ledger_->authenticate_with(reader);
+        auto answer = ledger_->get(target);
+        if (!answer && (info(answer.error().code).group == CodeGroup::kOperating ||
+                        answer.error().code == Code::kRateLimited)) {
+            look_ups_left = 0;
+        }
+        return answer ? std::move(*answer) : boost::json::object();
+    }
+
+    std::map<std::string, unsigned> exponents;
+    NamesById organisations;
+    NamesById assets;
+    NamesById sectors;
+    NamesById regions;
+    const SigningKey* reader = nullptr;
+    std::size_t look_ups_left = kNameLookUpsMax;
+    bool has_tried_genesis = false;
+
+  private:
+    bool connect() {
+        if (look_ups_left > 0 && !ledger_) {
+            if (auto opened = open_ledger(session_, "")) {
+                ledger_.emplace(std::move(*opened));
+            } else {
+                look_ups_left = 0;
+            }
+        }
+        return look_ups_left > 0;
+    }
+
+    Session& session_;
+    std::optional<client::LedgerClient> ledger_;
+    bool has_tried_sectors_ = false;
+};
+
+Directory::Directory(Session& session)
+    : session_(session), sources_(std::make_unique<Sources>(session)) {}
+
+Directory::~Directory() = default;
+
+void Directory::ask_with(const SigningKey* key) { sources_->reader = key; }
+
+void Directory::stay_offline(const ChainId& chain, const wire::Genesis& standard_lists) {
+    sources_->look_ups_left = 0;
+    if (const auto profile = session_.profile(); !profile || (*profile)->chain.id != chain) {
+        sources_->has_tried_genesis = true;
+        sources_->add(standard_lists);
+    }
+}
+
+void Directory::learn(const boost::json::object& answer) {
+    const auto& names = member_object(answer, "names");
+    for (const auto& entry : names) {
+        sources_->organisations.emplace(std::string(entry.key()),
+                                        name_in(member_object(names, entry.key())));
+    }
+    const auto& currencies = member_object(answer, "currencies");
+    for (const auto& entry : currencies) {
+        if (const auto decimals = member_number(currencies, entry.key());
+            decimals <= kExponentMax) {
+            sources_->exponents.emplace(std::string(entry.key()), static_cast<unsigned>(decimals));
+        }
+    }
+}
+
+Result<unsigned> Directory::exponent(const std::string& currency) {
+    sources_->load_genesis();
+    const auto found = sources_->exponents.find(currency);
+    if (found == sources_->exponents.end()) {
+        return fail(Code::kBadAmount, session_.say("the profile's genesis lists no currency {0}",
+                                                   "创世文件中没有币种 {0}", currency));
+    }
+    return found->second;
+}
+
+std::string Directory::money(const std::string& minor_units, const std::string& currency) {
+    const auto decimals = exponent(currency);
+    return visible((currency.empty() ? "" : currency + ' ') +
+                   (decimals
+                        ? decimal_text(minor_units, *decimals)
+                        : session_.say("{0} (minor units)", "{0}（最小货币单位）", minor_units)));
+}
+
+std::string Directory::organisation(const std::string& id) {
+    sources_->load_genesis();
+    const auto [entry, is_new] = sources_->organisations.try_emplace(id);
+    if (is_new && session_.shows_names() && check_organisation_id(id)) {
+        const auto answer = sources_->ask("/v1/organisations/" + id);
+        entry->second = name_in(member_object(member_object(answer, "organisation"), "name"));
+    }
+    return name_and_id(session_, entry->second, id);
+}
+
+std::string Directory::asset(const std::string& code) {
+    const auto [entry, is_new] = sources_->assets.try_emplace(code);
+    if (is_new && session_.shows_names() && parse_asset_code(code)) {
+        const auto answer = sources_->ask("/v1/assets/" + code);
+        entry->second = name_in(
+            member_object(member_object(member_object(answer, "dataset"), "dataset"), "title"));
+    }
+    return name_and_id(session_, entry->second, code);
+}
+
+std::string Directory::sector(const std::string& code) {
+    sources_->load_genesis();
+    if (!sources_->sectors.contains(code) && session_.shows_names() && is_sector_shape(code)) {
+        sources_->load_pilot_sectors();
+    }
+    return name_and_id(session_, sources_->sectors[code], code);
+}
+
+std::string Directory::region(const std::string& code) {
+    sources_->load_genesis();
+    return name_and_id(session_, sources_->regions[code], code);
+}
+
+Result<TypedMoney> Directory::parse_money(const std::string& text) {
+    const auto gap = text.find_first_of(": ");
+    if (gap == std::string::npos) {
+        return fail(Code::kBadAmount, session_.say("'{0}' needs an amount and a currency",
+                                                   "'{0}' 须包含金额和币种", text));
+    }
+    std::string number = text.substr(0, gap);
+    std::string currency = text.substr(gap + 1);
+    if (text[gap] == ':' && number.find_first_of(".,") == std::string::npos) {
+        SANQUAN_TRY_ASSIGN(const Amount minor_units, Amount::parse(number));
+        return TypedMoney{minor_units, currency};
+    }
+    if (std::isalpha(static_cast<unsigned char>(text.front())) != 0) {
+        std::swap(number, currency);
+    }
+    SANQUAN_TRY_ASSIGN(const unsigned decimals, exponent(currency));
+    SANQUAN_TRY_ASSIGN(const Amount amount, parse_decimal(number, decimals));
+    if (decimals > 0 && number.find('.') == std::string::npos) {
+        return fail(Code::kBadAmount,
+                    session_.say("'{0}' could mean whole or minor units; add a decimal point",
+                                 "'{0}' 的单位不明确，请写出小数点", text));
+    }
+    return TypedMoney{amount, currency};
+}
+
+Result<std::string> Directory::sector_code(const std::string& text) {
+    if (is_meant_as_code(text)) {
+        return text;
+    }
+    SANQUAN_TRY(session_.profile());
+    sources_->load_genesis();
+    sources_->load_pilot_sectors();
+    return code_named(session_, sources_->sectors, text, "sector/");
+}
+
+Result<std::string> Directory::region_code(const std::string& text) {
+    if (is_meant_as_code(text)) {
+        return text;
+    }
+    SANQUAN_TRY(session_.profile());
+    sources_->load_genesis();
+    return code_named(session_, sources_->regions, text, "region/");
+}
+
+}  // namespace sanquan::inline support

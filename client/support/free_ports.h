@@ -1,0 +1,19 @@
+// Ports that nobody uses right now.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "ledger/base/result.h"
+
+namespace sanquan::inline support {
+
+// `count` different TCP ports that are free on `host` at this moment; kBadRequest (no address of this machine), kIo (all
+// are taken).
+Result<std::vector<std::uint16_t>> free_ports(const std::string& host, std::size_t count);
+
+// kBadRequest if another program listens on the port.
+Status check_port_free(const std::string& host, std::uint16_t port);
+
+}  // namespace sanquan::inline support

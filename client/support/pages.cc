@@ -1,0 +1,65 @@
+#include "client/support/pages.h"
+
+#include <algorithm>
+#include <boost/json/array.hpp>
+#include <chrono>
+#include <cstdint>
+#include <thread>
+
+#include "client/support/answer.h"
+#include "client/support/patience.h"
+#include "client/support/visible.h"
+
+namespace sanquan::inline support {
+namespace {
+
+constexpr std::size_t kPageRecordsMax = 500;
+constexpr auto kPagePause = std::chrono::milliseconds(500);
+
+}  // namespace
+
+Result<boost::json::object> get_page(client::LedgerClient& ledger, const std::string& target) {
+    return ask_patiently([&] { return ledger.get(target); });
+}
+
+std::string more_pages_line(const Session& session, const std::string& cursor) {
+    return session.say("more: --cursor {0}, or --all\n", "更多：--cursor {0}，或 --all\n",
+                       visible(cursor));
+}
+
+Status walk_pages(const Session& session, client::LedgerClient& ledger, PageWalk& walk,
+                  const std::function<void(const boost::json::object&)>& take) {
+    Progress progress(session, session.say("searching", "正在查找"));
+    std::uint64_t first_height = UINT64_MAX;
+    do {
+        std::string target = walk.target + "limit=" +
+                             std::to_string(std::min(kPageRecordsMax, walk.wanted - walk.found));
+        if (!walk.cursor.empty()) {
+            target += "&cursor=" + client::percent_encode(walk.cursor);
+        }
+        SANQUAN_TRY_ASSIGN(const auto answer, get_page(ledger, target));
+        if (!answer.contains(walk.list)) {
+            return fail(Code::kBadAnswer, "the answer has no " + walk.list);
+        }
+        const auto records = member_objects(answer, walk.list);
+        std::ranges::for_each(records, take);
+        walk.found += records.size();
+        walk.cursor = member_text(answer, "next_cursor");
+        walk.indexed_from = member_text(answer, "indexed_from");
+        first_height =
+            std::min(first_height, member_number(member_object(answer, "stamp"), "height"));
+        if (records.empty() && !walk.cursor.empty()) {
+            progress.update(session.say("{0} found", "{0} 条", walk.found));
+            // The index of a busy node is always a little behind, so only blocks before the question count.
+            if (answer.contains("indexed_to") &&
+                member_number(answer, "indexed_to") >= first_height) {
+                walk.cursor.clear();
+            } else if (answer.contains("indexed_to")) {
+                std::this_thread::sleep_for(kPagePause);
+            }
+        }
+    } while (!walk.cursor.empty() && walk.found < walk.wanted);
+    return {};
+}
+
+}  // namespace sanquan::inline support

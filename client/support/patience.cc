@@ -1,0 +1,29 @@
+#include "client/support/patience.h"
+
+#include "client/support/visible.h"
+#include "client/support/wait_notice.h"
+
+namespace sanquan::inline support {
+
+bool Patience::allows_retry(const Error& error, Clock::time_point now) {
+    const bool is_busy = error.code == Code::kRateLimited || error.code == Code::kPoolFull;
+    if (!is_busy && (progress_ == nullptr || error.code != Code::kTimeout)) {
+        return false;
+    }
+    if (progress_ != nullptr) {
+        progress_->update(visible(error.context));
+        // A node that is catching up says how far it is, so a new sentence means progress.
+        if (heard_.insert(error.context).second) {
+            advanced_ = now;
+            busy_answers_ = 0;
+        }
+    }
+    busy_answers_ = is_busy ? busy_answers_ + 1 : 0;
+    if (progress_ == nullptr && busy_answers_ * kRetryPause == std::chrono::seconds(3)) {
+        const std::string cause = visible(to_string(error));
+        WaitNotices::announce("waiting for a busy node: " + cause, "节点繁忙，正在等待：" + cause);
+    }
+    return is_busy ? busy_answers_ <= kBusyRetriesMax : now - advanced_ <= stalled_max_;
+}
+
+}  // namespace sanquan::inline support

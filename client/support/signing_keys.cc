@@ -1,0 +1,135 @@
+#include "client/support/signing_keys.h"
+
+#include <algorithm>
+#include <boost/json/array.hpp>
+#include <iterator>
+#include <map>
+#include <memory>
+
+#include "client/lib/ledger_client.h"
+#include "client/lib/transaction_builder.h"
+#include "client/support/answer.h"
+
+namespace sanquan::inline support {
+namespace {
+
+namespace json = boost::json;
+
+bool is_live(const json::object& entry, TimeMs now) {
+    const std::uint64_t until = member_number(entry, "valid_until_ms");
+    return member_number(entry, "revoked_ms") == 0 &&
+           member_number(entry, "valid_from_ms") <= now.value && (until == 0 || now.value < until);
+}
+
+SigningKeys live_keys(const SigningKeys& held, const json::object& register_entry, TimeMs now) {
+    const auto live = live_key_ids(register_entry, now);
+    SigningKeys signing;
+    std::copy_if(held.begin(), held.end(), std::back_inserter(signing),
+                 [&](const auto* key) { return live.contains(key->id().hex()); });
+    return signing;
+}
+
+Result<SigningKeys> ask(Session& session, const std::string& organisation) {
+    SANQUAN_TRY_ASSIGN(auto* ring, session.keys());
+    SANQUAN_TRY_ASSIGN(auto held, ring->keys_of(organisation));
+    // The ledger may know an organisation by the wallet's key when its first file is made.
+    SANQUAN_TRY_ASSIGN(const auto* of_wallet, ring->wallet_key_of(organisation));
+    SigningKeys all = held;
+    if (of_wallet != nullptr && of_wallet->id() != held.front()->id()) {
+        all.push_back(of_wallet);
+    }
+    if (all.size() == 1) {
+        return held;
+    }
+    const auto entry = register_entry_of(session, organisation);
+    if (entry) {
+        const SigningKeys live = live_keys(all, *entry, session.ledger_time());
+        return live.empty() ? held : live;
+    }
+    if (entry.error().code != Code::kNotFound) {
+        session.warn(session.say(
+            "no node could report which keys are registered, so all {0} key files sign: {1}",
+            "无节点可查询已登记密钥，故使用 {0} 的全部密钥文件签名：{1}", organisation,
+            held.size()));
+    }
+    return held;
+}
+
+}  // namespace
+
+std::set<std::string> live_key_ids(const json::object& register_entry, TimeMs now) {
+    std::set<std::string> live;
+    const auto* list = register_entry.if_contains("keys");
+    if (list != nullptr && list->is_array()) {
+        for (const auto& entry : list->get_array()) {
+            if (entry.is_object() && is_live(entry.get_object(), now)) {
+                live.insert(member_text(entry.get_object(), "key_id"));
+            }
+        }
+    }
+    return live;
+}
+
+Result<json::object> register_entry_of(Session& session, const std::string& organisation) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, session.profile());
+    SANQUAN_TRY_ASSIGN(const auto all, session.all_nodes());
+    // Audit nodes last: while a ledger is halted and its validators are stopped, they alone answer.
+    std::vector<client::NodeAddress> nodes;
+    for (const bool audit : {false, true}) {
+        std::copy_if(all.begin(), all.end(), std::back_inserter(nodes),
+                     [&](const auto& node) { return node.audit == audit; });
+    }
+    client::LedgerClient ledger(profile->chain, std::move(nodes));
+    return ledger.get("/v1/organisations/" + client::percent_encode(organisation));
+}
+
+Result<std::string> region_of(Session& session, const std::string& organisation) {
+    SANQUAN_TRY_ASSIGN(const auto entry, register_entry_of(session, organisation));
+    const auto* record = entry.if_contains("organisation");
+    if (record == nullptr || !record->is_object()) {
+        return fail(Code::kBadAnswer, "the register's entry has no member organisation");
+    }
+    return member_text(record->get_object(), "region");
+}
+
+SigningKeys registered_keys(const SigningKeys& held, const json::object& register_entry,
+                            TimeMs now) {
+    const SigningKeys live = live_keys(held, register_entry, now);
+    return live.empty() ? held : live;
+}
+
+SigningKeysOf signing_keys(Session& session) {
+    const auto known = std::make_shared<std::map<std::string, SigningKeys>>();
+    return [&session, known](const std::string& organisation) -> Result<SigningKeys> {
+        const auto found = known->find(organisation);
+        if (found != known->end()) {
+            return found->second;
+        }
+        SANQUAN_TRY_ASSIGN(auto keys, ask(session, organisation));
+        return known->emplace(organisation, std::move(keys)).first->second;
+    };
+}
+
+SigningKeysOf keys_here(Session& session) {
+    return [&session,
+            known = signing_keys(session)](const std::string& organisation) -> Result<SigningKeys> {
+        SANQUAN_TRY_ASSIGN(auto* ring, session.keys());
+        SANQUAN_TRY_ASSIGN(const auto files, ring->organisations());
+        if (std::find(files.begin(), files.end(), organisation) != files.end()) {
+            return known(organisation);
+        }
+        auto derived = ring->keys_of(organisation);
+        if (!derived && derived.error().code == Code::kNoSigningKey) {
+            return SigningKeys();
+        }
+        SANQUAN_TRY(derived);
+        // A wallet has a key for everybody; the register says whose keys follow from it. Where it lists none, nobody
+        // else has them either, and the ledger says what is missing.
+        const auto entry = register_entry_of(session, organisation);
+        const auto now = session.ledger_time();
+        return entry && !live_key_ids(*entry, now).empty() ? live_keys(*derived, *entry, now)
+                                                           : *derived;
+    };
+}
+
+}  // namespace sanquan::inline support
