@@ -1,0 +1,52 @@
+"""The purchase stories. Every program that buys must end each step with the same answer and the same ledger."""
+
+from line import Fault
+from steps import Buy, DeleteFile, LicenceEnds, Line, OrderIsLate, OrderPlaced, Story
+
+PAID = Buy("OK", "SETTLED", has_file=True)
+# A node takes a signed request from a clock that is up to a minute off.
+SKEW_SECONDS = 50
+
+
+def bought_anew(earlier):
+    """The second run shows that the wish to pay again is granted once."""
+    return [Buy("OK", f"{earlier} SETTLED", has_file=True, anew=True)] * 2
+
+
+STORIES = [
+    Story("plain", [PAID]),
+    Story("again", [PAID, PAID, DeleteFile(), PAID]),
+
+    Story("ordered_elsewhere", [OrderPlaced(), PAID]),
+    Story("inspected_elsewhere", [Buy("OK", "DELIVERED", has_file=True, by_command=("--inspect",)), DeleteFile(), PAID]),
+    Story("finished_elsewhere", [
+        Line(Fault.DIES), Buy("SELLER_UNREACHABLE", "DELIVERED"),
+        Line(Fault.NONE), Buy("OK", "SETTLED", has_file=True, by_command=())]),
+
+    Story("line_cut", [Line(Fault.CUT), Buy("OK", "SETTLED", has_file=True, resumes=True)]),
+    Story("interrupted", [Line(Fault.DIES), Buy("SELLER_UNREACHABLE", "DELIVERED"), Line(Fault.NONE), PAID]),
+    Story("seller_down", [Line(Fault.DOWN), Buy("SELLER_UNREACHABLE")]),
+    Story("wrong_bytes", [Line(Fault.ALTERS), Buy("WRONG_CONTENT", "DELIVERED")]),
+
+    Story("above_the_limit", [
+        Buy("PRICE_ABOVE_LIMIT", max_price="499.99:CNY"), Buy("OK", "SETTLED", has_file=True, max_price="500.00:CNY")]),
+    Story("too_little_money", [Buy("INSUFFICIENT_FUNDS")], price="2,000,000.00:CNY"),
+
+    Story("late_and_anew", [OrderIsLate(), *[Buy("ORDER_REFUNDED", "REFUNDED")] * 2, *bought_anew("REFUNDED")]),
+    Story("late_with_a_slow_clock", [OrderIsLate(), Buy("ORDER_REFUNDED", "REFUNDED", clock_seconds=-SKEW_SECONDS)]),
+    Story("in_time_with_a_fast_clock", [
+        OrderPlaced(due_seconds=SKEW_SECONDS - 1), Buy("OK", "SETTLED", has_file=True, clock_seconds=SKEW_SECONDS)]),
+    Story("expired_and_anew", [
+        PAID, LicenceEnds(), DeleteFile(), Buy("GRANT_EXPIRED", "SETTLED"),
+        Buy("OK", "SETTLED SETTLED", has_file=True, anew=True)], term="1s"),
+
+    Story("relisted", [
+        OrderPlaced(), Buy("OK", "SETTLED", has_file=True, listing=1), DeleteFile(), Buy("ALREADY_BOUGHT", "SETTLED", listing=1)],
+        listings=2),
+
+    Story("sealed", [
+        Line(Fault.DOWN), Buy("SELLER_UNREACHABLE", "FUNDED", by_command=("--sealed", "--order-anyway")), Line(Fault.NONE),
+        Buy("ORDER_SEALED", "FUNDED", names=("sanquan buy",), unless="cli"),
+        Buy("OK", "SETTLED", has_file=True, by_command=())], is_sealed=True),
+    Story("calls", [Buy("ACCESS_CALLS_ONLY", names=("sanquan call", "client.api"))], sells_calls=True),
+]
