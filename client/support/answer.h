@@ -1,6 +1,9 @@
 // Reads the JSON answers of nodes and sellers. A missing or mistyped member counts as empty. Any thread.
+//
+// A name may be a path through objects, such as "order.price.amount".
 #pragma once
 
+#include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
 #include <cstdint>
 #include <optional>
@@ -9,6 +12,11 @@
 #include <vector>
 
 #include "ledger/base/error.h"
+#include "ledger/base/result.h"
+
+namespace google::protobuf {
+class Message;
+}  // namespace google::protobuf
 
 namespace sanquan::inline support {
 
@@ -22,6 +30,17 @@ std::vector<boost::json::object> member_objects(const boost::json::object& objec
                                                 std::string_view name);
 
 bool member_is_true(const boost::json::object& object, std::string_view name);
+
+// A member that is a list, or the texts in it; empty without it.
+const boost::json::array& member_list(const boost::json::object& object, std::string_view name);
+std::vector<std::string> member_texts(const boost::json::object& object, std::string_view name);
+
+// The height of the state that a node's answer was read from.
+std::uint64_t stamp_height(const boost::json::object& answer);
+
+// Fills `record` from the members that its type knows, and skips what a view or a later release has added.
+// SECURITY: read what the user signs or agrees to with from_json, which refuses a field that this program cannot show.
+Status read_record(const boost::json::object& object, google::protobuf::Message& record);
 
 // The code with this name or number.
 std::optional<Code> find_code(std::string_view name_or_number);

@@ -1,9 +1,27 @@
 #include "client/support/patience.h"
 
+#include <algorithm>
+#include <thread>
+
 #include "client/support/visible.h"
 #include "client/support/wait_notice.h"
 
 namespace sanquan::inline support {
+
+bool Poll::again() const {
+    const Clock::duration elapsed = waited();
+    if (elapsed >= patience_) {
+        return false;
+    }
+    std::this_thread::sleep_for(pause_after(elapsed));
+    return true;
+}
+
+Poll::Clock::duration Poll::pause_after(Clock::duration elapsed) const {
+    constexpr int kWaitedPerPause = 10;
+    return std::min(std::max(pause_, std::min(elapsed / kWaitedPerPause, pause_max_)),
+                    patience_ - elapsed);
+}
 
 bool Patience::allows_retry(const Error& error, Clock::time_point now) {
     const bool is_busy = error.code == Code::kRateLimited || error.code == Code::kPoolFull;

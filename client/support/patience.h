@@ -1,4 +1,4 @@
-// Repeats a request while the node is busy or catching up. It sleeps in the caller's thread.
+// Waits for something by asking again, and repeats a request while the node is busy. It sleeps in the caller's thread.
 #pragma once
 
 #include <chrono>
@@ -7,12 +7,42 @@
 #include <thread>
 
 #include "client/support/progress.h"
+#include "ledger/base/error.h"
 
 namespace sanquan::inline support {
 
 constexpr auto kRetryPause = std::chrono::milliseconds(100);
 // The pauses add up to a minute, however long each request takes.
 constexpr int kBusyRetriesMax = 600;
+
+// Paces a loop that asks until it gets what it waits for:
+//
+//     for (const Poll poll(patience); !is_ready();) {
+//         if (!poll.again()) { return fail(Code::kTimeout); }
+//     }
+class Poll {
+  public:
+    using Clock = std::chrono::steady_clock;
+    static constexpr Clock::duration kForever = Clock::duration::max();
+
+    // With `pause_max`, the pause grows to a tenth of the time already waited, so that a long wait costs the node little.
+    explicit Poll(Clock::duration patience = kForever, Clock::duration pause = kRetryPause,
+                  Clock::duration pause_max = {})
+        : patience_(patience), pause_(pause), pause_max_(pause_max) {}
+
+    // Sleeps until the next attempt. Returns false at once if the patience has run out.
+    bool again() const;
+
+    [[nodiscard]] Clock::duration waited() const { return Clock::now() - began_; }
+    // It never reaches beyond the patience, so that the last attempt comes on time.
+    [[nodiscard]] Clock::duration pause_after(Clock::duration elapsed) const;
+
+  private:
+    Clock::time_point began_ = Clock::now();
+    Clock::duration patience_;
+    Clock::duration pause_;
+    Clock::duration pause_max_;
+};
 
 // Decides whether one failed request is worth repeating.
 class Patience {
@@ -40,12 +70,11 @@ class Patience {
 // The first answer of `ask` that succeeds, or the failure at which `patience` ends.
 template <typename Ask>
 auto ask_patiently(const Ask& ask, Patience patience = {}) {
-    while (true) {
+    for (const Poll poll;; poll.again()) {
         auto answer = ask();
         if (answer || !patience.allows_retry(answer.error(), Patience::Clock::now())) {
             return answer;
         }
-        std::this_thread::sleep_for(kRetryPause);
     }
 }
 

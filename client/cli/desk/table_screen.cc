@@ -248,12 +248,6 @@ class TableScreen {
 
 }  // namespace
 
-const json::array& member_list(const json::object& object, std::string_view name) {
-    static const json::array none;
-    const auto* value = object.if_contains(name);
-    return value != nullptr && value->is_array() ? value->get_array() : none;
-}
-
 std::string tables_screen(const Context& context, const json::object& answer,
                           const ScreenLayout& layout) {
     context.directory().learn(answer);

@@ -23,7 +23,4 @@ std::string tables_screen(const Context& context, const boost::json::object& ans
 // One line that names the blocks and the time zone of an answer.
 std::string period_line(const Context& context, const boost::json::object& answer);
 
-// The member of an answer that is a list; empty without it.
-const boost::json::array& member_list(const boost::json::object& object, std::string_view name);
-
 }  // namespace sanquan::cli
