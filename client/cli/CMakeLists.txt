@@ -37,7 +37,7 @@ sanquan_library(
   EXCEPT shell/subcommand.cc
   SOURCES all_commands.cc ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc
           ${CMAKE_CURRENT_BINARY_DIR}/embedded_migrations.cc
-  DEPENDS sanquan_support sanquan_sealing sanquan_fact_money sanquan_formats sanquan_subcommand fmt::fmt
+  DEPENDS sanquan_support sanquan_sealing sanquan_trade sanquan_fact_money sanquan_formats sanquan_subcommand fmt::fmt
   PRIVATE_DEPENDS sanquan_console_files sanquan_https_server sanquan_paid_calls CLI11::CLI11 CURL::libcurl OpenSSL::Crypto PkgConfig::LIBPQ Threads::Threads
   HEADERS commands)
 sanquan_program(sanquan SOURCES main.cc DEPENDS sanquan_cli)

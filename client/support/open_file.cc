@@ -1,17 +1,21 @@
 #include "client/support/open_file.h"
 
 #include <fcntl.h>
+#include <sys/file.h>
 #include <unistd.h>
 
 #include <cerrno>
 #include <system_error>
+#include <tuple>
+
+#include "client/support/wait_notice.h"
 
 namespace sanquan::inline support {
 
 std::string last_system_error() { return std::generic_category().message(errno); }
 
-Result<OpenFile> OpenFile::open(const std::filesystem::path& file, int flags) {
-    const int descriptor = ::open(file.c_str(), flags | O_CLOEXEC, 0600);
+Result<OpenFile> OpenFile::open(const std::filesystem::path& file, int flags, unsigned mode) {
+    const int descriptor = ::open(file.c_str(), flags | O_CLOEXEC, mode);
     if (descriptor < 0) {
         const Code code = errno == ENOENT ? Code::kNotFound : Code::kIo;
         return fail(code, "cannot open the file: " + last_system_error());
@@ -55,6 +59,39 @@ Status OpenFile::sync() const {
     return ::fsync(descriptor_) == 0
                ? Status()
                : fail(Code::kIo, "cannot sync the file: " + last_system_error());
+}
+
+Status OpenFile::lock(bool wait) const {
+    while (::flock(descriptor_, wait ? LOCK_EX : LOCK_EX | LOCK_NB) != 0) {
+        if (errno != EINTR) {
+            const Code code = errno == EWOULDBLOCK ? Code::kAddressInUse : Code::kIo;
+            return fail(code, last_system_error());
+        }
+    }
+    return {};
+}
+
+void OpenFile::unlock() const { ::flock(descriptor_, LOCK_UN); }
+
+Result<OpenFile> lock_file(const std::filesystem::path& file, bool wait) {
+    auto lock = OpenFile::open(file, O_RDWR | O_CREAT);
+    if (!lock) {
+        return fail(Code::kIo, file.string() + ": " + lock.error().context);
+    }
+    const Wait waiting("waiting for another command to unlock " + file.string(),
+                       "正在等待另一条命令解锁 " + file.string());
+    if (const Status locked = lock->lock(wait); !locked) {
+        return fail(locked.error().code,
+                    "cannot lock " + file.string() + ": " + locked.error().context);
+    }
+    return lock;
+}
+
+void sync_folder_of(const std::filesystem::path& file) {
+    if (const auto folder = OpenFile::open(file.has_parent_path() ? file.parent_path() : ".",
+                                           O_RDONLY | O_DIRECTORY)) {
+        std::ignore = folder->sync();
+    }
 }
 
 Status make_private_folder(const std::filesystem::path& folder) {

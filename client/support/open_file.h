@@ -14,8 +14,9 @@ namespace sanquan::inline support {
 
 class OpenFile {
   public:
-    // `flags` are those of open(2); a new file is for its owner alone. kNotFound, kIo. The message does not name the file.
-    static Result<OpenFile> open(const std::filesystem::path& file, int flags);
+    // `flags` and `mode` are those of open(2). kNotFound, kIo. The message does not name the file.
+    static Result<OpenFile> open(const std::filesystem::path& file, int flags,
+                                 unsigned mode = 0600);
 
     OpenFile(OpenFile&& other) noexcept : descriptor_(std::exchange(other.descriptor_, -1)) {}
     OpenFile& operator=(OpenFile&&) = delete;
@@ -30,6 +31,11 @@ class OpenFile {
     Status write_at(std::uint64_t offset, ByteView bytes) const;
     Status sync() const;
 
+    // Keeps out everybody who has opened the file separately, until unlock(), the end of this object or that of the process.
+    // kIo; without `wait`, kAddressInUse if somebody else has the lock.
+    Status lock(bool wait) const;
+    void unlock() const;
+
   private:
     explicit OpenFile(int descriptor) : descriptor_(descriptor) {}
 
@@ -39,7 +45,10 @@ class OpenFile {
 // Creates the folder and its parents. The folder itself is for its owner alone. kIo.
 Status make_private_folder(const std::filesystem::path& folder);
 
-// Holds the lock of that name until the result is destroyed, or the process ends. Without `wait`: kAddressInUse.
+// Makes the file's name outlast a power cut.
+void sync_folder_of(const std::filesystem::path& file);
+
+// Creates the file if it is missing, and locks it. A long wait is announced.
 Result<OpenFile> lock_file(const std::filesystem::path& file, bool wait);
 
 // The text of `errno`.

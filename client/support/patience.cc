@@ -13,7 +13,7 @@ bool Poll::again() const {
     if (elapsed >= patience_) {
         return false;
     }
-    std::this_thread::sleep_for(pause_after(elapsed));
+    time_->sleep(pause_after(elapsed));
     return true;
 }
 

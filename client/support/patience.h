@@ -7,6 +7,7 @@
 #include <thread>
 
 #include "client/support/progress.h"
+#include "client/support/time_source.h"
 #include "ledger/base/error.h"
 
 namespace sanquan::inline support {
@@ -28,17 +29,21 @@ class Poll {
     // With `pause_max`, the pause grows to a tenth of the time already waited, so that a long wait costs the node little.
     explicit Poll(Clock::duration patience = kForever, Clock::duration pause = kRetryPause,
                   Clock::duration pause_max = {})
-        : patience_(patience), pause_(pause), pause_max_(pause_max) {}
+        : Poll(machine_time(), patience, pause, pause_max) {}
+    explicit Poll(TimeSource& time, Clock::duration patience = kForever,
+                  Clock::duration pause = kRetryPause, Clock::duration pause_max = {})
+        : time_(&time), patience_(patience), pause_(pause), pause_max_(pause_max) {}
 
     // Sleeps until the next attempt. Returns false at once if the patience has run out.
     bool again() const;
 
-    [[nodiscard]] Clock::duration waited() const { return Clock::now() - began_; }
+    [[nodiscard]] Clock::duration waited() const { return time_->steady() - began_; }
     // It never reaches beyond the patience, so that the last attempt comes on time.
     [[nodiscard]] Clock::duration pause_after(Clock::duration elapsed) const;
 
   private:
-    Clock::time_point began_ = Clock::now();
+    TimeSource* time_;
+    Clock::time_point began_ = time_->steady();
     Clock::duration patience_;
     Clock::duration pause_;
     Clock::duration pause_max_;

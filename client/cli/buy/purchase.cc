@@ -23,6 +23,7 @@
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "client/support/write_file.h"
+#include "client/trade/voucher.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::cli::buy {
@@ -311,8 +312,8 @@ class Purchase {
     Result<std::string> save_voucher() {
         SANQUAN_TRY(check_voucher_path());
         SANQUAN_TRY_ASSIGN(
-            const ProvenTrade proven,
-            fetch_trade_voucher(buyer_.ledger(), buyer_.chain_id(), order_.record.id()));
+            const trade::ProvenTrade proven,
+            trade::fetch_trade_voucher(buyer_.ledger(), buyer_.chain_id(), order_.record.id()));
         choose_voucher_name();
         SANQUAN_TRY(replace_file(voucher_, proven.file));
         return context_.say(

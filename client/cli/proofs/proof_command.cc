@@ -13,6 +13,7 @@
 #include "client/lib/ledger_client.h"
 #include "client/support/reader.h"
 #include "client/support/write_file.h"
+#include "client/trade/voucher.h"
 #include "ledger/codec/block.pb.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/proof/trust.h"
@@ -120,9 +121,10 @@ Status prove_trade(Context& context, const ProveFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
     const ChainId& chain = profile->chain.id;
-    SANQUAN_TRY_ASSIGN(const ProvenTrade proven,
-                       flags.first.empty() ? fetch_referenced_trade(ledger, chain, flags.reference)
-                                           : fetch_trade_voucher(ledger, chain, flags.first));
+    SANQUAN_TRY_ASSIGN(const trade::ProvenTrade proven,
+                       flags.first.empty()
+                           ? trade::fetch_referenced_trade(ledger, chain, flags.reference)
+                           : trade::fetch_trade_voucher(ledger, chain, flags.first));
     const Bytes file =
         flags.html ? make_cover_sheet(context, proven.trade, proven.file) : proven.file;
     SANQUAN_TRY(replace_file(flags.out, file));

@@ -2,38 +2,13 @@
 
 #include <algorithm>
 #include <boost/json/array.hpp>
-#include <thread>
 
 #include "client/support/money_text.h"
 #include "client/support/visible.h"
-#include "client/support/wait_notice.h"
 #include "ledger/display/time_text.h"
 
 namespace sanquan::cli {
 namespace {
-
-// The sealing block usually follows within milliseconds.
-constexpr auto kFirstSealPause = std::chrono::milliseconds(10);
-constexpr auto kLongestSealPause = std::chrono::milliseconds(500);
-constexpr auto kSealPatience = std::chrono::seconds(30);
-
-Result<ProvenTrade> fetch_sealed_trade(client::LedgerClient& ledger, const ChainId& chain,
-                                       const std::string& query) {
-    const Wait wait("waiting for the next block, which seals the trade",
-                    "正在等待下一区块最终确认该交易");
-    const auto deadline = std::chrono::steady_clock::now() + kSealPatience;
-    for (auto pause = kFirstSealPause;; pause = std::min(pause * 3 / 2, kLongestSealPause)) {
-        auto file = ledger.get_file("/v1/proofs/trade?" + query);
-        if (file) {
-            SANQUAN_TRY_ASSIGN(VerifiedTrade trade, verify_trade_voucher(chain, *file));
-            return ProvenTrade{*std::move(file), std::move(trade)};
-        }
-        if (file.error().code != Code::kNotSealed || std::chrono::steady_clock::now() > deadline) {
-            return tl::unexpected(file.error());
-        }
-        std::this_thread::sleep_for(pause);
-    }
-}
 
 std::string proven_text(const Context& context, const wire::Text& text) {
     return visible((context.chinese && !text.zh().empty()) || text.en().empty() ? text.zh()
@@ -91,25 +66,6 @@ boost::json::object proven_party_json(const NamedParty& party) {
 }
 
 }  // namespace
-
-Result<ProvenTrade> fetch_trade_voucher(client::LedgerClient& ledger, const ChainId& chain,
-                                        const std::string& id) {
-    SANQUAN_TRY_ASSIGN(ProvenTrade proven,
-                       fetch_sealed_trade(ledger, chain, "id=" + client::percent_encode(id)));
-    // An order's record does not say which row or transaction settled it.
-    const bool is_comparable = id.starts_with("O-") || (id.find('.') != std::string::npos &&
-                                                        proven.trade.type != TradeType::kLicence);
-    if (is_comparable && proven.trade.id != id) {
-        return fail(Code::kProofInvalid,
-                    "the node's voucher does not match the request: it shows " + proven.trade.id);
-    }
-    return proven;
-}
-
-Result<ProvenTrade> fetch_referenced_trade(client::LedgerClient& ledger, const ChainId& chain,
-                                           const std::string& reference) {
-    return fetch_sealed_trade(ledger, chain, "reference=" + client::percent_encode(reference));
-}
 
 std::string trade_sentence(const Context& context, const VerifiedTrade& trade) {
     return context.say(

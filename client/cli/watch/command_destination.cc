@@ -6,10 +6,11 @@
 #include <array>
 #include <boost/json/serialize.hpp>
 #include <cerrno>
+#include <cstdio>
 #include <cstring>
+#include <memory>
 
 #include "client/cli/watch/destination.h"
-#include "client/cli/watch/watch_state.h"
 
 namespace sanquan::cli {
 namespace {
@@ -20,7 +21,7 @@ constexpr int kExitOfTimeout = 124;
 Status run_with_event(const std::string& command, std::chrono::seconds timeout,
                       const boost::json::object& event) {
     // Unlike a pipe, a file cannot block when the command ignores its input.
-    const OpenStream input(std::tmpfile(), &std::fclose);
+    const std::unique_ptr<std::FILE, int (*)(std::FILE*)> input(std::tmpfile(), &std::fclose);
     const std::string line = boost::json::serialize(event) + '\n';
     if (!input || std::fputs(line.c_str(), input.get()) < 0 || std::fflush(input.get()) != 0 ||
         ::lseek(::fileno(input.get()), 0, SEEK_SET) != 0) {

@@ -1,7 +1,5 @@
 #include "client/cli/watch/watch_state.h"
 
-#include <sys/file.h>
-
 #include <algorithm>
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
@@ -14,13 +12,13 @@
 
 namespace sanquan::cli {
 
-Result<OpenStream> lock_watch_state(const std::filesystem::path& file) {
+Result<OpenFile> lock_watch_state(const std::filesystem::path& file) {
     const std::string name = file.string() + ".lock";
-    OpenStream lock(std::fopen(name.c_str(), "ae"), &std::fclose);
-    if (!lock) {
+    auto lock = lock_file(name, /*wait=*/false);
+    if (!lock && lock.error().code == Code::kIo) {
         return fail(Code::kIo, "cannot create " + name + "; choose another --state");
     }
-    if (::flock(::fileno(lock.get()), LOCK_EX | LOCK_NB) != 0) {
+    if (!lock) {
         return fail(Code::kDirectoryLocked, "another watcher uses " + file.string() +
                                                 "; stop it, or choose another --state");
     }

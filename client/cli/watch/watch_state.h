@@ -4,13 +4,12 @@
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
 #include <cstdint>
-#include <cstdio>
 #include <filesystem>
-#include <memory>
 #include <string>
 #include <vector>
 
 #include "client/lib/ledger_position.h"
+#include "client/support/open_file.h"
 #include "ledger/base/result.h"
 
 namespace sanquan::cli {
@@ -39,10 +38,8 @@ struct WatchState {
     bool operator==(const WatchState&) const = default;
 };
 
-using OpenStream = std::unique_ptr<std::FILE, int (*)(std::FILE*)>;
-
 // Keeps other watchers away from `file` while the result lives; kDirectoryLocked, kIo.
-Result<OpenStream> lock_watch_state(const std::filesystem::path& file);
+Result<OpenFile> lock_watch_state(const std::filesystem::path& file);
 // A missing file is an empty state; kBadConfig when it is damaged or belongs to another reader, kIo.
 Result<WatchState> load_watch_state(const std::filesystem::path& file, const std::string& reader);
 // Only the owner can read the file, since events hold prices; kIo.
