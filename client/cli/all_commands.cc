@@ -5,7 +5,7 @@
 #include "client/cli/network/renew_command.h"
 #include "client/cli/queries/proposal_text.h"
 #include "client/cli/sell/sell_command.h"
-#include "client/cli/serve/serve_command.h"
+#include "client/cli/serve/commands.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/program.h"
 

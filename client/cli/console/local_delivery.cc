@@ -8,10 +8,11 @@
 #include <vector>
 
 #include "client/cli/console/uploads.h"
-#include "client/cli/serve/samples.h"
-#include "client/cli/serve/served_files.h"
-#include "client/cli/serve/service_keys.h"
+#include "client/cli/serve/service_changes.h"
 #include "client/lib/host_port.h"
+#include "client/seller/samples.h"
+#include "client/seller/served_files.h"
+#include "client/seller/service_keys.h"
 #include "client/support/free_ports.h"
 #include "client/support/open_file.h"
 #include "client/support/visible.h"
@@ -42,7 +43,7 @@ bool is_from_own_browser(const BrowserRequest& request, const BrowserConnection&
 }  // namespace
 
 void LocalDelivery::resume() {
-    const auto any = service_folder(context_, "SELLER");
+    const auto any = seller::service_folder(context_, "SELLER");
     std::error_code failed;
     for (std::filesystem::directory_iterator entry(any.value_or("").parent_path(), failed);
          !failed && entry != std::filesystem::directory_iterator(); entry.increment(failed)) {
@@ -78,7 +79,7 @@ void LocalDelivery::answer(const BrowserRequest& request, BrowserConnection& bro
 Result<boost::json::object> LocalDelivery::perform(const BrowserRequest& request) {
     const auto words = delivery_words(request);
     const auto is = [&](const char* verb, std::size_t count) {
-        return words.size() == count && is_plain_code(words[0]) && words[1] == verb;
+        return words.size() == count && seller::is_plain_code(words[0]) && words[1] == verb;
     };
     if (is("start", 2)) {
         SANQUAN_TRY_ASSIGN(const bool is_here, start(words[0]));
@@ -90,10 +91,10 @@ Result<boost::json::object> LocalDelivery::perform(const BrowserRequest& request
     if (!is("samples", 3) && !is("files", 6)) {
         return fail(Code::kBadRequest, "a seller has start, keys, files and samples");
     }
-    SANQUAN_TRY_ASSIGN(const auto folder, service_folder(context_, words[0]));
+    SANQUAN_TRY_ASSIGN(const auto folder, seller::service_folder(context_, words[0]));
     SANQUAN_TRY_ASSIGN(const Chain chain, context_.chain());
     if (words[1] == "samples") {
-        SANQUAN_TRY(save_sample(folder, chain.content_hash(), words[2], request.body));
+        SANQUAN_TRY(seller::save_sample(folder, chain.content_hash(), words[2], request.body));
         return boost::json::object();
     }
     const auto size = parse_whole<std::uint64_t>(words[4]);
@@ -113,12 +114,12 @@ Result<boost::json::object> LocalDelivery::make_keys(const std::string& seller,
         return fail(Code::kBadRequest, "name the algorithm of the seller's own key");
     }
     const std::scoped_lock lock(mutex_);
-    SANQUAN_TRY_ASSIGN(const auto service, load_published_service(context_, seller));
+    SANQUAN_TRY_ASSIGN(const auto service, seller::load_published_service(context_, seller));
     // A trial on the seller's laptop must not take over from its real server.
     if (!service.address.empty()) {
         return fail(Code::kServiceElsewhere, service.address);
     }
-    SANQUAN_TRY_ASSIGN(const auto folder, service_folder(context_, service.seller));
+    SANQUAN_TRY_ASSIGN(const auto folder, seller::service_folder(context_, service.seller));
     SANQUAN_TRY_ASSIGN(const auto ports, free_ports("127.0.0.1", 1));
     SANQUAN_TRY_ASSIGN(const auto made, make_service_keys(context_, folder, service.seller,
                                                           static_cast<KeyAlgorithm>(named)));
@@ -131,10 +132,10 @@ Result<boost::json::object> LocalDelivery::make_keys(const std::string& seller,
 
 Result<bool> LocalDelivery::start(const std::string& seller) {
     const std::scoped_lock lock(mutex_);
-    SANQUAN_TRY_ASSIGN(const auto service, load_published_service(context_, seller));
-    SANQUAN_TRY_ASSIGN(const auto folder, service_folder(context_, service.seller));
+    SANQUAN_TRY_ASSIGN(const auto service, seller::load_published_service(context_, seller));
+    SANQUAN_TRY_ASSIGN(const auto folder, seller::service_folder(context_, service.seller));
     // SECURITY: without published keys, `serve` would sign their publication with any key that the profile holds.
-    if (!has_service_keys(folder, service)) {
+    if (!seller::has_service_keys(folder, service)) {
         return false;
     }
     // A service that was set up in a terminal may need options, such as --listen, so its operator starts it.

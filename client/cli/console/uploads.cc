@@ -5,8 +5,8 @@
 
 #include <fstream>
 
-#include "client/cli/serve/fingerprints.h"
-#include "client/cli/serve/samples.h"
+#include "client/seller/fingerprints.h"
+#include "client/seller/samples.h"
 #include "client/support/open_file.h"
 #include "ledger/base/ids.h"
 
@@ -30,9 +30,10 @@ Status append_upload(const std::filesystem::path& part, const UploadPiece& piece
 
 Status check_upload(const std::filesystem::path& folder, HashAlgorithm algorithm,
                     const std::filesystem::path& part, const std::string& content) {
-    SANQUAN_TRY_ASSIGN(const auto source, open_local_source(part));
-    SANQUAN_TRY_ASSIGN(const auto found, load_fingerprint(folder, algorithm, *source, {},
-                                                          [](std::uint64_t) { return true; }));
+    SANQUAN_TRY_ASSIGN(const auto source, seller::open_local_source(part));
+    SANQUAN_TRY_ASSIGN(const auto found,
+                       seller::load_fingerprint(folder, algorithm, *source, {},
+                                                [](std::uint64_t) { return true; }));
     if (found != content) {
         return fail(Code::kWrongContent, "the file changed while it was read");
     }
@@ -44,7 +45,7 @@ Status check_upload(const std::filesystem::path& folder, HashAlgorithm algorithm
 
 Status save_upload_piece(const std::filesystem::path& folder, HashAlgorithm algorithm,
                          const UploadPiece& piece) {
-    if (!is_plain_code(piece.asset) ||
+    if (!seller::is_plain_code(piece.asset) ||
         from_hex(piece.content).value_or(Bytes()).size() != kDigestBytes || piece.bytes.empty() ||
         piece.offset > piece.size || piece.bytes.size() > piece.size - piece.offset) {
         return fail(Code::kBadRequest, "give an asset, its content, and a piece within its size");
@@ -65,7 +66,7 @@ Status save_upload_piece(const std::filesystem::path& folder, HashAlgorithm algo
     }
     std::filesystem::rename(part, uploads / piece.content, error);
     return error ? fail(Code::kIo, error.message())
-                 : add_served_files(folder, {{piece.asset, uploads / piece.content}});
+                 : seller::add_served_files(folder, {{piece.asset, uploads / piece.content}});
 }
 
 }  // namespace sanquan::cli

@@ -5,9 +5,9 @@
 #include <numeric>
 
 #include "client/cli/queries/call_price.h"
-#include "client/cli/serve/served_apis.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/take_text.h"
+#include "client/seller/served_apis.h"
 #include "client/support/directory.h"
 #include "client/support/money_text.h"
 #include "client/support/visible.h"
@@ -115,16 +115,18 @@ Status check_api_prices(const Context& context, const Sale& sale) {
 }
 
 // The served API's text, with this run's choices in it.
-Result<ApiText> planned_api(const Context& context, const SellingParty& party, const Sale& sale) {
-    const bool is_listed = has_served_api(party.folder, sale.file.asset);
-    SANQUAN_TRY_ASSIGN(ApiText text,
-                       is_listed ? load_api_text(party.folder, sale.file.asset) : ApiText());
+Result<seller::ApiText> planned_api(const Context& context, const SellingParty& party,
+                                    const Sale& sale) {
+    const bool is_listed = seller::has_served_api(party.folder, sale.file.asset);
+    SANQUAN_TRY_ASSIGN(
+        seller::ApiText text,
+        is_listed ? seller::load_api_text(party.folder, sale.file.asset) : seller::ApiText());
     const auto applies = [&](const char* option) {
         return is_listed ? sale.stated.contains(option) : sale.choices.contains(option);
     };
-    for (const auto& [option, member] : {std::pair{"url", &ApiText::url},
-                                         {"header-file", &ApiText::header_file},
-                                         {"ca-file", &ApiText::ca_file}}) {
+    for (const auto& [option, member] : {std::pair{"url", &seller::ApiText::url},
+                                         {"header-file", &seller::ApiText::header_file},
+                                         {"ca-file", &seller::ApiText::ca_file}}) {
         if (applies(option)) {
             text.*member = sale.choice(option);
         }
@@ -140,7 +142,7 @@ Result<ApiText> planned_api(const Context& context, const SellingParty& party, c
                     context.say("a new API needs --url and --route; see `sanquan sell --help`",
                                 "首次出售接口须指定 --url 与 --route；见 `sanquan sell --help`"));
     }
-    SANQUAN_TRY(open_api(party.folder, text));
+    SANQUAN_TRY(seller::open_api(party.folder, text));
     return text;
 }
 
@@ -203,9 +205,10 @@ Status read_api_terms(Context& context, const SellingParty& party, Sale& sale) {
 }
 
 Status save_api(const SellingParty& party, const Sale& sale) {
-    const auto present = load_api_text(party.folder, sale.file.asset);
-    return present && *present == sale.api ? Status()
-                                           : save_api_text(party.folder, sale.file.asset, sale.api);
+    const auto present = seller::load_api_text(party.folder, sale.file.asset);
+    return present && *present == sale.api
+               ? Status()
+               : seller::save_api_text(party.folder, sale.file.asset, sale.api);
 }
 
 std::vector<std::pair<std::string, std::string>> api_preview(const Context& context,

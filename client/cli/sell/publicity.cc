@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "client/cli/sell/moves.h"
-#include "client/cli/serve/samples.h"
 #include "client/cli/shell/command.h"
+#include "client/seller/samples.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/pages.h"
@@ -66,7 +66,7 @@ Status read_sample(const Context& context, Sale& sale) {
     if (!sale.choices.contains("sample")) {
         return {};
     }
-    sale.sample = read_whole_file(sale.choice("sample"), kSampleBytesMax).value_or(Bytes());
+    sale.sample = read_whole_file(sale.choice("sample"), seller::kSampleBytesMax).value_or(Bytes());
     if (sale.sample.empty()) {
         return fail(Code::kBadRequest,
                     context.say("--sample '{0}': give a readable file of 1 byte to 64 KiB",

@@ -9,10 +9,10 @@
 #include "client/cli/sell/api_sale.h"
 #include "client/cli/sell/publicity.h"
 #include "client/cli/sell/sealed_offer.h"
-#include "client/cli/serve/fingerprints.h"
-#include "client/cli/serve/samples.h"
 #include "client/formats/catalogues/vocabulary.h"
 #include "client/formats/sheets/cell_values.h"
+#include "client/seller/fingerprints.h"
+#include "client/seller/samples.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/file_digest.h"
@@ -34,7 +34,7 @@ constexpr std::size_t kSaleNoteBytesMax = 1U << 20U;
 constexpr std::uint32_t kUsualOwnersShare = 6'000;
 constexpr std::size_t kNoteNameDigits = 32;
 
-std::filesystem::path note_path(const SellingParty& party, const ServedFile& file) {
+std::filesystem::path note_path(const SellingParty& party, const seller::ServedFile& file) {
     const Bytes place = file.path.string() + '\n' + file.store + '\n' + file.object;
     return party.folder / "sales" /
            (hash(HashAlgorithm::kSha256, {place}).hex().substr(0, kNoteNameDigits) + ".json");
@@ -64,8 +64,8 @@ Result<boost::json::object> note_of_moved_file(const Context& context, const Sel
     for (auto entry = first; entry != last; ++entry) {
         const boost::json::object& note = entry->second;
         const Bytes salt = from_hex(member_text(note, "salt")).value_or(Bytes());
-        SANQUAN_TRY_ASSIGN(const auto content,
-                           load_file_fingerprint(context, party.folder, sale.file.path, salt));
+        SANQUAN_TRY_ASSIGN(const auto content, seller::load_file_fingerprint(context, party.folder,
+                                                                             sale.file.path, salt));
         if (content == member_text(note, "content")) {
             sale.moved_from = member_text(note, "path");
             std::cerr << context.say("{0} was {1} before.\n", "{0} 即原来的 {1}。\n",
@@ -255,19 +255,20 @@ Status take_fingerprint(const Context& context, const SellingParty& party, Sale&
     }
     std::string hex;
     if (sale.file.store.empty()) {
-        SANQUAN_TRY_ASSIGN(
-            hex, load_file_fingerprint(context, party.folder, sale.file.path, sale.file.salt));
+        SANQUAN_TRY_ASSIGN(hex, seller::load_file_fingerprint(context, party.folder, sale.file.path,
+                                                              sale.file.salt));
     } else {
-        SANQUAN_TRY_ASSIGN(const auto list, load_served_files(party.folder));
+        SANQUAN_TRY_ASSIGN(const auto list, seller::load_served_files(party.folder));
         if (!list.stores.contains(sale.file.store)) {
-            return fail(Code::kBadRequest,
-                        context.say("add [stores.{0}] to {1}; see docs/DELIVERY.md",
-                                    "请在 {1} 中添加 [stores.{0}]；见 docs/DELIVERY.md",
-                                    sale.file.store, (party.folder / kFileListName).string()));
+            return fail(
+                Code::kBadRequest,
+                context.say("add [stores.{0}] to {1}; see docs/DELIVERY.md",
+                            "请在 {1} 中添加 [stores.{0}]；见 docs/DELIVERY.md", sale.file.store,
+                            (party.folder / seller::kFileListName).string()));
         }
-        SANQUAN_TRY_ASSIGN(const auto source, open_source(list, sale.file));
-        SANQUAN_TRY_ASSIGN(hex,
-                           load_source_fingerprint(context, party.folder, *source, sale.file.salt));
+        SANQUAN_TRY_ASSIGN(const auto source, seller::open_source(list, sale.file));
+        SANQUAN_TRY_ASSIGN(
+            hex, seller::load_source_fingerprint(context, party.folder, *source, sale.file.salt));
     }
     SANQUAN_TRY_ASSIGN(sale.fingerprint, from_hex(hex));
     return {};
@@ -426,13 +427,14 @@ Status save_sale(const SellingParty& party, const Sale& sale) {
     }
     const bool is_served_here = !sale.file.asset.empty() && sale.terms.seller == party.id;
     if (is_served_here && !sale.sample.empty()) {
-        SANQUAN_TRY(
-            save_sample(party.folder, party.chain.content_hash(), sale.file.asset, sale.sample));
+        SANQUAN_TRY(seller::save_sample(party.folder, party.chain.content_hash(), sale.file.asset,
+                                        sale.sample));
     }
     if (!is_served_here) {
         return {};
     }
-    return sale.is_api() ? save_api(party, sale) : add_served_files(party.folder, {sale.file});
+    return sale.is_api() ? save_api(party, sale)
+                         : seller::add_served_files(party.folder, {sale.file});
 }
 
 }  // namespace sanquan::cli

@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "client/cli/serve/served_apis.h"
-#include "client/cli/serve/served_files.h"
 #include "client/cli/shell/command.h"
+#include "client/seller/served_apis.h"
+#include "client/seller/served_files.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/transaction.pb.h"
 
@@ -55,8 +55,8 @@ struct SealedOffer {
 };
 
 struct Sale {
-    std::string name;  // of the file, as the user would type it
-    ServedFile file;   // its asset is empty until it is registered
+    std::string name;         // of the file, as the user would type it
+    seller::ServedFile file;  // its asset is empty until it is registered
     SaleChoices choices;
     std::set<std::string> stated = {};  // the choices of this run; the others are remembered
     Bytes fingerprint = {};
@@ -65,7 +65,7 @@ struct Sale {
     SaleTerms terms = {};
     wire::RegisterAsset registration = {};  // only the owners, unless the file may be new
     std::filesystem::path moved_from = {};
-    ApiText api = {};  // if the party serves calls; `file.object` is then the API's name
+    seller::ApiText api = {};  // if the party serves calls; `file.object` is then the API's name
 
     boost::json::object way = {};  // the node's answer about its steps
     std::optional<wire::CreateListing> listed = {};

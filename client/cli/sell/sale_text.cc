@@ -248,14 +248,15 @@ std::string what_follows(Context& context, const SellingParty& party, const Sale
     std::string text = steps_text(context, with_own_commands(party, shown));
     const bool needs_server = !party.server.empty() && sale.listed && sale.terms.seller == party.id;
     if (needs_server && sale.is_api()) {
-        text += context.say("  Nobody can call it until your server {0} has a copy of {1}.\n",
-                            "  须先将 {1} 复制到服务器 {0}，买方才能调用。\n",
-                            visible(party.server), visible((party.folder / kApisFolder).string()));
+        text +=
+            context.say("  Nobody can call it until your server {0} has a copy of {1}.\n",
+                        "  须先将 {1} 复制到服务器 {0}，买方才能调用。\n", visible(party.server),
+                        visible((party.folder / seller::kApisFolder).string()));
     } else if (needs_server) {
         text += context.say(
             "  Nobody can buy it until your server {0} has the file, and its entry from {1}.\n",
             "  须先将该文件及其在 {1} 中的条目复制到服务器 {0}，买方才能购买。\n",
-            visible(party.server), visible((party.folder / kFileListName).string()));
+            visible(party.server), visible((party.folder / seller::kFileListName).string()));
     }
     return text;
 }

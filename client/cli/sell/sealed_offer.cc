@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "client/cli/sell/publicity.h"
-#include "client/cli/serve/fingerprints.h"
-#include "client/cli/serve/sealed/chunk_states.h"
 #include "client/cli/shell/command.h"
+#include "client/seller/fingerprints.h"
+#include "client/seller/sealed/chunk_states.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/visible.h"
@@ -46,15 +46,17 @@ Status prepare_sealed_offer(const Context& context, const SellingParty& party, c
     if (!sale.stated.contains("sealed") || sale.terms.seller != party.id || !party.server.empty()) {
         return {};
     }
-    SANQUAN_TRY_ASSIGN(const auto list, load_served_files(party.folder));
-    SANQUAN_TRY_ASSIGN(auto source, open_source(list, sale.file));
-    OfferedFile file{std::move(source), sale.file.salt};
+    SANQUAN_TRY_ASSIGN(const auto list, seller::load_served_files(party.folder));
+    SANQUAN_TRY_ASSIGN(auto source, seller::open_source(list, sale.file));
+    seller::OfferedFile file{std::move(source), sale.file.salt};
     Progress progress(context,
                       context.say("Preparing the file for sealing", "正在为密封交付做准备"));
-    return save_chunk_states(party.folder, to_hex(sale.fingerprint), file, [&](std::uint64_t done) {
-        progress.update(fmt::format("{} / {} MiB", done >> 20U, file.source->facts().size >> 20U));
-        return true;
-    });
+    return seller::save_chunk_states(
+        party.folder, to_hex(sale.fingerprint), file, [&](std::uint64_t done) {
+            progress.update(
+                fmt::format("{} / {} MiB", done >> 20U, file.source->facts().size >> 20U));
+            return true;
+        });
 }
 
 Status read_sealed_offer(client::LedgerClient& ledger, Sale& sale) {

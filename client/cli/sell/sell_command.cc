@@ -10,8 +10,8 @@
 #include "client/cli/sell/sale_files.h"
 #include "client/cli/sell/sale_text.h"
 #include "client/cli/sell/selling.h"
-#include "client/cli/serve/service_keys.h"
 #include "client/cli/shell/confirm.h"
+#include "client/seller/service_keys.h"
 #include "client/support/answer.h"
 #include "client/support/reader.h"
 #include "client/support/signing_keys.h"
@@ -116,10 +116,10 @@ Result<SellingParty> load_party(Context& context, const SellFlags& flags) {
     }
     SANQUAN_TRY_ASSIGN(const auto found, entry);
     party.record = member_object(found, "organisation");
-    SANQUAN_TRY_ASSIGN(party.folder, service_folder(context, party.id));
+    SANQUAN_TRY_ASSIGN(party.folder, seller::service_folder(context, party.id));
     std::error_code absent;
     // Older rules know no service, so a failure here is no reason to stop.
-    if (const auto service = load_published_service(context, flags.as);
+    if (const auto service = seller::load_published_service(context, flags.as);
         service && !std::filesystem::exists(
                        party.folder / "keys" / ("tls-" + service->tls_pin + ".pem"), absent)) {
         party.server = service->address;

@@ -1,29 +1,19 @@
-#include "client/cli/serve/serve_command.h"
+// `sanquan serve`: its options, and the keys of a first start.
+#include <chrono>
+#include <memory>
 
-#include <ctime>
-#include <iostream>
-
-#include "client/cli/serve/calls/call_desk.h"
-#include "client/cli/serve/delivery_service.h"
-#include "client/cli/serve/ledger_office.h"
-#include "client/cli/serve/served_apis.h"
-#include "client/cli/serve/service_keys.h"
-#include "client/lib/ledger_client.h"
+#include "client/cli/serve/access_log.h"
+#include "client/cli/serve/commands.h"
+#include "client/cli/serve/service_changes.h"
+#include "client/seller/served_files.h"
+#include "client/seller/service.h"
+#include "client/seller/service_keys.h"
 #include "client/support/free_ports.h"
-#include "client/support/open_file.h"
-#include "client/support/read_file.h"
 #include "client/support/shell_word.h"
-#include "client/support/visible.h"
-#include "ledger/crypto/key_device.h"
-#include "ledger/crypto/tls_certificate.h"
 #include "ledger/display/time_text.h"
-#include "ledger/model/genesis.h"
 
 namespace sanquan::cli {
 namespace {
-
-// Buyers trust the key that the ledger names, and read nothing else in the certificate.
-constexpr std::int64_t kCertificateSeconds = std::int64_t{10} * 365 * 86'400;
 
 struct ServeFlags {
     std::string as;
@@ -36,7 +26,8 @@ struct ServeFlags {
 };
 
 // Keys that exist stay, so an option that asks for a device must not pass for having been followed.
-Status check_as_chosen(const Context& context, const ServeFlags& flags, const ServiceKeys& keys) {
+Status check_as_chosen(const Context& context, const ServeFlags& flags,
+                       const seller::ServiceKeys& keys) {
     const auto is_met = [](const std::string& device, const std::string& address,
                            const SigningKey& key) {
         return key.device() || (address.empty() && (device.empty() || device == "file"));
@@ -53,10 +44,10 @@ Status check_as_chosen(const Context& context, const ServeFlags& flags, const Se
 }
 
 // Publishes whatever is missing, and returns the keys that the ledger then lists.
-Result<ServiceKeys> open_service_keys(Context& context, const ServeFlags& flags,
-                                      const std::filesystem::path& folder,
-                                      PublishedService& service) {
-    SANQUAN_TRY_ASSIGN(auto keys, load_service_keys(folder, service));
+Result<seller::ServiceKeys> open_service_keys(Context& context, const ServeFlags& flags,
+                                              const std::filesystem::path& folder,
+                                              seller::PublishedService& service) {
+    SANQUAN_TRY_ASSIGN(auto keys, seller::load_service_keys(folder, service));
     if (keys) {
         SANQUAN_TRY(check_as_chosen(context, flags, *keys));
         if (!flags.address.empty() && flags.address != service.address) {
@@ -80,8 +71,8 @@ Result<ServiceKeys> open_service_keys(Context& context, const ServeFlags& flags,
         address = client::host_port("127.0.0.1", std::to_string(ports.front()));
     }
     SANQUAN_TRY(replace_service_keys(context, folder, service, address, flags.keys));
-    SANQUAN_TRY_ASSIGN(service, load_published_service(context, service.seller));
-    SANQUAN_TRY_ASSIGN(keys, load_service_keys(folder, service));
+    SANQUAN_TRY_ASSIGN(service, seller::load_published_service(context, service.seller));
+    SANQUAN_TRY_ASSIGN(keys, seller::load_service_keys(folder, service));
     if (!keys) {
         return fail(Code::kBadAnswer, context.say("the node does not list the new keys yet; run "
                                                   "this command again",
@@ -102,107 +93,35 @@ Result<client::HostPort> listening_place(const ServeFlags& flags, const std::str
     return *place;
 }
 
-Result<LedgerLinkSettings> ledger_link_settings(Context& context, const std::string& seller) {
-    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
-    SANQUAN_TRY_ASSIGN(auto nodes, context.nodes());
-    auto file = read_whole_file(profile->genesis, kGenesisBytesMax);
-    if (!file) {
-        file = client::LedgerClient(profile->chain, nodes).get_file("/v1/genesis?format=binary");
-    }
-    SANQUAN_TRY(file);
-    SANQUAN_TRY_ASSIGN(const auto genesis, decode_genesis(*file));
-    if (genesis.chain.id != profile->chain.id) {
-        return fail(Code::kBadProfile, context.say("the genesis file belongs to another chain",
-                                                   "创世文件属于另一条链"));
-    }
-    return LedgerLinkSettings{profile->chain, std::move(nodes), seller,
-                              std::chrono::milliseconds(genesis.message.heartbeat_ms())};
-}
-
-Result<std::size_t> count_served_files(const std::filesystem::path& folder) {
-    SANQUAN_TRY_ASSIGN(const auto list, load_served_files(folder));
-    return list.files.size();
-}
-
-void announce_service(const Context& context, const ServeFlags& flags,
-                      const PublishedService& service, std::size_t files, std::size_t apis) {
-    std::string text =
-        context.say("Serving the files of {0} at {1} (listed files: {2}). Press Ctrl-C to stop.\n",
-                    "正在 {1} 交付 {0} 的文件（清单中共 {2} 个）。按 Ctrl-C 停止。\n",
-                    visible(service.seller), visible(service.address), files);
-    if (apis > 0) {
-        text += context.say("It also takes paid calls (APIs: {0}).\n",
-                            "同时受理按次付费的调用（共 {0} 个接口）。\n", apis);
-    } else if (files == 0) {
-        text += context.say("Files appear here as soon as `sanquan sell` has registered them.\n",
-                            "文件经 `sanquan sell` 登记后即可交付。\n");
-    }
-    const auto place = client::parse_host_port(service.address);
-    if (place && client::is_loopback(place->host)) {
-        text += context.say("Only buyers on this machine can connect. To publish a real address:\n",
-                            "目前只有本机的买方可以连接。如需公布对外地址：\n");
-        text += "  sanquan serve --address HOST:PORT" + flag_with("as", flags.as) + '\n';
-    }
-    show(context,
-         {{"event", "serving"},
-          {"seller", service.seller},
-          {"address", service.address},
-          {"tls_pin", service.tls_pin},
-          {"files", files},
-          {"apis", apis}},
-         text);
-    std::cout.flush();
-}
-
 Status run_serve(Context& context, const ServeFlags& flags) {
     if (flags.as.empty()) {
         return fail(Code::kBadRequest, context.say("name the seller: sanquan serve --as SELLER",
                                                    "请指定卖方：sanquan serve --as 卖方"));
     }
-    SANQUAN_TRY_ASSIGN(auto published, load_published_service(context, flags.as));
-    SANQUAN_TRY_ASSIGN(const auto folder, service_folder(context, published.seller));
-    SANQUAN_TRY(make_private_folder(folder));
-    const auto lock = lock_file(folder / "serve.lock", /*wait=*/false);
-    if (!lock && lock.error().code == Code::kAddressInUse) {
+    SANQUAN_TRY_ASSIGN(auto published, seller::load_published_service(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const auto folder, seller::service_folder(context, published.seller));
+    const auto held = seller::hold_folder(folder);
+    if (!held && held.error().code == Code::kAddressInUse) {
         return fail(Code::kAddressInUse,
                     context.say("`sanquan serve` is already running from {0}",
                                 "`sanquan serve` 已在 {0} 运行", folder.string()));
     }
-    if (!lock) {
-        return tl::unexpected(lock.error());
+    if (!held) {
+        return tl::unexpected(held.error());
     }
-    SANQUAN_TRY_ASSIGN(const std::size_t files, count_served_files(folder));
-    SANQUAN_TRY_ASSIGN(const auto keys, open_service_keys(context, flags, folder, published));
+    SANQUAN_TRY_ASSIGN(auto keys, open_service_keys(context, flags, folder, published));
     SANQUAN_TRY_ASSIGN(const auto place, listening_place(flags, published.address));
-    SANQUAN_TRY_ASSIGN(const auto ledger, ledger_link_settings(context, published.seller));
-    const std::int64_t now = std::time(nullptr);
-    SANQUAN_TRY_ASSIGN(const Bytes certificate,
-                       make_self_signed_certificate(keys.tls, "sanquan-serve", now - 86'400,
-                                                    now + kCertificateSeconds));
-    SANQUAN_TRY_ASSIGN(const TlsKey tls_key, tls_key_of(keys.tls));
-    SANQUAN_TRY(keys.delivery.device() ? keys.delivery.device()->check() : Status());
-    SANQUAN_TRY_ASSIGN(const Bytes tls_pin, from_hex(published.tls_pin));
-    const CallSettings calls{
-        folder / kCallsFolder,
-        ledger.chain.id,
-        tls_pin,
-        {std::chrono::milliseconds(parse_duration_ms(flags.claim_every).value_or(0)),
-         flags.claim_calls}};
-    ServiceLog log(context);
-    // It is made only after the announcement, which scripts expect as the first line.
-    std::optional<DeliveryService> service;
-    Status served = run_https_server(
-        {place, certificate, tls_key,
-         [&service](const ServerRequest& request) { return service.value().answer(request); },
-         [&] {
-             const TimeMs start = client::now_ms();
-             announce_service(context, flags, published, files, count_served_apis(folder));
-             service.emplace(DeliverySettings{folder, ledger, flags.downloads_per_buyer, start},
-                             keys.delivery, log);
-         },
-         [&](NetworkThread& network) {
-             return make_call_desk(calls, service.value().make_call_office(), network);
-         }});
+    SANQUAN_TRY_ASSIGN(const auto ledger,
+                       seller::load_ledger_link_settings(context, published.seller));
+    const std::chrono::milliseconds claim_interval(
+        parse_duration_ms(flags.claim_every).value_or(0));
+    const seller::ServiceSettings settings{.ledger = ledger,
+                                           .keys = std::move(keys),
+                                           .listen = place,
+                                           .downloads_per_buyer = flags.downloads_per_buyer,
+                                           .claims = {claim_interval, flags.claim_calls}};
+    AccessLog log(context, flags.as, published);
+    Status served = seller::run_service(*held, settings, log);
     if (!served && served.error().code == Code::kAddressInUse) {
         served.error().context +=
             context.say("; publish another with --address HOST:PORT, or give --listen",

@@ -1,11 +1,12 @@
 // `sanquan serve prepare | rotate | revoke`. They run where the seller's ordinary keys are.
 #include <algorithm>
 
-#include "client/cli/serve/serve_command.h"
-#include "client/cli/serve/served_apis.h"
-#include "client/cli/serve/served_files.h"
-#include "client/cli/serve/service_keys.h"
+#include "client/cli/serve/commands.h"
+#include "client/cli/serve/service_changes.h"
 #include "client/cli/shell/command.h"
+#include "client/seller/served_apis.h"
+#include "client/seller/served_files.h"
+#include "client/seller/service_keys.h"
 #include "client/support/open_file.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
@@ -69,7 +70,7 @@ Status write_server_profile(client::Profile profile, const fs::path& directory,
 }
 
 Result<std::string> chosen_address(const Context& context, const ServiceKeyFlags& flags,
-                                   const PublishedService& service) {
+                                   const seller::PublishedService& service) {
     if (flags.address.empty() && service.address.empty()) {
         return fail(Code::kBadRequest,
                     context.say("no address is published yet; give --address HOST:PORT",
@@ -80,7 +81,7 @@ Result<std::string> chosen_address(const Context& context, const ServiceKeyFlags
 
 // Makes and publishes new keys in `folder`. `next` says what the user does then.
 Status renew_service(Context& context, const ServiceKeyFlags& flags,
-                     const PublishedService& service, const fs::path& folder,
+                     const seller::PublishedService& service, const fs::path& folder,
                      const std::string& next) {
     SANQUAN_TRY_ASSIGN(const auto address, chosen_address(context, flags, service));
     SANQUAN_TRY(replace_service_keys(context, folder, service, address, flags.keys, flags.out));
@@ -100,30 +101,31 @@ Status renew_service(Context& context, const ServiceKeyFlags& flags,
 
 Status prepare_server(Context& context, const ServiceKeyFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
-    SANQUAN_TRY_ASSIGN(const auto service, load_published_service(context, flags.as));
-    SANQUAN_TRY_ASSIGN(const auto own_folder, service_folder(context, service.seller));
+    SANQUAN_TRY_ASSIGN(const auto service, seller::load_published_service(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const auto own_folder, seller::service_folder(context, service.seller));
     SANQUAN_TRY(chosen_address(context, flags, service));
     SANQUAN_TRY(check_server_folder(context, flags.directory, service.seller));
     const fs::path folder = flags.directory / "serve" / service.seller;
     SANQUAN_TRY(make_private_folder(flags.directory));
     SANQUAN_TRY(make_private_folder(folder));
     SANQUAN_TRY(write_server_profile(*profile, flags.directory, service.seller));
-    SANQUAN_TRY(copy_if_absent(own_folder / kFileListName, folder / kFileListName));
-    SANQUAN_TRY(copy_if_absent(own_folder / kApisFolder, folder / kApisFolder));
+    SANQUAN_TRY(copy_if_absent(own_folder / seller::kFileListName, folder / seller::kFileListName));
+    SANQUAN_TRY(copy_if_absent(own_folder / seller::kApisFolder, folder / seller::kApisFolder));
     return renew_service(
         context, flags, service, folder,
         context.say("{0} holds no key that can sell or pay. Copy it to the server, check the "
                     "paths in {1}, and run there:\n",
                     "{0} 中没有可用于出售或付款的密钥。请将其复制到服务器，核对 {1} "
                     "中的路径，然后运行：\n",
-                    visible(flags.directory.string()), visible((folder / kFileListName).string())) +
+                    visible(flags.directory.string()),
+                    visible((folder / seller::kFileListName).string())) +
             "  sanquan serve" + flag_with("profile", flags.directory.string()) +
             flag_with("as", flags.as) + '\n');
 }
 
 Status rotate_service(Context& context, const ServiceKeyFlags& flags) {
-    SANQUAN_TRY_ASSIGN(const auto service, load_published_service(context, flags.as));
-    SANQUAN_TRY_ASSIGN(const auto folder, service_folder(context, service.seller));
+    SANQUAN_TRY_ASSIGN(const auto service, seller::load_published_service(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const auto folder, seller::service_folder(context, service.seller));
     return renew_service(
         context, flags, service, folder,
         context.say("Start the service again on this machine:\n  sanquan serve{0}\n",
@@ -131,7 +133,7 @@ Status rotate_service(Context& context, const ServiceKeyFlags& flags) {
 }
 
 Status revoke_service(Context& context, const ServiceKeyFlags& flags) {
-    SANQUAN_TRY_ASSIGN(const auto service, load_published_service(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const auto service, seller::load_published_service(context, flags.as));
     SANQUAN_TRY(withdraw_service(context, service, flags.out));
     if (flags.out.empty()) {
         show(context, {{"seller", service.seller}, {"revoked_keys", service.delivery_keys.size()}},

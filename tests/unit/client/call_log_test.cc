@@ -1,13 +1,13 @@
 // Goal: the seller's log of calls keeps answers and counts together, whatever a crash cuts off, and says what it has
 // dropped. Method: tiny files, chosen times, and cuts at the edges of records.
-#include "client/cli/serve/calls/call_log.h"
+#include "client/seller/calls/call_log.h"
 
 #include "client/lib/call_protocol.h"
 #include "ledger/crypto/digest.h"
 #include "tests/support/catch.h"
 #include "tests/unit/client/temporary_folder.h"
 
-namespace sanquan::cli {
+namespace sanquan::seller {
 namespace {
 
 constexpr TimeMs kLogBegan{1'800'000'000'000};
@@ -80,4 +80,4 @@ TEST_CASE("A call's target and header have one form", "[serve]") {
 }
 
 }  // namespace
-}  // namespace sanquan::cli
+}  // namespace sanquan::seller

@@ -3,15 +3,15 @@
 #include <sstream>
 
 #include "client/cli/console/local_user.h"
-#include "client/cli/serve/buyer_limits.h"
-#include "client/cli/serve/fingerprints.h"
-#include "client/cli/serve/replay_guard.h"
-#include "client/cli/serve/use_budget.h"
+#include "client/seller/buyer_limits.h"
+#include "client/seller/fingerprints.h"
+#include "client/seller/replay_guard.h"
+#include "client/seller/use_budget.h"
 #include "ledger/crypto/digest.h"
 #include "tests/support/catch.h"
 #include "tests/unit/client/temporary_folder.h"
 
-namespace sanquan::cli {
+namespace sanquan::seller {
 namespace {
 
 template <typename Value>
@@ -159,4 +159,4 @@ TEST_CASE("a fingerprint is remembered for one version and one salt", "[serve]")
 }
 
 }  // namespace
-}  // namespace sanquan::cli
+}  // namespace sanquan::seller

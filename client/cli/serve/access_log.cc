@@ -1,0 +1,145 @@
+#include "client/cli/serve/access_log.h"
+
+#include <fmt/core.h>
+
+#include <chrono>
+#include <ctime>
+#include <iostream>
+
+#include "client/lib/host_port.h"
+#include "client/lib/ledger_client.h"
+#include "client/support/shell_word.h"
+#include "client/support/visible.h"
+#include "ledger/base/rfc3339.h"
+
+namespace sanquan::cli {
+namespace {
+
+// SECURITY: anybody can choose these words, so they must not pass for further fields of the line.
+std::string log_word(const std::string& word) {
+    return word.empty() ? "-" : client::encode_segment(word);
+}
+
+}  // namespace
+
+void AccessLog::print(const boost::json::object& line, const std::string& text) {
+    const std::scoped_lock lock(output_mutex_);
+    show(context_, line, visible(text) + '\n');
+    std::cout.flush();
+    // A full disk must not end the log for good.
+    std::cout.clear();
+}
+
+void AccessLog::on_listening(const seller::ServedCounts& counts) {
+    const auto [files, apis] = counts;
+    std::string text =
+        context_.say("Serving the files of {0} at {1} (listed files: {2}). Press Ctrl-C to stop.\n",
+                     "正在 {1} 交付 {0} 的文件（清单中共 {2} 个）。按 Ctrl-C 停止。\n",
+                     visible(service_.seller), visible(service_.address), files);
+    if (apis > 0) {
+        text += context_.say("It also takes paid calls (APIs: {0}).\n",
+                             "同时受理按次付费的调用（共 {0} 个接口）。\n", apis);
+    } else if (files == 0) {
+        text += context_.say("Files appear here as soon as `sanquan sell` has registered them.\n",
+                             "文件经 `sanquan sell` 登记后即可交付。\n");
+    }
+    const auto place = client::parse_host_port(service_.address);
+    if (place && client::is_loopback(place->host)) {
+        text +=
+            context_.say("Only buyers on this machine can connect. To publish a real address:\n",
+                         "目前只有本机的买方可以连接。如需公布对外地址：\n");
+        text += "  sanquan serve --address HOST:PORT" + flag_with("as", as_) + '\n';
+    }
+    show(context_,
+         {{"event", "serving"},
+          {"seller", service_.seller},
+          {"address", service_.address},
+          {"tls_pin", service_.tls_pin},
+          {"files", files},
+          {"apis", apis}},
+         text);
+    std::cout.flush();
+}
+
+void AccessLog::on_request(const seller::LoggedRequest& request) {
+    const client::Download& download = request.download;
+    const std::string time = format_rfc3339(std::time(nullptr));
+    const auto took = std::chrono::duration_cast<std::chrono::milliseconds>(
+        std::chrono::steady_clock::now() - request.received);
+    const auto& [code, detail] = request.outcome;
+    print({{"event", "request"},
+           {"time", time},
+           {"peer", request.peer},
+           {"buyer", request.buyer},
+           {"asset", download.asset},
+           {"order", download.order},
+           {"grant", download.grant},
+           {"use", download.use},
+           {"status", request.status},
+           {"code", text(code)},
+           {"detail", detail},
+           {"bytes", request.bytes},
+           {"recorded_delivery", request.recorded_delivery},
+           {"ms", took.count()}},
+          fmt::format("{} {} {} {} {} {} {} {} B {} ms{}{}", time, request.peer,
+                      log_word(request.buyer), log_word(download.asset),
+                      log_word(download.order + download.grant), request.status, text(code),
+                      request.bytes, took.count(), detail.empty() ? "" : ": ", detail));
+}
+
+void AccessLog::on_calls(const seller::CallReport& report) {
+    const std::string time = format_rfc3339(std::time(nullptr));
+    for (const seller::CallSums& sums : report.sums) {
+        for (const auto& [outcome, sum] : sums.by_outcome) {
+            print({{"event", "calls"},
+                   {"time", time},
+                   {"buyer", sums.buyer},
+                   {"asset", sums.asset},
+                   {"meter", sums.meter},
+                   {"code", outcome},
+                   {"detail", sum.last_detail},
+                   {"calls", sum.calls}},
+                  context_.say("{0} {1} {2} {3} {4} calls: {5}{6}{7}",
+                               "{0} {1} {2} {3} {4} 调用 {5} 次{6}{7}", time, log_word(sums.buyer),
+                               log_word(sums.asset), log_word(sums.meter), outcome, sum.calls,
+                               sum.last_detail.empty() ? "" : "; ", sum.last_detail));
+        }
+    }
+}
+
+void AccessLog::on_claim(const seller::MeterTerms& meter, std::uint64_t calls) {
+    const std::string time = format_rfc3339(std::time(nullptr));
+    const bool is_closed = meter.stage == seller::MeterStage::kClosed;
+    print({{"event", "claim"},
+           {"time", time},
+           {"buyer", meter.buyer},
+           {"asset", meter.asset},
+           {"meter", meter.id},
+           {"calls", meter.claimed},
+           {"closed", is_closed}},
+          context_.say("{0} {1} {2} {3} calls claimed: {4}, in all {5}{6}",
+                       "{0} {1} {2} {3} 结算调用 {4} 次，累计 {5} 次{6}", time,
+                       log_word(meter.buyer), log_word(meter.asset), log_word(meter.id), calls,
+                       meter.claimed, is_closed ? context_.say("; closed", "；已关闭") : ""));
+}
+
+void AccessLog::on_sealed_order(seller::SealedOrderEvent event, const std::string& order) {
+    const char* word = event == seller::SealedOrderEvent::kPayable ? "payable" : "released";
+    const std::string time = format_rfc3339(std::time(nullptr));
+    print({{"event", word}, {"time", time}, {"order", order}},
+          fmt::format("{} {} {}", time, log_word(order), word));
+}
+
+void AccessLog::on_warning(const std::string& subject, const Error& error) {
+    const std::string time = format_rfc3339(std::time(nullptr));
+    const CodeInfo& code = info(error.code);
+    print({{"event", "warning"},
+           {"time", time},
+           {"asset", subject},
+           {"code", code.text},
+           {"detail", error.context}},
+          fmt::format("{} {} {} {} ({})", time, log_word(subject), code.text,
+                      context_.chinese ? code.chinese : code.english, error.context));
+}
+
+}  // namespace sanquan::cli

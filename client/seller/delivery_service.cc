@@ -1,0 +1,259 @@
+#include "client/seller/delivery_service.h"
+
+#include <algorithm>
+#include <boost/json/serialize.hpp>
+
+#include "client/seller/node_meter_ledger.h"
+#include "client/seller/samples.h"
+#include "client/seller/served_apis.h"
+#include "client/seller/service_problem.h"
+
+namespace sanquan::seller {
+namespace {
+
+// Anybody may ask whether the service is ready, so the ledger is asked at most this often.
+constexpr std::chrono::milliseconds kReadyInterval{250};
+
+ServerResponse plain_response(std::string text) {
+    return {200, {{"Content-Type", "text/plain; charset=utf-8"}}, std::move(text)};
+}
+
+ServerResponse file_head(const OfferedFile& file, const std::string& fingerprint) {
+    ServerResponse response{
+        200,
+        {{"Content-Type", "application/octet-stream"},
+         {std::string(client::kSizeHeader), std::to_string(file.source->facts().size)},
+         {std::string(client::kContentHeader), fingerprint}}};
+    if (!file.salt.empty()) {
+        response.headers.emplace_back(client::kSaltHeader, to_hex(file.salt));
+    }
+    response.body_bytes = file.source->facts().size;
+    return response;
+}
+
+}  // namespace
+
+DeliveryService::DeliveryService(DeliverySettings settings, const SigningKey& delivery_key,
+                                 ServiceLog& log)
+    : settings_(std::move(settings)),
+      log_(log),
+      ledger_(settings_.ledger, delivery_key),
+      replays_(settings_.start),
+      limits_(settings_.downloads_per_buyer),
+      shelf_(settings_.folder, settings_.ledger.chain.content_hash(), log) {}
+
+CallLinks DeliveryService::make_call_links() {
+    return {make_node_meter_ledger(settings_.folder, ledger_, log_),
+            [this](const CallReport& report) { log_.record_calls(report); },
+            [this](const std::string& peer) {
+                return limits_.take_request(peer, nullptr, std::chrono::steady_clock::now());
+            },
+            &delivery_problem};
+}
+
+ServerResponse DeliveryService::answer(const ServerRequest& request) {
+    if (request.method != "GET") {
+        return delivery_problem(request, {Code::kMethodNotAllowed, "use GET"});
+    }
+    const std::string path = request.target.substr(0, request.target.find('?'));
+    if (path.starts_with(kSamplesPath)) {
+        return answer_sample(request, path.substr(kSamplesPath.size()));
+    }
+    if (!path.starts_with(client::kFilesPath)) {
+        auto response = answer_operator(request, path);
+        return response ? *std::move(response) : delivery_problem(request, response.error());
+    }
+    Attempt attempt{request, {{}, {std::chrono::steady_clock::now(), request.peer}}};
+    auto response = answer_download(attempt);
+    if (response) {
+        attempt.parts.logged.status = response->status;
+        if (attempt.parts.source) {
+            response->body = make_file_body(std::move(attempt.parts), ledger_, log_);
+        } else {
+            log_.record(attempt.parts.logged);
+        }
+        return *std::move(response);
+    }
+    attempt.parts.logged.status = delivery_status(response.error().code);
+    attempt.parts.logged.outcome = response.error();
+    log_.record(attempt.parts.logged);
+    return delivery_problem(request, response.error(), std::move(attempt.problem_members));
+}
+
+Result<ServerResponse> DeliveryService::answer_operator(const ServerRequest& request,
+                                                        std::string_view path) {
+    if (path == "/healthz") {
+        return plain_response("ok\n");
+    }
+    if (path == "/metrics") {
+        if (!client::is_loopback(request.peer)) {
+            return fail(Code::kForbidden, "metrics are for the server's own machine");
+        }
+        return plain_response(
+            log_.metrics({limits_.downloads(), shelf_.size(), check_ready().has_value()}));
+    }
+    if (path != "/readyz") {
+        return fail(Code::kNoSuchResource, "files are at /v1/files/ASSET");
+    }
+    SANQUAN_TRY(check_ready());
+    if (request.target != path) {
+        SANQUAN_TRY(limits_.take_request(request.peer, nullptr, std::chrono::steady_clock::now()));
+        SANQUAN_TRY(check_offered(std::string_view(request.target).substr(path.size())));
+    }
+    return plain_response("ready\n");
+}
+
+Status DeliveryService::check_ready() {
+    const std::scoped_lock lock(ready_mutex_);
+    if (std::chrono::steady_clock::now() > ready_checked_ + kReadyInterval) {
+        ready_ = ledger_.check_ready();
+        ready_checked_ = std::chrono::steady_clock::now();
+    }
+    return ready_;
+}
+
+// Lets a buyer find out, before it pays, whether the file can come: ?asset=CODE[&content=FINGERPRINT].
+Status DeliveryService::check_offered(std::string_view query) {
+    constexpr std::string_view kAsset = "?asset=";
+    constexpr std::string_view kContent = "&content=";
+    if (!query.starts_with(kAsset)) {
+        return fail(Code::kBadRequest, "write /readyz?asset=CODE&content=FINGERPRINT");
+    }
+    query.remove_prefix(kAsset.size());
+    const std::size_t end = std::min(query.find(kContent), query.size());
+    const std::string target = std::string(client::kFilesPath).append(query.substr(0, end));
+    SANQUAN_TRY_ASSIGN(const auto download, client::parse_download({{}, target, {}}));
+    const std::string content(query.substr(std::min(end + kContent.size(), query.size())));
+    if (content.empty() && has_served_api(settings_.folder, download.asset)) {
+        SANQUAN_TRY(load_served_api(settings_.folder, download.asset, log_));
+        return {};
+    }
+    SANQUAN_TRY(shelf_.open(download.asset, content));
+    return {};
+}
+
+Result<Bytes> DeliveryService::permitted_sample(const LoggedRequest& asked) {
+    SANQUAN_TRY(limits_.take_request(asked.peer, nullptr, asked.received));
+    if (!is_plain_code(asked.download.asset)) {
+        return fail(Code::kBadRequest, "write /v1/samples/ASSET");
+    }
+    SANQUAN_TRY_ASSIGN(const auto access,
+                       ledger_.ask({asked.download, std::nullopt, /*is_sample=*/true}));
+    // SECURITY: a visitor is not told why, because the reason may be a freeze or a review.
+    if (access.code != Code::kOk) {
+        return fail(Code::kSampleNotAllowed);
+    }
+    return load_sample(settings_.folder, settings_.ledger.chain.content_hash(),
+                       asked.download.asset, access.fingerprint);
+}
+
+ServerResponse DeliveryService::answer_sample(const ServerRequest& request,
+                                              const std::string& asset) {
+    LoggedRequest logged{std::chrono::steady_clock::now(), request.peer};
+    logged.download.asset = asset;
+    const auto sample = permitted_sample(logged);
+    ServerResponse response =
+        sample ? ServerResponse{200, {{"Content-Type", "application/octet-stream"}}, *sample}
+               : delivery_problem(request, sample.error());
+    logged.status = response.status;
+    logged.outcome = sample ? Error{Code::kOk, "sample"} : sample.error();
+    logged.bytes = sample ? sample->size() : 0;
+    log_.record(logged);
+    return response;
+}
+
+Status DeliveryService::identify(Attempt& attempt) {
+    const ServerRequest& request = attempt.request;
+    const client::DownloadText text{settings_.ledger.seller, request.target, request.range};
+    const auto signer =
+        client::verify_download(settings_.ledger.chain.id, text, request.authorization);
+    SANQUAN_TRY(limits_.take_request(request.peer, signer ? &signer->key : nullptr,
+                                     attempt.parts.logged.received));
+    SANQUAN_TRY_ASSIGN(const auto download, client::parse_download(text));
+    attempt.parts.logged.download = download;
+    attempt.parts.question.download = download;
+    if (request.authorization.empty()) {
+        const bool is_open = download.order.empty() && download.grant.empty();
+        return is_open ? Status() : fail(Code::kAuthenticationRequired, "sign the request");
+    }
+    SANQUAN_TRY(signer);
+    attempt.parts.question.key = signer->key;
+    const TimeMs now = client::now_ms();
+    Status admitted = replays_.admit(*signer, now);
+    if (!admitted && admitted.error().code == Code::kRequestStale) {
+        attempt.problem_members["time_ms"] = std::to_string(now.value);
+    }
+    return admitted;
+}
+
+Result<ServerResponse> DeliveryService::answer_download(Attempt& attempt) {
+    SANQUAN_TRY(identify(attempt));
+    FileBodyParts& parts = attempt.parts;
+    SANQUAN_TRY_ASSIGN(auto access, ledger_.ask(parts.question));
+    parts.logged.buyer = access.signer;
+    if (parts.question.key && !access.signer.empty()) {
+        limits_.recognise(*parts.question.key, access.signer);
+    }
+    if (access.code != Code::kOk) {
+        return fail(access.code);
+    }
+    SANQUAN_TRY_ASSIGN(
+        parts.place,
+        limits_.take_download(access.signer.empty() ? attempt.request.peer : access.signer));
+    const client::Download& download = parts.question.download;
+    SANQUAN_TRY_ASSIGN(auto response, download.calls.empty() ? prepare_file(attempt, access)
+                                                             : prepare_api(download, access));
+    // ORDER: the delivery is recorded after the file has proved readable, and before its first byte is sent.
+    if (access.must_deliver) {
+        SANQUAN_TRY_ASSIGN(access, ledger_.deliver(parts.question, parts.logged.recorded_delivery));
+    }
+    if (access.code != Code::kOk) {
+        return fail(access.code);
+    }
+    response.permitted_until = access.good_until;
+    return response;
+}
+
+// An API has no file. Delivering it means that the service is ready for its calls.
+Result<ServerResponse> DeliveryService::prepare_api(const client::Download& download,
+                                                    const AccessAnswer& access) {
+    SANQUAN_TRY(load_served_api(settings_.folder, download.asset, log_));
+    return ServerResponse{200,
+                          {{"Content-Type", "application/json"}},
+                          boost::json::serialize(boost::json::object{
+                              {"order", download.order}, {"fingerprint", access.fingerprint}})};
+}
+
+Result<ServerResponse> DeliveryService::prepare_file(Attempt& attempt, const AccessAnswer& access) {
+    const client::Download& download = attempt.parts.question.download;
+    SANQUAN_TRY_ASSIGN(auto file, shelf_.open(download.asset, access.fingerprint));
+    const std::size_t salt_bytes = file.salt.size();
+    SANQUAN_TRY(download.sealed.empty() ? Status() : sealed_.seal(download, access, file));
+    ServerResponse response = file_head(file, access.fingerprint);
+    if (salt_bytes > file.salt.size()) {  // it is inside the sealed copy
+        response.headers.emplace_back(client::kSaltBytesHeader, std::to_string(salt_bytes));
+    }
+    const std::uint64_t size = file.source->facts().size;
+    const std::uint64_t first = download.range ? download.range->first : 0;
+    if (download.range) {
+        if (first >= size) {
+            attempt.problem_members = {{"size", std::to_string(size)}, {"salt", to_hex(file.salt)}};
+            return fail(Code::kRangeInvalid);
+        }
+        const std::uint64_t last = std::min(download.range->last.value_or(size), size - 1);
+        response.status = 206;
+        response.body_bytes = last - first + 1;
+        response.headers.emplace_back("Content-Range",
+                                      fmt::format("bytes {}-{}/{}", first, last, size));
+    }
+    if (access.is_metered && !access.grant.empty()) {
+        SANQUAN_TRY_ASSIGN(attempt.parts.budget,
+                           UseBudget::open(settings_.folder, {access.grant, download.use, size},
+                                           response.body_bytes));
+    }
+    SANQUAN_TRY(file.source->start(first, response.body_bytes));
+    attempt.parts.source = std::move(file.source);
+    return response;
+}
+
+}  // namespace sanquan::seller

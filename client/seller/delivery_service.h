@@ -1,0 +1,65 @@
+// Answers the delivery service's requests: who asks, what the ledger says, which file, and then the delivery. Any thread.
+#pragma once
+
+#include <boost/json/object.hpp>
+#include <filesystem>
+#include <mutex>
+
+#include "client/seller/buyer_limits.h"
+#include "client/seller/file_body.h"
+#include "client/seller/file_shelf.h"
+#include "client/seller/replay_guard.h"
+#include "client/seller/sealed/sealed_service.h"
+
+namespace sanquan::seller {
+
+struct DeliverySettings {
+    std::filesystem::path folder;
+    LedgerLinkSettings ledger;
+    std::size_t downloads_per_buyer = 0;
+    TimeMs start;  // older requests are refused
+};
+
+class DeliveryService {
+  public:
+    DeliveryService(DeliverySettings settings, const SigningKey& delivery_key, ServiceLog& log);
+
+    ServerResponse answer(const ServerRequest& request);
+
+    // Paid calls share the service's ledger link, limits and log. The service must outlive the links.
+    CallLinks make_call_links();
+
+  private:
+    // A download on its way through the checks.
+    struct Attempt {
+        const ServerRequest& request;
+        FileBodyParts parts;
+        boost::json::object problem_members = {};
+    };
+
+    Result<ServerResponse> answer_operator(const ServerRequest& request, std::string_view path);
+    Status check_ready();
+    Status check_offered(std::string_view query);
+
+    ServerResponse answer_sample(const ServerRequest& request, const std::string& asset);
+    Result<Bytes> permitted_sample(const LoggedRequest& asked);
+
+    Result<ServerResponse> answer_download(Attempt& attempt);
+    Status identify(Attempt& attempt);
+    Result<ServerResponse> prepare_api(const client::Download& download,
+                                       const AccessAnswer& access);
+    Result<ServerResponse> prepare_file(Attempt& attempt, const AccessAnswer& access);
+
+    DeliverySettings settings_;
+    ServiceLog& log_;
+    LedgerLink ledger_;
+    ReplayGuard replays_;
+    BuyerLimits limits_;
+    FileShelf shelf_;
+    SealedService sealed_{settings_.folder, ledger_, shelf_, log_};
+    std::mutex ready_mutex_;
+    SteadyTime ready_checked_;
+    Status ready_;
+};
+
+}  // namespace sanquan::seller

@@ -1,0 +1,26 @@
+// A running download: it reads the file, asks the ledger again and again, and is logged when it ends.
+#pragma once
+
+#include <memory>
+
+#include "client/cli/serve/https/server.h"
+#include "client/seller/ledger_link.h"
+#include "client/seller/service_log.h"
+#include "client/seller/source.h"
+#include "client/seller/use_budget.h"
+
+namespace sanquan::seller {
+
+struct FileBodyParts {
+    AccessQuestion question;
+    LoggedRequest logged;
+    std::shared_ptr<void> place = {};  // among the buyer's downloads
+    std::unique_ptr<Source> source = {};
+    std::unique_ptr<UseBudget> budget = {};  // null unless the licence counts or prices its uses
+};
+
+// `ledger` and `log` must outlive the body.
+std::shared_ptr<StreamedBody> make_file_body(FileBodyParts parts, LedgerLink& ledger,
+                                             ServiceLog& log);
+
+}  // namespace sanquan::seller

@@ -1,0 +1,108 @@
+// The delivery service's questions to the ledger, and the transactions that it sends. Calls block; any thread.
+//
+// It believes only a node whose newest block is recent, and not older than one that it has already seen.
+#pragma once
+
+#include <array>
+#include <atomic>
+#include <boost/json/object.hpp>
+#include <chrono>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "client/cli/serve/https/server.h"
+#include "client/lib/download_request.h"
+#include "client/lib/ledger_client.h"
+
+namespace sanquan::seller {
+
+struct AccessQuestion {
+    client::Download download;
+    std::optional<KeyId> key;  // that signed the request
+    bool is_sample = false;
+    std::string meter = {};  // instead of a download
+};
+
+// The answer of /v1/access.
+struct AccessAnswer {
+    Code code = Code::kOk;
+    std::string signer;  // the organisation whose live key signed, if any
+    std::string grant;
+    std::string fingerprint;
+    bool must_deliver = false;
+    bool is_metered = false;
+    SteadyTime good_until;  // no byte may be sent on this answer after that
+    boost::json::object meter = {};
+};
+
+struct LedgerLinkSettings {
+    Chain chain;
+    std::vector<client::NodeAddress> nodes;
+    std::string seller;
+    std::chrono::milliseconds heartbeat{};
+};
+
+class LedgerLink {
+  public:
+    LedgerLink(LedgerLinkSettings settings, const SigningKey& delivery_key)
+        : settings_(std::move(settings)), key_(delivery_key) {}
+
+    // A refusal is an answer too. kLedgerUnavailable.
+    Result<AccessAnswer> ask(const AccessQuestion& question);
+
+    // Records the delivery of a funded order unless another request has, and returns the answer that follows.
+    // `recorded` tells whether this call did. kLedgerUnavailable.
+    Result<AccessAnswer> deliver(const AccessQuestion& question, bool& recorded);
+
+    // Whether a current ledger accepts the delivery key. kLedgerUnavailable.
+    Status check_ready();
+
+    // What a current node answers. kLedgerUnavailable.
+    Result<boost::json::object> get_current(const std::string& target);
+
+    // A transaction of the delivery key. Its operations take effect together.
+    Result<client::SignedTransaction> sign_all(std::vector<wire::Operation> operations,
+                                               std::optional<TimeMs> until = {});
+    Result<client::SignedTransaction> sign(wire::Operation operation,
+                                           std::optional<TimeMs> until = {}) {
+        return sign_all({std::move(operation)}, until);
+    }
+
+    // Waits until it is final. kLedgerUnavailable leaves the outcome open.
+    Result<client::SubmitAnswer> submit(const client::SignedTransaction& transaction);
+
+  private:
+    using Clients = std::vector<client::LedgerClient>;  // one for each node
+
+    // A delivery whose outcome is open. Sending the same bytes again cannot record it twice.
+    struct Delivery {
+        std::mutex mutex;
+        std::string order;
+        client::SignedTransaction transaction;
+        SteadyTime reusable_until;
+    };
+
+    // Calls `attempt` for one node after the other, until it succeeds.
+    Status try_nodes(const std::function<Status(client::LedgerClient&)>& attempt);
+    Status check_current(const boost::json::object& stamp, std::uint64_t height_min);
+    Status sign_delivery(Delivery& delivery, const std::string& order,
+                         const std::string& fingerprint);
+
+    static constexpr std::size_t kDeliveriesAtOnce = 64;
+
+    LedgerLinkSettings settings_;
+    const SigningKey& key_;
+    std::atomic<std::size_t> preferred_ = 0;
+    std::array<Delivery, kDeliveriesAtOnce> deliveries_;
+    std::mutex mutex_;
+    std::vector<std::unique_ptr<Clients>> idle_clients_;
+    std::uint64_t height_ = 0;
+    TimeMs block_time_;
+    SteadyTime height_seen_ = std::chrono::steady_clock::now();
+};
+
+}  // namespace sanquan::seller

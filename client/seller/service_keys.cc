@@ -1,0 +1,146 @@
+#include "client/seller/service_keys.h"
+
+#include <algorithm>
+
+#include "client/lib/download_request.h"
+#include "client/lib/key_source.h"
+#include "client/support/answer.h"
+#include "client/support/open_file.h"
+#include "client/support/reader.h"
+#include "ledger/crypto/key_address.h"
+#include "ledger/crypto/tls_certificate.h"
+#include "ledger/model/key_possession.h"
+#include "ledger/model/wire_keys.h"
+
+namespace sanquan::seller {
+namespace {
+
+namespace fs = std::filesystem;
+
+fs::path delivery_key_file(const fs::path& folder, const std::string& key_id) {
+    return folder / "keys" / ("delivery-" + key_id + ".pem");
+}
+
+Status save_service_key(const fs::path& folder, const fs::path& file, const SigningKey& key) {
+    SANQUAN_TRY(make_private_folder(folder));
+    SANQUAN_TRY(make_private_folder(file.parent_path()));
+    if (std::error_code ignored; fs::exists(file, ignored)) {
+        return {};  // a key in a device may be named again, and the file's name says which key it is
+    }
+    return client::keep_key(file, key, folder / "passphrase");
+}
+
+std::vector<wire::Operation> delivery_key_revocations(const PublishedService& service,
+                                                      const std::string& reason) {
+    std::vector<wire::Operation> operations;
+    for (const std::string& id : service.delivery_keys) {
+        auto& revocation = *operations.emplace_back().mutable_revoke_key();
+        revocation.set_key_id(from_hex(id).value_or(Bytes()));
+        revocation.set_reason(reason);
+    }
+    return operations;
+}
+
+}  // namespace
+
+fs::path tls_key_file(const fs::path& folder, const std::string& pin) {
+    return folder / "keys" / ("tls-" + pin + ".pem");
+}
+
+fs::path published_key_file(const fs::path& folder, const PublishedService& service) {
+    std::error_code ignored;
+    const auto id = std::ranges::find_if(service.delivery_keys, [&](const std::string& one) {
+        return fs::exists(delivery_key_file(folder, one), ignored);
+    });
+    return id != service.delivery_keys.end() &&
+                   fs::exists(tls_key_file(folder, service.tls_pin), ignored)
+               ? delivery_key_file(folder, *id)
+               : fs::path();
+}
+
+Result<PublishedService> load_published_service(Session& session, const std::string& as) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, session.profile());
+    const std::string seller = profile->organisation_id(as);
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(session, ""));
+    SANQUAN_TRY_ASSIGN(const auto body,
+                       ledger.get("/v1/services/" + client::encode_segment(seller)));
+    const auto& record = member_object(body, "service");
+    PublishedService service{
+        seller, member_text(record, "address"), member_text(record, "tls_key"), {}};
+    for (const auto& key : member_objects(body, "delivery_keys")) {
+        service.delivery_keys.push_back(member_text(key, "key_id"));
+    }
+    // SECURITY: these texts come from a node and go into file names.
+    const auto is_hex = [](const std::string& text) { return from_hex(text).has_value(); };
+    if (!is_hex(service.tls_pin) || !std::ranges::all_of(service.delivery_keys, is_hex)) {
+        return fail(Code::kBadAnswer, "a key of the service is not hexadecimal");
+    }
+    return service;
+}
+
+Result<std::optional<ServiceKeys>> load_service_keys(const fs::path& folder,
+                                                     const PublishedService& service) {
+    const fs::path delivery_file = published_key_file(folder, service);
+    if (delivery_file.empty()) {
+        return std::optional<ServiceKeys>();
+    }
+    const std::string passphrase = (folder / "passphrase").string();
+    SANQUAN_TRY_ASSIGN(auto delivery, open_key(delivery_file.string(), passphrase));
+    SANQUAN_TRY_ASSIGN(auto tls,
+                       open_key(tls_key_file(folder, service.tls_pin).string(), passphrase));
+    return std::optional(ServiceKeys{std::move(delivery), std::move(tls)});
+}
+
+bool has_service_keys(const fs::path& folder, const PublishedService& service) {
+    return !published_key_file(folder, service).empty();
+}
+
+Result<NewServiceKeys> save_service_keys(const Chain& chain, const fs::path& folder,
+                                         const std::string& seller, const ServiceKeys& keys) {
+    const auto& [delivery, tls] = keys;
+    SANQUAN_TRY_ASSIGN(const auto pin, spki_hash(tls));
+    NewServiceKeys made{{}, delivery.id().hex(), pin.hex()};
+    *made.registration.mutable_key() = to_wire(delivery.public_key());
+    SANQUAN_TRY_ASSIGN(*made.registration.mutable_possession(),
+                       delivery.try_sign(possession_message(chain, seller, delivery.public_key())));
+    SANQUAN_TRY(save_service_key(folder, delivery_key_file(folder, made.key_id), delivery));
+    SANQUAN_TRY(save_service_key(folder, tls_key_file(folder, made.tls_pin), tls));
+    return made;
+}
+
+void remove_other_keys(const fs::path& folder, const NewServiceKeys& kept) {
+    const fs::path delivery_file = delivery_key_file(folder, kept.key_id);
+    const fs::path tls_file = tls_key_file(folder, kept.tls_pin);
+    std::error_code ignored;
+    for (const auto& entry : fs::directory_iterator(delivery_file.parent_path(), ignored)) {
+        const std::string name = entry.path().filename().string();
+        if ((name.starts_with("delivery-") || name.starts_with("tls-")) &&
+            entry.path() != delivery_file && entry.path() != tls_file) {
+            fs::remove(entry.path(), ignored);
+        }
+    }
+}
+
+wire::Operation service_publication(const std::string& address, const std::string& tls_pin) {
+    wire::Operation operation;
+    operation.mutable_publish_service()->set_address(address);
+    operation.mutable_publish_service()->set_tls_key(from_hex(tls_pin).value_or(Bytes()));
+    return operation;
+}
+
+std::vector<wire::Operation> key_replacement(const PublishedService& service,
+                                             const std::string& address,
+                                             const NewServiceKeys& made) {
+    auto operations = delivery_key_revocations(service, "replaced");
+    *operations.emplace_back().mutable_add_delivery_key()->mutable_key() = made.registration;
+    operations.push_back(service_publication(address, made.tls_pin));
+    return operations;
+}
+
+std::vector<wire::Operation> service_withdrawal(const PublishedService& service) {
+    auto operations = delivery_key_revocations(service, "withdrawn");
+    operations.push_back(service_publication("", ""));
+    return operations;
+}
+
+}  // namespace sanquan::seller

@@ -1,0 +1,56 @@
+// What a running service tells whoever started it. Several threads may call at once, and a call may block.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+
+#include "client/cli/serve/https/server.h"
+#include "client/lib/download_request.h"
+#include "client/seller/calls/meter_ledger.h"
+#include "ledger/base/error.h"
+
+namespace sanquan::seller {
+
+struct LoggedRequest {
+    SteadyTime received;
+    std::string peer;
+    std::string buyer = {};
+    client::Download download = {};
+    unsigned status = 0;
+    Error outcome = {Code::kOk, {}};
+    std::uint64_t bytes = 0;
+    bool recorded_delivery = false;
+};
+
+// What the service's folder lists.
+struct ServedCounts {
+    std::size_t files = 0;
+    std::size_t apis = 0;
+};
+
+enum class SealedOrderEvent : std::uint8_t {
+    kKeyReleased,
+    kPayable,  // the seller can settle it, which the delivery key cannot
+};
+
+class ServiceListener {
+  public:
+    ServiceListener() = default;
+    ServiceListener(const ServiceListener&) = delete;
+    ServiceListener& operator=(const ServiceListener&) = delete;
+    virtual ~ServiceListener() = default;
+
+    // It comes before all other events.
+    virtual void on_listening(const ServedCounts& counts) = 0;
+    virtual void on_request(const LoggedRequest& request) = 0;
+    // An event for each call would cost more than the call, so they come as sums.
+    virtual void on_calls(const CallReport& report) = 0;
+    // `meter` is as the claim left it.
+    virtual void on_claim(const MeterTerms& meter, std::uint64_t calls) = 0;
+    virtual void on_sealed_order(SealedOrderEvent event, const std::string& order) = 0;
+    // Something that the operator should mend. `subject` is an asset, or empty.
+    virtual void on_warning(const std::string& subject, const Error& error) = 0;
+};
+
+}  // namespace sanquan::seller

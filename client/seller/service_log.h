@@ -1,0 +1,47 @@
+// Counts the service's events for its metrics, and passes them on to its listener. Any thread.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <mutex>
+#include <string>
+
+#include "client/seller/calls/meter_ledger.h"
+#include "client/seller/service_listener.h"
+
+namespace sanquan::seller {
+
+struct ServiceGauges {
+    std::size_t downloads = 0;
+    std::size_t files = 0;
+    bool is_ready = false;
+};
+
+class ServiceLog {
+  public:
+    explicit ServiceLog(ServiceListener& listener) : listener_(listener) {}
+
+    void record(const LoggedRequest& request);
+    void record_calls(const CallReport& report);
+    void record_claim(const MeterTerms& meter, std::uint64_t calls);
+    void record_order(SealedOrderEvent event, const std::string& order);
+    void warn(const std::string& subject, const Error& error) {
+        listener_.on_warning(subject, error);
+    }
+
+    // In the text format of Prometheus. It names no buyer, asset or file.
+    [[nodiscard]] std::string metrics(const ServiceGauges& gauges) const;
+
+  private:
+    ServiceListener& listener_;
+    mutable std::mutex mutex_;
+    std::map<Code, std::uint64_t> requests_{{Code::kOk, 0}};
+    std::uint64_t bytes_ = 0;
+    std::uint64_t deliveries_ = 0;
+    std::map<std::string_view, std::uint64_t> calls_{{"OK", 0}};
+    std::uint64_t claimed_calls_ = 0;
+    std::uint64_t unclaimed_calls_ = 0;
+    std::uint64_t meters_ = 0;
+};
+
+}  // namespace sanquan::seller
