@@ -1,13 +1,22 @@
 // The list of commands. It stands above the folders, because it is the only file that knows them all.
 #include "client/cli/approve/commands.h"
+#include "client/cli/bench/commands.h"
 #include "client/cli/buy/commands.h"
 #include "client/cli/call/commands.h"
-#include "client/cli/network/renew_command.h"
-#include "client/cli/queries/proposal_text.h"
+#include "client/cli/catalogue/commands.h"
+#include "client/cli/desk/commands.h"
+#include "client/cli/health/commands.h"
+#include "client/cli/mirror/commands.h"
+#include "client/cli/network/commands.h"
+#include "client/cli/operations/commands.h"
+#include "client/cli/policy/commands.h"
+#include "client/cli/proofs/commands.h"
+#include "client/cli/queries/commands.h"
 #include "client/cli/sell/sell_command.h"
 #include "client/cli/serve/commands.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/program.h"
+#include "client/cli/watch/watcher.h"
 
 namespace sanquan::cli {
 
@@ -27,7 +36,13 @@ void add_all_commands(Subcommand& app, Context& context) {
     add_node_commands(app, context);
     add_renew_command(app, context);
     add_upgrade_command(app, context);
-    add_policy_commands(app, context);
+    add_attest_commands(app, context);
+    add_statement_queries(app, context);
+    add_stop_queries(app, context);
+    add_row_queries(app, context);
+    add_row_proposals(app, context);
+    add_franchise_commands(app, context);
+    add_commitment_commands(app, context);
     add_proposal_query(app, context);
     add_join_command(app, context);
     add_approve_command(app, context);

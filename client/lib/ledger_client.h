@@ -48,10 +48,11 @@ class LedgerClient {
     // The key must outlive the client.
     void authenticate_with(const SigningKey* key) { key_ = key; }
 
-    // Every GET asks `node` first. When it is away or lacks the record and another node answers, `on_fallback` is called.
+    // Every GET asks `node` first. When it is away, behind or lacks the record and another node answers, `on_fallback` is called.
     void read_first_from(NodeAddress node, std::function<void()> on_fallback);
 
     // Reads that the nodes answer with kHistoryPruned go on to these, which get no transactions.
+    // An archive that lags counts as one that is away (lagging_nodes.h).
     void read_history_from(std::vector<NodeAddress> archives);
 
     // kTimeout and kUnreachable leave the outcome open: ask again, or send the same bytes again.
@@ -84,6 +85,9 @@ class LedgerClient {
   private:
     Result<HttpResponse> send(HttpRequest request, std::chrono::milliseconds timeout);
     Result<HttpResponse> send_to_any(HttpRequest request, std::chrono::milliseconds timeout);
+    Result<HttpResponse> send_for_history(const HttpRequest& request,
+                                          std::chrono::milliseconds timeout, HttpResponse partial);
+    bool is_first_reader_behind();
     Status sign(HttpRequest& request) const;
 
     Chain chain_;
@@ -91,6 +95,8 @@ class LedgerClient {
     std::vector<HttpClient> archives_;
     std::optional<HttpClient> first_reader_;
     std::function<void()> on_fallback_;
+    std::chrono::steady_clock::time_point first_reader_judged_until_;
+    bool was_first_reader_behind_ = false;
     std::size_t current_ = 0;
     const SigningKey* key_ = nullptr;
 };

@@ -1,4 +1,4 @@
-#include "client/cli/approve/admission.h"
+// `sanquan approve FILE…`: the informatisation authority registers applicants, and an exchange admits them, in either order.
 
 #include <algorithm>
 #include <array>
@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "client/cli/approve/application.h"
+#include "client/cli/approve/case_session.h"
 #include "client/cli/approve/decisions.h"
-#include "client/cli/approve/profile_edits.h"
 #include "client/cli/approve/standing.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"

@@ -4,7 +4,6 @@
 #include <memory>
 #include <system_error>
 
-#include "client/cli/approve/admission.h"
 #include "client/cli/approve/case_session.h"
 #include "client/cli/approve/commands.h"
 #include "client/cli/approve/office_case.h"

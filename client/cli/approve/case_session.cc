@@ -7,9 +7,8 @@
 #include <set>
 #include <utility>
 
-#include "client/cli/approve/case_text.h"
-#include "client/cli/approve/case_wait.h"
 #include "client/cli/approve/decisions.h"
+#include "client/cli/approve/office_case.h"
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/shell/command.h"
 #include "client/support/directory.h"

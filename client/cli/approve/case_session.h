@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "client/cli/approve/evidence.h"
+#include "client/cli/approve/office_case.h"
 
 namespace sanquan::cli {
 
@@ -23,5 +24,16 @@ struct ApproveFlags {
 };
 
 Status decide_cases(Context& context, const ApproveFlags& flags);
+
+// `sanquan approve FILE…`: the informatisation authority registers applicants, and an exchange admits them, in either order.
+Status decide_applications(Context& context, const ApproveFlags& flags);
+
+// A case counts as ripe when its public notice ended before this time.
+TimeMs ripeness_time(Context& context);
+
+// The named cases, or the queue. It always waits for a notice that ends within seconds. With --wait, it also waits until
+// the named cases are ripe, or otherwise until any case is there and ripe.
+Result<OfficeQueue> await_cases(Context& context, client::LedgerClient& ledger,
+                                const ApproveFlags& flags);
 
 }  // namespace sanquan::cli

@@ -1,10 +1,11 @@
-#include "client/cli/approve/case_text.h"
+// A case in the words of the office that decides it. The texts have no colours, because they are also kept as evidence.
 
 #include <algorithm>
 #include <cctype>
 #include <sstream>
 #include <string_view>
 
+#include "client/cli/approve/office_case.h"
 #include "client/cli/policy/form_text.h"
 #include "client/cli/queries/call_price.h"
 #include "client/cli/shell/command.h"

@@ -1,4 +1,4 @@
-#include "client/cli/approve/case_wait.h"
+// Reads the cases of one run, and waits for them to arrive or to ripen. It sleeps in the caller's thread.
 
 #include <algorithm>
 #include <chrono>
@@ -7,6 +7,8 @@
 #include <optional>
 #include <thread>
 #include <utility>
+
+#include "client/cli/approve/case_session.h"
 
 namespace sanquan::cli {
 namespace {

@@ -52,4 +52,10 @@ Result<OfficeQueue> load_named_cases(const Context& context, client::LedgerClien
 
 boost::json::object office_case_json(const OfficeCase& one, TimeMs now);
 
+// "Daily rainfall (530000S0100000001S)", or the listing's id in the brackets.
+std::string case_heading(const Context& context, const OfficeCase& one);
+
+// The lines below the heading. A review that passes will last `until` then.
+std::string case_lines(const Context& context, const OfficeCase& one, TimeMs until);
+
 }  // namespace sanquan::cli

@@ -1,9 +1,10 @@
-#include "client/cli/approve/profile_edits.h"
+// What joining writes into the user's client.toml.
 
 #include <fstream>
 #include <iostream>
 #include <system_error>
 
+#include "client/cli/approve/application.h"
 #include "client/lib/toml_text.h"
 #include "client/support/read_file.h"
 #include "client/support/visible.h"

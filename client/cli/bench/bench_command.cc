@@ -11,6 +11,7 @@
 #include "client/cli/bench/bench_journal.h"
 #include "client/cli/bench/bench_load.h"
 #include "client/cli/bench/bench_world.h"
+#include "client/cli/bench/commands.h"
 #include "client/cli/queries/node_status.h"
 #include "client/cli/shell/command.h"
 #include "ledger/model/suite.h"

@@ -2,6 +2,7 @@
 #include <fstream>
 #include <iostream>
 
+#include "client/cli/catalogue/commands.h"
 #include "client/cli/catalogue/delivery.h"
 #include "client/cli/catalogue/outcome.h"
 #include "client/cli/catalogue/owners.h"
@@ -9,6 +10,7 @@
 #include "client/cli/catalogue/read_command.h"
 #include "client/cli/founding/network_files.h"
 #include "client/cli/shell/command.h"
+#include "client/cli/trades/commands.h"
 #include "client/support/directory.h"
 #include "client/support/signing_keys.h"
 #include "client/support/visible.h"

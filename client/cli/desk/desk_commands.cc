@@ -4,6 +4,7 @@
 #include <memory>
 #include <sstream>
 
+#include "client/cli/desk/commands.h"
 #include "client/cli/desk/table_query.h"
 
 namespace sanquan::cli {

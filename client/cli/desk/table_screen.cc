@@ -4,8 +4,8 @@
 #include <boost/json/array.hpp>
 #include <set>
 
+#include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
-#include "client/cli/shell/terminal_table.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/visible.h"

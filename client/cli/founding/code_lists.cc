@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <tuple>
 
-#include "client/cli/founding/embedded_codes.h"
 #include "client/support/read_file.h"
 #include "ledger/base/number.h"
 #include "ledger/base/text.h"

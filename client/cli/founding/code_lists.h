@@ -33,4 +33,9 @@ Result<std::vector<CodeRow>> parse_code_list(std::string_view text, const std::s
 Status load_code_lists(const std::filesystem::path& folder, wire::Genesis& genesis,
                        RulesVersion rules = kNewestRules);
 
+// The text of network-config/codes/*.csv, compiled in.
+extern const char* const kSectorsCsv;
+extern const char* const kRegionsCsv;
+extern const char* const kCurrenciesCsv;
+
 }  // namespace sanquan::cli

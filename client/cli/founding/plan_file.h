@@ -2,8 +2,11 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "client/cli/founding/network_files.h"
+#include "client/cli/founding/network_plan.h"
+#include "client/cli/shell/command.h"
 
 namespace sanquan::cli {
 
@@ -12,5 +15,8 @@ Result<NetworkOptions> load_plan(const fs::path& file);
 
 // The built-in plan with comments, and with the policy and the strict duties switched on.
 Result<std::string> plan_template(std::size_t validators);
+
+// One sentence for each missing role, with its remedy.
+std::vector<std::string> plan_warnings(const Context& context, const NetworkPlan& plan);
 
 }  // namespace sanquan::cli

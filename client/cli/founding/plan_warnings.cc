@@ -1,7 +1,9 @@
-#include "client/cli/founding/plan_warnings.h"
+// What a valid plan's network could not do, because no founder holds a role that a trade needs.
 
 #include <array>
 #include <set>
+
+#include "client/cli/founding/plan_file.h"
 
 namespace sanquan::cli {
 namespace {

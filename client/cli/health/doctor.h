@@ -3,9 +3,11 @@
 
 #include <fmt/core.h>
 
+#include <filesystem>
 #include <string>
 #include <vector>
 
+#include "client/cli/processes/node_toml.h"
 #include "client/cli/queries/node_status.h"
 #include "client/cli/shell/command.h"
 
@@ -48,5 +50,10 @@ Findings check_nodes(Context& context, const std::vector<NodeState>& states);
 
 // The rules version, if it is not the newest, and each duty of `--strict` that is off.
 Findings check_protections(const Chain& chain, const std::vector<NodeState>& states);
+
+// `name` is that of the node's folder, and `silent` is the node among `states`.
+Finding explain_silence(const std::filesystem::path& directory, const std::string& name,
+                        const LocalNode& node, const NodeState& silent,
+                        const std::vector<NodeState>& states);
 
 }  // namespace sanquan::cli

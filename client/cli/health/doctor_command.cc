@@ -1,8 +1,8 @@
 // `sanquan doctor`: what is wrong with the profile and its nodes, and what to do about it.
 #include <boost/json/array.hpp>
 
+#include "client/cli/health/commands.h"
 #include "client/cli/health/doctor.h"
-#include "client/cli/health/stored_data.h"
 #include "client/cli/health/survey.h"
 #include "client/cli/shell/command.h"
 

@@ -1,4 +1,4 @@
-#include "client/cli/health/doctor_down.h"
+// Why a node of this machine does not answer, and the command that helps.
 
 #include <fmt/core.h>
 
@@ -10,6 +10,7 @@
 #include <cstring>
 #include <optional>
 
+#include "client/cli/health/doctor.h"
 #include "client/cli/health/history_report.h"
 #include "client/cli/processes/last_run.h"
 #include "client/cli/processes/node_process.h"

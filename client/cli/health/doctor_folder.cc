@@ -10,7 +10,6 @@
 #include <set>
 
 #include "client/cli/health/doctor.h"
-#include "client/cli/health/doctor_down.h"
 #include "client/cli/processes/last_run.h"
 #include "client/cli/processes/node_process.h"
 #include "client/cli/processes/node_toml.h"

@@ -1,9 +1,10 @@
-#include "client/cli/health/evidence_command.h"
+// `sanquan audit evidence`: the proofs of misbehaviour that the profile's nodes hold.
 
 #include <fmt/core.h>
 
 #include <boost/json/array.hpp>
 
+#include "client/cli/health/commands.h"
 #include "client/lib/http_client.h"
 #include "client/support/answer.h"
 #include "client/support/visible.h"

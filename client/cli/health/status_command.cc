@@ -9,9 +9,8 @@
 #include <set>
 
 #include "client/cli/health/alarm_watch.h"
-#include "client/cli/health/evidence_command.h"
+#include "client/cli/health/commands.h"
 #include "client/cli/health/history_report.h"
-#include "client/cli/health/stored_data.h"
 #include "client/cli/health/survey.h"
 #include "client/cli/queries/node_status.h"
 #include "client/cli/queries/root_comparison.h"

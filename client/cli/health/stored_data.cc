@@ -1,7 +1,8 @@
-#include "client/cli/health/stored_data.h"
+// What the nodes' background checks say of their stored data, for `status` and `doctor`.
 
 #include <boost/json/array.hpp>
 
+#include "client/cli/health/survey.h"
 #include "client/lib/transaction_builder.h"
 #include "ledger/display/time_text.h"
 

@@ -6,7 +6,6 @@
 #include <tuple>
 
 #include "client/cli/health/history_report.h"
-#include "client/cli/health/stored_data.h"
 
 namespace sanquan::cli {
 namespace {

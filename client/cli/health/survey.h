@@ -2,6 +2,7 @@
 // profile does not know.
 #pragma once
 
+#include <boost/json/object.hpp>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -47,5 +48,13 @@ Survey make_survey(const std::vector<NodeState>& states);
 
 // The margin in one line; empty if it is unknown.
 std::string quorum_line(const Context& context, const Survey& survey);
+
+// One symptom for each damaged file, and a note if no pass has ended for a long time.
+void add_stored_data(const NodeState& state, std::vector<Symptom>& symptoms);
+
+// A line with the oldest of the nodes' last passes; empty if no node checks its data.
+std::string last_pass_line(const Context& context, const std::vector<NodeState>& states);
+
+boost::json::object data_check_json(const NodeState& state);
 
 }  // namespace sanquan::cli

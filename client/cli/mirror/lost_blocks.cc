@@ -1,8 +1,9 @@
-#include "client/cli/mirror/lost_blocks.h"
+// Compares the mirror's blocks with the ledger's, which differ after the ledger was restored from an older backup.
 
 #include <algorithm>
 #include <numeric>
 
+#include "client/cli/mirror/store.h"
 #include "client/support/patience.h"
 
 namespace sanquan::cli::mirror {

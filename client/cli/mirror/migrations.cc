@@ -1,6 +1,8 @@
-#include "client/cli/mirror/migrations.h"
+// Brings a database to this program's schema, by running the numbered files in sql/ that it has not seen.
 
 #include <string>
+
+#include "client/cli/mirror/postgres.h"
 
 namespace sanquan::cli::mirror {
 

@@ -8,8 +8,8 @@
 #include <thread>
 #include <utility>
 
+#include "client/cli/mirror/commands.h"
 #include "client/cli/mirror/feed.h"
-#include "client/cli/mirror/lost_blocks.h"
 #include "client/cli/mirror/store.h"
 #include "client/cli/shell/command.h"
 #include "client/support/reader.h"

@@ -40,4 +40,10 @@ class Postgres {
     std::string label_;
 };
 
+// The files in order. The build embeds them.
+std::vector<std::string_view> migrations();
+
+// Runs in the caller's transaction; kBadConfig when a newer program has migrated the database.
+Status migrate(Postgres& server);
+
 }  // namespace sanquan::cli::mirror

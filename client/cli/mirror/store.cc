@@ -4,7 +4,7 @@
 #include <boost/json/serialize.hpp>
 #include <utility>
 
-#include "client/cli/mirror/migrations.h"
+#include "client/cli/mirror/postgres.h"
 #include "ledger/base/number.h"
 
 namespace sanquan::cli::mirror {

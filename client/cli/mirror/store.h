@@ -12,6 +12,7 @@
 #include "client/cli/mirror/block_copy.h"
 #include "client/cli/mirror/postgres.h"
 #include "client/cli/shell/command.h"
+#include "client/lib/ledger_client.h"
 #include "client/lib/ledger_position.h"
 
 namespace sanquan::cli::mirror {
@@ -67,5 +68,10 @@ class Store {
     std::int64_t next_ = 0;
     bool is_durable_ = true;
 };
+
+// Checks the blocks that both the mirror and a node at height `head` have. If the ledger has lost some, it marks the
+// first in the database, and fails with kHistoryChanged and the remedy.
+Status check_for_lost_blocks(const Context& context, client::LedgerClient& ledger, Store& store,
+                             std::int64_t head);
 
 }  // namespace sanquan::cli::mirror

@@ -9,7 +9,7 @@
 #include "client/cli/founding/network_parts.h"
 #include "client/cli/founding/plan_parameters.h"
 #include "client/cli/founding/suite_choice.h"
-#include "client/cli/network/plan_command.h"
+#include "client/cli/network/commands.h"
 #include "client/cli/processes/node_process.h"
 #include "client/cli/queries/node_register.h"
 #include "client/cli/queries/node_status.h"

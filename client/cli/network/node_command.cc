@@ -7,8 +7,8 @@
 #include <iostream>
 
 #include "client/cli/founding/part_file.h"
-#include "client/cli/network/recover_command.h"
-#include "client/cli/operations/key_registration.h"
+#include "client/cli/network/commands.h"
+#include "client/cli/operations/key_file.h"
 #include "client/cli/operations/operation_examples.h"
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/send_transaction.h"

@@ -1,12 +1,13 @@
-#include "client/cli/network/plan_command.h"
+// `sanquan network plan`, and the option --plan of the commands that found a network.
 
 #include <fmt/core.h>
 
 #include <boost/json/array.hpp>
 #include <memory>
 
+#include "client/cli/founding/plan_file.h"
 #include "client/cli/founding/plan_parameters.h"
-#include "client/cli/founding/plan_warnings.h"
+#include "client/cli/network/commands.h"
 
 namespace sanquan::cli {
 namespace {

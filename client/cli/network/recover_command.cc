@@ -1,4 +1,6 @@
-#include "client/cli/network/recover_command.h"
+// `sanquan node recover`: sets a node up again after its machine was lost together with its keys.
+//
+// The organisation's signing key replaces the node's keys and address in one transaction (docs/operating/recover.md).
 
 #include <fmt/core.h>
 
@@ -6,7 +8,8 @@
 
 #include "client/cli/founding/network_join.h"
 #include "client/cli/founding/part_file.h"
-#include "client/cli/operations/key_registration.h"
+#include "client/cli/network/commands.h"
+#include "client/cli/operations/key_file.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/processes/node_process.h"
 #include "client/cli/queries/node_register.h"

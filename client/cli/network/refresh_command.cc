@@ -1,4 +1,6 @@
-#include "client/cli/network/refresh_command.h"
+// `sanquan network refresh`: brings the nodes of client.toml up to date from the ledger's register.
+//
+// SECURITY: the register decides whom this profile trusts next, so enough of the validators that it pins now must agree on it.
 
 #include <fmt/core.h>
 
@@ -9,6 +11,7 @@
 #include <set>
 #include <tuple>
 
+#include "client/cli/network/commands.h"
 #include "client/cli/queries/node_register.h"
 #include "client/cli/queries/node_status.h"
 #include "client/cli/shell/input.h"

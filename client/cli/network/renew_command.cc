@@ -1,4 +1,4 @@
-#include "client/cli/network/renew_command.h"
+// `sanquan node renew-certificate`: a new certificate for the same key, which the running node loads.
 
 #include <fmt/core.h>
 #include <openssl/err.h>
@@ -15,6 +15,7 @@
 #include <thread>
 #include <tuple>
 
+#include "client/cli/network/commands.h"
 #include "client/cli/processes/last_run.h"
 #include "client/cli/processes/node_process.h"
 #include "client/lib/transaction_builder.h"

@@ -1,10 +1,11 @@
-#include "client/cli/operations/document_faults.h"
+// Finds what is wrong in a file of operations before it is signed, and says on which line.
 
 #include <algorithm>
 #include <charconv>
 #include <optional>
 #include <vector>
 
+#include "client/cli/operations/operation_file.h"
 #include "ledger/model/dataset_rules.h"
 
 namespace sanquan::cli {

@@ -1,4 +1,5 @@
-#include "client/cli/operations/document_flags.h"
+// The flags of every command that takes operations as a JSON document.
+#include "client/cli/operations/operation_file.h"
 
 namespace sanquan::cli {
 

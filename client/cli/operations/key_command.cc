@@ -1,7 +1,8 @@
 // `sanquan key new | attach | check | show | list | wallet`.
 #include <boost/json/array.hpp>
 
-#include "client/cli/operations/key_registration.h"
+#include "client/cli/operations/commands.h"
+#include "client/cli/operations/key_file.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/key_choice.h"
 #include "client/support/answer.h"

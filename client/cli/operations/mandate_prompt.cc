@@ -1,4 +1,4 @@
-#include "client/cli/operations/mandate_prompt.h"
+// A mandate without limits lets one key of the broker empty its client. People are asked for them; scripts are warned.
 
 #include <poll.h>
 #include <unistd.h>
@@ -9,6 +9,7 @@
 #include <sstream>
 #include <string_view>
 
+#include "client/cli/operations/operation_fields.h"
 #include "client/support/reader.h"
 #include "ledger/base/assert.h"
 #include "ledger/model/mandate_limits.h"

@@ -7,12 +7,11 @@
 #include <boost/json/array.hpp>
 #include <iostream>
 
-#include "client/cli/operations/document_faults.h"
+#include "client/cli/operations/commands.h"
 #include "client/cli/operations/key_file.h"
-#include "client/cli/operations/key_registration.h"
-#include "client/cli/operations/mandate_prompt.h"
 #include "client/cli/operations/operation_examples.h"
 #include "client/cli/operations/operation_fields.h"
+#include "client/cli/operations/operation_file.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/queries/node_register.h"
 #include "client/cli/queries/steps_text.h"

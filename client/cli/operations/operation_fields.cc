@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <boost/json/array.hpp>
 
-#include "client/cli/operations/document_faults.h"
 #include "client/cli/operations/operation_file.h"
 #include "client/cli/shell/input.h"
 #include "client/support/directory.h"

@@ -9,6 +9,7 @@
 #include "client/cli/operations/operation_table.h"
 #include "client/cli/shell/command.h"
 #include "ledger/base/result.h"
+#include "ledger/codec/operations_party.pb.h"
 
 namespace sanquan::cli {
 
@@ -38,5 +39,11 @@ DayEdge day_edge_of(const FieldFlag& field);
 
 // True for kinds that take several values.
 bool is_list(FieldKind kind);
+
+// Asks for the limits that the flags of `org grant-mandate` left out. It asks only on a terminal, and never with --json.
+void ask_mandate_limits(Context& context, TypedFields& typed);
+
+// One sentence for each missing limit.
+std::vector<std::string> mandate_warnings(const Context& context, const wire::GrantMandate& terms);
 
 }  // namespace sanquan::cli

@@ -4,7 +4,6 @@
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
 
-#include "client/cli/operations/document_faults.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/strict_json.h"
 

@@ -8,13 +8,16 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
+#include "client/cli/shell/command.h"
 #include "client/lib/profile.h"
 #include "client/lib/transaction_builder.h"
 #include "client/support/signing_keys.h"
 #include "ledger/base/result.h"
+#include "ledger/codec/transaction.pb.h"
 
 namespace sanquan::cli {
 
@@ -57,5 +60,15 @@ class OperationFile {
     TimeMs ledger_time_;
     client::RulesOf rules_;
 };
+
+// Names every wrong date and media type: kBadFieldForm. `path` leads the message, as in "operations[0].".
+Status check_field_forms(const wire::Operation& operation, const std::string& path = {});
+
+// Puts "FILE:LINE: " before an error that names a byte or a field of `document`, and "FILE: " before any other.
+Error in_file(Error error, const std::string& file, std::string_view document);
+
+// --as, --also, --mode, --valid-ms, and the document as --file or alone.
+void add_document_flags(Subcommand* command, const Context& context, SubmitDefaults& defaults,
+                        std::string& file);
 
 }  // namespace sanquan::cli

@@ -2,6 +2,7 @@
 #include <boost/json/serialize.hpp>
 #include <iostream>
 
+#include "client/cli/operations/commands.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/input.h"
 #include "client/lib/ledger_client.h"

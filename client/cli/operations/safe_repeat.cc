@@ -1,9 +1,10 @@
-#include "client/cli/operations/safe_repeat.h"
+// What lets a person repeat a paid use after a time-out without paying twice.
 
 #include <algorithm>
 #include <memory>
 #include <optional>
 
+#include "client/cli/operations/send_transaction.h"
 #include "client/support/reader.h"
 #include "client/support/shell_word.h"
 #include "ledger/base/amount.h"

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <boost/json/array.hpp>
 
-#include "client/cli/operations/safe_repeat.h"
 #include "client/cli/operations/signing_terms.h"
 #include "client/cli/shell/receipt_text.h"
 #include "client/lib/ledger_client.h"

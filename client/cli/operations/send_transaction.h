@@ -60,4 +60,13 @@ Result<client::SignedTransaction> sign_whole(Context& context,
 Status write_for_signers(Context& context, const PartlySigned& partly,
                          const std::filesystem::path& file);
 
+// The ledger's rules version for TransactionBuilder::rules(). It asks a node at the first paid use, and only once.
+client::RulesOf rules_of_ledger(Context& context);
+
+// The command that sends the transaction's paid uses again and pays at most once. Empty if it has no paid use.
+std::string repeat_command(const Context& context, const client::SignedTransaction& transaction);
+
+// That command in a sentence.
+std::string repeat_advice(const Context& context, const std::string& command);
+
 }  // namespace sanquan::cli

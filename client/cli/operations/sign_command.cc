@@ -2,7 +2,7 @@
 #include <boost/json/array.hpp>
 #include <iostream>
 
-#include "client/cli/operations/document_flags.h"
+#include "client/cli/operations/commands.h"
 #include "client/cli/operations/operation_file.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/operations/signing_terms.h"

@@ -6,10 +6,9 @@
 #include <string_view>
 #include <utility>
 
-#include "client/cli/operations/mandate_prompt.h"
+#include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/transaction_file.h"
-#include "client/cli/queries/proposal_text.h"
-#include "client/cli/queries/sale_words.h"
+#include "client/cli/queries/answer_text.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"

@@ -5,12 +5,11 @@
 #include <iostream>
 #include <map>
 
-#include "client/cli/operations/document_flags.h"
+#include "client/cli/operations/commands.h"
 #include "client/cli/operations/line_feed.h"
 #include "client/cli/operations/operation_examples.h"
 #include "client/cli/operations/operation_file.h"
 #include "client/cli/operations/operation_table.h"
-#include "client/cli/operations/safe_repeat.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/operations/signing_terms.h"
 #include "client/cli/operations/transaction_file.h"

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "client/cli/operations/commands.h"
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/queries/node_status.h"

@@ -1,4 +1,4 @@
-// The parts of add_policy_commands.
+// The commands of this folder.
 #pragma once
 
 #include "client/cli/shell/command.h"
@@ -17,5 +17,7 @@ void add_row_proposals(Subcommand& app, Context& context);
 void add_franchise_commands(Subcommand& app, Context& context);
 // `commitment make` and `commitment check`.
 void add_commitment_commands(Subcommand& app, Context& context);
+
+void add_stop_queries(Subcommand& app, Context& context);
 
 }  // namespace sanquan::cli

@@ -8,7 +8,6 @@
 #include "client/cli/policy/commands.h"
 #include "client/cli/policy/form_text.h"
 #include "client/cli/shell/command.h"
-#include "client/cli/shell/condition_text.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"

@@ -1,8 +1,9 @@
-#include "client/cli/policy/stop_queries.h"
+// `sanquan stops list`.
 
 #include <memory>
 #include <string>
 
+#include "client/cli/policy/commands.h"
 #include "client/cli/policy/notation.h"
 #include "client/cli/queries/answer_text.h"
 #include "client/lib/ledger_client.h"

@@ -8,7 +8,6 @@
 #include <sstream>
 
 #include "client/cli/proofs/trade_proof.h"
-#include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/answer.h"
 #include "client/support/visible.h"

@@ -7,6 +7,7 @@
 #include <functional>
 #include <iostream>
 
+#include "client/cli/proofs/commands.h"
 #include "client/cli/proofs/cover_sheet.h"
 #include "client/cli/proofs/trade_proof.h"
 #include "client/cli/shell/command.h"

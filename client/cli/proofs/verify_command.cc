@@ -7,10 +7,10 @@
 #include <iostream>
 
 #include "client/cli/founding/code_lists.h"
+#include "client/cli/proofs/commands.h"
 #include "client/cli/proofs/cover_sheet.h"
 #include "client/cli/proofs/trade_proof.h"
 #include "client/cli/shell/command.h"
-#include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/directory.h"
 #include "client/support/read_file.h"

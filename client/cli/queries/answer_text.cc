@@ -5,7 +5,6 @@
 #include <boost/json/array.hpp>
 #include <utility>
 
-#include "client/cli/queries/proposal_text.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/answer.h"
 #include "client/support/visible.h"

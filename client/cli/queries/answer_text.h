@@ -2,6 +2,7 @@
 #pragma once
 
 #include <boost/json/object.hpp>
+#include <cstddef>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -25,5 +26,18 @@ std::string list_text(const Context& context, std::string_view name,
 
 // An answer of /v1/rights.
 std::string rights_text(const Context& context, boost::json::object answer);
+
+// One sentence for each burden that `sale`, an answer of GET /v1/assets/{code}/sale, reports. An older node reports fewer.
+std::vector<std::string> burden_sentences(const Context& context, const boost::json::object& sale);
+
+// The whole answer: the terms to name, and then those sentences.
+std::string sale_text(const Context& context, const boost::json::object& sale);
+
+// The target that answers one proposal, or with an empty id all of them.
+std::string proposal_target(const std::string& id);
+
+// An entry of /v1/records: who proposes what and why, the exact terms, and the votes so far.
+std::string proposal_text(const Context& context, const boost::json::object& entry,
+                          std::size_t indent);
 
 }  // namespace sanquan::cli

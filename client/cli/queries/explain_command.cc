@@ -6,6 +6,7 @@
 #include <cctype>
 #include <utility>
 
+#include "client/cli/queries/commands.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/fact_text.h"
 #include "client/cli/shell/receipt_text.h"

@@ -4,7 +4,7 @@
 #include <fstream>
 #include <iostream>
 
-#include "client/cli/queries/catalogue_queries.h"
+#include "client/cli/queries/commands.h"
 #include "client/cli/shell/command.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"

@@ -1,9 +1,11 @@
-#include "client/cli/queries/proposal_text.h"
+// Proposals as the leading group reads them: in `govern show`, in lists, and before a vote is signed.
 
 #include <cstdint>
 #include <iostream>
 #include <memory>
 
+#include "client/cli/queries/answer_text.h"
+#include "client/cli/queries/commands.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/answer.h"
 #include "client/support/pages.h"

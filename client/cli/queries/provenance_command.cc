@@ -1,4 +1,4 @@
-#include "client/cli/queries/provenance_command.h"
+// `sanquan asset provenance`: where data came from and where it went.
 
 #include <algorithm>
 #include <boost/json/serialize.hpp>
@@ -8,8 +8,8 @@
 #include <iostream>
 #include <set>
 
+#include "client/cli/queries/commands.h"
 #include "client/cli/queries/provenance_graph.h"
-#include "client/cli/shell/record_json.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/answer.h"
 #include "client/support/pages.h"

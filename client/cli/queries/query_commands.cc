@@ -7,9 +7,7 @@
 #include <vector>
 
 #include "client/cli/queries/answer_text.h"
-#include "client/cli/queries/catalogue_queries.h"
-#include "client/cli/queries/provenance_command.h"
-#include "client/cli/queries/sale_words.h"
+#include "client/cli/queries/commands.h"
 #include "client/cli/queries/steps_text.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/ledger_client.h"

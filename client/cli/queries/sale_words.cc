@@ -1,9 +1,10 @@
-#include "client/cli/queries/sale_words.h"
+// What burdens an asset, in words for somebody who is about to buy it.
 
 #include <boost/json/array.hpp>
 #include <cstdint>
 #include <string_view>
 
+#include "client/cli/queries/answer_text.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"

@@ -4,7 +4,7 @@
 #include <iostream>
 #include <map>
 
-#include "client/cli/queries/catalogue_queries.h"
+#include "client/cli/queries/commands.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/answer.h"

@@ -164,7 +164,7 @@ std::string paint(const Context& context, char colour, const std::string& text) 
 }
 
 std::string example_footer(const Context& context, const std::string& lines) {
-    return context.say("Example:\n  {0}\n", "示例：\n  {0}\n", lines);
+    return examples_text(context.chinese, lines);
 }
 
 void on_call(Subcommand* app, Context& context, std::function<Status()> body) {

@@ -14,16 +14,17 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "client/cli/shell/subcommand.h"
-#include "client/cli/shell/zone_option.h"
 #include "client/lib/http_client.h"
 #include "client/lib/key_ring.h"
 #include "client/lib/profile.h"
 #include "client/support/progress.h"
 #include "client/support/session.h"
 #include "ledger/base/result.h"
+#include "ledger/display/time_text.h"
 
 namespace sanquan::cli {
 
@@ -69,29 +70,10 @@ std::string example_footer(const Context& context, const std::string& lines);
 // Runs `body` when the subcommand is chosen and reports what it refuses.
 void on_call(Subcommand* app, Context& context, std::function<Status()> body);
 
-void add_network_commands(Subcommand& app, Context& context);
-void add_network_part_commands(Subcommand& network, Context& context);
-void add_submit_commands(Subcommand& app, Context& context);
-void add_status_commands(Subcommand& app, Context& context);
-void add_desk_commands(Subcommand& app, Context& context);
-void add_watch_command(Subcommand& app, Context& context);
-void add_doctor_command(Subcommand& app, Context& context);
-void add_key_commands(Subcommand& app, Context& context);
-void add_raw_commands(Subcommand& app, Context& context);
-void add_sign_commands(Subcommand& app, Context& context);
-void add_explain_command(Subcommand& app, Context& context);
-void add_operation_commands(Subcommand& app, Context& context);
-void add_prove_command(Subcommand& app, Context& context);
-void add_verify_command(Subcommand& app, Context& context);
-void add_import_commands(Subcommand& app, Context& context);
-void add_import_trades_command(Subcommand& importer, Context& context);
-void add_bench_command(Subcommand& app, Context& context);
-void add_mirror_command(Subcommand& app, Context& context);
-void add_completion_command(const CLI::App& parser, Subcommand& app, Context& context);
-// After add_operation_commands, whose groups it extends.
-void add_query_commands(Subcommand& app, Context& context);
-void add_node_commands(Subcommand& app, Context& context);
-void add_policy_commands(Subcommand& app, Context& context);
-void add_upgrade_command(Subcommand& app, Context& context);
+// Whether table() keeps these rows in a grid. Otherwise it makes a paragraph of each.
+bool fits_terminal(const Context& context, const std::vector<std::vector<std::string>>& rows);
+
+// "+08:00", "-05:30", "UTC", or "local" for this machine's present offset; kBadRequest.
+Result<Zone> parse_zone(std::string_view text);
 
 }  // namespace sanquan::cli

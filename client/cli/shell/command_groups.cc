@@ -1,4 +1,5 @@
-#include "client/cli/shell/command_groups.h"
+// Who uses which command, for the list in `sanquan --help`. Every top-level command belongs to exactly one group.
+#include "client/cli/shell/program.h"
 
 namespace sanquan::cli {
 

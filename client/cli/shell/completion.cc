@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "client/cli/shell/command.h"
+#include "client/cli/shell/program.h"
 
 namespace sanquan::cli {
 namespace {

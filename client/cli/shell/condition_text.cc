@@ -1,10 +1,11 @@
-#include "client/cli/shell/condition_text.h"
+// A requirement holds "50000 CNY" in minor units, which people would read as yuan.
 
 #include <cstddef>
 #include <iterator>
 #include <sstream>
 #include <vector>
 
+#include "client/cli/shell/record_text.h"
 #include "client/support/directory.h"
 #include "client/support/money_text.h"
 #include "client/support/visible.h"

@@ -2,7 +2,7 @@
 
 #include <cctype>
 
-#include "client/cli/shell/command_groups.h"
+#include "client/cli/shell/program.h"
 
 namespace sanquan::cli {
 

@@ -22,4 +22,7 @@ class HelpPage final : public CLI::Formatter {
     const Context& context_;
 };
 
+// The same fact as error.what(), with the flags and values as they were typed.
+std::string chinese_usage(const CLI::ParseError& error);
+
 }  // namespace sanquan::cli

@@ -14,7 +14,6 @@
 
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/help_page.h"
-#include "client/cli/shell/usage_text.h"
 #include "client/lib/profile.h"
 
 namespace sanquan::cli {
@@ -258,7 +257,7 @@ std::unique_ptr<Subcommand> add_commands(CLI::App& parser, Context& context) {
     parser.footer(example_footer(context, kExamples) + context.say(kExitCodes, kExitCodesZh));
     parser.require_subcommand(1);
     parser.fallthrough();
-    auto root = std::make_unique<Subcommand>(parser);
+    auto root = std::make_unique<Subcommand>(parser, context.chinese);
     Subcommand& app = *root;
     add_all_commands(app, context);
     add_completion_command(parser, app, context);

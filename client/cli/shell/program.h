@@ -3,6 +3,7 @@
 
 #include <memory>
 #include <string_view>
+#include <vector>
 
 namespace CLI {
 class App;
@@ -25,5 +26,17 @@ std::unique_ptr<Subcommand> add_commands(CLI::App& parser, Context& context);
 
 // Runs one command line and answers its exit code (command.h, ExitCode); 1 for what no command foresaw.
 int run_program(int argc, const char* const* argv);
+
+void add_completion_command(const CLI::App& parser, Subcommand& app, Context& context);
+
+// Who uses which command, for the list in `sanquan --help`. Every top-level command belongs to exactly one group.
+struct CommandGroup {
+    const char* english;
+    const char* chinese;
+    std::vector<const char*> commands;
+};
+
+// The groups and their commands in the order of the help page, the everyday ones first.
+std::vector<CommandGroup> command_groups();
 
 }  // namespace sanquan::cli

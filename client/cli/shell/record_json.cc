@@ -1,9 +1,10 @@
-#include "client/cli/shell/record_json.h"
+// State records and receipts as JSON, by the word that leads their key.
 
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
 #include <boost/json/serialize.hpp>
 
+#include "client/cli/shell/record_text.h"
 #include "ledger/base/error.h"
 #include "ledger/codec/block.pb.h"
 #include "ledger/codec/canonical.h"

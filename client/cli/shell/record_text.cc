@@ -6,7 +6,6 @@
 #include <boost/json/serialize.hpp>
 #include <map>
 
-#include "client/cli/shell/condition_text.h"
 #include "client/cli/shell/fact_text.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"

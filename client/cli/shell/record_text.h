@@ -1,12 +1,14 @@
 // The API's JSON as people read it: money, local times, names, and Chinese words under --lang zh.
 #pragma once
 
+#include <boost/json/object.hpp>
 #include <boost/json/value.hpp>
 #include <cstddef>
 #include <string>
 #include <string_view>
 
 #include "client/cli/shell/command.h"
+#include "ledger/base/bytes.h"
 
 namespace sanquan::cli {
 
@@ -26,5 +28,16 @@ std::string value_text(const Context& context, std::string_view field,
 // A whole record, one field per line, indented by `indent` blanks.
 std::string record_text(const Context& context, const boost::json::value& record,
                         std::size_t indent);
+
+// A condition with every amount in minor units.
+std::string ledger_condition(const Context& context, const std::string& typed);
+// The reverse, which can be typed again.
+std::string shown_condition(const Context& context, const std::string& condition);
+
+// The record, decoded by its key's first word; hexadecimal when this build knows no such record.
+boost::json::value decoded_record(const Bytes& key, const Bytes& value);
+
+// A canonical wire::Receipt with its codes by name; hexadecimal when it cannot be decoded.
+boost::json::value decoded_receipt(const Bytes& receipt);
 
 }  // namespace sanquan::cli

@@ -1,6 +1,7 @@
 #include "client/cli/shell/subcommand.h"
 
 #include <CLI/CLI.hpp>
+#include <type_traits>
 #include <utility>
 
 namespace sanquan::cli {
@@ -44,6 +45,58 @@ Option* Option::option_text(const std::string& text) { return after(option_.opti
 Option* Option::default_str(const std::string& text) { return after(option_.default_str(text)); }
 std::size_t Option::count() const { return option_.count(); }
 
+OptionRule mandatory() {
+    return [](Option& option) { option.required(); };
+}
+OptionRule one_value_each() {
+    return [](Option& option) { option.allow_extra_args(false); };
+}
+OptionRule only_with(const char* other) {
+    return [other](Option& option) { option.needs(other); };
+}
+OptionRule not_with(const char* other) {
+    return [other](Option& option) { option.excludes(other); };
+}
+OptionRule one_of_words(std::vector<std::string> words) {
+    return [all = std::move(words)](Option& option) { option.one_of(all); };
+}
+OptionRule from_to(int least, int most) {
+    return [=](Option& option) { option.in_range(least, most); };
+}
+OptionRule from_to(unsigned least, unsigned most) {
+    return [=](Option& option) { option.in_range(least, most); };
+}
+
+std::string examples_text(bool is_chinese, const std::string& lines) {
+    return (is_chinese ? "示例：\n  " : "Example:\n  ") + lines + '\n';
+}
+
+Subcommand* Subcommand::add_command(const char* name, const char* english, const char* chinese,
+                                    const char* examples) {
+    Subcommand* command = add_subcommand(name, is_chinese_ ? chinese : english);
+    return examples == nullptr ? command : command->footer(examples_text(is_chinese_, examples));
+}
+
+Subcommand* Subcommand::add_group(const char* name, const char* english, const char* chinese,
+                                  const char* examples) {
+    return add_command(name, english, chinese, examples)->require_subcommand(1);
+}
+
+void Subcommand::add_options(std::initializer_list<OptionRow> rows) {
+    for (const OptionRow& row : rows) {
+        Option* option = bind(row.names, row.variable, is_chinese_ ? row.chinese : row.english);
+        for (const OptionRule* rule : {&row.rule, &row.second_rule}) {
+            if (*rule) {
+                (*rule)(*option);
+            }
+        }
+    }
+}
+
+void Subcommand::add_note(const char* english, const char* chinese) {
+    footer((is_chinese_ ? chinese : english) + get_footer());
+}
+
 Subcommand* Subcommand::add_subcommand(const std::string& name, const std::string& about) {
     return keep(app_.add_subcommand(name, about));
 }
@@ -64,9 +117,16 @@ Subcommand* Subcommand::require_subcommand(int count) {
     return this;
 }
 
-Option* Subcommand::bind(const std::string& names, Variable variable, const std::string& about) {
-    return keep(
-        std::visit([&](auto* value) { return app_.add_option(names, *value, about); }, variable));
+Option* Subcommand::bind(const std::string& names, OptionVariable variable,
+                         const std::string& about) {
+    const auto declare = [&](auto* value) {
+        if constexpr (std::is_same_v<decltype(value), bool*>) {
+            return app_.add_flag(names, *value, about);
+        } else {
+            return app_.add_option(names, *value, about);
+        }
+    };
+    return keep(std::visit(declare, variable));
 }
 
 Option* Subcommand::add_option_function(const std::string& names,
@@ -108,7 +168,7 @@ Option* Subcommand::keep(CLI::Option* option) {
 }
 
 Subcommand* Subcommand::keep(CLI::App* app) {
-    return subcommands_.emplace_back(std::make_unique<Subcommand>(*app)).get();
+    return subcommands_.emplace_back(std::make_unique<Subcommand>(*app, is_chinese_)).get();
 }
 
 }  // namespace sanquan::cli

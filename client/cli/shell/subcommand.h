@@ -1,4 +1,4 @@
-// How a command declares itself and its options. CLI11 parses them, and each method does what CLI11's of that name does.
+// How a command declares itself and its options. Rows serve most of them, and each other method does what CLI11's of that name does.
 //
 // Every unit that includes CLI11 takes eight seconds longer to compile, so only this folder includes it.
 // A Subcommand owns the objects that its methods return. Main thread only.
@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <functional>
+#include <initializer_list>
 #include <memory>
 #include <optional>
 #include <string>
@@ -61,9 +62,46 @@ class Option {
     CLI::Option& option_;
 };
 
+// What a row demands of its option. Another option that it names must be declared before it.
+using OptionRule = std::function<void(Option&)>;
+
+OptionRule mandatory();
+// A list takes one value each time that the option is typed.
+OptionRule one_value_each();
+OptionRule only_with(const char* other);
+OptionRule not_with(const char* other);
+OptionRule one_of_words(std::vector<std::string> words);
+OptionRule from_to(int least, int most);
+OptionRule from_to(unsigned least, unsigned most);
+
+// A bool makes the option a flag.
+using OptionVariable =
+    std::variant<bool*, std::string*, std::vector<std::string>*, std::filesystem::path*,
+                 std::vector<std::filesystem::path>*, std::uint16_t*, std::uint32_t*,
+                 std::uint64_t*, std::optional<std::uint64_t>*>;
+
+struct OptionRow {
+    const char* names;
+    OptionVariable variable;
+    const char* english;
+    const char* chinese;
+    OptionRule rule = nullptr;
+    OptionRule second_rule = nullptr;
+};
+
 class Subcommand {
   public:
-    explicit Subcommand(CLI::App& app) : app_(app) {}
+    Subcommand(CLI::App& app, bool is_chinese) : app_(app), is_chinese_(is_chinese) {}
+
+    // `examples` are the command lines at the end of the help page.
+    Subcommand* add_command(const char* name, const char* english, const char* chinese,
+                            const char* examples = nullptr);
+    // A command that only holds other commands.
+    Subcommand* add_group(const char* name, const char* english, const char* chinese,
+                          const char* examples);
+    void add_options(std::initializer_list<OptionRow> rows);
+    // Puts a text of whole lines above the examples.
+    void add_note(const char* english, const char* chinese);
 
     Subcommand* add_subcommand(const std::string& name, const std::string& about);
     Subcommand* get_subcommand(const std::string& name);
@@ -90,17 +128,17 @@ class Subcommand {
     void callback(std::function<void()> body);
 
   private:
-    using Variable = std::variant<std::string*, std::vector<std::string>*, std::filesystem::path*,
-                                  std::vector<std::filesystem::path>*, std::uint16_t*,
-                                  std::uint32_t*, std::uint64_t*, std::optional<std::uint64_t>*>;
-
-    Option* bind(const std::string& names, Variable variable, const std::string& about);
+    Option* bind(const std::string& names, OptionVariable variable, const std::string& about);
     Option* keep(CLI::Option* option);
     Subcommand* keep(CLI::App* app);
 
     CLI::App& app_;
+    bool is_chinese_;
     std::vector<std::unique_ptr<Option>> options_;
     std::vector<std::unique_ptr<Subcommand>> subcommands_;
 };
+
+// "Example:" or "示例：" and the indented lines.
+std::string examples_text(bool is_chinese, const std::string& lines);
 
 }  // namespace sanquan::cli

@@ -1,10 +1,11 @@
 // Lays out the tables of command.h so that they fit the terminal.
-#include "client/cli/shell/terminal_table.h"
 
 #include <algorithm>
 #include <numeric>
 #include <string>
 #include <vector>
+
+#include "client/cli/shell/command.h"
 
 namespace sanquan::cli {
 namespace {

@@ -1,9 +1,11 @@
-#include "client/cli/shell/usage_text.h"
+// What is wrong with a command line, in Chinese: CLI11 tells it in English only.
 
 #include <CLI/CLI.hpp>
 #include <array>
 #include <regex>
 #include <string_view>
+
+#include "client/cli/shell/help_page.h"
 
 namespace sanquan::cli {
 namespace {

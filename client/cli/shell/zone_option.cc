@@ -1,7 +1,9 @@
-#include "client/cli/shell/zone_option.h"
+// The value of --zone. It may ask for the machine's own zone, so it stands outside ledger/display. Any thread.
 
 #include <ctime>
 #include <string>
+
+#include "client/cli/shell/command.h"
 
 namespace sanquan::cli {
 

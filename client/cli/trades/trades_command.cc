@@ -2,6 +2,7 @@
 #include <memory>
 
 #include "client/cli/shell/command.h"
+#include "client/cli/trades/commands.h"
 #include "client/cli/trades/trade_import.h"
 #include "client/cli/trades/trade_rows.h"
 

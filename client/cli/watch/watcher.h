@@ -31,4 +31,6 @@ struct WatchFlags {
 // Returns only with --once, or after a failure that waiting cannot mend.
 Status run_watcher(Context& context, const WatchFlags& flags);
 
+void add_watch_command(Subcommand& app, Context& context);
+
 }  // namespace sanquan::cli

@@ -1,6 +1,5 @@
 // Goal: `sanquan --help` shows every command once, in a group, and programs still read the list.
 // Method: the groups are compared with the tree of commands, and the page is read as scripts read it.
-#include "client/cli/shell/command_groups.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -9,6 +8,7 @@
 #include <vector>
 
 #include "client/cli/shell/command.h"
+#include "client/cli/shell/program.h"
 #include "tests/support/catch.h"
 #include "tests/unit/client/run_program.h"
 

@@ -12,7 +12,7 @@
 #include <utility>
 
 #include "client/cli/founding/network_files.h"
-#include "client/cli/operations/key_registration.h"
+#include "client/cli/operations/key_file.h"
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/operation_file.h"
 #include "client/cli/operations/operation_table.h"

@@ -1,0 +1,15 @@
+// The commands of this folder.
+#pragma once
+
+#include "client/cli/shell/command.h"
+
+namespace sanquan::cli {
+
+void add_submit_commands(Subcommand& app, Context& context);
+void add_key_commands(Subcommand& app, Context& context);
+void add_raw_commands(Subcommand& app, Context& context);
+void add_sign_commands(Subcommand& app, Context& context);
+void add_operation_commands(Subcommand& app, Context& context);
+void add_upgrade_command(Subcommand& app, Context& context);
+
+}  // namespace sanquan::cli
