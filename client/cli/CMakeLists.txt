@@ -27,8 +27,6 @@ set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/build_id.cc PROPERTIES S
 
 # Every run declares 200 commands before it does anything, so this file is always optimised.
 sanquan_library(subcommand SOURCES shell/subcommand.cc PRIVATE_DEPENDS CLI11::CLI11)
-# Every byte that `sanquan serve` delivers passes through here, so it is always optimised too.
-sanquan_library(https_server FOLDERS serve/https DEPENDS sanquan_client PRIVATE_DEPENDS OpenSSL::SSL Threads::Threads HEADERS hot)
 sanquan_library(
   cli
   FOLDERS shell queries operations operations/table policy processes founding health console network catalogue trades proofs bench desk watch mirror serve sell approve buy buy/sealed call
@@ -36,6 +34,6 @@ sanquan_library(
   SOURCES all_commands.cc ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc
           ${CMAKE_CURRENT_BINARY_DIR}/embedded_migrations.cc
   DEPENDS sanquan_support sanquan_seller sanquan_sealing sanquan_trade sanquan_fact_money sanquan_formats sanquan_subcommand fmt::fmt
-  PRIVATE_DEPENDS sanquan_console_files sanquan_https_server CLI11::CLI11 CURL::libcurl OpenSSL::Crypto PkgConfig::LIBPQ Threads::Threads
+  PRIVATE_DEPENDS sanquan_console_files sanquan_http CLI11::CLI11 CURL::libcurl OpenSSL::Crypto PkgConfig::LIBPQ Threads::Threads
   HEADERS commands)
 sanquan_program(sanquan SOURCES main.cc DEPENDS sanquan_cli)

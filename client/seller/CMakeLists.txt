@@ -1,8 +1,8 @@
 # Every paid call passes through here, so it is always optimised.
-sanquan_library(paid_calls FOLDERS calls DEPENDS sanquan_support PRIVATE_DEPENDS OpenSSL::Crypto HEADERS hot)
+sanquan_library(paid_calls FOLDERS calls DEPENDS sanquan_http PRIVATE_DEPENDS OpenSSL::Crypto HEADERS hot)
 sanquan_library(
   seller
   FOLDERS . sealed
   DEPENDS sanquan_support sanquan_sealing
-  PRIVATE_DEPENDS sanquan_https_server sanquan_paid_calls CURL::libcurl OpenSSL::Crypto Threads::Threads
+  PRIVATE_DEPENDS sanquan_http sanquan_paid_calls CURL::libcurl OpenSSL::Crypto Threads::Threads
   HEADERS commands)

@@ -8,7 +8,7 @@
 #include <set>
 #include <string>
 
-#include "client/cli/serve/https/server.h"
+#include "client/support/http/server.h"
 #include "ledger/crypto/signature.h"
 
 namespace sanquan::seller {

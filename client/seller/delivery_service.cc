@@ -164,15 +164,16 @@ ServerResponse DeliveryService::answer_sample(const ServerRequest& request,
 
 Status DeliveryService::identify(Attempt& attempt) {
     const ServerRequest& request = attempt.request;
-    const client::DownloadText text{settings_.ledger.seller, request.target, request.range};
+    const client::DownloadText text{settings_.ledger.seller, request.target,
+                                    request.header("Range")};
     const auto signer =
-        client::verify_download(settings_.ledger.chain.id, text, request.authorization);
+        client::verify_download(settings_.ledger.chain.id, text, request.header("Authorization"));
     SANQUAN_TRY(limits_.take_request(request.peer, signer ? &signer->key : nullptr,
                                      attempt.parts.logged.received));
     SANQUAN_TRY_ASSIGN(const auto download, client::parse_download(text));
     attempt.parts.logged.download = download;
     attempt.parts.question.download = download;
-    if (request.authorization.empty()) {
+    if (request.header("Authorization").empty()) {
         const bool is_open = download.order.empty() && download.grant.empty();
         return is_open ? Status() : fail(Code::kAuthenticationRequired, "sign the request");
     }

@@ -3,11 +3,11 @@
 
 #include <memory>
 
-#include "client/cli/serve/https/server.h"
 #include "client/seller/ledger_link.h"
 #include "client/seller/service_log.h"
 #include "client/seller/source.h"
 #include "client/seller/use_budget.h"
+#include "client/support/http/server.h"
 
 namespace sanquan::seller {
 

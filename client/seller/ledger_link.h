@@ -14,9 +14,9 @@
 #include <string>
 #include <vector>
 
-#include "client/cli/serve/https/server.h"
 #include "client/lib/download_request.h"
 #include "client/lib/ledger_client.h"
+#include "client/support/http/server.h"
 
 namespace sanquan::seller {
 

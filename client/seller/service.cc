@@ -5,12 +5,13 @@
 #include <optional>
 #include <utility>
 
-#include "client/cli/serve/https/server.h"
+#include "client/lib/call_protocol.h"
 #include "client/seller/calls/running_calls.h"
 #include "client/seller/delivery_service.h"
 #include "client/seller/node_meter_ledger.h"
 #include "client/seller/served_apis.h"
 #include "client/seller/served_files.h"
+#include "client/support/http/server.h"
 #include "client/support/read_file.h"
 #include "ledger/crypto/key_device.h"
 #include "ledger/crypto/tls_certificate.h"
@@ -64,7 +65,9 @@ Status run_service(const HeldFolder& folder, const ServiceSettings& settings,
     // Its threads report at once, so it is made only after the listener's first event.
     std::optional<DeliveryService> service;
     return run_https_server(
-        {settings.listen, certificate, tls_key,
+        {settings.listen,
+         certificate,
+         tls_key,
          [&service](const ServerRequest& request) { return service.value().answer(request); },
          [&] {
              const TimeMs start = client::now_ms();
@@ -73,9 +76,10 @@ Status run_service(const HeldFolder& folder, const ServiceSettings& settings,
                                               settings.downloads_per_buyer, start},
                              keys.delivery, log);
          },
-         [&](NetworkThread& network) {
-             return make_call_handler(calls, service.value().make_call_links(), network);
-         }});
+         {client::kCallsPath, client::kCallBodyBytesMax, client::kCallAnswerBytesMax,
+          [&](NetworkThread& network) {
+              return make_call_handler(calls, service.value().make_call_links(), network);
+          }}});
 }
 
 }  // namespace sanquan::seller

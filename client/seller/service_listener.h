@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <string>
 
-#include "client/cli/serve/https/server.h"
 #include "client/lib/download_request.h"
 #include "client/seller/calls/meter_ledger.h"
+#include "client/support/http/server.h"
 #include "ledger/base/error.h"
 
 namespace sanquan::seller {

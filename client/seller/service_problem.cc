@@ -31,7 +31,8 @@ ServerResponse delivery_problem(const ServerRequest& request, const Error& error
     ServerResponse response{
         status,
         {{"Content-Type", "application/problem+json"}},
-        problem_document(error, status, request.language.starts_with("zh"), std::move(members))};
+        problem_document(error, status, request.header("Accept-Language").starts_with("zh"),
+                         std::move(members))};
     if (status == 429 || status == 503) {
         response.headers.emplace_back("Retry-After", "1");
     } else if (status == 401) {

@@ -3,7 +3,7 @@
 
 #include <boost/json/object.hpp>
 
-#include "client/cli/serve/https/server.h"
+#include "client/support/http/server.h"
 
 namespace sanquan::seller {
 

@@ -4,3 +4,10 @@ sanquan_library(
   DEPENDS sanquan_client sanquan_display fmt::fmt
   PRIVATE_DEPENDS OpenSSL::Crypto Threads::Threads
   HEADERS commands)
+# Every delivered byte and paid call passes through here, so it is always optimised.
+sanquan_library(
+  http
+  FOLDERS http
+  DEPENDS sanquan_support
+  PRIVATE_DEPENDS CURL::libcurl OpenSSL::SSL Threads::Threads
+  HEADERS hot)

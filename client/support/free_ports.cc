@@ -1,11 +1,15 @@
 #include "client/support/free_ports.h"
 
 #include <fmt/core.h>
+#include <netdb.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
-#include <boost/asio/error.hpp>
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/ip/tcp.hpp>
+#include <cerrno>
+#include <list>
+#include <system_error>
 
+#include "ledger/base/host_name.h"
 #include "ledger/crypto/random.h"
 
 namespace sanquan::inline support {
@@ -14,20 +18,53 @@ namespace {
 constexpr std::size_t kFirstPort = 20'000;
 constexpr std::size_t kPortRange = 12'000;
 
+// A TCP socket that holds a port for as long as it lives.
+class BoundPort {
+  public:
+    // With `reuse`, connections that are still closing do not count, as for a server.
+    BoundPort(const std::string& host, std::uint16_t port, bool reuse) {
+        addrinfo wanted{};
+        wanted.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV;
+        wanted.ai_socktype = SOCK_STREAM;
+        addrinfo* found = nullptr;
+        if (::getaddrinfo(host.c_str(), std::to_string(port).c_str(), &wanted, &found) != 0) {
+            return;
+        }
+        const int flag = reuse ? 1 : 0;
+        socket_ = ::socket(found->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+        const bool is_bound =
+            socket_ >= 0 &&
+            ::setsockopt(socket_, SOL_SOCKET, SO_REUSEADDR, &flag, sizeof flag) == 0 &&
+            ::bind(socket_, found->ai_addr, found->ai_addrlen) == 0;
+        error_ = is_bound ? 0 : errno;
+        ::freeaddrinfo(found);
+    }
+    BoundPort(const BoundPort&) = delete;
+    BoundPort& operator=(const BoundPort&) = delete;
+    ~BoundPort() {
+        if (socket_ >= 0) {
+            ::close(socket_);
+        }
+    }
+
+    // An `errno`, or 0.
+    [[nodiscard]] int error() const { return error_; }
+
+  private:
+    int socket_ = -1;
+    int error_ = EADDRNOTAVAIL;
+};
+
 }  // namespace
 
 Result<std::vector<std::uint16_t>> free_ports(const std::string& host, std::size_t count) {
-    using boost::asio::ip::tcp;
-    boost::asio::io_context context;
-    boost::system::error_code error;
-    const auto address = boost::asio::ip::make_address(host, error);
-    if (error) {
+    if (!is_ip_address(host.substr(0, host.find('%')))) {
         return fail(Code::kBadRequest, fmt::format("'{}' is not an address", host));
     }
     // Below the range from which systems take ports for outgoing connections (32768 up): one of
     // those could occupy a port between now and the start of the node. All stay bound until the
     // last is known.
-    std::vector<tcp::acceptor> held;
+    std::list<BoundPort> held;
     std::vector<std::uint16_t> ports;
     std::size_t candidate = random_number() % kPortRange;
     for (std::size_t tried = 0; ports.size() < count; ++tried, ++candidate) {
@@ -35,38 +72,28 @@ Result<std::vector<std::uint16_t>> free_ports(const std::string& host, std::size
             return fail(Code::kIo, "no free ports on " + host);
         }
         const auto port = static_cast<std::uint16_t>(kFirstPort + candidate % kPortRange);
-        tcp::acceptor acceptor(context);
-        acceptor.open(tcp::endpoint(address, port).protocol(), error);
-        if (!error) {
-            acceptor.bind(tcp::endpoint(address, port), error);
-        }
-        if (!error) {
+        const int error = held.emplace_back(host, port, /*reuse=*/false).error();
+        if (error == 0) {
             ports.push_back(port);
-            held.push_back(std::move(acceptor));
-        } else if (error != boost::asio::error::address_in_use) {
+        } else if (error == EADDRINUSE) {
+            held.pop_back();
+        } else {
             return fail(Code::kBadRequest,
                         fmt::format("this machine cannot listen on {}: {}; name one of its "
                                     "addresses with --listen, or 0.0.0.0 for all of them",
-                                    host, error.message()));
+                                    host, std::system_category().message(error)));
         }
     }
     return ports;
 }
 
+bool is_port_taken(const std::string& host, std::uint16_t port) {
+    return BoundPort(host, port, /*reuse=*/true).error() == EADDRINUSE;
+}
+
 Status check_port_free(const std::string& host, std::uint16_t port) {
-    using boost::asio::ip::tcp;
-    boost::asio::io_context context;
-    boost::system::error_code error;
-    const tcp::endpoint endpoint(boost::asio::ip::make_address(host, error), port);
-    tcp::acceptor acceptor(context);
-    acceptor.open(endpoint.protocol(), error);
-    if (!error) {
-        acceptor.set_option(tcp::acceptor::reuse_address(true), error);
-    }
-    if (!error) {
-        acceptor.bind(endpoint, error);
-    }
-    if (error == boost::asio::error::address_in_use) {
+    // A name may stand for any address of this machine.
+    if (is_port_taken(is_ip_address(host) ? host : "0.0.0.0", port)) {
         return fail(Code::kBadRequest, fmt::format("port {} is in use on {}; stop the program that "
                                                    "has it, or choose another --base-port",
                                                    port, host));

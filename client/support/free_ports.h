@@ -13,6 +13,9 @@ namespace sanquan::inline support {
 // are taken).
 Result<std::vector<std::uint16_t>> free_ports(const std::string& host, std::size_t count);
 
+// Whether another program listens there. False if `host` is not an IP address.
+bool is_port_taken(const std::string& host, std::uint16_t port);
+
 // kBadRequest if another program listens on the port.
 Status check_port_free(const std::string& host, std::uint16_t port);
 

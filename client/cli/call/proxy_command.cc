@@ -6,8 +6,8 @@
 
 #include "client/cli/call/caller.h"
 #include "client/cli/call/commands.h"
-#include "client/cli/console/browser_connection.h"
 #include "client/cli/shell/command.h"
+#include "client/support/http/loopback.h"
 #include "client/support/visible.h"
 #include "ledger/codec/json_format.h"
 
@@ -22,9 +22,9 @@ struct ProxyFlags : CallFlags {
 };
 
 // SECURITY: every request spends money, so no browser may make one, not even by following a link.
-bool is_from_program(const BrowserRequest& request) {
-    return names_this_machine(request) && !request.headers.contains("origin") &&
-           !request.headers.contains("referer") && !request.headers.contains("sec-fetch-site");
+bool is_from_program(const ServerRequest& request) {
+    return names_this_machine(request) && !request.has_header("origin") &&
+           !request.has_header("referer") && !request.has_header("sec-fetch-site");
 }
 
 // Programs retry after 502 and 503, which is safe here.
@@ -47,7 +47,7 @@ unsigned status_of(Code code) {
 }
 
 Result<Answer> forward(const Context& context, const CallListing& listing, Caller& caller,
-                       BrowserRequest& asked) {
+                       ServerRequest& asked) {
     CallRequest request;
     set_target(request, asked.target);
     request.method = asked.method;
@@ -66,7 +66,7 @@ Result<Answer> forward(const Context& context, const CallListing& listing, Calle
 }
 
 void serve_program(const Context& context, const CallListing& listing, Caller& caller,
-                   BrowserConnection& program) {
+                   LocalConnection& program) {
     const bool is_own_user = program.is_own_user();
     while (auto request = program.read()) {
         if (!is_own_user || !is_from_program(*request)) {
@@ -113,12 +113,12 @@ Status run_proxy(Context& context, const ProxyFlags& flags) {
     SANQUAN_TRY_ASSIGN(const CallListing listing, load_call_listing(buyer, flags));
     std::ignore = std::signal(SIGPIPE, SIG_IGN);
     SANQUAN_TRY_ASSIGN(const auto caller, Caller::open(buyer, flags, listing));
-    const Status served = serve_browsers(
+    const Status served = serve_loopback(
         flags.port,
         [&](std::uint16_t port) {
             announce_proxy(context, flags, listing, caller->meter()->id, port);
         },
-        [&](BrowserConnection& program) { serve_program(context, listing, *caller, program); },
+        [&](LocalConnection& program) { serve_program(context, listing, *caller, program); },
         kProxyConnectionsMax);
     return served
                ? served

@@ -9,16 +9,19 @@
 #include <iostream>
 #include <tuple>
 
-#include "client/cli/console/browser_connection.h"
 #include "client/cli/console/local_delivery.h"
 #include "client/cli/console/node_forwarder.h"
 #include "client/cli/console/seller_forwarder.h"
 #include "client/cli/processes/node_process.h"
 #include "client/lib/host_port.h"
+#include "client/support/http/loopback.h"
 #include "ledger/display/console_files.h"
 
 namespace sanquan::cli {
 namespace {
+
+// BOUND: a browser opens six.
+constexpr std::size_t kBrowserConnectionsMax = 64;
 
 struct ConsoleFlags {
     std::uint16_t port = 7380;
@@ -26,16 +29,16 @@ struct ConsoleFlags {
 };
 
 // SECURITY: other web sites must not reach the nodes through this port. They may link to a page.
-bool is_from_console(const BrowserRequest& request, bool is_page) {
-    const std::string origin = request.header("origin");
-    const std::string site = request.header("sec-fetch-site");
+bool is_from_console(const ServerRequest& request, bool is_page) {
+    const std::string& origin = request.header("origin");
+    const std::string& site = request.header("sec-fetch-site");
     return names_this_machine(request) &&
            (origin.empty() || origin == "http://" + request.header("host")) &&
            (is_page || site.empty() || site == "same-origin" || site == "none");
 }
 
-void answer_browser(const BrowserRequest& request, const ConsoleFiles& files, NodeForwarder& nodes,
-                    LocalDelivery& delivery, BrowserConnection& browser) {
+void answer_browser(const ServerRequest& request, const ConsoleFiles& files, NodeForwarder& nodes,
+                    LocalDelivery& delivery, LocalConnection& browser) {
     const std::string path = request.path();
     const auto file = files.find(path);
     const bool is_api =
@@ -94,15 +97,16 @@ Status run_console(Context& context, const ConsoleFlags& flags) {
         std::cout.flush();
         delivery.resume();
     };
-    // libcurl ignores this signal only for the length of a call, which does not suffice with several threads.
+    // A peer or a reader of the output that goes away must not end the console.
     std::ignore = std::signal(SIGPIPE, SIG_IGN);
     std::atomic<std::size_t> preferred = 0;
-    Status served = serve_browsers(flags.port, announce, [&](BrowserConnection& browser) {
+    const auto serve_browser = [&](LocalConnection& browser) {
         NodeForwarder forwarder(nodes, preferred);
         while (const auto request = browser.read()) {
             answer_browser(*request, files, forwarder, delivery, browser);
         }
-    });
+    };
+    Status served = serve_loopback(flags.port, announce, serve_browser, kBrowserConnectionsMax);
     if (!served) {
         std::string& why = served.error().context;
         why = context.say("{0}; `sanquan console --port 0` picks a free port",

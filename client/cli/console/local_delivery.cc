@@ -25,7 +25,7 @@ namespace {
 // Marks the folder of a service that a browser has set up. Only those start with the console.
 constexpr std::string_view kConsoleMark = "run-by-console";
 
-std::vector<std::string> delivery_words(const BrowserRequest& request) {
+std::vector<std::string> delivery_words(const ServerRequest& request) {
     std::vector<std::string> words;
     std::istringstream path(request.path().substr(kDeliveryPath.size()));
     for (std::string word; std::getline(path, word, '/');) {
@@ -36,7 +36,7 @@ std::vector<std::string> delivery_words(const BrowserRequest& request) {
 
 // SECURITY: these requests write to the disk and open a port. Host and Origin, which the caller has checked, keep other
 // web pages out. A browser sends Origin with every POST, so we insist on it. Other users' programs could forge both.
-bool is_from_own_browser(const BrowserRequest& request, const BrowserConnection& browser) {
+bool is_from_own_browser(const ServerRequest& request, const LocalConnection& browser) {
     return request.method == "POST" && !request.header("origin").empty() && browser.is_own_user();
 }
 
@@ -63,7 +63,7 @@ void LocalDelivery::resume() {
     }
 }
 
-void LocalDelivery::answer(const BrowserRequest& request, BrowserConnection& browser) {
+void LocalDelivery::answer(const ServerRequest& request, LocalConnection& browser) {
     if (!is_from_own_browser(request, browser)) {
         browser.refuse(403,
                        {Code::kForbidden,
@@ -76,7 +76,7 @@ void LocalDelivery::answer(const BrowserRequest& request, BrowserConnection& bro
     }
 }
 
-Result<boost::json::object> LocalDelivery::perform(const BrowserRequest& request) {
+Result<boost::json::object> LocalDelivery::perform(const ServerRequest& request) {
     const auto words = delivery_words(request);
     const auto is = [&](const char* verb, std::size_t count) {
         return words.size() == count && seller::is_plain_code(words[0]) && words[1] == verb;

@@ -15,9 +15,9 @@
 #include <string>
 #include <string_view>
 
-#include "client/cli/console/browser_connection.h"
 #include "client/cli/console/service_process.h"
 #include "client/cli/shell/command.h"
+#include "client/support/http/loopback.h"
 
 namespace sanquan::cli {
 
@@ -30,10 +30,10 @@ class LocalDelivery {
     // Runs the services that a browser has set up earlier, and says so on standard error.
     void resume();
 
-    void answer(const BrowserRequest& request, BrowserConnection& browser);
+    void answer(const ServerRequest& request, LocalConnection& browser);
 
   private:
-    Result<boost::json::object> perform(const BrowserRequest& request);
+    Result<boost::json::object> perform(const ServerRequest& request);
     Result<boost::json::object> make_keys(const std::string& seller, const std::string& algorithm);
     Result<bool> start(const std::string& seller);
 

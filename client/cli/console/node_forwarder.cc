@@ -9,18 +9,18 @@ namespace {
 
 constexpr std::chrono::seconds kQuickTimeout{4};
 
-client::HttpRequest make_forwarded(const BrowserRequest& request) {
+client::HttpRequest make_forwarded(const ServerRequest& request) {
     client::HttpRequest forwarded{
         request.method, request.target, request.header("content-type"), request.body, {}};
     for (const char* name : {"accept", "accept-language", "authorization", "last-event-id"}) {
-        if (request.headers.contains(name)) {
+        if (request.has_header(name)) {
             forwarded.headers.emplace_back(name, request.header(name));
         }
     }
     return forwarded;
 }
 
-std::chrono::seconds forwarding_timeout(const BrowserRequest& request) {
+std::chrono::seconds forwarding_timeout(const ServerRequest& request) {
     // Pages poll the status, so its short timeout steers the other requests away from a node that hangs.
     if (request.path() == "/v1/status") {
         return kQuickTimeout;
@@ -29,7 +29,7 @@ std::chrono::seconds forwarding_timeout(const BrowserRequest& request) {
     return std::chrono::seconds(request.path().starts_with("/v1/transactions") ? 65 : 30);
 }
 
-void relay_answer(const client::HttpResponse& response, BrowserConnection& browser) {
+void relay_answer(const client::HttpResponse& response, LocalConnection& browser) {
     // SECURITY: the console's policy trusts scripts from its own origin, so a node's answer must never count as one.
     std::string type = response.content_type.substr(0, response.content_type.find_first_of(";,"));
     if (type == "text/csv" || type == "text/plain") {
@@ -79,8 +79,8 @@ Result<client::HttpResponse> NodeForwarder::get(const std::string& target) {
     return response;
 }
 
-void NodeForwarder::forward(const BrowserRequest& request, BrowserConnection& browser) {
-    const std::string name = request.header("x-sanquan-node");
+void NodeForwarder::forward(const ServerRequest& request, LocalConnection& browser) {
+    const std::string& name = request.header("x-sanquan-node");
     const client::HttpRequest forwarded = make_forwarded(request);
     const auto timeout = forwarding_timeout(request);
     const bool wants_events = request.method == "GET" && request.path() == "/v1/events";

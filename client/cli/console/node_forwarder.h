@@ -8,8 +8,8 @@
 #include <map>
 #include <vector>
 
-#include "client/cli/console/browser_connection.h"
 #include "client/lib/http_client.h"
+#include "client/support/http/loopback.h"
 
 namespace sanquan::cli {
 
@@ -21,7 +21,7 @@ class NodeForwarder {
         : nodes_(nodes), preferred_(preferred) {}
 
     // Answers from the node that X-Sanquan-Node names, otherwise from the first that can serve the request.
-    void forward(const BrowserRequest& request, BrowserConnection& browser);
+    void forward(const ServerRequest& request, LocalConnection& browser);
     // An anonymous read for the console itself, from the first node that can serve it.
     Result<client::HttpResponse> get(const std::string& target);
 

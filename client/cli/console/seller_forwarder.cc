@@ -68,7 +68,7 @@ unsigned status_of_failure(Code code) {
 }
 
 void relay_file(const buy::Service& service, const client::HttpRequest& request,
-                BrowserConnection& browser) {
+                LocalConnection& browser) {
     using Clock = std::chrono::steady_clock;
     Clock::time_point heard = Clock::now();
     bool streaming = false;
@@ -106,8 +106,8 @@ void relay_file(const buy::Service& service, const client::HttpRequest& request,
 
 }  // namespace
 
-void forward_to_seller(const BrowserRequest& request, NodeForwarder& nodes,
-                       BrowserConnection& browser) {
+void forward_to_seller(const ServerRequest& request, NodeForwarder& nodes,
+                       LocalConnection& browser) {
     const std::string rest = request.target.substr(kSellersPath.size());
     const std::string seller = rest.substr(0, rest.find('/'));
     client::HttpRequest forwarded;
@@ -118,7 +118,7 @@ void forward_to_seller(const BrowserRequest& request, NodeForwarder& nodes,
         return;
     }
     for (const char* name : {"accept-language", "authorization", "range"}) {
-        if (request.headers.contains(name)) {
+        if (request.has_header(name)) {
             forwarded.headers.emplace_back(name, request.header(name));
         }
     }

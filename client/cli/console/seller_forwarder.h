@@ -6,15 +6,15 @@
 
 #include <string_view>
 
-#include "client/cli/console/browser_connection.h"
 #include "client/cli/console/node_forwarder.h"
+#include "client/support/http/loopback.h"
 
 namespace sanquan::cli {
 
 constexpr std::string_view kSellersPath = "/sellers/";
 
 // `nodes` tell the service's address and TLS key. Nothing in the request can choose another.
-void forward_to_seller(const BrowserRequest& request, NodeForwarder& nodes,
-                       BrowserConnection& browser);
+void forward_to_seller(const ServerRequest& request, NodeForwarder& nodes,
+                       LocalConnection& browser);
 
 }  // namespace sanquan::cli

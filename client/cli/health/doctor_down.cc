@@ -4,8 +4,6 @@
 
 #include <algorithm>
 #include <array>
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/ip/tcp.hpp>
 #include <cerrno>
 #include <cstring>
 #include <optional>
@@ -14,6 +12,8 @@
 #include "client/cli/health/history_report.h"
 #include "client/cli/processes/last_run.h"
 #include "client/cli/processes/node_process.h"
+#include "client/lib/host_port.h"
+#include "client/support/free_ports.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 
@@ -53,23 +53,6 @@ struct SilentNode {
 
 Bilingual only_command(const std::string& command) { return {command, command}; }
 
-bool is_port_taken(const std::string& address) {
-    using boost::asio::ip::tcp;
-    const auto place = client::parse_host_port(address);
-    boost::system::error_code error;
-    const auto host = boost::asio::ip::make_address(place ? place->host : "", error);
-    if (error) {
-        return false;
-    }
-    boost::asio::io_context context;
-    tcp::acceptor acceptor(context);
-    const tcp::endpoint endpoint(host, place->port);
-    acceptor.open(endpoint.protocol(), error);
-    acceptor.set_option(tcp::acceptor::reuse_address(true), error);
-    acceptor.bind(endpoint, error);
-    return error == boost::asio::error::address_in_use;
-}
-
 std::optional<Cause> still_running(const SilentNode& node) {
     if (!node.run.is_alive) {
         return std::nullopt;
@@ -100,7 +83,8 @@ std::optional<Cause> still_running(const SilentNode& node) {
 
 std::optional<Cause> taken_port(const SilentNode& node) {
     for (const auto& address : {node.settings.peer_listen, node.settings.client_listen}) {
-        if (is_port_taken(address)) {
+        const auto place = client::parse_host_port(address);
+        if (place && is_port_taken(place->host, place->port)) {
             return Cause{bilingual("does not answer, and {0} is in use by another program",
                                    "未响应，且 {0} 已被其他程序占用", address),
                          bilingual("find it with ss -ltnp 'sport = :{0}' and stop it, then: {1}",

@@ -19,7 +19,7 @@
 #include <string>
 #include <unordered_map>
 
-#include "client/cli/serve/https/call_handler.h"
+#include "client/support/http/async_handler.h"
 #include "client/support/open_file.h"
 #include "ledger/base/ids.h"
 

@@ -29,7 +29,7 @@ constexpr AnswerKind kFree{"free", "FREE"};
 
 struct Call {
     ServerRequest request;
-    CallHandler::Reply reply;
+    AsyncHandler::Reply reply;
     client::CallText text = {};  // points into `request`
     std::optional<std::uint64_t> retry_age_ms = {};
     std::shared_ptr<Meter> meter = {};
@@ -44,16 +44,19 @@ bool is_header_text(std::string_view value) {
 
 Status read_call(Call& call) {
     const ServerRequest& request = call.request;
-    SANQUAN_TRY_ASSIGN(call.text, client::parse_call(request.target, request.authorization));
-    call.retry_age_ms = parse_whole<std::uint64_t>(request.retry);
-    if (request.call_id.empty() || request.call_id.size() > client::kCallIdBytesMax ||
-        !client::is_visible_ascii(request.call_id) ||
-        (!request.retry.empty() && !call.retry_age_ms)) {
+    SANQUAN_TRY_ASSIGN(call.text,
+                       client::parse_call(request.target, request.header("Authorization")));
+    call.retry_age_ms = parse_whole<std::uint64_t>(request.header(client::kRetryHeader));
+    if (request.header(client::kCallHeader).empty() ||
+        request.header(client::kCallHeader).size() > client::kCallIdBytesMax ||
+        !client::is_visible_ascii(request.header(client::kCallHeader)) ||
+        (!request.header(client::kRetryHeader).empty() && !call.retry_age_ms)) {
         return fail(
             Code::kBadRequest,
             "X-Sanquan-Call needs 1 to 128 visible characters, and X-Sanquan-Retry a number");
     }
-    if (!is_header_text(request.content_type) || !is_header_text(request.accept) ||
+    if (!is_header_text(request.header("Content-Type")) ||
+        !is_header_text(request.header("Accept")) ||
         (request.method != "POST" && !request.body.empty())) {
         return fail(Code::kBadRequest, "headers are ASCII, and only POST has a body");
     }
@@ -77,8 +80,8 @@ std::string origin_request(const Call& call, const ServedApi& api, const ServedR
     text.append(" HTTP/1.1\r\n").append(api.header_lines);
     add("Idempotency-Key: ", key.hex());
     add("X-Sanquan-Buyer: ", call.meter->terms.buyer);
-    add("Content-Type: ", request.content_type);
-    add("Accept: ", request.accept);
+    add("Content-Type: ", request.header("Content-Type"));
+    add("Accept: ", request.header("Accept"));
     add("Content-Length: ", route.method == "POST" ? std::to_string(request.body.size()) : "");
     text.append("\r\n").append(request.body);
     return text;
@@ -96,7 +99,7 @@ bool allows_answers(Code permission) {
            permission == Code::kMeterClosed;
 }
 
-class RunningCalls final : public CallHandler {
+class RunningCalls final : public AsyncHandler {
   public:
     RunningCalls(CallSettings settings, CallLinks links, NetworkThread& network)
         : settings_(std::move(settings)),
@@ -181,10 +184,12 @@ class RunningCalls final : public CallHandler {
         const Meter& meter = *call->meter;
         const ServerRequest& request = call->request;
         ChargedCall& record = call->record;
-        record.id = hash(HashAlgorithm::kSha256, {meter.terms.buyer, "\n", request.call_id});
-        record.request = hash(HashAlgorithm::kSha256,
-                              {meter.terms.asset, "\n", call->text.route, call->text.query, "\n",
-                               request.content_type, "\n", request.accept, "\n", request.body});
+        record.id = hash(HashAlgorithm::kSha256,
+                         {meter.terms.buyer, "\n", request.header(client::kCallHeader)});
+        record.request =
+            hash(HashAlgorithm::kSha256, {meter.terms.asset, "\n", call->text.route,
+                                          call->text.query, "\n", request.header("Content-Type"),
+                                          "\n", request.header("Accept"), "\n", request.body});
         SANQUAN_TRY_ASSIGN(const bool is_retry, serve_retry(call));
         if (is_retry) {
             return {};
@@ -380,8 +385,8 @@ class RunningCalls final : public CallHandler {
 
 }  // namespace
 
-std::unique_ptr<CallHandler> make_call_handler(CallSettings settings, CallLinks links,
-                                               NetworkThread& network) {
+std::unique_ptr<AsyncHandler> make_call_handler(CallSettings settings, CallLinks links,
+                                                NetworkThread& network) {
     return std::make_unique<RunningCalls>(std::move(settings), std::move(links), network);
 }
 

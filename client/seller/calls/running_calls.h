@@ -16,7 +16,7 @@ struct CallSettings {
     ClaimRhythm rhythm;
 };
 
-std::unique_ptr<CallHandler> make_call_handler(CallSettings settings, CallLinks links,
-                                               NetworkThread& network);
+std::unique_ptr<AsyncHandler> make_call_handler(CallSettings settings, CallLinks links,
+                                                NetworkThread& network);
 
 }  // namespace sanquan::seller

@@ -2,11 +2,11 @@
 #include <fstream>
 #include <sstream>
 
-#include "client/cli/console/local_user.h"
 #include "client/seller/buyer_limits.h"
 #include "client/seller/fingerprints.h"
 #include "client/seller/replay_guard.h"
 #include "client/seller/use_budget.h"
+#include "client/support/http/local_user.h"
 #include "ledger/crypto/digest.h"
 #include "tests/support/catch.h"
 #include "tests/unit/client/temporary_folder.h"

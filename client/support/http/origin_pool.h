@@ -1,4 +1,4 @@
-// Keep-alive connections to the seller's own HTTP services. Only the network thread touches them.
+// Keep-alive connections to the services behind the server. Only the network thread touches them.
 //
 // SECURITY: it connects to the origin that it is given. It knows no proxies, and a redirect is an answer like any other.
 #pragma once
@@ -11,15 +11,16 @@
 #include <tuple>
 #include <vector>
 
-#include "client/cli/serve/https/call_handler.h"
+#include "client/support/http/async_handler.h"
 
-namespace sanquan::cli {
+namespace sanquan::inline support {
 
 class OriginConnection;
 
 // The connections to one origin.
 struct OriginLine {
     Origin origin;
+    std::size_t answer_bytes_max = 0;
     std::shared_ptr<boost::asio::ssl::context> tls = {};
     std::vector<std::shared_ptr<OriginConnection>> all = {};
     std::vector<std::shared_ptr<OriginConnection>> idle = {};  // the most recently used is last
@@ -27,7 +28,8 @@ struct OriginLine {
 
 class OriginPool {
   public:
-    explicit OriginPool(boost::asio::io_context& network) : network_(network) {}
+    OriginPool(boost::asio::io_context& network, std::size_t answer_bytes_max)
+        : network_(network), answer_bytes_max_(answer_bytes_max) {}
 
     void forward(const Origin& origin, std::string request, std::chrono::milliseconds timeout,
                  OriginReply reply);
@@ -36,8 +38,9 @@ class OriginPool {
 
   private:
     boost::asio::io_context& network_;
+    std::size_t answer_bytes_max_;
     std::map<std::tuple<bool, std::string, std::uint16_t, std::string>, OriginLine, std::less<>>
         lines_;
 };
 
-}  // namespace sanquan::cli
+}  // namespace sanquan::inline support

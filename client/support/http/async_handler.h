@@ -1,5 +1,5 @@
-// How paid calls use the server. A hand-over between threads would cost as much as the rest of a call, so their handler
-// runs on the network thread and must never block it.
+// A handler that runs on the network thread and must never block it. It suits small requests, for which a hand-over between
+// threads would cost as much as all the rest.
 #pragma once
 
 #include <chrono>
@@ -7,11 +7,11 @@
 #include <functional>
 #include <string>
 
-#include "client/cli/serve/https/server.h"
+#include "client/support/http/server.h"
 
-namespace sanquan::cli {
+namespace sanquan::inline support {
 
-// Where the seller's own HTTP service listens.
+// An HTTP service to which a handler passes requests on.
 struct Origin {
     bool is_tls = false;
     client::HostPort place = {};
@@ -44,14 +44,14 @@ class NetworkThread {
                          std::chrono::milliseconds timeout, OriginReply reply) = 0;
 };
 
-class CallHandler {
+class AsyncHandler {
   public:
     using Reply = std::function<void(ServerResponse)>;
 
-    CallHandler() = default;
-    CallHandler(const CallHandler&) = delete;
-    CallHandler& operator=(const CallHandler&) = delete;
-    virtual ~CallHandler() = default;
+    AsyncHandler() = default;
+    AsyncHandler(const AsyncHandler&) = delete;
+    AsyncHandler& operator=(const AsyncHandler&) = delete;
+    virtual ~AsyncHandler() = default;
 
     virtual void answer(ServerRequest request, Reply reply) = 0;
     // Several times a second.
@@ -60,4 +60,4 @@ class CallHandler {
     virtual void stop() = 0;
 };
 
-}  // namespace sanquan::cli
+}  // namespace sanquan::inline support

@@ -1,4 +1,4 @@
-#include "client/cli/console/local_user.h"
+#include "client/support/http/local_user.h"
 
 #include <arpa/inet.h>
 #include <fmt/core.h>
@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace sanquan::cli {
+namespace sanquan::inline support {
 namespace {
 
 constexpr std::size_t kUserColumn = 7;
@@ -53,4 +53,4 @@ bool is_own_connection(const SocketEnds& ends) {
     return false;
 }
 
-}  // namespace sanquan::cli
+}  // namespace sanquan::inline support

@@ -1,4 +1,4 @@
-#include "client/cli/serve/https/origin_pool.h"
+#include "client/support/http/origin_pool.h"
 
 #include <sys/socket.h>
 
@@ -12,9 +12,9 @@
 #include <boost/beast/http/string_body.hpp>
 #include <optional>
 
-#include "client/lib/call_protocol.h"
+#include "client/support/http/connection.h"
 
-namespace sanquan::cli {
+namespace sanquan::inline support {
 
 // One request at a time. A connection that fails is not used again.
 class OriginConnection : public std::enable_shared_from_this<OriginConnection> {
@@ -53,7 +53,6 @@ class OriginConnection : public std::enable_shared_from_this<OriginConnection> {
 
   private:
     using Tcp = boost::asio::ip::tcp;
-    using Socket = boost::asio::basic_stream_socket<Tcp, boost::asio::io_context::executor_type>;
     using Failure = boost::system::error_code;
     using Step = void (OriginConnection::*)();
 
@@ -121,7 +120,7 @@ class OriginConnection : public std::enable_shared_from_this<OriginConnection> {
     void await_answer() {
         parser_.emplace().eager(true);
         parser_->header_limit(kHeadBytesMax);
-        parser_->body_limit(client::kCallAnswerBytesMax);
+        parser_->body_limit(line_.answer_bytes_max);
         if (input_.size() > 0) {
             boost::asio::post(socket_.get_executor(),
                               [next = then(&OriginConnection::parse)] { next(Failure()); });
@@ -150,7 +149,8 @@ class OriginConnection : public std::enable_shared_from_this<OriginConnection> {
         Failure error;
         input_.consume(parser_.value().put(input_.data(), error));
         if (error == http::error::body_limit) {
-            close("the service's answer is larger than 4 MiB");
+            close("the service's answer is larger than " +
+                  std::to_string(line_.answer_bytes_max >> 20U) + " MiB");
         } else if ((error && error != http::error::need_more) || input_.size() == kHeadBytesMax) {
             close("the service's answer is not HTTP");
         } else if (!parser_->is_done()) {
@@ -222,8 +222,8 @@ class OriginConnection : public std::enable_shared_from_this<OriginConnection> {
 
     OriginLine& line_;
     Tcp::resolver resolver_;
-    Socket socket_;
-    std::optional<boost::asio::ssl::stream<Socket&>> tls_;
+    TcpSocket socket_;
+    std::optional<boost::asio::ssl::stream<TcpSocket&>> tls_;
     std::string request_;
     boost::beast::flat_static_buffer<kHeadBytesMax> input_;
     std::optional<boost::beast::http::response_parser<boost::beast::http::string_body>> parser_;
@@ -254,7 +254,7 @@ void OriginPool::forward(const Origin& origin, std::string request,
     const auto key = std::tie(origin.is_tls, origin.place.host, origin.place.port, origin.ca_file);
     auto found = lines_.find(key);
     if (found == lines_.end()) {
-        found = lines_.emplace(key, OriginLine{origin}).first;
+        found = lines_.emplace(key, OriginLine{origin, answer_bytes_max_}).first;
     }
     OriginLine& line = found->second;
     if (origin.is_tls && !line.tls) {
@@ -262,7 +262,7 @@ void OriginPool::forward(const Origin& origin, std::string request,
     }
     if (origin.is_tls && !line.tls) {
         boost::asio::post(network_, [reply = std::move(reply)] {
-            reply(fail(Code::kCallFailed, "the seller's ca_file cannot be read"));
+            reply(fail(Code::kCallFailed, "the service's ca_file cannot be read"));
         });
         return;
     }
@@ -293,4 +293,4 @@ void OriginPool::tick(SteadyTime now) {
     }
 }
 
-}  // namespace sanquan::cli
+}  // namespace sanquan::inline support

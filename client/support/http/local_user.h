@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <istream>
 
-namespace sanquan::cli {
+namespace sanquan::inline support {
 
 // An IPv4 address and a port, in the machine's own byte order.
 struct SocketEnd {
@@ -23,4 +23,4 @@ bool is_held_by(std::istream& table, const SocketEnds& ends, unsigned user);
 // Whether the user who runs this program holds it. False if the system does not tell.
 bool is_own_connection(const SocketEnds& ends);
 
-}  // namespace sanquan::cli
+}  // namespace sanquan::inline support

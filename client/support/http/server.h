@@ -1,41 +1,27 @@
-// The delivery service's network side: HTTP/1.1 over TLS 1.3, with bodies that flow only while they are permitted.
+// The server for the network: HTTP/1.1 over TLS 1.3, with bodies that flow only while they are permitted.
 //
 // One thread runs every connection asynchronously. Whatever may block runs on worker threads: the handler, renewals and
 // slow reads. Each of the three has its own workers, so that a slow store cannot delay a revocation.
 #pragma once
 
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <memory>
 #include <span>
 #include <string>
-#include <utility>
-#include <vector>
+#include <string_view>
 
 #include "client/lib/host_port.h"
+#include "client/support/http/request.h"
 #include "ledger/base/bytes.h"
 #include "ledger/base/result.h"
 #include "ledger/crypto/tls_key.h"
 
-namespace sanquan::cli {
+namespace sanquan::inline support {
 
 using SteadyTime = std::chrono::steady_clock::time_point;
-
-struct ServerRequest {
-    std::string peer;  // IP address
-    std::string method;
-    std::string target;
-    std::string authorization = {};
-    std::string range = {};
-    std::string language = {};
-    // Only paid calls have these.
-    std::string call_id = {};
-    std::string retry = {};
-    std::string content_type = {};
-    std::string accept = {};
-    std::string body = {};
-};
 
 // A body that is sent piece by piece. Its destructor may block.
 class StreamedBody {
@@ -57,15 +43,24 @@ class StreamedBody {
 
 struct ServerResponse {
     unsigned status = 200;
-    std::vector<std::pair<std::string, std::string>> headers = {};
+    HeaderList headers = {};
     std::string text = {};  // the body, unless it is streamed
     std::shared_ptr<StreamedBody> body = {};
     std::uint64_t body_bytes = 0;
     SteadyTime permitted_until = {};
 };
 
-class CallHandler;
+class AsyncHandler;
 class NetworkThread;
+
+// The requests that are answered on the network thread. Only their bodies are read.
+struct AsyncRoute {
+    std::string_view prefix;  // of the target
+    std::size_t body_bytes_max = 0;
+    std::size_t origin_answer_bytes_max = 0;
+    // It is called after on_listening.
+    std::function<std::unique_ptr<AsyncHandler>(NetworkThread&)> make_handler;
+};
 
 struct ServerSettings {
     client::HostPort listen;
@@ -73,11 +68,10 @@ struct ServerSettings {
     TlsKey key;
     std::function<ServerResponse(const ServerRequest&)> handler;
     std::function<void()> on_listening;
-    // Makes the handler of everything below /v1/calls/. It is called after on_listening.
-    std::function<std::unique_ptr<CallHandler>(NetworkThread&)> make_call_handler;
+    AsyncRoute async;
 };
 
-// Serves until SIGTERM or SIGINT. Running downloads and calls then get two more seconds. kAddressInUse, kKeyInvalid.
+// Serves until SIGTERM or SIGINT. Running requests then get two more seconds. kAddressInUse, kKeyInvalid.
 Status run_https_server(const ServerSettings& settings);
 
-}  // namespace sanquan::cli
+}  // namespace sanquan::inline support

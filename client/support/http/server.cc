@@ -1,4 +1,4 @@
-#include "client/cli/serve/https/server.h"
+#include "client/support/http/server.h"
 
 #include <sys/resource.h>
 
@@ -8,10 +8,10 @@
 #include <csignal>
 #include <map>
 
-#include "client/cli/serve/https/connection.h"
+#include "client/support/http/tls_connection.h"
 #include "ledger/crypto/tls_certificate.h"
 
-namespace sanquan::cli {
+namespace sanquan::inline support {
 namespace {
 
 using boost::asio::ip::tcp;
@@ -58,16 +58,7 @@ class Listener {
           signals_(parts.network, SIGTERM, SIGINT) {}
 
     Status listen(const client::HostPort& place) {
-        try {
-            tcp::resolver resolver(parts_.network);
-            const tcp::endpoint endpoint =
-                *resolver.resolve(place.host, std::to_string(place.port)).begin();
-            acceptor_ = Acceptor(parts_.network.get_executor(), endpoint);
-        } catch (const boost::system::system_error& error) {
-            return fail(Code::kAddressInUse,
-                        client::host_port(place.host, std::to_string(place.port)) + ": " +
-                            error.code().message());
-        }
+        SANQUAN_TRY_ASSIGN(acceptor_, open_acceptor(parts_.network, place));
         signals_.async_wait([this](const boost::system::error_code&, int) {
             stop_at_ = std::chrono::steady_clock::now() + kLastDownloads;
             acceptor_.close();
@@ -77,34 +68,31 @@ class Listener {
     }
 
   private:
-    using Acceptor =
-        boost::asio::basic_socket_acceptor<tcp, boost::asio::io_context::executor_type>;
-
     void accept() {
         accepting_ = true;
-        acceptor_.async_accept(remote_, [this](const boost::system::error_code& error,
-                                               BuyerConnection::Socket socket) {
-            // After an error, such as a lack of descriptors, the next tick tries again.
-            accepting_ = false;
-            if (!error && !stop_at_) {
-                admit(std::move(socket));
-                accept();
-            }
-        });
+        acceptor_.async_accept(remote_,
+                               [this](const boost::system::error_code& error, TcpSocket socket) {
+                                   // After an error, such as a lack of descriptors, the next tick tries again.
+                                   accepting_ = false;
+                                   if (!error && !stop_at_) {
+                                       admit(std::move(socket));
+                                       accept();
+                                   }
+                               });
     }
 
-    void admit(BuyerConnection::Socket socket) {
+    void admit(TcpSocket socket) {
         constexpr std::string_view kMapped = "::ffff:";
         std::string peer = remote_.address().to_string();
         peer.erase(0, peer.starts_with(kMapped) ? kMapped.size() : 0);
         if (make_room(peer)) {
             connections_.push_back(
-                std::make_shared<BuyerConnection>(parts_, std::move(socket), std::move(peer)));
+                std::make_shared<TlsConnection>(parts_, std::move(socket), std::move(peer)));
             connections_.back()->start();
         }
     }
 
-    // At a limit, the address with the most idle connections loses its oldest, so idlers cannot lock buyers out.
+    // At a limit, the address with the most idle connections loses its oldest, so idlers cannot lock others out.
     bool make_room(const std::string& peer) {
         forget_closed();
         if (connections_.size() < kIdlePerAddressMax) {
@@ -142,8 +130,8 @@ class Listener {
         }
         forget_closed();
         parts_.origins.tick(now);
-        if (parts_.calls) {
-            parts_.calls->tick(now);
+        if (parts_.async_handler) {
+            parts_.async_handler->tick(now);
         }
         if (stop_at_ && connections_.empty()) {
             parts_.network.stop();
@@ -157,11 +145,11 @@ class Listener {
     }
 
     ServerParts& parts_;
-    Acceptor acceptor_;
+    TcpAcceptor acceptor_;
     boost::asio::steady_timer timer_;
     boost::asio::signal_set signals_;
     tcp::endpoint remote_;
-    std::vector<std::shared_ptr<BuyerConnection>> connections_;  // oldest first
+    std::vector<std::shared_ptr<TlsConnection>> connections_;  // oldest first
     std::optional<SteadyTime> stop_at_;
     bool accepting_ = false;
 };
@@ -172,13 +160,12 @@ Status run_https_server(const ServerSettings& settings) {
     raise_descriptor_limit();
     // A log reader or a store that goes away must not end the service.
     std::ignore = std::signal(SIGPIPE, SIG_IGN);
-    ServerParts parts;
-    parts.handler = settings.handler;
+    ServerParts parts(settings);
     SANQUAN_TRY(configure_tls(parts.tls, settings));
     Listener listener(parts);
     SANQUAN_TRY(listener.listen(settings.listen));
     settings.on_listening();
-    parts.calls = settings.make_call_handler(parts);
+    parts.async_handler = settings.async.make_handler(parts);
     parts.network.run();
     // Requests and renewals that have not begun are dropped. The readers still have to end the bodies.
     parts.handlers.stop();
@@ -186,8 +173,8 @@ Status run_https_server(const ServerSettings& settings) {
     parts.readers.join();
     parts.handlers.join();
     parts.renewals.join();
-    parts.calls->stop();
+    parts.async_handler->stop();
     return {};
 }
 
-}  // namespace sanquan::cli
+}  // namespace sanquan::inline support

@@ -1,0 +1,179 @@
+#include "client/support/http/connection.h"
+
+#include <boost/asio/write.hpp>
+#include <boost/beast/core/string.hpp>
+#include <boost/beast/http/status.hpp>
+#include <cstring>
+#include <tuple>
+#include <utility>
+
+namespace sanquan::inline support {
+namespace {
+
+namespace http = boost::beast::http;
+using boost::asio::ip::tcp;
+using SocketError = boost::system::error_code;
+
+constexpr std::size_t kUsualHeadBytes = 384;
+constexpr std::size_t kUsualHeaders = 8;
+
+}  // namespace
+
+Result<TcpAcceptor> open_acceptor(boost::asio::io_context& context, const client::HostPort& place) {
+    const std::string port = std::to_string(place.port);
+    try {
+        const tcp::endpoint endpoint = *tcp::resolver(context).resolve(place.host, port).begin();
+        return TcpAcceptor(context.get_executor(), endpoint);
+    } catch (const boost::system::system_error& error) {
+        return fail(Code::kAddressInUse,
+                    client::host_port(place.host, port) + ": " + error.code().message());
+    }
+}
+
+HttpConnection::HttpConnection(TcpSocket socket, std::string peer, const RequestLimits& limits)
+    : socket_(std::move(socket)), peer_(std::move(peer)), limits_(limits) {
+    SocketError ignored;
+    std::ignore = socket_.set_option(tcp::no_delay(true), ignored);
+}
+
+void HttpConnection::close(const Error& /*reason*/) {
+    SocketError ignored;
+    std::ignore = socket_.close(ignored);
+}
+
+void HttpConnection::set_timeout(std::chrono::seconds timeout) {
+    deadline_ = std::chrono::steady_clock::now() + timeout;
+}
+
+auto HttpConnection::then(Next next) {
+    return [self = shared_from_this(), next = std::move(next)](const SocketError& error,
+                                                               std::size_t /*count*/ = 0) {
+        if (error) {
+            self->close({Code::kUnreachable, "the client closed the connection"});
+        } else if (!self->is_closed()) {
+            next();
+        }
+    };
+}
+
+void HttpConnection::start_tls(boost::asio::ssl::context& tls, Next next) {
+    set_timeout(limits_.timeout);
+    tls_.emplace(socket_, tls)
+        .async_handshake(boost::asio::ssl::stream_base::server, then(std::move(next)));
+}
+
+void HttpConnection::end_tls(Next next) {
+    set_timeout(limits_.timeout);
+    tls_.value().async_shutdown(then(std::move(next)));
+}
+
+void HttpConnection::send(std::string_view bytes, std::chrono::seconds timeout, Next next) {
+    set_timeout(timeout);
+    if (tls_) {
+        boost::asio::async_write(*tls_, boost::asio::buffer(bytes), then(std::move(next)));
+    } else {
+        boost::asio::async_write(socket_, boost::asio::buffer(bytes), then(std::move(next)));
+    }
+}
+
+void HttpConnection::read_request(Next next) {
+    set_timeout(limits_.timeout);
+    parser_.emplace().header_limit(limits_.head_bytes);
+    parser_->body_limit(limits_.body_bytes);
+    input_.resize(limits_.head_bytes);
+    on_request_ = std::move(next);
+    parse_request();
+}
+
+bool HttpConnection::takes_body() const {
+    return std::string_view(parser_->get().target()).starts_with(limits_.body_prefix);
+}
+
+void HttpConnection::parse_request() {
+    SocketError error = http::error::need_more;
+    while (input_bytes_ > 0) {
+        const std::size_t used = parser_->put(boost::asio::buffer(input_, input_bytes_), error);
+        input_bytes_ -= used;
+        std::memmove(input_.data(), &input_[used], input_bytes_);
+        if (error || parser_->is_done() || !takes_body()) {
+            break;
+        }
+        error = http::error::need_more;
+    }
+    if (error != http::error::need_more || input_bytes_ == input_.size()) {
+        judge_request(error);
+        std::exchange(on_request_, nullptr)();
+        return;
+    }
+    auto received = [this, next = then([this] { parse_request(); })](const SocketError& failure,
+                                                                     std::size_t count) {
+        input_bytes_ += count;
+        next(failure);
+    };
+    const auto space = boost::asio::buffer(input_) + input_bytes_;
+    if (tls_) {
+        tls_->async_read_some(space, std::move(received));
+    } else {
+        socket_.async_read_some(space, std::move(received));
+    }
+}
+
+void HttpConnection::judge_request(const SocketError& error) {
+    const auto& message = parser_->get();
+    // SECURITY: an unread body must not be taken for the start of the next request.
+    keep_alive_ = !error && message.keep_alive() && parser_->is_done() &&
+                  (message.method() == http::verb::get || takes_body());
+    if (error == http::error::body_limit) {
+        refusal_ = Refusal{413, {Code::kTooLong, error.message()}};
+    } else if (error == http::error::header_limit || error == http::error::need_more) {
+        refusal_ = Refusal{431, {Code::kTooLong, "header limit exceeded"}};
+    } else if (error) {
+        refusal_ = Refusal{400, {Code::kBadRequest, error.message()}};
+    }
+}
+
+ServerRequest HttpConnection::take_request() {
+    auto& message = parser_->get();
+    ServerRequest request{
+        peer_, message.method_string(), message.target(), {}, std::move(message.body())};
+    HeaderList& headers = request.headers;
+    headers.reserve(kUsualHeaders);
+    // Beast lists fields of the same name next to each other.
+    for (const auto& field : message) {
+        const std::string_view value = field.value();
+        if (!headers.empty() && boost::beast::iequals(headers.back().first, field.name_string())) {
+            headers.back().second.append(", ").append(value);
+        } else {
+            headers.emplace_back(std::string_view(field.name_string()), value);
+        }
+    }
+    return request;
+}
+
+std::string HttpConnection::make_answer(unsigned status, const HeaderList& headers,
+                                        std::optional<std::uint64_t> length,
+                                        std::string_view text) {
+    const bool has_body = parser_->get().method() != http::verb::head;
+    const std::string_view reason = http::obsolete_reason(http::int_to_status(status));
+    keep_alive_ = keep_alive_ && length.has_value();
+    std::string answer;
+    answer.reserve(kUsualHeadBytes + text.size());
+    answer.append("HTTP/1.1 ").append(std::to_string(status)).append(" ");
+    answer.append(reason).append("\r\n");
+    for (const auto& [name, value] : headers) {
+        answer.append(name).append(": ").append(value).append("\r\n");
+    }
+    answer.append("Cache-Control: no-store\r\nX-Content-Type-Options: nosniff\r\n");
+    if (length && has_body) {
+        answer.append("Content-Length: ").append(std::to_string(*length)).append("\r\n");
+    }
+    if (!keep_alive_) {
+        answer.append("Connection: close\r\n");
+    } else if (parser_->get().version() < 11) {
+        answer.append("Connection: keep-alive\r\n");
+    }
+    answer.append("\r\n").append(has_body ? text : std::string_view());
+    return answer;
+}
+
+}  // namespace sanquan::inline support

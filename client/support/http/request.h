@@ -1,0 +1,26 @@
+// A request as the server hands it to a handler. Any thread.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace sanquan::inline support {
+
+using HeaderList = std::vector<std::pair<std::string, std::string>>;
+
+struct ServerRequest {
+    std::string peer;  // IP address
+    std::string method;
+    std::string target;
+    HeaderList headers = {};  // the values of a repeated one are joined with commas
+    std::string body = {};
+
+    [[nodiscard]] std::string path() const { return target.substr(0, target.find('?')); }
+    // The header's value, or an empty text. The case of the name does not matter.
+    [[nodiscard]] const std::string& header(std::string_view name) const;
+    [[nodiscard]] bool has_header(std::string_view name) const;
+};
+
+}  // namespace sanquan::inline support
