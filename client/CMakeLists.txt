@@ -1,7 +1,7 @@
 add_subdirectory(lib)
 if(SANQUAN_PROGRAMS)
   add_subdirectory(support)
-  add_subdirectory(formats)
+  add_subdirectory(import)
   add_subdirectory(seller)
   add_subdirectory(trade)
   add_subdirectory(cli)

@@ -29,11 +29,11 @@ set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/build_id.cc PROPERTIES S
 sanquan_library(subcommand SOURCES shell/subcommand.cc PRIVATE_DEPENDS CLI11::CLI11)
 sanquan_library(
   cli
-  FOLDERS shell queries operations operations/table policy processes founding health console network catalogue trades proofs bench desk watch mirror serve sell approve buy buy/sealed call
+  FOLDERS shell queries operations operations/table policy processes founding health console network import proofs bench desk watch mirror serve sell approve buy buy/sealed call
   EXCEPT shell/subcommand.cc
   SOURCES all_commands.cc ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc
           ${CMAKE_CURRENT_BINARY_DIR}/embedded_migrations.cc
-  DEPENDS sanquan_support sanquan_seller sanquan_sealing sanquan_trade sanquan_fact_money sanquan_formats sanquan_subcommand fmt::fmt
+  DEPENDS sanquan_support sanquan_seller sanquan_sealing sanquan_trade sanquan_fact_money sanquan_import sanquan_subcommand fmt::fmt
   PRIVATE_DEPENDS sanquan_console_files sanquan_http CLI11::CLI11 CURL::libcurl OpenSSL::Crypto PkgConfig::LIBPQ Threads::Threads
   HEADERS commands)
 sanquan_program(sanquan SOURCES main.cc DEPENDS sanquan_cli)

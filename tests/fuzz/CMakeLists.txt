@@ -55,7 +55,7 @@ sanquan_fuzz(voucher SOURCES voucher_fuzz.cc DEPENDS sanquan_voucher sanquan_sam
 sanquan_fuzz(request SOURCES request_fuzz.cc DEPENDS sanquan_gateway)
 sanquan_fuzz(x509 SOURCES x509_fuzz.cc DEPENDS sanquan_crypto OpenSSL::Crypto GENERATED keys certificates)
 sanquan_fuzz(checkpoint SOURCES checkpoint_fuzz.cc DEPENDS sanquan_virtual_disk)
-sanquan_fuzz(catalogue SOURCES catalogue_fuzz.cc DEPENDS sanquan_cli GENERATED json)
+sanquan_fuzz(catalogue SOURCES catalogue_fuzz.cc DEPENDS sanquan_import GENERATED json)
 sanquan_fuzz(event SOURCES event_fuzz.cc DEPENDS sanquan_client GENERATED json)
 sanquan_fuzz(answer SOURCES answer_fuzz.cc DEPENDS sanquan_client GENERATED json)
 sanquan_fuzz(code_list SOURCES code_list_fuzz.cc DEPENDS sanquan_cli)

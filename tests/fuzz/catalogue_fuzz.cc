@@ -3,8 +3,8 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "client/cli/catalogue/sector_mapping.h"
-#include "client/formats/catalogues/harvest.h"
+#include "client/import/catalogues/harvest.h"
+#include "client/import/datasets/sector_mapping.h"
 #include "ledger/base/limits.h"
 #include "ledger/base/text.h"
 #include "ledger/model/asset_code.h"
@@ -25,7 +25,7 @@ void require_words(const std::string& text, std::size_t bytes_max) {
     REQUIRE_THAT(text.find_first_of("\n\t") == std::string::npos);
 }
 
-void judge_usable(const cli::HarvestedDataset& record) {
+void judge_usable(const imports::HarvestedDataset& record) {
     const wire::Dataset& dataset = record.dataset;
     REQUIRE_THAT(!dataset.identifier().empty() && !dataset.publisher().empty());
     REQUIRE_THAT(!dataset.title().zh().empty() || !dataset.title().en().empty());
@@ -50,11 +50,11 @@ void judge_usable(const cli::HarvestedDataset& record) {
 }
 
 void judge_catalogue(const std::string& file) {
-    cli::HarvestOptions options;
+    imports::HarvestOptions options;
     options.files = {file};
     std::size_t previous = 0;
-    const auto harvest = cli::harvest_catalogue(
-        options, [&](const cli::HarvestedDataset& record, const auto&, const auto&) {
+    const auto harvest = imports::harvest_catalogue(
+        options, [&](const imports::HarvestedDataset& record, const auto&, const auto&) {
             REQUIRE_THAT(record.number > previous);
             previous = record.number;
             if (record.left_out.empty()) {
@@ -67,7 +67,7 @@ void judge_catalogue(const std::string& file) {
 }
 
 void judge_mapping(const std::string& file) {
-    const auto mapping = cli::load_sector_mapping(file);
+    const auto mapping = imports::load_sector_mapping(file);
     if (mapping) {
         REQUIRE_THAT(is_sector_shape(mapping->unmapped));
         for (const auto& [subject, sector] : mapping->subjects) {

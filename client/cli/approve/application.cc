@@ -9,8 +9,8 @@
 
 #include "client/cli/policy/form_text.h"
 #include "client/cli/shell/record_text.h"
-#include "client/formats/catalogues/decode.h"
-#include "client/formats/catalogues/loose_json.h"
+#include "client/import/catalogues/decode.h"
+#include "client/import/catalogues/loose_json.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/read_file.h"
@@ -74,14 +74,14 @@ std::string unmailed(const std::string& text, std::string_view joint) {
     }
     std::string_view rest = joined;
     rest.remove_prefix(std::min(rest.find('{'), rest.size()));
-    return std::string(forms::take_span(rest));
+    return std::string(imports::forms::take_span(rest));
 }
 
 // What the file may have said before somebody sent it on. A name may hold curly quotes itself, so both readings are tried.
 std::vector<std::string> application_readings(const Bytes& bytes) {
     std::vector<std::string> readings;
     for (const char* encoding : {"", "GB18030", "WINDOWS-1252"}) {
-        const auto decoded = forms::decode_text(bytes, encoding);
+        const auto decoded = imports::forms::decode_text(bytes, encoding);
         const std::string text = decoded ? decoded->text : std::string();
         readings.push_back(text);
         for (const std::string& quoted :
@@ -167,7 +167,7 @@ Result<Application> parse_application(const Context& context, const Chain& chain
                           "这是私钥，须由持有方自行保管");
     bool is_for_this_chain = false;
     for (const std::string& reading : application_readings(text)) {
-        const json::value value = forms::value_of(reading);
+        const json::value value = imports::forms::value_of(reading);
         const json::object* file = value.if_object();
         if (file == nullptr || member_text(*file, "format") != kApplicationFormat) {
             continue;

@@ -9,8 +9,8 @@
 #include "client/cli/sell/api_sale.h"
 #include "client/cli/sell/publicity.h"
 #include "client/cli/sell/sealed_offer.h"
-#include "client/formats/catalogues/vocabulary.h"
-#include "client/formats/sheets/cell_values.h"
+#include "client/import/catalogues/vocabulary.h"
+#include "client/import/sheets/cell_values.h"
 #include "client/seller/fingerprints.h"
 #include "client/seller/samples.h"
 #include "client/support/answer.h"
@@ -104,7 +104,7 @@ Status recall_choices(const Context& context, const SellingParty& party, const L
 
 std::vector<std::string> comma_list(const std::string& text) {
     std::vector<std::string> words;
-    std::istringstream stream(plain_cell(text));
+    std::istringstream stream(imports::plain_cell(text));
     for (std::string word; std::getline(stream >> std::ws, word, ',');) {
         words.push_back(word.substr(0, word.find_last_not_of(' ') + 1));
     }
@@ -218,7 +218,7 @@ Status settle_word(const Context& context, Sale& sale, const std::string& option
         return {};
     }
     for (const auto& spellings : names) {
-        if (std::ranges::count(spellings, upper_cell(sale.choice(option))) > 0) {
+        if (std::ranges::count(spellings, imports::upper_cell(sale.choice(option))) > 0) {
             sale.choices[option] = spellings.front();
             return {};
         }
@@ -300,7 +300,8 @@ void describe_dataset(const SellingParty& party, Sale& sale) {
     const auto& names = member_object(party.record, "name");
     dataset.set_publisher(member_text(names, member_text(names, "en").empty() ? "zh" : "en"));
     const std::string type =
-        name.has_extension() ? forms::usual_media_type(name.extension().string().substr(1)) : "";
+        name.has_extension() ? imports::forms::usual_media_type(name.extension().string().substr(1))
+                             : "";
     const char* usual_type = sale.is_api() ? "application/json" : "application/octet-stream";
     dataset.set_media_type(type.empty() ? usual_type : type);
     wire::AccessLevel access = wire::PUBLIC;

@@ -4,10 +4,10 @@
 #include <iostream>
 
 #include "client/cli/shell/command.h"
-#include "client/cli/trades/price_column.h"
-#include "client/formats/sheets/cell_faults.h"
-#include "client/formats/sheets/cell_values.h"
-#include "client/formats/sheets/columns.h"
+#include "client/import/sheets/cell_faults.h"
+#include "client/import/sheets/cell_values.h"
+#include "client/import/sheets/columns.h"
+#include "client/import/trades/price_column.h"
 #include "client/support/directory.h"
 #include "client/support/read_file.h"
 #include "client/support/visible.h"
@@ -95,7 +95,7 @@ Status check_sales(const Context& context, const std::vector<Sale>& sales) {
     return {};
 }
 
-std::vector<SheetField> sale_fields() {
+std::vector<imports::SheetField> sale_fields() {
     return {{"file", true, {"file", "path", "file name", "文件", "文件名", "路径"}},
             {"title", false, {"title", "title en", "name", "名称", "标题"}},
             {"title-zh", false, {"title zh", "中文名称"}},
@@ -115,9 +115,9 @@ std::vector<SheetField> sale_fields() {
 }
 
 // A column such as "personal data" that is silently ignored could put a false declaration on the ledger.
-Status require_known_columns(const Context& context, const SheetTable& sheet) {
+Status require_known_columns(const Context& context, const imports::SheetTable& sheet) {
     for (std::size_t column = 0; column < sheet.header.cells.size(); ++column) {
-        const std::string heading = plain_cell(sheet.header.cells[column].text);
+        const std::string heading = imports::plain_cell(sheet.header.cells[column].text);
         const bool is_known = std::ranges::any_of(
             sheet.columns, [&](const auto& field) { return field.second == column; });
         if (!is_known && !heading.empty() && !heading.starts_with('#')) {
@@ -149,23 +149,24 @@ std::string on_one_line(std::string text) {
     return text;
 }
 
-Result<Sale> sale_of_row(const Context& context, const fs::path& folder, const SheetTable& sheet,
-                         const SheetRow& row, const PriceColumn& prices, SaleChoices choices) {
+Result<Sale> sale_of_row(const Context& context, const fs::path& folder,
+                         const imports::SheetTable& sheet, const imports::SheetRow& row,
+                         const imports::PriceColumn& prices, SaleChoices choices) {
     if (row.cells.size() > sheet.header.cells.size()) {
         return fail(Code::kBadEncoding,
                     context.say("the row has more cells than the header; quote values with a comma",
                                 "该行的单元格多于表头；含逗号的值须加引号"));
     }
     for (const auto& [field, column] : sheet.columns) {
-        SANQUAN_TRY(check_cell(row, column, {context.chinese}));
+        SANQUAN_TRY(imports::check_cell(row, column, context));
         const std::string& cell = sheet.cell(row, field).text;
         const bool is_prose = field.starts_with("title") || field.starts_with("description");
-        if (!plain_cell(cell).empty() && field != "file" && field != "currency") {
-            const std::string text = is_prose ? trimmed_cell(cell) : plain_cell(cell);
+        if (!imports::plain_cell(cell).empty() && field != "file" && field != "currency") {
+            const std::string text = is_prose ? trimmed_cell(cell) : imports::plain_cell(cell);
             choices[field] = field.starts_with("title") ? on_one_line(text) : text;
         }
     }
-    const std::string price = plain_cell(sheet.cell(row, "price").text);
+    const std::string price = imports::plain_cell(sheet.cell(row, "price").text);
     if (!price.empty() && price.find(':') == std::string::npos) {
         const auto read = prices.read(row);
         if (!read && read.error().context.find("--decimal") != std::string::npos) {
@@ -202,24 +203,25 @@ Result<std::vector<Sale>> sales_of_files(const Context& context,
 Result<std::vector<Sale>> sales_of_table(Context& context, const fs::path& file,
                                          const std::string& encoding, const std::string& sheet,
                                          const SaleChoices& choices) {
-    const SheetLanguage say{context.chinese};
-    SANQUAN_TRY_ASSIGN(const auto bytes, read_whole_file(file, kSheetFileBytesMax));
-    SANQUAN_TRY_ASSIGN(auto sheets, read_sheets(bytes, encoding, say));
-    SANQUAN_TRY_ASSIGN(auto found, find_table(std::move(sheets), sheet, sale_fields(), say,
-                                              {.has_columns_option = false}));
+    const Language say{context.chinese};
+    SANQUAN_TRY_ASSIGN(const auto bytes, read_whole_file(file, imports::kSheetFileBytesMax));
+    SANQUAN_TRY_ASSIGN(auto sheets, imports::read_sheets(bytes, encoding, say));
+    SANQUAN_TRY_ASSIGN(auto found, imports::find_table(std::move(sheets), sheet, sale_fields(), say,
+                                                       {.has_columns_option = false}));
     SANQUAN_TRY(require_known_columns(context, found));
     for (const std::string& field : found.guessed) {
         std::cerr << context.say("The column '{0}' is read as {1}.\n", "已将“{0}”列视为 {1}。\n",
-                                 visible(plain_cell(found.cell(found.header, field).text)), field);
+                                 visible(imports::plain_cell(found.cell(found.header, field).text)),
+                                 field);
     }
     if (const auto price = found.columns.find("price"); price != found.columns.end()) {
-        mark_doubtful_amounts(found.rows, price->second);
+        imports::mark_doubtful_amounts(found.rows, price->second);
     }
-    PriceRules rules;
+    imports::PriceRules rules;
     rules.exponent_of = [&](const std::string& code) { return context.directory().exponent(code); };
-    const PriceColumn prices(found, rules, say);
+    const imports::PriceColumn prices(found, rules, say);
     std::vector<Sale> sales;
-    for (const SheetRow& row : found.rows) {
+    for (const imports::SheetRow& row : found.rows) {
         if (found.cell(row, "file").text == found.cell(found.header, "file").text) {
             continue;  // a repeated header
         }

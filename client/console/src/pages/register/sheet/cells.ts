@@ -1,4 +1,4 @@
-// Rows of cells, and the marks that stand for a value that is lost. They are those of client/formats/sheets/cell_faults.h.
+// Rows of cells, and the marks that stand for a value that is lost. They are those of client/import/sheets/cell_faults.h.
 import type { Text } from '../../../frame';
 
 export interface Row {

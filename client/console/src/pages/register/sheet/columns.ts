@@ -82,7 +82,7 @@ function guessesFor(field: FieldName, heading: string, column: number, fit: () =
     );
 }
 
-/** As client/formats/sheets/column_match.cc does for an inventory. */
+/** As client/import/sheets/column_match.cc does for an inventory. */
 export function guessColumns(written: string[], rows: Row[] = []): Columns {
   const headings = written.slice(0, MATCHED_COLUMNS_MAX).map((heading) => ownHeading(plainCell(heading)));
   const columns = listedColumns(headings);

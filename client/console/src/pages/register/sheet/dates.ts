@@ -1,4 +1,4 @@
-// Reads the dates that people type into cells, as client/formats/sheets/date_column.cc does.
+// Reads the dates that people type into cells, as client/import/sheets/date_column.cc does.
 import type { Text } from '../../../frame';
 import { addressOf, plainCell, type Row } from './cells';
 import { serialDate } from './number-format';

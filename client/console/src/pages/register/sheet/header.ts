@@ -1,4 +1,4 @@
-// Joins a header of up to three rows, as client/formats/sheets/header_rows.cc does.
+// Joins a header of up to three rows, as client/import/sheets/header_rows.cc does.
 import { plainCell, type Row } from './cells';
 
 const HEADER_ROWS_MAX = 3;

@@ -1,4 +1,4 @@
-// Takes headings apart and judges the values below them, as heading_parts.cc and column_values.cc in client/formats/sheets do.
+// Takes headings apart and judges the values below them, as heading_parts.cc and column_values.cc in client/import/sheets do.
 import { accessLevels, headingParts, mediaTypes, officeWords, periods, simplified } from 'virtual:vocabulary';
 import { plainCell, widthOf, type Row } from './cells';
 import { dateReadings } from './dates';

@@ -1,4 +1,4 @@
-// What a workbook's cell shows under its number format, as in client/formats/sheets/number_format.cc.
+// What a workbook's cell shows under its number format, as in client/import/sheets/number_format.cc.
 import { HIDDEN } from './cells';
 
 /** The part of a format's code between semicolons. */

@@ -1,4 +1,4 @@
-// Reads the visible sheets of an .xlsx file as their author saw them, as client/formats/sheets/workbook.cc does.
+// Reads the visible sheets of an .xlsx file as their author saw them, as client/import/sheets/workbook.cc does.
 import { NOT_CALCULATED, type Row } from './cells';
 import { numberFormat, shownNumber, shownText, type NumberFormat } from './number-format';
 import { budget, child, isTrue, Parts, type XmlNode } from './workbook-parts';

@@ -1,0 +1,54 @@
+#include "client/import/sheets/encoding.h"
+
+#include <algorithm>
+#include <cstddef>
+
+#include "ledger/display/csv_writer.h"
+
+namespace sanquan::imports {
+namespace {
+
+constexpr std::size_t kFirstLineBytesMax = 4'096;
+
+}  // namespace
+
+std::string marked_encoding(std::string_view bytes) {
+    if (bytes.starts_with("\xFF\xFE") || bytes.starts_with("\xFE\xFF")) {
+        return "UTF-16";
+    }
+    if (bytes.size() >= 4 && (bytes[0] == 0) != (bytes[1] == 0)) {
+        return bytes[0] == 0 ? "UTF-16BE" : "UTF-16LE";
+    }
+    // A text that begins in Chinese has its first zero byte later, at the latest in a line break.
+    for (std::size_t at = 0; at + 1 < std::min(bytes.size(), kFirstLineBytesMax); at += 2) {
+        if (bytes[at] + bytes[at + 1] == '\n' && (bytes[at] == 0 || bytes[at + 1] == 0)) {
+            return bytes[at] == 0 ? "UTF-16BE" : "UTF-16LE";
+        }
+    }
+    return bytes.starts_with(kCsvByteOrderMark) ? "UTF-8" : "";
+}
+
+// Each Chinese encoding keeps its everyday characters in one block, while Western accents stand among ASCII letters.
+std::string guess_encoding(std::string_view bytes) {
+    std::size_t pairs = 0;
+    std::size_t high = 0;
+    std::size_t simplified = 0;
+    std::size_t traditional = 0;
+    for (std::size_t at = 0; at < bytes.size(); ++at) {
+        if (const unsigned lead = static_cast<unsigned char>(bytes[at]); lead >= 0x80) {
+            const unsigned trail =
+                at + 1 < bytes.size() ? static_cast<unsigned char>(bytes[at + 1]) : 0U;
+            ++at;
+            ++pairs;
+            high += trail >= 0x80 ? 1 : 0;
+            simplified += lead >= 0xB0 && lead <= 0xD7 && trail >= 0xA1 ? 1 : 0;
+            traditional += lead >= 0xA4 && lead <= 0xC6 && trail >= 0x40 ? 1 : 0;
+        }
+    }
+    if (4 * high < pairs || 4 * std::max(simplified, traditional) < pairs) {
+        return "Windows-1252";
+    }
+    return traditional > simplified ? "Big5" : "GB18030";
+}
+
+}  // namespace sanquan::imports

@@ -1,0 +1,92 @@
+#include "client/import/trades/booked_sales.h"
+
+#include <cstdint>
+#include <set>
+
+#include "client/support/answer.h"
+#include "client/support/patience.h"
+#include "client/support/progress.h"
+
+namespace sanquan::imports {
+namespace {
+
+// A full page of the journal costs about as much as asking for the sales of this many assets.
+constexpr std::size_t kAssetsPerJournalPage = 25;
+
+struct BookedSalesReader {
+    client::LedgerClient& ledger;
+    const std::string& sender;
+    const std::set<std::string>& assets;
+    Progress& progress;
+    BookedSales booked;
+
+    void add(const boost::json::object& sale) {
+        const auto field = [&](const char* name) { return member_text(sale, name); };
+        if (field("sender") == sender && assets.contains(field("asset"))) {
+            booked.by_reference[field("reference")] = {
+                field("asset"),
+                field("seller"),
+                field("buyer"),
+                {Amount::parse(field("amount")).value_or(Amount()), field("currency")},
+                field("id"),
+                field("transaction"),
+                TimeMs{member_number(sale, "time")}};
+        }
+    }
+
+    // Whether the sales ended within so many pages.
+    Result<bool> walk(const std::string& filter, std::size_t pages_max) {
+        std::string cursor;
+        for (std::size_t pages = 0; pages < pages_max; ++pages) {
+            std::string target = "/v1/journal?kind=sale&" + filter;
+            target.append(cursor.empty() ? "" : "&cursor=").append(client::percent_encode(cursor));
+            SANQUAN_TRY_ASSIGN(const auto page, ask_patiently([&] { return ledger.get(target); }));
+            if (const auto tables = member_objects(page, "tables"); !tables.empty()) {
+                for (const auto& sale : member_objects(tables.front(), "rows")) {
+                    add(sale);
+                }
+            }
+            progress.update(std::to_string(booked.by_reference.size()));
+            cursor = member_text(page, "next_cursor");
+            if (cursor.empty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    // The sender's whole history is the shorter way for a large file, but it may be far longer than a small one.
+    Status read() {
+        SANQUAN_TRY_ASSIGN(const bool has_all,
+                           walk("party=" + sender, assets.size() / kAssetsPerJournalPage));
+        for (auto asset = assets.begin(); !has_all && asset != assets.end(); ++asset) {
+            SANQUAN_TRY(walk("asset=" + *asset, SIZE_MAX));
+        }
+        return {};
+    }
+};
+
+}  // namespace
+
+Result<BookedSales> load_booked_sales(Session& session, client::LedgerClient& ledger,
+                                      const std::string& sender,
+                                      const std::vector<TradeRow>& trades) {
+    std::set<std::string> assets;
+    for (const TradeRow& trade : trades) {
+        if (!trade.asset.empty() && trade.status != TradeStatus::kSkipped) {
+            assets.insert(trade.asset);
+        }
+    }
+    Progress progress(session, session.say("Finding earlier sales", "查找已入账的交易"));
+    BookedSalesReader reader{ledger, sender, assets, progress, {}};
+    if (const Status read = reader.read(); !read) {
+        const Code code = read.error().code;
+        if (code != Code::kHistoryPruned && code != Code::kNoSuchResource) {
+            return tl::unexpected(read.error());
+        }
+        reader.booked.is_complete = false;
+    }
+    return std::move(reader.booked);
+}
+
+}  // namespace sanquan::imports
