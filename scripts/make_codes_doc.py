@@ -53,13 +53,13 @@ def render(codes):
     lines = [
         "# Codes · 代码表", "",
         "Every refusal and error has a code. Its number and name never change once released, because receipts are hashed",
-        "with them. `scripts/make_codes_doc.py` generates this page from `ledger/base/codes/`.", "",
-        "| group | it means | 含义 |", "|---|---|---|",
+        "with them. `scripts/make_codes_doc.py` generates this page from `ledger/base/codes/`. Each heading is a `group`.",
     ]
-    lines += [f"| {name} | {english} | {chinese} |" for name, english, chinese in GROUPS.values()]
-    lines += ["", "| number | code | group | English | 中文 |", "|---|---|---|---|---|"]
-    for number, label, _, group, english, chinese, _ in codes:
-        lines.append(f"| {number} | `{label}` | {GROUPS.get(group, (group,))[0]} | {english} | {chinese} |")
+    for group, (name, meaning, meaning_zh) in GROUPS.items():
+        lines += ["", f"## {name}", "", f"{meaning.capitalize()}. {meaning_zh}。", "",
+                  "| number | code | English | 中文 |", "|---|---|---|---|"]
+        lines += [f"| {number} | `{label}` | {english} | {chinese} |"
+                  for number, label, _, its_group, english, chinese, _ in codes if its_group == group]
     return "\n".join(lines) + "\n"
 
 

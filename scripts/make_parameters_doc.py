@@ -37,11 +37,14 @@ def render(parameters):
         "A parameter has the default of its chain's profile, demo or production, unless the genesis names another value.",
         "The leading group can change it by proposal, within the bounds. Names end in their unit. A period is a second on a",
         "demo chain and a [working day](FORMS.md#public-holidays) on a production chain.", "",
-        f"`scripts/make_parameters_doc.py` generates this page from `{SOURCE}`.", "",
-        "| name | from rules | demo | production | minimum | maximum | meaning |", "|---|---|---|---|---|---|---|",
+        f"`scripts/make_parameters_doc.py` generates this page from `{SOURCE}`.",
     ]
-    for name, *numbers, sentence in parameters:
-        lines.append(f"| `{name}` | " + " | ".join(f"{number:,}" for number in numbers) + f" | {sentence} |")
+    for version in sorted({parameter[1] for parameter in parameters}):
+        lines += ["", f"## From rules version {version}", "", "| name | default | bounds | meaning |", "|---|---|---|---|"]
+        for name, since, demo, production, minimum, maximum, sentence in parameters:
+            if since == version:
+                default = f"{production:,}" + ("" if demo == production else f" (demo: {demo:,})")
+                lines.append(f"| `{name}` | {default} | {minimum:,} to {maximum:,} | {sentence} |")
     return "\n".join(lines) + "\n"
 
 

@@ -75,7 +75,7 @@ def guides(bin_dir):
 
 def calls_and_sealed_guide(bin_dir):
     """The guide sells calls and a sealed file, and catches a cheat, as it says."""
-    follow_guide(bin_dir, "calls-and-sealed.md", ports=("8080", "7390"))
+    follow_guide(bin_dir, "delivery.md", ports=("8080", "7390"))
 
 
 def whole_answers(ask, references):

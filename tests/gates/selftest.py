@@ -107,14 +107,18 @@ def many(*plants):
     return plant
 
 
-def api(old, new):
-    """Plants by changing every `old`, which must be there, in the API document."""
+def reworded(name, old, new):
+    """Plants by changing every `old`, which must be there, in a file."""
     def plant(garden):
-        text = (garden.tree / "docs/openapi.yaml").read_text(encoding="utf-8")
+        text = (garden.tree / name).read_text(encoding="utf-8")
         if old not in text:
-            raise SystemExit(f"docs/openapi.yaml holds no {old!r} any more")
-        garden.write("docs/openapi.yaml", text.replace(old, new))
+            raise SystemExit(f"{name} holds no {old!r} any more")
+        garden.write(name, text.replace(old, new))
     return plant
+
+
+def api(old, new):
+    return reworded("docs/openapi.yaml", old, new)
 
 
 def ban(rule, name, line):
@@ -278,6 +282,15 @@ GATES = {
     "shell": (["scripts/check_shell.sh"], [
         ("unquoted", planted("scripts/planted.sh", "#!/usr/bin/env bash\nrm -rf $1\n"), ["planted.sh", "SC2086"]),
         ("script without suffix", planted("planted_entry", "#!/bin/bash\ncd $x\n"), ["planted_entry", "SC2164"]),
+    ]),
+    "guarantees": (["python3", "scripts/check_guarantees.py"], [
+        ("listed limit in one language", planted("docs/GUARANTEES.zh.md", "- 植入。\n", True), ["the limits differ"]),
+        ("sentence of limits in one language", reworded("docs/GUARANTEES.md", "*Limits:* ", "*Limits:* Planted. "), ["the limits differ"]),
+        ("paragraph in one language", planted("docs/GUARANTEES.md", "\nWait [77 days](README.md).\n", True),
+         ["the paragraphs differ", "the figures differ", "the links differ"]),
+        ("promise in one language", planted("docs/GUARANTEES.md", "\n## Planted\n\nIt holds.\n", True),
+         ["sections, but", "does not end with a name"]),
+        ("name that cannot be run", reworded("docs/GUARANTEES.md", "`paid_time`", "`planted`"), ["the names differ", "does not play planted"]),
     ]),
     "docs": (["python3", "scripts/check_docs.py"], [
         ("gone file", planted("docs/PLANTED.md", "See `ledger/base/gone.h`.\n"), ["docs/PLANTED.md:1", "ledger/base/gone.h"]),

@@ -1,4 +1,4 @@
-"""Paid calls under one meter, as docs/CALLS.md defines them."""
+"""Paid calls under one meter, as docs/DELIVERY.md defines them."""
 
 import asyncio
 import json as json_text
