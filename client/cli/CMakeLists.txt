@@ -29,7 +29,7 @@ set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/build_id.cc PROPERTIES S
 sanquan_library(subcommand SOURCES shell/subcommand.cc PRIVATE_DEPENDS CLI11::CLI11)
 sanquan_library(
   cli
-  FOLDERS shell queries operations operations/table policy processes founding health console network import proofs bench desk watch mirror serve sell approve buy buy/sealed call
+  FOLDERS shell queries operations operations/table policy processes founding health console network import proofs bench desk watch mirror serve sell approve buy call
   EXCEPT shell/subcommand.cc
   SOURCES all_commands.cc ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc
           ${CMAKE_CURRENT_BINARY_DIR}/embedded_migrations.cc

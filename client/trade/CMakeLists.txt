@@ -1,6 +1,6 @@
 sanquan_library(
   trade
-  FOLDERS .
+  FOLDERS . buy call
   DEPENDS sanquan_support sanquan_sealing
-  PRIVATE_DEPENDS OpenSSL::Crypto Threads::Threads
+  PRIVATE_DEPENDS sanquan_http OpenSSL::Crypto Threads::Threads
   HEADERS commands)

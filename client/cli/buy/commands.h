@@ -8,6 +8,7 @@ namespace sanquan::cli::buy {
 // `buy`, `fetch` and `market search`. Call it after add_query_commands, whose group `market` it extends.
 void add_commands(Subcommand& app, Context& context);
 
+void add_fetch(Subcommand& app, Context& context);
 void add_market_search(Subcommand& market, Context& context);
 
 }  // namespace sanquan::cli::buy

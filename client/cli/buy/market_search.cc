@@ -6,8 +6,8 @@
 #include <memory>
 #include <vector>
 
-#include "client/cli/buy/call_offer.h"
 #include "client/cli/buy/commands.h"
+#include "client/cli/buy/offer_text.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/answer.h"
@@ -46,9 +46,8 @@ std::string beginning_of(const std::string& text) {
 }
 
 bool is_served(const boost::json::object& listing) {
-    boost::json::object about = member_object(listing, "about");
-    return about["has_service"] == boost::json::value(true) &&
-           (sells_calls(listing) || member_text(about, "download") == "OK");
+    return member_is_true(listing, "about.has_service") &&
+           (sells_calls(listing) || member_text(listing, "about.download") == "OK");
 }
 
 std::vector<std::string> listing_row(const Context& context, const boost::json::object& listing) {
@@ -144,21 +143,18 @@ Status search_market(Context& context, const MarketSearchFlags& flags) {
 
 void add_market_search(Subcommand& market, Context& context) {
     const auto flags = std::make_shared<MarketSearchFlags>();
-    auto* command = market.add_subcommand(
-        "search", context.say("Find licences to buy, by words in Chinese or English",
-                              "按中英文关键词搜索可购买的许可"));
-    command->add_option("words", flags->words,
-                        context.say("Words that must all occur", "须全部出现的关键词"));
-    command->add_option("--sector", flags->sector,
-                        context.say("Only this sector (code or name)", "仅该行业（代码或名称）"));
-    command->add_option("--as", flags->as, context.say("Organisation to query as", "查询方机构"));
-    command->add_option("--limit", flags->limit, context.say("Records per page", "每页记录数"))
-        ->in_range(1, 500);
-    command->add_option("--cursor", flags->cursor,
-                        context.say("Continue from the previous page", "从上一页结束处继续"));
-    command->add_flag("--all", flags->all, context.say("Fetch all pages", "获取所有页"));
-    command->footer(example_footer(
-        context, "sanquan market search rain\n  sanquan market search 降雨 --sector Tourism"));
+    auto* command = market.add_command(
+        "search", "Find licences to buy, by words in Chinese or English",
+        "按中英文关键词搜索可购买的许可",
+        "sanquan market search rain\n  sanquan market search 降雨 --sector Tourism");
+    command->add_options({
+        {"words", &flags->words, "Words that must all occur", "须全部出现的关键词"},
+        {"--sector", &flags->sector, "Only this sector (code or name)", "仅该行业（代码或名称）"},
+        {"--as", &flags->as, "Organisation to query as", "查询方机构"},
+        {"--limit", &flags->limit, "Records per page", "每页记录数", from_to(1, 500)},
+        {"--cursor", &flags->cursor, "Continue from the previous page", "从上一页结束处继续"},
+        {"--all", &flags->all, "Fetch all pages", "获取所有页"},
+    });
     on_call(command, context, [&context, flags] { return search_market(context, *flags); });
 }
 

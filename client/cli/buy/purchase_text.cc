@@ -1,5 +1,8 @@
 #include "client/cli/buy/purchase_text.h"
 
+#include <filesystem>
+#include <system_error>
+
 #include "client/cli/shell/command.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
@@ -29,6 +32,27 @@ std::string again_advice(const Context& context, const PurchaseFlags& flags,
 
 }  // namespace
 
+std::uint64_t output_size(const trade::ReceiveOptions& flags) {
+    std::error_code error;
+    const std::uint64_t size = std::filesystem::file_size(flags.out, error);
+    return error ? 0 : size;
+}
+
+std::string output_line(const Context& context, const trade::ReceiveOptions& flags) {
+    return context.say("{0} ({1}) has the registered fingerprint.\n",
+                       "{0}（{1}）与登记的指纹一致。\n", visible(flags.out.string()),
+                       trade::size_words(static_cast<double>(output_size(flags))));
+}
+
+std::string sealed_notice(const Context& context) {
+    return context.say(
+        "This order is sealed. If the bytes are wrong, this command proves it and you are "
+        "refunded.\nThe proof puts 16 KiB of what you received on the ledger for ever.\nA "
+        "complaint that nobody decides pays the seller, even a complaint about quality.",
+        "本订单为密封交付。数据有误时，本命令将自动举证并取回价款。\n举证会将所收数据中的 16 KiB "
+        "永久留在账本上。\n投诉逾期无人裁定的，价款付给卖方；对质量的投诉也是如此。");
+}
+
 std::string acceptance_notice(const Context& context, const PurchaseFlags& flags) {
     return flags.inspect
                ? context.say(
@@ -43,7 +67,7 @@ std::string acceptance_notice(const Context& context, const PurchaseFlags& flags
 }
 
 std::string already_bought_advice(const Context& context, const PurchaseFlags& flags,
-                                  const OwnPurchase& own) {
+                                  const trade::OwnPurchase& own) {
     if (own.order.empty()) {
         return context.say(
             "You hold licence {0}. To download under it:\n    sanquan fetch {0}{1}{2}\n  {3}",
@@ -58,19 +82,21 @@ std::string already_bought_advice(const Context& context, const PurchaseFlags& f
         again_advice(context, flags, own.order));
 }
 
-bool can_complain(Context& context, const Order& order) {
+bool can_complain(Context& context, const trade::Order& order) {
     return context.ledger_time() <= order.complaint_deadline;
 }
 
-std::string too_late_advice(const Context& context, const ReceiveFlags& flags, const Order& order) {
+std::string too_late_advice(const Context& context, const BuyerFlags& flags,
+                            const trade::Order& order) {
     return context.say(
         "The time to complain has ended. The order stays open until you, the seller or the "
         "exchange settle it:\n    sanquan trade settle --order {0}{1}",
         "投诉期限已过。订单须由本方、卖方或交易所结算：\n    sanquan trade settle --order {0}{1}",
-        visible(order.record.id()), flag_with("as", flags.as));
+        visible(order.id()), flag_with("as", flags.as));
 }
 
-std::string complaint_advice(Context& context, const PurchaseFlags& flags, const Order& order) {
+std::string complaint_advice(Context& context, const PurchaseFlags& flags,
+                             const trade::Order& order) {
     if (!can_complain(context, order)) {
         return too_late_advice(context, flags, order);
     }
@@ -83,22 +109,22 @@ std::string complaint_advice(Context& context, const PurchaseFlags& flags, const
                      "{1}. To complain:\n    {2} --complain REASON",
                      "可在 {0} 前投诉；逾期未投诉，卖方将获得 {1}。投诉命令：\n    {2} --complain "
                      "理由",
-                     deadline, price_words(context, order.record.price()), command)
+                     deadline, trade::price_words(context, order.record.price()), command)
                : context.say("You can complain until {0}:\n    {1} --complain REASON",
                              "可在 {0} 前投诉：\n    {1} --complain 理由", deadline, command);
 }
 
 std::string acceptance_advice(const Context& context, const PurchaseFlags& flags,
-                              const Order& order) {
+                              const trade::Order& order) {
     return context.say("To accept:\n    {0}", "验收命令：\n    {0}",
                        buy_command(context, flags, order.record.listing(), flags.reference));
 }
 
-std::string order_advice(Context& context, const PurchaseFlags& flags, const Order& order) {
-    const std::string id = visible(order.record.id());
+std::string order_advice(Context& context, const PurchaseFlags& flags, const trade::Order& order) {
+    const std::string id = visible(order.id());
     const std::string command =
         buy_command(context, flags, order.record.listing(), flags.reference);
-    const wire::OrderStatus status = order.record.status();
+    const wire::OrderStatus status = order.status();
     if (status == wire::FUNDED && order.is_confirmed()) {
         return context.say(
             "Order {0} waits for the seller's key until {1}. Run this command again to check the "

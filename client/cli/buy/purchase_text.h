@@ -1,31 +1,42 @@
-// What `buy` tells a buyer about the next step.
+// What `buy` and `fetch` tell a buyer about the file and the next step.
 #pragma once
 
+#include <cstdint>
 #include <string>
 
-#include "client/cli/buy/offer.h"
+#include "client/cli/buy/buyer_flags.h"
+#include "client/trade/buy/purchase.h"
 
 namespace sanquan::cli::buy {
 
+struct PurchaseFlags : FileFlags, trade::PurchaseOptions {};
+
+// The output's size in bytes, and a line that tells people about it.
+std::uint64_t output_size(const trade::ReceiveOptions& flags);
+std::string output_line(const Context& context, const trade::ReceiveOptions& flags);
+
 // What the buyer must know before the command signs anything.
 std::string acceptance_notice(const Context& context, const PurchaseFlags& flags);
+std::string sealed_notice(const Context& context);
 
 // Where the money is, what happens if the buyer does nothing, and the command that goes on.
-std::string order_advice(Context& context, const PurchaseFlags& flags, const Order& order);
+std::string order_advice(Context& context, const PurchaseFlags& flags, const trade::Order& order);
 
 // The complaint's command, its deadline, and the cost of silence.
-std::string complaint_advice(Context& context, const PurchaseFlags& flags, const Order& order);
+std::string complaint_advice(Context& context, const PurchaseFlags& flags,
+                             const trade::Order& order);
 
 // The command that accepts an inspected file.
 std::string acceptance_advice(const Context& context, const PurchaseFlags& flags,
-                              const Order& order);
+                              const trade::Order& order);
 
 // What the buyer has, and how to buy again on purpose.
 std::string already_bought_advice(const Context& context, const PurchaseFlags& flags,
-                                  const OwnPurchase& own);
+                                  const trade::OwnPurchase& own);
 
-bool can_complain(Context& context, const Order& order);
+bool can_complain(Context& context, const trade::Order& order);
 // For a delivered order whose time to complain has ended.
-std::string too_late_advice(const Context& context, const ReceiveFlags& flags, const Order& order);
+std::string too_late_advice(const Context& context, const BuyerFlags& flags,
+                            const trade::Order& order);
 
 }  // namespace sanquan::cli::buy

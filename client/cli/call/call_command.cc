@@ -12,14 +12,17 @@
 #include <memory>
 #include <tuple>
 
-#include "client/cli/buy/call_offer.h"
-#include "client/cli/call/caller.h"
+#include "client/cli/buy/offer_text.h"
+#include "client/cli/buy/terminal_buyer.h"
+#include "client/cli/call/call_dialogue.h"
 #include "client/cli/call/commands.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/input.h"
+#include "client/support/open_file.h"
 #include "client/support/visible.h"
 #include "client/support/wait_notice.h"
 #include "client/support/write_file.h"
+#include "client/trade/call/caller.h"
 #include "ledger/base/text.h"
 
 namespace sanquan::cli::call {
@@ -36,7 +39,7 @@ struct OneCallFlags : CallFlags {
     bool fail = false;
 };
 
-Status take_header(const Context& context, const std::string& line, CallRequest& request) {
+Status take_header(const Context& context, const std::string& line, trade::CallRequest& request) {
     std::string name = line.substr(0, line.find(':'));
     const std::size_t start = std::min(line.find_first_not_of(' ', name.size() + 1), line.size());
     std::ranges::transform(name, name.begin(), [](unsigned char letter) {
@@ -57,9 +60,9 @@ Status take_header(const Context& context, const std::string& line, CallRequest&
 }
 
 // The defaults are curl's, so that the same id works here and through the proxy.
-Result<CallRequest> make_request(const Context& context, const OneCallFlags& flags) {
-    CallRequest request;
-    set_target(request, flags.target);
+Result<trade::CallRequest> make_request(const Context& context, const OneCallFlags& flags) {
+    trade::CallRequest request;
+    trade::set_target(request, flags.target);
     request.method = flags.method;
     request.id = flags.id;
     request.accept = "*/*";
@@ -76,9 +79,9 @@ Result<CallRequest> make_request(const Context& context, const OneCallFlags& fla
     return request;
 }
 
-std::string head_of(const Answer& answer) {
+std::string head_of(const trade::CallAnswer& answer) {
     std::string head = fmt::format("HTTP/1.1 {0}\r\n", answer.response.status);
-    for (const auto& [name, value] : answer_headers(answer)) {
+    for (const auto& [name, value] : trade::answer_headers(answer)) {
         head += value.empty() ? "" : fmt::format("{0}: {1}\r\n", name, value);
     }
     return head + fmt::format("Content-Length: {0}\r\n\r\n", answer.response.body.size());
@@ -111,8 +114,8 @@ std::string base64_of(const std::string& bytes) {
     return std::string(as_view(text.data(), static_cast<std::size_t>(size)));
 }
 
-boost::json::object answer_json(const OneCallFlags& flags, const CallRequest& request,
-                                const Answer& answer) {
+boost::json::object answer_json(const OneCallFlags& flags, const trade::CallRequest& request,
+                                const trade::CallAnswer& answer) {
     const client::HttpResponse& response = answer.response;
     boost::json::object shown{{"listing", flags.listing},
                               {"order", answer.order},
@@ -133,8 +136,8 @@ boost::json::object answer_json(const OneCallFlags& flags, const CallRequest& re
     return shown;
 }
 
-Status show_answer(const Context& context, const OneCallFlags& flags, const CallRequest& request,
-                   const Answer& answer) {
+Status show_answer(const Context& context, const OneCallFlags& flags,
+                   const trade::CallRequest& request, const trade::CallAnswer& answer) {
     if (flags.fail && answer.response.status >= 400) {
         return fail(Code::kCallRefused, "HTTP " + std::to_string(answer.response.status));
     }
@@ -149,52 +152,45 @@ Status show_answer(const Context& context, const OneCallFlags& flags, const Call
     return print_bytes(::isatty(STDOUT_FILENO) == 1 ? for_terminal(bytes) : bytes);
 }
 
-Status run_call(Context& context, const OneCallFlags& flags) {
-    SANQUAN_TRY_ASSIGN(CallRequest request, make_request(context, flags));
-    SANQUAN_TRY_ASSIGN(buy::Buyer buyer, buy::Buyer::open(context, flags.as, flags.patience));
-    SANQUAN_TRY_ASSIGN(const CallListing listing, load_call_listing(buyer, flags));
+Status run_call(Context& context, OneCallFlags& flags, trade::Buyer& buyer,
+                trade::CallRequest& request) {
+    SANQUAN_TRY_ASSIGN(const trade::Offer offer, trade::load_call_offer(buyer, flags.listing));
     if (flags.target.empty()) {
-        show(context, listing.offer.listing,
-             listing_text(context, listing) +
+        show(context, offer.listing,
+             listing_text(context, offer) +
                  context.say("To call:\n    {0}", "调用命令：\n    {0}",
-                             buy::call_command(context, listing.offer.listing, flags.as)));
+                             buy::call_command(context, offer.listing, flags.as)));
         return {};
     }
-    SANQUAN_TRY(check_request(context, listing.calls, request));
+    SANQUAN_TRY(trade::check_request(context, *offer.calls, request));
     std::ignore = std::signal(SIGPIPE, SIG_IGN);
-    SANQUAN_TRY_ASSIGN(const auto caller, Caller::open(buyer, flags, listing));
+    SANQUAN_TRY_ASSIGN(flags.limit, buy::parse_money_flag(context, flags.limit_text));
+    CallDialogue dialogue(context, flags);
+    SANQUAN_TRY_ASSIGN(const auto caller, trade::Caller::open(buyer, flags, offer, dialogue));
     auto wait = std::make_unique<Wait>("waiting for the seller's answer", "正在等待卖方应答");
-    return caller->call(request, [&](const Answer& answer) {
+    return caller->call(request, [&](const trade::CallAnswer& answer) {
         wait.reset();
         return show_answer(context, flags, request, answer);
     });
 }
 
-void add_curl_flags(Subcommand& command, const Context& context, OneCallFlags& flags) {
-    command
-        .add_option("-d,--data,--data-binary", flags.data,
-                    context.say("The body: a text, @FILE, or @- for standard input",
-                                "请求正文：文本、@文件，或用 @- 读取标准输入"))
-        ->allow_extra_args(false);
-    command
-        .add_option("-H,--header", flags.headers,
-                    context.say("'Content-Type: …', 'Accept: …' or 'Idempotency-Key: …'",
-                                "'Content-Type: …'、'Accept: …' 或 'Idempotency-Key: …'"))
-        ->allow_extra_args(false);
-    command.add_option(
-        "-X,--request", flags.method,
-        context.say("GET or POST (default: the route's)", "GET 或 POST（默认按接口规定）"));
-    command.add_option("--id", flags.id,
-                       context.say("Your name for this call; for a day it gives the same answer, "
-                                   "paid once",
-                                   "调用编号；一天之内，同一编号得到同一应答，只计费一次"));
-    command.add_option("-o,--out,--output", flags.out,
-                       context.say("Save the answer in this file", "将应答保存到此文件"));
-    command.add_flag("-i,--include", flags.include,
-                     context.say("Show status and headers too", "同时显示状态码和响应头"));
-    command.add_flag("-f,--fail", flags.fail,
-                     context.say("Fail if the service answers with a status of 400 or more",
-                                 "卖方服务的状态码不低于 400 时，按失败处理"));
+void add_curl_flags(Subcommand& command, OneCallFlags& flags) {
+    command.add_options({
+        {"-d,--data,--data-binary", &flags.data,
+         "The body: a text, @FILE, or @- for standard input",
+         "请求正文：文本、@文件，或用 @- 读取标准输入", one_value_each()},
+        {"-H,--header", &flags.headers, "'Content-Type: …', 'Accept: …' or 'Idempotency-Key: …'",
+         "'Content-Type: …'、'Accept: …' 或 'Idempotency-Key: …'", one_value_each()},
+        {"-X,--request", &flags.method, "GET or POST (default: the route's)",
+         "GET 或 POST（默认按接口规定）"},
+        {"--id", &flags.id,
+         "Your name for this call; for a day it gives the same answer, paid once",
+         "调用编号；一天之内，同一编号得到同一应答，只计费一次"},
+        {"-o,--out,--output", &flags.out, "Save the answer in this file", "将应答保存到此文件"},
+        {"-i,--include", &flags.include, "Show status and headers too", "同时显示状态码和响应头"},
+        {"-f,--fail", &flags.fail, "Fail if the service answers with a status of 400 or more",
+         "卖方服务的状态码不低于 400 时，按失败处理"},
+    });
 }
 
 }  // namespace
@@ -208,7 +204,7 @@ void add_call_command(Subcommand& app, Context& context) {
     command->add_option("route", flags->target,
                         context.say("ROUTE or 'ROUTE?QUERY'; without it, only the terms are shown",
                                     "接口名或 '接口名?查询参数'；省略时只显示交易条件"));
-    add_curl_flags(*command, context, *flags);
+    add_curl_flags(*command, *flags);
     command->footer(
         context.say(
             "The first call buys the licence and opens a meter. Only a successful answer is "
@@ -219,7 +215,12 @@ void add_call_command(Subcommand& app, Context& context) {
                        "sanquan call LISTING 'rain?city=kunming' --limit 10.00:CNY --as "
                        "lake-ferry\n  sanquan call LISTING forecast -d @question.json -H "
                        "'Content-Type: application/json' --as lake-ferry"));
-    on_call(command, context, [&context, flags] { return run_call(context, *flags); });
+    on_call(command, context, [&context, flags]() -> Status {
+        SANQUAN_TRY_ASSIGN(trade::CallRequest request, make_request(context, *flags));
+        return buy::run_as_buyer(context, *flags, [&](trade::Buyer& buyer) {
+            return run_call(context, *flags, buyer, request);
+        });
+    });
 }
 
 }  // namespace sanquan::cli::call

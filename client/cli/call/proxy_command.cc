@@ -4,11 +4,14 @@
 #include <memory>
 #include <tuple>
 
-#include "client/cli/call/caller.h"
+#include "client/cli/buy/command_adviser.h"
+#include "client/cli/buy/terminal_buyer.h"
+#include "client/cli/call/call_dialogue.h"
 #include "client/cli/call/commands.h"
 #include "client/cli/shell/command.h"
 #include "client/support/http/loopback.h"
 #include "client/support/visible.h"
+#include "client/trade/call/caller.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::cli::call {
@@ -46,26 +49,26 @@ unsigned status_of(Code code) {
     return info(code).group == CodeGroup::kOperating ? 503 : 403;
 }
 
-Result<Answer> forward(const Context& context, const CallListing& listing, Caller& caller,
-                       ServerRequest& asked) {
-    CallRequest request;
-    set_target(request, asked.target);
+Result<trade::CallAnswer> forward(const Context& context, const trade::Offer& offer,
+                                  trade::Caller& caller, ServerRequest& asked) {
+    trade::CallRequest request;
+    trade::set_target(request, asked.target);
     request.method = asked.method;
     request.content_type = asked.header("content-type");
     request.accept = asked.header("accept");
     request.id = asked.header("idempotency-key");
     request.body = std::move(asked.body);
-    SANQUAN_TRY(check_request(context, listing.calls, request));
+    SANQUAN_TRY(trade::check_request(context, *offer.calls, request));
     // The answer is passed on afterwards, so that a slow reader holds no place in the window.
-    Answer answer;
-    SANQUAN_TRY(caller.call(request, [&](const Answer& received) {
+    trade::CallAnswer answer;
+    SANQUAN_TRY(caller.call(request, [&](const trade::CallAnswer& received) {
         answer = received;
         return Status();
     }));
     return answer;
 }
 
-void serve_program(const Context& context, const CallListing& listing, Caller& caller,
+void serve_program(const Context& context, const trade::Offer& offer, trade::Caller& caller,
                    LocalConnection& program) {
     const bool is_own_user = program.is_own_user();
     while (auto request = program.read()) {
@@ -77,20 +80,21 @@ void serve_program(const Context& context, const CallListing& listing, Caller& c
                                              "发来的请求，不接受浏览器的请求")});
             return;
         }
-        if (const auto answer = forward(context, listing, caller, *request)) {
-            program.answer(answer->response.status, answer_headers(*answer), answer->response.body);
+        if (const auto answer = forward(context, offer, caller, *request)) {
+            program.answer(answer->response.status, trade::answer_headers(*answer),
+                           answer->response.body);
         } else {
             program.refuse(status_of(answer.error().code), answer.error());
         }
     }
 }
 
-void announce_proxy(const Context& context, const ProxyFlags& flags, const CallListing& listing,
+void announce_proxy(const Context& context, const ProxyFlags& flags, const trade::Offer& offer,
                     const std::string& meter, std::uint16_t port) {
     const std::string url = fmt::format("http://127.0.0.1:{0}/", port);
     std::string examples;
     boost::json::array routes;
-    for (const wire::CallRoute& route : listing.calls.routes()) {
+    for (const wire::CallRoute& route : offer.calls->routes()) {
         examples += fmt::format("    curl {0}{1}{2}\n", url, visible(route.name()),
                                 route.method() == "POST" ? " -d …" : "");
         routes.emplace_back(to_json(route));
@@ -105,46 +109,48 @@ void announce_proxy(const Context& context, const ProxyFlags& flags, const CallL
                      "stop it. To take back the rest of the deposit afterwards:{2}",
                      "代理地址为 {0}，每个成功的应答均会计费：\n{1}按 Ctrl-C "
                      "停止。此后可用以下命令取回预存款余额：{2}",
-                     url, examples, close_command(context, flags.listing, flags.as)));
+                     url, examples, buy::close_command(context, flags.listing, flags.as)));
 }
 
-Status run_proxy(Context& context, const ProxyFlags& flags) {
-    SANQUAN_TRY_ASSIGN(buy::Buyer buyer, buy::Buyer::open(context, flags.as, flags.patience));
-    SANQUAN_TRY_ASSIGN(const CallListing listing, load_call_listing(buyer, flags));
+Status run_proxy(Context& context, ProxyFlags& flags, trade::Buyer& buyer) {
+    SANQUAN_TRY_ASSIGN(const trade::Offer offer, trade::load_call_offer(buyer, flags.listing));
     std::ignore = std::signal(SIGPIPE, SIG_IGN);
-    SANQUAN_TRY_ASSIGN(const auto caller, Caller::open(buyer, flags, listing));
+    SANQUAN_TRY_ASSIGN(flags.limit, buy::parse_money_flag(context, flags.limit_text));
+    CallDialogue dialogue(context, flags);
+    SANQUAN_TRY_ASSIGN(const auto caller, trade::Caller::open(buyer, flags, offer, dialogue));
     const Status served = serve_loopback(
         flags.port,
         [&](std::uint16_t port) {
-            announce_proxy(context, flags, listing, caller->meter()->id, port);
+            announce_proxy(context, flags, offer, caller->meter()->id, port);
         },
-        [&](LocalConnection& program) { serve_program(context, listing, *caller, program); },
+        [&](LocalConnection& program) { serve_program(context, offer, *caller, program); },
         kProxyConnectionsMax);
-    return served
-               ? served
-               : buy::with_advice(served.error(), context.say("--port 0 picks a free port.",
-                                                              "可用 --port 0 自动选择空闲端口。"));
+    return served ? served
+                  : trade::with_advice(served.error(),
+                                       context.say("--port 0 picks a free port.",
+                                                   "可用 --port 0 自动选择空闲端口。"));
 }
 
 }  // namespace
 
 void add_proxy_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<ProxyFlags>();
-    auto* command = app.add_subcommand(
-        "proxy", context.say("Let curl and other programs on this machine make paid calls",
-                             "让本机的 curl 等程序发起付费调用"));
+    auto* command =
+        app.add_command("proxy", "Let curl and other programs on this machine make paid calls",
+                        "让本机的 curl 等程序发起付费调用",
+                        "sanquan proxy LISTING --limit 10.00:CNY --as lake-ferry\n  curl "
+                        "'http://127.0.0.1:7390/rain?city=kunming'");
+    command->add_note(
+        "Requests with the same Idempotency-Key header get the same answer, and are paid once.\n\n",
+        "Idempotency-Key 请求头相同的请求得到同一应答，只计费一次。\n\n");
     add_call_flags(*command, context, *flags);
-    command->add_option(
-        "--port", flags->port,
-        context.say("Port on 127.0.0.1; 0 picks a free one", "127.0.0.1 上的端口；0 表示自动选择"));
-    command->footer(
-        context.say("Requests with the same Idempotency-Key header get the same answer, and are "
-                    "paid once.\n\n",
-                    "Idempotency-Key 请求头相同的请求得到同一应答，只计费一次。\n\n") +
-        example_footer(context,
-                       "sanquan proxy LISTING --limit 10.00:CNY --as lake-ferry\n  curl "
-                       "'http://127.0.0.1:7390/rain?city=kunming'"));
-    on_call(command, context, [&context, flags] { return run_proxy(context, *flags); });
+    command->add_options({{"--port", &flags->port, "Port on 127.0.0.1; 0 picks a free one",
+                           "127.0.0.1 上的端口；0 表示自动选择"}});
+    on_call(command, context, [&context, flags] {
+        return buy::run_as_buyer(context, *flags, [&](trade::Buyer& buyer) {
+            return run_proxy(context, *flags, buyer);
+        });
+    });
 }
 
 }  // namespace sanquan::cli::call

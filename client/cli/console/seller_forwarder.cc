@@ -6,10 +6,10 @@
 #include <string>
 #include <utility>
 
-#include "client/cli/buy/transfer.h"
 #include "client/lib/download_request.h"
 #include "client/lib/ledger_client.h"
 #include "client/support/answer.h"
+#include "client/trade/seller_link.h"
 #include "ledger/codec/strict_json.h"
 
 namespace sanquan::cli {
@@ -23,7 +23,7 @@ bool is_for_buyers(std::string_view target) {
            target.substr(0, target.find('?')) == "/readyz";
 }
 
-Result<buy::Service> load_service(NodeForwarder& nodes, const std::string& seller) {
+Result<trade::Service> load_service(NodeForwarder& nodes, const std::string& seller) {
     SANQUAN_TRY_ASSIGN(const auto response,
                        nodes.get("/v1/services/" + client::encode_segment(seller)));
     if (response.status != 200) {
@@ -37,11 +37,11 @@ Result<buy::Service> load_service(NodeForwarder& nodes, const std::string& selle
     if (service.empty()) {
         return fail(Code::kNoService, seller);
     }
-    return buy::read_service(seller, service);
+    return trade::read_service(seller, service);
 }
 
 // SECURITY: the seller chooses these values, and its file must never count as a page or script of the console.
-Result<HeaderMap> headers_of_file(const buy::HeaderOf& header) {
+Result<HeaderMap> headers_of_file(const trade::HeaderOf& header) {
     constexpr std::array<std::string_view, 5> kPassed = {
         "Content-Length", "Content-Range", client::kSizeHeader, client::kContentHeader,
         client::kSaltHeader};
@@ -67,13 +67,13 @@ unsigned status_of_failure(Code code) {
     return info(code).group == CodeGroup::kOperating ? 503 : 502;
 }
 
-void relay_file(const buy::Service& service, const client::HttpRequest& request,
+void relay_file(const trade::Service& service, const client::HttpRequest& request,
                 LocalConnection& browser) {
     using Clock = std::chrono::steady_clock;
     Clock::time_point heard = Clock::now();
     bool streaming = false;
-    buy::TransferHooks hooks;
-    hooks.on_head = [&](unsigned status, const buy::HeaderOf& header) -> Status {
+    trade::TransferHooks hooks;
+    hooks.on_head = [&](unsigned status, const trade::HeaderOf& header) -> Status {
         SANQUAN_TRY_ASSIGN(auto headers, headers_of_file(header));
         browser.answer(status, std::move(headers), std::nullopt);
         streaming = true;
@@ -89,7 +89,7 @@ void relay_file(const buy::Service& service, const client::HttpRequest& request,
                    ? Status()
                    : fail(Code::kSellerUnreachable, service.address + " has stalled");
     };
-    const auto response = buy::transfer(service, request, hooks);
+    const auto response = trade::make_seller_link()->transfer(service, request, hooks);
     if (streaming) {
         return;  // the connection ends, and the browser asks for whatever is missing
     }

@@ -1,0 +1,78 @@
+#include "client/cli/buy/offer_text.h"
+
+#include <optional>
+#include <string_view>
+
+#include "client/cli/queries/call_price.h"
+#include "client/cli/shell/record_text.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/shell_word.h"
+#include "client/support/visible.h"
+#include "ledger/codec/calls.pb.h"
+#include "ledger/codec/json_format.h"
+
+namespace sanquan::cli::buy {
+
+std::string offer_text(const Context& context, const trade::Offer& offer) {
+    std::string text;
+    const auto add = [&](std::string_view field, const std::string& value) {
+        if (!value.empty()) {
+            text += fmt::format("  {0}: {1}\n", field_label(context, field), value);
+        }
+    };
+    const auto add_member = [&](const boost::json::object& object, std::string_view field) {
+        const auto* value = object.if_contains(field);
+        add(field, value == nullptr ? "" : value_text(context, field, *value));
+    };
+    const boost::json::object& terms = member_object(offer.listing, "terms");
+    add_member(terms, "asset");
+    for (const char* field : {"description", "media_type", "content"}) {
+        add_member(offer.about, field);
+    }
+    add_member(offer.listing, "seller");
+    for (const char* field :
+         {"licence_term_ms", "actions", "exclusive", "purposes", "constraints"}) {
+        add_member(terms, field);
+    }
+    add("price",
+        paint(context, 'b',
+              sells_calls(offer.listing) ? calls_price_words(context, offer.listing)
+                                         : trade::price_words(context, offer.terms.price())));
+    return text;
+}
+
+std::string calls_price_words(const Context& context, const boost::json::object& listing) {
+    wire::CallOffer offer;
+    const bool is_priced =
+        from_json(member_object(listing, "calls"), offer) && offer.per_calls() > 0;
+    std::string each =
+        is_priced ? per_call_words(context, offer) : context.say("free calls", "免费调用");
+    const boost::json::object& entry = member_object(member_object(listing, "terms"), "price");
+    if (entry.empty()) {
+        return each;
+    }
+    const std::string price =
+        context.directory().money(member_text(entry, "amount"), member_text(entry, "currency"));
+    wire::CreateListing terms;
+    const auto count = read_record(member_object(listing, "terms"), terms)
+                           ? trade::counted_uses(terms)
+                           : std::nullopt;
+    return count && !is_priced
+               ? context.say("{0} for {1} calls", "{0}，含 {1} 次调用", price, *count)
+               : context.say("{0}, then {1}", "先付 {0}，此后{1}", price, each);
+}
+
+std::string call_command(const Context& context, const boost::json::object& listing,
+                         const std::string& as) {
+    const boost::json::object& calls = member_object(listing, "calls");
+    const auto routes = member_objects(calls, "routes");
+    const bool is_free =
+        !calls.contains("price") && !member_object(listing, "terms").contains("price");
+    return visible("sanquan call " + shell_word(member_text(listing, "id")) + ' ' +
+                   shell_word(routes.empty() ? "" : member_text(routes.front(), "name")) +
+                   (is_free ? "" : context.say(" --limit MONEY", " --limit 金额")) +
+                   flag_with("as", as));
+}
+
+}  // namespace sanquan::cli::buy

@@ -1,0 +1,246 @@
+#include "client/trade/buy/fetch.h"
+
+#include <algorithm>
+#include <boost/json/object.hpp>
+#include <cstddef>
+#include <utility>
+
+#include "client/lib/ledger_client.h"
+#include "client/support/answer.h"
+#include "client/trade/buy/offer.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/codec/state_asset.pb.h"
+#include "ledger/crypto/random.h"
+
+namespace sanquan::trade {
+namespace {
+
+// BOUND: one request each, newest first.
+constexpr std::size_t kLicencesTriedMax = 32;
+constexpr std::size_t kUseReferenceBytes = 12;
+
+// An answer of /v1/access.
+struct Access {
+    Code code = Code::kOk;
+    client::Download what;
+    Bytes content;
+
+    [[nodiscard]] bool needs_use() const { return code == Code::kAccessUseNeeded; }
+};
+
+Result<Access> load_access(Buyer& buyer, const IncomingFile& file, const std::string& question,
+                           const std::string& use = {}) {
+    SANQUAN_TRY_ASSIGN(
+        const auto answer,
+        buyer.ledger.get("/v1/access?" + question +
+                         (use.empty() ? "" : "&use=" + client::percent_encode(use))));
+    Access access;
+    access.code = find_code(member_text(answer, "code")).value_or(Code::kBadAnswer);
+    access.what.seller = member_text(answer, "seller");
+    access.what.asset = member_text(answer, "asset");
+    access.what.grant = member_text(answer, "grant");
+    access.what.order = access.what.grant.empty() ? member_text(answer, "order") : "";
+    access.content = from_hex(member_text(answer, "fingerprint")).value_or(Bytes());
+    const std::string noted = file.use_under(access.what.grant);
+    if (access.code != Code::kOk && use.empty() && !noted.empty()) {
+        return load_access(buyer, file, question, noted);
+    }
+    access.what.use = use;
+    return access;
+}
+
+// Whether another licence is all that is missing.
+bool lacks_licence(Code code) {
+    return code == Code::kAccessNotOpen || code == Code::kGrantExpired ||
+           code == Code::kGrantRevoked || code == Code::kUseCountExceeded;
+}
+
+// A licence is not the answer for an asset that is stopped, or for its owner.
+Result<Code> find_deeper_refusal(Buyer& buyer, const std::string& asset, Code code) {
+    SANQUAN_TRY_ASSIGN(const auto rights,
+                       buyer.ledger.get("/v1/rights?asset=" + client::percent_encode(asset)));
+    if (const std::string state = member_text(rights, "state"); state != "OK") {
+        return find_code(state).value_or(code);
+    }
+    const bool is_owner = std::ranges::any_of(
+        member_objects(rights, "owners"),
+        [&](const auto& owner) { return member_text(owner, "organisation") == buyer.id(); });
+    return is_owner ? Code::kOwnerHasNoDownload : code;
+}
+
+// Prefers a way that spends no use: the open channel, an unmetered licence, or a download that has begun.
+Result<Access> find_access_to_asset(Buyer& buyer, const IncomingFile& file,
+                                    const std::string& code) {
+    const std::string asset = "asset=" + client::percent_encode(code);
+    SANQUAN_TRY_ASSIGN(Access best, load_access(buyer, file, asset));
+    if (best.code == Code::kOk) {
+        return best;
+    }
+    SANQUAN_TRY_ASSIGN(
+        const auto rights,
+        buyer.ledger.get("/v1/rights?" + asset + "&holder=" + client::percent_encode(buyer.id())));
+    auto grants = member_objects(rights, "grants");
+    std::erase_if(grants,
+                  [](const auto& grant) { return member_text(grant, "grant.right") != "USAGE"; });
+    grants.resize(std::min(grants.size(), kLicencesTriedMax));
+    for (const auto& grant : grants) {
+        SANQUAN_TRY_ASSIGN(
+            Access access,
+            load_access(buyer, file, "grant=" + client::percent_encode(member_text(grant, "id"))));
+        if (access.code == Code::kOk) {
+            return access;
+        }
+        if (best.what.grant.empty() || (access.needs_use() && !best.needs_use())) {
+            best = std::move(access);
+        }
+    }
+    if (lacks_licence(best.code)) {
+        SANQUAN_TRY_ASSIGN(best.code, find_deeper_refusal(buyer, code, best.code));
+    }
+    return best;
+}
+
+Result<Access> find_access(Buyer& buyer, const IncomingFile& file, std::string what) {
+    if (what.starts_with("L-")) {
+        SANQUAN_TRY_ASSIGN(const Offer offer, load_offer(buyer, what));
+        SANQUAN_TRY_ASSIGN(const OwnPurchase own, load_own_purchase(buyer, what));
+        what = own.order.empty() ? offer.terms.asset() : own.order;
+    }
+    if (what.starts_with("O-") || what.starts_with("G-")) {
+        return load_access(
+            buyer, file,
+            (what.starts_with("O-") ? "order=" : "grant=") + client::percent_encode(what));
+    }
+    return find_access_to_asset(buyer, file, what);
+}
+
+// The least price that the constraint lets one use have.
+Result<wire::Money> price_of_use(const wire::Constraint& constraint) {
+    SANQUAN_TRY_ASSIGN(Amount amount, Amount::parse(constraint.right_operand(0)));
+    if (constraint.operator_() == "gt") {
+        SANQUAN_TRY_ASSIGN(amount, amount.plus(Amount(1)));
+    }
+    wire::Money price;
+    price.set_currency(constraint.unit());
+    price.set_amount(amount.encode());
+    return price;
+}
+
+// What the options leave out comes from the licence and its order.
+Result<wire::RecordUse> make_use(Buyer& buyer, const FetchOptions& options,
+                                 const std::string& grant) {
+    SANQUAN_TRY_ASSIGN(
+        const auto answer,
+        buyer.ledger.get("/v1/records?key=" + client::percent_encode("grant/" + grant)));
+    wire::GrantRecord licence;
+    for (const auto& found : member_objects(answer, "records")) {
+        SANQUAN_TRY(from_json(member_object(found, "record"), licence));
+    }
+    wire::RecordUse use;
+    use.set_grant(grant);
+    use.set_action(wire::USE);
+    use.set_count(1);
+    use.set_purpose(options.purpose);
+    use.set_recipient(options.recipient);
+    use.set_spatial(options.spatial);
+    if (use.purpose().empty() && !licence.order().empty()) {
+        SANQUAN_TRY_ASSIGN(const Order order, load_order(buyer, licence.order()));
+        use.set_purpose(order.record.purpose());
+    }
+    for (const wire::Constraint& constraint : licence.constraints()) {
+        if (constraint.left_operand() == "payAmount" && !use.has_paid()) {
+            SANQUAN_TRY_ASSIGN(*use.mutable_paid(), price_of_use(constraint));
+        }
+        if (constraint.left_operand() == "purpose" && constraint.operator_() == "eq" &&
+            use.purpose().empty()) {
+            use.set_purpose(constraint.right_operand(0));
+        }
+    }
+    if (options.pay) {
+        use.mutable_paid()->set_currency(options.pay->currency);
+        use.mutable_paid()->set_amount(options.pay->amount.encode());
+    }
+    return use;
+}
+
+// The reference reaches the disk first, so that a command that is killed here finds its use again.
+Status spend_use(Buyer& buyer, const FetchOptions& options, IncomingFile& file, Access& access,
+                 FetchListener& listener) {
+    client::Download& what = access.what;
+    wire::Operation operation;
+    wire::RecordUse& use = *operation.mutable_record_use();
+    SANQUAN_TRY_ASSIGN(use, make_use(buyer, options, what.grant));
+    SANQUAN_TRY(check_max_price(buyer.session, options.max_price, use.paid()));
+    SANQUAN_TRY(check_seller(buyer, what, access.content));
+    SANQUAN_TRY(listener.confirm_use(use));
+    if (what.use.empty()) {
+        what.use = "fetch-" + to_hex(random_bytes(kUseReferenceBytes));
+        SANQUAN_TRY(file.note_use(what.grant, what.use));
+    }
+    use.set_reference(what.use);
+    SANQUAN_TRY_ASSIGN(const Sent sent, buyer.ledger.send({{operation}}));
+    return sent.refusal == Code::kOk || sent.refusal == Code::kReferenceUsed
+               ? Status()
+               : tl::unexpected(buyer.refusal_of(sent));
+}
+
+Status receive_by(Buyer& buyer, const FetchOptions& options, IncomingFile& file, Access& access,
+                  FetchListener& listener) {
+    if (access.needs_use()) {
+        SANQUAN_TRY(spend_use(buyer, options, file, access, listener));
+    }
+    Status received = receive_file(buyer, options, file, access.what, access.content);
+    if (received || access.what.use.empty()) {
+        return received;
+    }
+    const auto obstacle =
+        received.error().code == Code::kUseSpent ? BuyObstacle::kUseSpent : BuyObstacle::kUseKept;
+    return with_advice(received.error(),
+                       buyer.adviser.advise(obstacle, {file.beside(".part.json")}));
+}
+
+Status fetch_into(FetchReport& report, Buyer& buyer, const FetchOptions& options,
+                  FetchListener& listener) {
+    SANQUAN_TRY_ASSIGN(const auto file, IncomingFile::open(buyer, options.out, options.size_max));
+    SANQUAN_TRY_ASSIGN(Access access, find_access(buyer, *file, options.what));
+    if (lacks_licence(access.code)) {
+        return buyer.stop(access.code, BuyObstacle::kNoLicence, {options.what});
+    }
+    if (access.code != Code::kOk && !access.needs_use()) {
+        return fail(access.code,
+                    buyer.session.say("{0} cannot be downloaded", "无法下载 {0}", options.what));
+    }
+    client::Download& what = access.what;
+    if (!options.from.empty()) {
+        what.seller = options.from;
+    }
+    bool is_funded = false;
+    if (!what.order.empty()) {
+        SANQUAN_TRY_ASSIGN(const Order order, load_order(buyer, what.order));
+        access.content = order.content;  // not the digest that the seller claims to have delivered
+        is_funded = order.status() == wire::FUNDED;
+    }
+    SANQUAN_TRY_ASSIGN(const bool is_present, check_output(buyer, options, *file, access.content));
+    Status received = is_present && !is_funded
+                          ? file->keep()
+                          : receive_by(buyer, options, *file, access, listener);
+    report.what = what;
+    report.content = access.content;
+    return received;
+}
+
+}  // namespace
+
+FetchReport fetch(Buyer& buyer, const FetchOptions& options, FetchListener& listener) {
+    FetchReport report;
+    report.outcome = fetch_into(report, buyer, options, listener);
+    if (!report.what.order.empty()) {
+        const auto order = load_order(buyer, report.what.order);
+        if (order && order->status() == wire::DELIVERED) {
+            report.unaccepted = *order;
+        }
+    }
+    return report;
+}
+
+}  // namespace sanquan::trade

@@ -1,0 +1,131 @@
+#include "client/trade/buy/offer.h"
+
+#include <algorithm>
+
+#include "client/lib/ledger_client.h"
+#include "client/support/answer.h"
+#include "ledger/base/number.h"
+#include "ledger/codec/json_format.h"
+
+namespace sanquan::trade {
+namespace {
+
+constexpr std::uint64_t kWeekMs = 604'800'000;
+
+Status check_orderable(const Buyer& buyer, const Offer& offer) {
+    if (offer.ordering != Code::kOk) {
+        return buyer.stop(offer.ordering, BuyObstacle::kListingClosed, {.offer = &offer});
+    }
+    if (offer.terms.mode() == wire::EXCHANGE_MODE || offer.terms.mode() == wire::COOPERATION_MODE) {
+        return fail(Code::kAgreementRequired);
+    }
+    return offer.calls || offer.download == Code::kOk
+               ? Status()
+               : buyer.stop(offer.download, BuyObstacle::kNoDownload);
+}
+
+Status check_sealable(const Buyer& buyer, const Offer& offer) {
+    if (offer.sealed == Code::kNotInSuite) {
+        return buyer.stop(offer.sealed, BuyObstacle::kSealedNotInSuite);
+    }
+    return offer.sealed == Code::kOk
+               ? Status()
+               : fail(offer.sealed, buyer.session.say("nothing was ordered", "未下单"));
+}
+
+Result<std::string> choose_purpose(const Buyer& buyer, const OrderOptions& options,
+                                   const Offer& offer) {
+    const auto& offered = offer.terms.purposes();
+    if (options.purpose.empty() && offered.size() == 1) {
+        return offered.Get(0);
+    }
+    if (offered.empty() || std::ranges::find(offered, options.purpose) != offered.end()) {
+        return options.purpose;
+    }
+    return buyer.stop(Code::kPurposeNotOffered, BuyObstacle::kPurposeNeeded, {.offer = &offer});
+}
+
+}  // namespace
+
+Result<Offer> load_offer(Buyer& buyer, const std::string& listing) {
+    SANQUAN_TRY_ASSIGN(const auto answer,
+                       buyer.ledger.get("/v1/market/listings/" + client::percent_encode(listing)));
+    Offer offer;
+    offer.id = listing;
+    offer.listing = member_object(answer, "listing");
+    offer.about = member_object(answer, "about");
+    offer.seller = member_text(offer.listing, "seller");
+    SANQUAN_TRY(from_json(member_object(offer.listing, "terms"), offer.terms));
+    SANQUAN_TRY_ASSIGN(offer.content, from_hex(member_text(offer.about, "content")));
+    if (offer.listing.contains("calls")) {
+        SANQUAN_TRY(from_json(member_object(offer.listing, "calls"), offer.calls.emplace()));
+    }
+    offer.acceptance_ms_max = member_number(offer.listing, "acceptance_ms_max");
+    if (member_text(offer.listing, "effective_status") != "LISTED") {
+        offer.ordering =
+            find_code(member_text(offer.listing, "blocked_by")).value_or(Code::kListingStatus);
+    }
+    offer.download = find_code(member_text(offer.about, "download")).value_or(Code::kBadAnswer);
+    offer.sealed = find_code(member_text(offer.about, "sealed")).value_or(Code::kSealedNotOffered);
+    return offer;
+}
+
+std::optional<std::uint64_t> counted_uses(const wire::CreateListing& terms) {
+    std::optional<std::uint64_t> most;
+    for (const wire::Constraint& constraint : terms.constraints()) {
+        if (constraint.left_operand() == "count" && constraint.right_operand_size() > 0) {
+            auto bound = parse_whole<std::uint64_t>(constraint.right_operand(0)).value_or(0);
+            bound -= constraint.operator_() == "lt" && bound > 0 ? 1U : 0U;
+            most = std::min(most.value_or(bound), bound);
+        }
+    }
+    return most;
+}
+
+Result<OwnPurchase> load_own_purchase(Buyer& buyer, const std::string& listing) {
+    SANQUAN_TRY_ASSIGN(
+        auto answer,
+        buyer.ledger.get("/v1/market/listings/" + client::percent_encode(listing) + "/purchase"));
+    return OwnPurchase{answer["already_bought"] != boost::json::value(false),
+                       member_text(answer, "reference"), member_text(answer, "order"),
+                       member_text(answer, "listing"), member_text(answer, "grant")};
+}
+
+Status check_max_price(const Session& session, const std::optional<TypedMoney>& limit,
+                       const wire::Money& price) {
+    SANQUAN_TRY_ASSIGN(const Amount amount, Amount::decode(price.amount()));
+    if (!limit || amount.is_zero() ||
+        (price.currency() == limit->currency && amount <= limit->amount)) {
+        return {};
+    }
+    return fail(Code::kPriceAboveLimit,
+                session.say("the price is {0}, and your limit is {1}", "价格为 {0}，本方上限为 {1}",
+                            price_words(session, price),
+                            session.directory().money(limit->amount.to_string(), limit->currency)));
+}
+
+Result<wire::PlaceOrder> make_order(Buyer& buyer, const OrderOptions& options, const Offer& offer,
+                                    const std::string& reference) {
+    SANQUAN_TRY(check_orderable(buyer, offer));
+    SANQUAN_TRY(check_max_price(buyer.session, options.max_price, offer.terms.price()));
+    wire::PlaceOrder order;
+    order.set_client_reference(reference);
+    order.set_listing(offer.id);
+    SANQUAN_TRY_ASSIGN(*order.mutable_purpose(), choose_purpose(buyer, options, offer));
+    if (options.sealed) {
+        SANQUAN_TRY(check_sealable(buyer, offer));
+        order.set_sealed_content(offer.content);
+    }
+    if (offer.terms.has_price()) {
+        *order.mutable_price() = offer.terms.price();
+    }
+    const std::uint64_t longest = offer.acceptance_ms_max;
+    const std::uint64_t usual = longest == 0 ? kWeekMs : std::min(kWeekMs, longest);
+    const auto asked = static_cast<std::uint64_t>(options.accept_within.count());
+    order.set_delivery_deadline_ms(buyer.ledger.time().value +
+                                   static_cast<std::uint64_t>(options.deliver_within.count()));
+    order.set_acceptance_deadline_ms(order.delivery_deadline_ms() + (asked > 0 ? asked : usual));
+    return order;
+}
+
+}  // namespace sanquan::trade

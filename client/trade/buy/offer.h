@@ -1,0 +1,65 @@
+// A listing as its buyer reads it, and the order that takes it.
+#pragma once
+
+#include <boost/json/object.hpp>
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "client/support/directory.h"
+#include "client/trade/buy/buyer.h"
+#include "ledger/codec/calls.pb.h"
+
+namespace sanquan::trade {
+
+struct Offer {
+    std::string id;
+    std::string seller;
+    wire::CreateListing terms;
+    std::optional<wire::CallOffer> calls;  // if it sells calls instead of a file
+    Bytes content;
+    std::uint64_t acceptance_ms_max = 0;  // 0: no limit
+    // What the ledger would say to an order, to its download, and to sealed delivery.
+    Code ordering = Code::kOk;
+    Code download = Code::kOk;
+    Code sealed = Code::kOk;
+    // As the API has them, for display.
+    boost::json::object listing;
+    boost::json::object about;
+};
+
+Result<Offer> load_offer(Buyer& buyer, const std::string& listing);
+
+// The uses or calls that one licence allows, if it counts them.
+std::optional<std::uint64_t> counted_uses(const wire::CreateListing& terms);
+
+// What a purchase without a reference does. The node chooses, from the buyer's orders and licences for the listing's asset.
+struct OwnPurchase {
+    bool is_already_bought = false;  // it must not go on
+    std::string reference;
+    std::string order;  // empty for a new one, and for a licence that came without an order
+    std::string listing;
+    std::string grant;
+};
+
+Result<OwnPurchase> load_own_purchase(Buyer& buyer, const std::string& listing);
+
+// What a buyer chooses when it orders.
+struct OrderOptions {
+    std::string purpose;  // empty: the only one that is offered
+    std::optional<TypedMoney> max_price;
+    std::chrono::milliseconds deliver_within = std::chrono::hours(1);
+    std::chrono::milliseconds accept_within{};  // 0: a week, or what the listing allows
+    bool sealed = false;
+};
+
+// kPriceAboveLimit, kBadAmount.
+Status check_max_price(const Session& session, const std::optional<TypedMoney>& limit,
+                       const wire::Money& price);
+
+// The order, with deadlines that count from now. It refuses what cannot be bought, or not within the options.
+Result<wire::PlaceOrder> make_order(Buyer& buyer, const OrderOptions& options, const Offer& offer,
+                                    const std::string& reference);
+
+}  // namespace sanquan::trade

@@ -1,0 +1,261 @@
+#include "client/trade/buy/purchase.h"
+
+#include <memory>
+#include <system_error>
+#include <tuple>
+#include <utility>
+
+#include "client/support/file_digest.h"
+#include "client/support/patience.h"
+#include "client/support/progress.h"
+#include "client/support/visible.h"
+#include "client/trade/buy/voucher_file.h"
+#include "ledger/crypto/digest.h"
+
+namespace sanquan::trade {
+namespace {
+
+class Purchase {
+  public:
+    Purchase(Buyer& buyer, const PurchaseOptions& options, PurchaseListener& listener,
+             PurchaseReport& report)
+        : buyer_(buyer),
+          session_(buyer.session),
+          options_(options),
+          listener_(listener),
+          report_(report),
+          order_(report.order) {}
+
+    Status run() {
+        SANQUAN_TRY_ASSIGN(offer_, load_offer(buyer_, options_.listing));
+        if (offer_.calls) {
+            return buyer_.stop(Code::kAccessCallsOnly, BuyObstacle::kSellsCalls,
+                               {.offer = &offer_});
+        }
+        SANQUAN_TRY(choose_reference());
+        file_ = IncomingFile::open(buyer_, options_.out, options_.size_max);
+        SANQUAN_TRY_ASSIGN(order_, obtain_order());
+        const Status outcome = options_.complaint.empty() ? finish() : complain(options_.complaint);
+        return outcome ? outcome : offer_complaint(outcome.error());
+    }
+
+  private:
+    [[nodiscard]] wire::OrderStatus status() const { return order_.status(); }
+    [[nodiscard]] const std::string& reference() const { return report_.own.reference; }
+
+    // Only an order that is about to be placed or finished needs a writable file; a refund does not.
+    Result<IncomingFile*> file() {
+        return file_ ? Result<IncomingFile*>(file_->get()) : tl::unexpected(file_.error());
+    }
+
+    void show_terms(bool is_sealed) {
+        listener_.on_terms(offer_, is_sealed);
+        has_shown_terms_ = true;
+    }
+
+    Status choose_reference() {
+        report_.own.reference = options_.reference;
+        if (reference().empty()) {
+            SANQUAN_TRY_ASSIGN(report_.own, load_own_purchase(buyer_, options_.listing));
+        }
+        return report_.own.is_already_bought ? fail(Code::kAlreadyBought) : Status();
+    }
+
+    Result<Order> obtain_order() {
+        SANQUAN_TRY_ASSIGN(std::string id, find_order(buyer_, reference()));
+        if (id.empty()) {
+            SANQUAN_TRY_ASSIGN(id, order_anew());
+        }
+        SANQUAN_TRY_ASSIGN(Order order, load_order(buyer_, id));
+        // The seller may have listed the asset anew since the order was placed.
+        if (order.record.listing() != options_.listing) {
+            if (!options_.reference.empty() || order.record.asset() != offer_.terms.asset()) {
+                return buyer_.stop(Code::kReferenceUsed, BuyObstacle::kReferenceTaken, {id});
+            }
+            SANQUAN_TRY_ASSIGN(offer_, load_offer(buyer_, order.record.listing()));
+            has_shown_terms_ = false;
+            listener_.on_other_listing(order);
+        }
+        if (options_.sealed && !order.is_sealed()) {
+            listener_.on_not_sealed(order);
+        }
+        return order;
+    }
+
+    Status check_deliverable() {
+        SANQUAN_TRY_ASSIGN(IncomingFile * incoming, file());
+        SANQUAN_TRY(check_output(buyer_, options_, *incoming, offer_.content));
+        SANQUAN_TRY(check_voucher_path(buyer_, report_.voucher, options_.out));
+        client::Download what;
+        what.seller = offer_.seller;
+        what.asset = offer_.terms.asset();
+        return check_seller(buyer_, what, offer_.content);
+    }
+
+    Result<std::string> order_anew() {
+        if (!options_.complaint.empty()) {
+            return fail(Code::kOrderUnknown,
+                        session_.say("you have no order with the reference {0}",
+                                     "本方没有业务编号为 {0} 的订单", reference()));
+        }
+        show_terms(options_.sealed);
+        SANQUAN_TRY(make_order(buyer_, options_, offer_, reference()));
+        if (const Status checked = options_.order_anyway ? Status() : check_deliverable();
+            !checked) {
+            return with_advice(checked.error(),
+                               buyer_.adviser.advise(BuyObstacle::kNotDeliverable, {}));
+        }
+        SANQUAN_TRY(listener_.confirm_order(offer_));
+        // The deadlines count from the answer, however long that took.
+        SANQUAN_TRY_ASSIGN(const auto order, make_order(buyer_, options_, offer_, reference()));
+        SANQUAN_TRY_ASSIGN(const PlacedOrder placed, place_order(buyer_, order));
+        if (placed.is_new) {
+            report_.has_ordered = true;
+            listener_.on_ordered(placed.id);
+        }
+        return placed.id;
+    }
+
+    Status finish() {
+        SANQUAN_TRY(refund_if_overdue(buyer_, order_));
+        // A proof needs no panel, so it ends a complaint too.
+        SANQUAN_TRY(order_.is_sealed() && status() == wire::COMPLAINED ? obtain_file() : Status());
+        SANQUAN_TRY(check_not_ended());
+        if (status() == wire::SETTLED) {
+            report_.was_settled = true;
+            SANQUAN_TRY(keep_voucher());
+            return obtain_file();
+        }
+        if (!has_shown_terms_ && status() != wire::DELIVERY_ACCEPTED) {
+            show_terms(order_.is_sealed());
+            listener_.on_continued(order_);
+            SANQUAN_TRY(options_.inspect ? Status() : listener_.confirm_acceptance(order_));
+        }
+        SANQUAN_TRY(obtain_file());
+        SANQUAN_TRY(await_delivery_record());
+        SANQUAN_TRY(check_not_ended());
+        if (options_.inspect && status() == wire::DELIVERED) {
+            return {};
+        }
+        // The operations stand alone, because an objection may hold the price back although the delivery is accepted.
+        if (status() != wire::SETTLED) {
+            SANQUAN_TRY(advance_order(buyer_, order_, settling_operations(order_), wire::SETTLED));
+        }
+        return keep_voucher();
+    }
+
+    // A service records the delivery when it is asked, so a funded order downloads even if the file is here.
+    Status obtain_file() {
+        SANQUAN_TRY_ASSIGN(IncomingFile * incoming, file());
+        SANQUAN_TRY_ASSIGN(const bool is_present,
+                           check_output(buyer_, options_, *incoming, order_.content));
+        if (order_.is_sealed()) {
+            return receive_sealed(buyer_, options_, *incoming, order_, listener_);
+        }
+        return is_present && status() != wire::FUNDED
+                   ? Status()
+                   : receive_file(buyer_, options_, *incoming, download_of(order_), order_.content);
+    }
+
+    // This buyer's node may be a moment behind the seller's.
+    Status await_delivery_record() {
+        Progress progress(session_, session_.say("waiting for the seller to record the delivery",
+                                                 "正在等待卖方记录交付"));
+        const Poll poll(buyer_.time, buyer_.patience);
+        SANQUAN_TRY(reload_order(buyer_, order_));
+        while (status() == wire::FUNDED) {
+            if (!poll.again()) {
+                return fail(Code::kSellerAnswerInvalid,
+                            session_.say("the file is right, but its delivery is not recorded",
+                                         "文件无误，但卖方未记录交付"));
+            }
+            progress.update(visible(order_.id()));
+            SANQUAN_TRY(reload_order(buyer_, order_));
+        }
+        return {};
+    }
+
+    Status check_not_ended() const {
+        if (status() == wire::REFUNDED && order_.is_sealed()) {
+            return tl::unexpected(end_refunded(session_, options_, order_));
+        }
+        if (status() == wire::REFUNDED || status() == wire::COMPLAINED) {
+            return fail(status() == wire::REFUNDED ? Code::kOrderRefunded : Code::kOrderDisputed);
+        }
+        if (!order_.is_misdelivered()) {
+            return {};
+        }
+        return fail(Code::kWrongContent,
+                    session_.say("the seller recorded {0}, but {1} is registered.",
+                                 "卖方记录的指纹为 {0}，登记的为 {1}。",
+                                 to_hex(order_.record.delivered()), to_hex(order_.content)));
+    }
+
+    Status keep_voucher() {
+        SANQUAN_TRY(check_voucher_path(buyer_, report_.voucher, options_.out));
+        SANQUAN_TRY_ASSIGN(report_.proven, save_voucher(buyer_, order_.id(), report_.voucher));
+        return {};
+    }
+
+    // The evidence is the digest of what arrived, or of the reason if nothing did.
+    Result<Bytes> load_evidence(const std::string& reason) const {
+        std::error_code ignored;
+        for (const char* suffix : {".rejected", ""}) {
+            const std::string name = options_.out.string() + suffix;
+            if (std::filesystem::is_regular_file(name, ignored)) {
+                SANQUAN_TRY_ASSIGN(
+                    const std::string digest,
+                    load_file_digest(session_, buyer_.chain().content_hash(), name, {}));
+                return from_hex(digest);
+            }
+        }
+        return Bytes(hash(buyer_.chain().content_hash(), {reason}).view());
+    }
+
+    Status complain(const std::string& reason) {
+        if (status() != wire::COMPLAINED) {
+            wire::Operation operation;
+            wire::Complain& complaint = *operation.mutable_complain();
+            complaint.set_order(order_.id());
+            complaint.set_reason(reason);
+            SANQUAN_TRY_ASSIGN(*complaint.mutable_evidence(), load_evidence(reason));
+            SANQUAN_TRY(advance_order(buyer_, order_, {operation}, wire::COMPLAINED));
+        }
+        return {};
+    }
+
+    // The delivery may have been recorded while the download failed.
+    Status offer_complaint(const Error& error) {
+        if (error.code != Code::kUnreachable && error.code != Code::kTimeout) {
+            std::ignore = reload_order(buyer_, order_);
+        }
+        if (error.code == Code::kWrongContent && status() == wire::DELIVERED &&
+            buyer_.ledger.time() <= order_.complaint_deadline &&
+            listener_.wants_complaint(order_, error)) {
+            return complain("the data does not have the registered fingerprint");
+        }
+        return tl::unexpected(error);
+    }
+
+    Buyer& buyer_;
+    const Session& session_;
+    const PurchaseOptions& options_;
+    PurchaseListener& listener_;
+    PurchaseReport& report_;
+    Order& order_;
+    Offer offer_;
+    Result<std::unique_ptr<IncomingFile>> file_;
+    bool has_shown_terms_ = false;
+};
+
+}  // namespace
+
+PurchaseReport purchase(Buyer& buyer, const PurchaseOptions& options, PurchaseListener& listener) {
+    PurchaseReport report;
+    report.voucher =
+        options.voucher.empty() ? options.out.string() + ".voucher" : options.voucher.string();
+    report.outcome = Purchase(buyer, options, listener, report).run();
+    return report;
+}
+
+}  // namespace sanquan::trade

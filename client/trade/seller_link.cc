@@ -1,0 +1,157 @@
+#include "client/trade/seller_link.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <mutex>
+#include <utility>
+#include <vector>
+
+#include "client/lib/call_protocol.h"
+#include "client/lib/host_port.h"
+#include "client/support/answer.h"
+#include "client/support/http/curl.h"
+#include "ledger/base/ids.h"
+
+namespace sanquan::trade {
+namespace {
+
+// BOUND: what a server can make the buyer keep in memory.
+constexpr std::size_t kHeadBytesMax = 16U << 10U;
+constexpr std::size_t kProblemBytesMax = 16U << 10U;
+constexpr std::size_t kReceiveBufferBytes = 256U << 10U;
+// The seller's service has kCallTimeout, and the answer must still travel.
+constexpr std::chrono::milliseconds kAnswerWait = client::kCallTimeout + std::chrono::seconds(10);
+
+// SECURITY: the pin replaces certificate authorities. A proxy would lead to an address that the seller did not publish.
+Result<CurlRequest> aim_at(const Service& service, const client::HttpRequest& request) {
+    if (!client::parse_host_port(service.address) || service.tls_key.size() != kDigestBytes) {
+        return fail(Code::kBadAnswer, "the seller's service record is malformed");
+    }
+    CurlRequest aimed{.url = "https://" + service.address + request.target,
+                      .is_direct = true,
+                      .pinned_key = service.tls_key,
+                      .head_bytes_max = kHeadBytesMax};
+    for (const auto& [name, value] : request.headers) {
+        aimed.headers.emplace_back(name).append(value.empty() ? ":" : ": ").append(value);
+    }
+    return aimed;
+}
+
+Error seller_failure(const Service& service, const Error& failure) {
+    if (failure.code == Code::kWrongServer) {
+        return {Code::kSellerKeyWrong, service.address};
+    }
+    if (failure.code == Code::kBadAnswer) {
+        return {Code::kSellerAnswerInvalid, service.address + " does not answer in HTTP/1.1"};
+    }
+    if (failure.code == Code::kTooLong) {
+        return {Code::kSellerAnswerInvalid, failure.context};
+    }
+    return {Code::kSellerUnreachable, service.address + ": " + failure.context};
+}
+
+Status append_within(std::string& body, ByteView piece, std::size_t bytes_max) {
+    if (body.size() + piece.size() > bytes_max) {
+        return fail(Code::kSellerAnswerInvalid, "its answer is too long");
+    }
+    body += piece;
+    return {};
+}
+
+// SECURITY: these values go on into the proxy's headers and onto terminals.
+std::string printable_header(const Curl& curl, std::string_view name) {
+    std::string value = curl.header(name).value_or("");
+    return is_header_text(value) ? value : std::string();
+}
+
+Result<CallReply> perform_call(Curl& curl, const Service& service, const CurlRequest& request) {
+    CallReply reply;
+    const CurlHooks hooks{
+        .on_data =
+            [&](ByteView piece) {
+                return append_within(reply.response.body, piece, client::kCallAnswerBytesMax);
+            },
+        .reword = [&](const Error& failure) { return seller_failure(service, failure); }};
+    SANQUAN_TRY_ASSIGN(reply.response.status, curl.perform(request, hooks));
+    reply.response.content_type = printable_header(curl, "Content-Type");
+    reply.kind = printable_header(curl, client::kAnswerHeader);
+    reply.meter = printable_header(curl, client::kMeterHeader);
+    return reply;
+}
+
+class PinnedLink final : public SellerLink {
+  public:
+    Result<client::HttpResponse> transfer(const Service& service,
+                                          const client::HttpRequest& request,
+                                          const TransferHooks& hooks) override {
+        SANQUAN_TRY_ASSIGN(CurlRequest aimed, aim_at(service, request));
+        aimed.receive_buffer_bytes = kReceiveBufferBytes;
+        Curl curl;
+        client::HttpResponse response;
+        bool is_success = false;
+        const HeaderOf header = [&](std::string_view name) { return curl.header(name); };
+        CurlHooks steps;
+        steps.on_head = [&](unsigned status) {
+            is_success = status == 200 || status == 206;
+            return is_success ? hooks.on_head(status, header) : Status();
+        };
+        steps.on_data = [&](ByteView piece) {
+            return is_success ? hooks.on_data(piece)
+                              : append_within(response.body, piece, kProblemBytesMax);
+        };
+        steps.on_tick = hooks.on_tick;
+        steps.reword = [&](const Error& failure) { return seller_failure(service, failure); };
+        SANQUAN_TRY_ASSIGN(response.status, curl.perform(aimed, steps));
+        return response;
+    }
+
+    CallAttempt call(const Service& service, const client::HttpRequest& request) override {
+        auto aimed = aim_at(service, request);
+        if (!aimed) {
+            return {tl::unexpected(aimed.error())};
+        }
+        aimed->headers.insert(aimed->headers.end(),
+                              {"Content-Type:" + request.content_type, "Expect:", "User-Agent:"});
+        aimed->method =
+            request.method == "POST" ? CurlRequest::Method::kPost : CurlRequest::Method::kGet;
+        aimed->body = request.body;
+        aimed->connect_timeout = client::kConnectTimeout;
+        aimed->timeout = kAnswerWait;
+        Curl curl = take_connection();
+        CallAttempt attempt{perform_call(curl, service, *aimed)};
+        attempt.sendings = curl.sendings();
+        const std::scoped_lock lock(mutex_);
+        idle_.push_back(std::move(curl));
+        return attempt;
+    }
+
+  private:
+    Curl take_connection() {
+        const std::scoped_lock lock(mutex_);
+        if (idle_.empty()) {
+            return {};
+        }
+        Curl curl = std::move(idle_.back());
+        idle_.pop_back();
+        return curl;
+    }
+
+    std::mutex mutex_;
+    std::vector<Curl> idle_;
+};
+
+}  // namespace
+
+Service read_service(const std::string& seller, const boost::json::object& published) {
+    return {seller, member_text(published, "address"),
+            from_hex(member_text(published, "tls_key")).value_or(Bytes())};
+}
+
+std::unique_ptr<SellerLink> make_seller_link() { return std::make_unique<PinnedLink>(); }
+
+bool is_header_text(std::string_view text) {
+    return std::ranges::all_of(text, [](char one) { return one >= ' ' && one <= '~'; });
+}
+
+}  // namespace sanquan::trade
