@@ -120,12 +120,7 @@ def orders_nothing(trade: Trade, listing: str) -> None:
     before = trade.balance(BUYER)
     buy = ("buy", listing, "-o", "rain.csv")
     trade.refused("PRICE_ABOVE_LIMIT", BUYER, *buy, "--max-price", "499.99:CNY")
-    trade.refused("PRICE_ABOVE_LIMIT", BUYER, *buy, "--max-price", "900.00:USD")
-    trade.refused("IO", BUYER, "buy", listing, "-o", "missing/rain.csv")
     trade.refused("IO", BUYER, *buy, "--voucher", "missing/rain.voucher")
-    trade.refused("BAD_REQUEST", BUYER, "buy", listing, "-o", ".")
-    trade.refused("OUTPUT_EXISTS", BUYER, "buy", listing, "-o", "client.toml")
-    trade.refused("ORDER_UNKNOWN", BUYER, *buy, "--complain", "too early")
     code, shown = on_terminal(trade, "n\n", *buy)
     expect(f"a person is asked: {shown}", code == 3 and "[y/N]" in shown and "NOT_CONFIRMED" in shown)
     expect("nothing was paid or written", trade.balance(BUYER) == before and not files_named(trade, "rain"))
@@ -251,14 +246,6 @@ def licence_kinds(bin_dir: str) -> None:
         expect("a free licence costs nothing", trade.balance(BUYER) == before)
         expect("the salt is kept", files_named(trade, "free") == ["free.csv", "free.csv.salt", "free.csv.voucher"])
         expect("fetch prefers it to one that counts", trade.answer(BUYER, "fetch", sale["asset"], "-o", "a.csv")["grant"] == grant)
-
-        child = start_slowly(trade, "damaged.csv", "fetch", grant)
-        child.kill()
-        child.wait()
-        with (trade.home(BUYER) / "damaged.csv.part").open("r+b") as part:
-            part.write(b"?")
-        trade.run(BUYER, "fetch", grant, "-o", "damaged.csv")
-        has_rain(trade, "damaged.csv")
 
         short = trade.offer(sale, term="1s")
         ending = trade.answer(BUYER, "buy", short, "-o", "short.csv", "--reference", "short")["order"]

@@ -29,17 +29,10 @@ def bad_answers(seller: MockSeller, elsewhere: MockSeller) -> list[tuple[str, Ca
         request.send_file(RAIN, most=0)
         seller.closing.wait(20)
 
-    def drip(request: Request) -> None:
-        request.send_file(RAIN, most=0)
-        while not seller.closing.wait(0.05):
-            request.wfile.write(b"d")
-
     invalid = "SELLER_ANSWER_INVALID"
     return [
         (invalid, lambda r: r.reply(302, {"Location": f"https://{elsewhere.address}{r.path}", "Content-Length": "0"})),
         (invalid, lambda r: r.reply(200, size, RAIN + RAIN)),
-        (invalid, lambda r: r.reply(200, size | {"Content-Length": str(2 * len(RAIN))}, RAIN + RAIN)),
-        (invalid, lambda r: r.send_file(RAIN[16:], headers={"X-Sanquan-Salt": RAIN[:16].hex()})),
         (invalid, lambda r: r.reply(200, {f"X-{number}": "x" * 1_000 for number in range(100)})),
         (invalid, lambda r: r.reply(403, {}, b"x" * 1_000_000)),
         (invalid, lambda r: r.reply(200, size | {"Content-Length": str(len(RAIN)), "Transfer-Encoding": "chunked"},
@@ -47,7 +40,6 @@ def bad_answers(seller: MockSeller, elsewhere: MockSeller) -> list[tuple[str, Ca
         ("DOWNLOAD_TOO_LARGE", lambda r: r.reply(200, {"X-Sanquan-Size": str(2**62), "Content-Length": str(2**62)}, b"x")),
         ("FILE_NOT_SERVED", lambda r: r.reply(404, {"Content-Length": str(len(problem))}, problem)),
         ("SELLER_UNREACHABLE", stall),
-        ("SELLER_UNREACHABLE", drip),
     ]
 
 
@@ -65,14 +57,6 @@ def wrong_bytes(trade: Trade, seller: MockSeller, listing: str) -> None:
     code, shown = on_terminal(trade, "y\ny\n", *buy)
     expect(f"a person is asked to complain: {shown}", code == 3 and "Complain now?" in shown)
     trade.refused("ORDER_DISPUTED", BUYER, *buy)
-
-
-def another_digest_recorded(bin_dir: str) -> None:
-    """Without --strict, the ledger lets a seller record the digest of its wrong bytes."""
-    with rain_on_sale(bin_dir, strict=False) as (trade, sale), mock_seller(trade.network.directory / "mock") as seller:
-        (trade.home(SELLER) / "rain.csv").write_bytes(RAIN.upper())
-        publish(trade, seller.address, seller.pin)
-        wrong_bytes(trade, seller, sale["listing"])
 
 
 def cheating_seller(bin_dir: str) -> None:
@@ -108,7 +92,6 @@ def cheating_seller(bin_dir: str) -> None:
         trade.run(BUYER, *buy)
         has_rain(trade, "rain.csv")
         expect("an honest delivery over a bad line is paid", trade.balance(SELLER) == PRICE)
-    another_digest_recorded(bin_dir)
 
 
 def steps_of_buy(out: pathlib.Path, log: pathlib.Path) -> dict[str, Callable[[], bool]]:

@@ -72,7 +72,8 @@ def first_call(trade: Trade, weather: WeatherService, listing: str) -> None:
     expect(f"the search names price and command: {found}",
            "CNY 0.002 a call" in found.stdout and f"sanquan call {listing} " in found.stderr)
     expect("buy names the command", "sanquan call" in trade.refused("ACCESS_CALLS_ONLY", BUYER, "buy", listing, "-o", "x"))
-    expect("without a route it shows the terms", "GET rain" in trade.run(BUYER, "call", listing).stdout)
+    terms = trade.run(BUYER, "call", listing).stdout
+    expect(f"without a route it shows the terms and the risk: {terms}", "GET rain" in terms and "10 calls (CNY 0.02)" in terms)
     trade.refused("CALL_LIMIT_NEEDED", BUYER, "call", listing, "rain")
     trade.refused("CALL_ROUTE_UNKNOWN", BUYER, "call", listing, "snow", "--limit", "1.00:CNY")
     code, shown = on_terminal(trade, "n\n", "call", listing, "rain", "--limit", "1.00:CNY")

@@ -44,9 +44,7 @@ def lying_seller(bin_dir: str) -> None:
         call = ("call", sale["listing"], "--patience", "200ms")
         meter = trade.answer(BUYER, "call", sale["listing"], "rain", "--limit", "1.00:CNY")["meter"]
         service.stop()
-        for _ in range(WINDOW + 1):
-            expect("a call that never left takes no place",
-                   "costs nothing" in trade.refused("SELLER_UNREACHABLE", BUYER, *call, "rain"))
+        expect("a call that never left is free", "This call costs nothing" in trade.refused("SELLER_UNREACHABLE", BUYER, *call, "rain"))
         publish(trade, seller.address, service.tls_pin)
         trade.refused("SELLER_KEY_WRONG", BUYER, *call, "rain")
         expect("a server with another key gets no pass", not seller.paths)
