@@ -34,6 +34,6 @@ sanquan_library(
   SOURCES all_commands.cc ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc
           ${CMAKE_CURRENT_BINARY_DIR}/embedded_migrations.cc
   DEPENDS sanquan_support sanquan_seller sanquan_sealing sanquan_trade sanquan_fact_money sanquan_import sanquan_subcommand fmt::fmt
-  PRIVATE_DEPENDS sanquan_console_files sanquan_http CLI11::CLI11 CURL::libcurl OpenSSL::Crypto PkgConfig::LIBPQ Threads::Threads
+  PRIVATE_DEPENDS sanquan_console_files sanquan_http CLI11::CLI11 OpenSSL::Crypto PkgConfig::LIBPQ Threads::Threads
   HEADERS commands)
 sanquan_program(sanquan SOURCES main.cc DEPENDS sanquan_cli)

@@ -15,6 +15,18 @@
 #include "ledger/display/time_text.h"
 
 namespace sanquan::cli::buy {
+namespace {
+
+std::string unclosed_meter_advice(const Context& context, const trade::ObstacleFacts& facts,
+                                  const std::string& as) {
+    return context.say(
+        "meter {0} has ended, but the seller has not closed it. After {1} you can take "
+        "back the rest alone:{2}",
+        "计量账户 {0} 已终止，但卖方尚未将其关闭。{1} 之后，本方可自行取回余款：{2}", facts.meter,
+        time_text(facts.time, context.zone), close_command(context, facts.meter, as));
+}
+
+}  // namespace
 
 std::string CommandAdviser::advise(trade::BuyObstacle obstacle,
                                    const trade::ObstacleFacts& facts) const {
@@ -115,9 +127,8 @@ std::string CommandAdviser::advise(trade::CallObstacle obstacle,
                 facts.offer->calls->window(), close_command(context_, facts.offer->id, as_));
         case trade::CallObstacle::kTotalRefused:
             return context_.say(
-                "the seller wants a signature for more calls than this profile has counted. To "
-                "start afresh, close the meter:{0}",
-                "卖方要求签署的调用次数多于本方记录的次数。如需重新开始，请关闭计量账户：{0}",
+                "the seller counts more calls than this profile. To go on, close the meter:{0}",
+                "卖方记录的调用次数多于本方。如需继续，请关闭计量账户：{0}",
                 close_command(context_, facts.offer->id, as_));
         case trade::CallObstacle::kNotDelivered:
             return context_.say(
@@ -146,12 +157,7 @@ std::string CommandAdviser::advise(trade::CallObstacle obstacle,
                 "取回预存款余额：{0}\n  如需再次购买许可，请加上 --reference after-{1}",
                 close_command(context_, facts.meter, as_), facts.subject);
         case trade::CallObstacle::kMeterNotClosed:
-            return context_.say(
-                "meter {0} has ended, but the seller has not closed it. After {1} you can take "
-                "back the rest alone:{2}",
-                "计量账户 {0} 已终止，但卖方尚未将其关闭。{1} 之后，本方可自行取回余款：{2}",
-                facts.meter, time_text(facts.time, context_.zone),
-                close_command(context_, facts.meter, id_));
+            return unclosed_meter_advice(context_, facts, id_);
     }
     return {};
 }
