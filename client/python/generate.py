@@ -31,11 +31,11 @@ def descriptors() -> bytes:
 
 def tables() -> str:
     codes = "".join(path.read_text("utf-8") for path in sorted(ROOT.glob("ledger/base/codes/*.def")))
-    records = (ROOT / "ledger/model/state_record.cc").read_text("utf-8")
+    records = (ROOT / "ledger/model/tables.def").read_text("utf-8")
     ranges = re.findall(r"\{0x(\w+), 0x(\w+), Kind::", (ROOT / "ledger/base/text.cc").read_text("utf-8"))
     return json.dumps({"invisible": "[" + "".join(rf"\U{first:0>8}-\U{last:0>8}" for first, last in ranges) + "]",
                        "codes": dict(re.findall(r'\(k\w+,\s*(\d+),\s*"(\w+)"', codes)),
-                       "records": dict(re.findall(r'\{"([\w-]+)", &make<wire::(\w+)>', records))}, indent=1) + "\n"
+                       "records": dict(re.findall(r'TABLE\(\w+, "([\w-]+)", (\w+),', records))}, indent=1) + "\n"
 
 
 def definition(kind: str, name: str, body: str) -> str:

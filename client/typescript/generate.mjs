@@ -108,7 +108,7 @@ write("tables.ts", [
   ),
   "};",
   "export const RECORDS: Record<string, MessageName> =",
-  loadTable(["ledger/model/state_record.cc"], /\{"([a-z-]+)", &make<wire::(\w+)>/g),
+  loadTable(["ledger/model/tables.def"], /TABLE\(\w+, "([a-z-]+)", (\w+),/g),
   "export const CODES: Record<number, string> =",
   loadTable(filesIn("ledger/base/codes/", ".def"), /^SANQUAN_CODE\(\w+, (\d+), "(\w+)"/gm),
 ]);

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "contracts/core/contract.h"
+#include "contracts/doors/tables.h"
 #include "contracts/policy/rule_book.h"
 #include "ledger/codec/transaction.pb.h"
 
@@ -47,11 +48,13 @@ class Passage {
 
     [[nodiscard]] const ReadView& before() const { return before_; }
 
-    // Calls `guard` once for each record of `table` that the operation wrote, until one is refused.
+    // Calls `guard` once for each record of `Table` (tables.h) that the operation wrote, until one is refused.
     // Most operations write none, so that case costs one comparison.
-    template <typename Record, typename Guard>
-    [[gnu::always_inline]] Verdict each(std::string_view table, const Guard& guard) {
-        return (tables_ & bit_of(table)) == 0 ? kPass : visit<Record>(table, guard);
+    template <typename Table, typename Guard>
+    [[gnu::always_inline]] Verdict each(const Guard& guard) {
+        return (tables_ & bit_of(Table::kWord)) == 0
+                   ? kPass
+                   : visit<typename Table::Record>(Table::kWord, guard);
     }
 
     // Returns `ask()`, whose answer cannot change within a block, and asks it only once in each.

@@ -46,13 +46,13 @@ Verdict guard_statement(Passage& passage, const Written<wire::StatementRecord>& 
 }
 
 Verdict guard_all(Passage& passage) {
-    SANQUAN_TRY_PASS(passage.each<wire::AssetRecord>("asset", guard_asset));
-    SANQUAN_TRY_PASS(passage.each<wire::OrderRecord>("order", guard_order));
-    SANQUAN_TRY_PASS(passage.each<wire::GrantRecord>("grant", guard_grant));
-    SANQUAN_TRY_PASS(passage.each<wire::ListingRecord>("listing", guard_listing));
-    SANQUAN_TRY_PASS(passage.each<wire::CollectionRecord>("collection", guard_batch));
-    SANQUAN_TRY_PASS(passage.each<wire::DerivationRecord>("derivation", guard_derivation));
-    SANQUAN_TRY_PASS(passage.each<wire::StatementRecord>("statement", guard_statement));
+    SANQUAN_TRY_PASS(passage.each<tables::Asset>(guard_asset));
+    SANQUAN_TRY_PASS(passage.each<tables::Order>(guard_ordered_content));
+    SANQUAN_TRY_PASS(passage.each<tables::Grant>(guard_grant));
+    SANQUAN_TRY_PASS(passage.each<tables::Listing>(guard_listing));
+    SANQUAN_TRY_PASS(passage.each<tables::Collection>(guard_batch));
+    SANQUAN_TRY_PASS(passage.each<tables::Derivation>(guard_derivation));
+    SANQUAN_TRY_PASS(passage.each<tables::Statement>(guard_statement));
     // Confirming the channel for trade writes no record, but it is the authority's word all the same.
     if (passage.operation.has_set_channel()) {
         note_channel(passage, passage.operation.set_channel().asset());

@@ -114,7 +114,7 @@ Verdict guard_listing(Passage& passage, const Written<wire::ListingRecord>& writ
     return check_new_giving(passage, {terms.asset(), wire::USAGE, terms.exclusive()}, asset);
 }
 
-Verdict guard_order(Passage& passage, const Written<wire::OrderRecord>& written) {
+Verdict guard_ordered_content(Passage& passage, const Written<wire::OrderRecord>& written) {
     if (!written.after) {
         return kPass;
     }

@@ -53,7 +53,7 @@ Verdict require_no_clash(const ReadView& view, const Context& context, const std
 // giving.cc: somebody gets a right in the content.
 Verdict guard_grant(Passage& passage, const Written<wire::GrantRecord>& grant);
 Verdict guard_listing(Passage& passage, const Written<wire::ListingRecord>& listing);
-Verdict guard_order(Passage& passage, const Written<wire::OrderRecord>& order);
+Verdict guard_ordered_content(Passage& passage, const Written<wire::OrderRecord>& order);
 
 // permits.cc: consent to a copy, and the decision on one.
 // Frees a buyer who signed before the asset's content got another name.

@@ -44,16 +44,15 @@ Verdict guard_office_of_statement(Passage& passage, const Written<wire::Statemen
 }  // namespace
 
 Verdict pass_office_door(Passage& passage) {
-    SANQUAN_TRY_PASS(passage.each<wire::AssetRecord>("asset", guard_office_of_asset));
-    SANQUAN_TRY_PASS(passage.each<wire::OrderRecord>("order", office::count_order));
-    SANQUAN_TRY_PASS(passage.each<wire::GrantRecord>("grant", office::count_grant));
-    SANQUAN_TRY_PASS(passage.each<wire::RoleRecord>("role", guard_office_of_role));
-    SANQUAN_TRY_PASS(passage.each<wire::NodeRecord>("node", office::guard_node_keeper));
-    SANQUAN_TRY_PASS(passage.each<wire::StatementRecord>("statement", guard_office_of_statement));
-    SANQUAN_TRY_PASS(passage.each<wire::DisputeRecord>("dispute", office::guard_panels));
-    SANQUAN_TRY_PASS(
-        passage.each<wire::ProposalRecord>("proposal", office::guard_revocation_proposal));
-    return passage.each<wire::SectorRecord>("sector", office::guard_pilot);
+    SANQUAN_TRY_PASS(passage.each<tables::Asset>(guard_office_of_asset));
+    SANQUAN_TRY_PASS(passage.each<tables::Order>(office::count_order));
+    SANQUAN_TRY_PASS(passage.each<tables::Grant>(office::count_grant));
+    SANQUAN_TRY_PASS(passage.each<tables::Role>(guard_office_of_role));
+    SANQUAN_TRY_PASS(passage.each<tables::Node>(office::guard_node_keeper));
+    SANQUAN_TRY_PASS(passage.each<tables::Statement>(guard_office_of_statement));
+    SANQUAN_TRY_PASS(passage.each<tables::Dispute>(office::guard_panels));
+    SANQUAN_TRY_PASS(passage.each<tables::Proposal>(office::guard_revocation_proposal));
+    return passage.each<tables::Sector>(office::guard_pilot);
 }
 
 }  // namespace sanquan::contracts

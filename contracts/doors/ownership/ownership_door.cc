@@ -88,10 +88,10 @@ Verdict guard_revocation(Passage& passage, const Written<wire::GrantRecord>& gra
 }  // namespace
 
 Verdict pass_ownership_door(Passage& passage) {
-    SANQUAN_TRY_PASS(passage.each<wire::AssetRecord>("asset", guard_owners));
-    SANQUAN_TRY_PASS(passage.each<wire::GrantRecord>("grant", guard_revocation));
-    SANQUAN_TRY_PASS(passage.each<wire::DerivationRecord>("derivation", guard_source_renewal));
-    return passage.each<wire::AgreementRecord>("agreement", guard_sold_cooperation);
+    SANQUAN_TRY_PASS(passage.each<tables::Asset>(guard_owners));
+    SANQUAN_TRY_PASS(passage.each<tables::Grant>(guard_revocation));
+    SANQUAN_TRY_PASS(passage.each<tables::Derivation>(guard_source_renewal));
+    return passage.each<tables::Agreement>(guard_sold_cooperation);
 }
 
 }  // namespace sanquan::contracts

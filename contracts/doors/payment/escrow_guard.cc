@@ -49,7 +49,7 @@ Verdict require_no_hold(const Passage& passage, const wire::OrderRecord& order) 
 
 }  // namespace
 
-Verdict guard_order(Passage& passage, const Written<wire::OrderRecord>& order) {
+Verdict guard_escrow(Passage& passage, const Written<wire::OrderRecord>& order) {
     if (!order.before || !order.before->has_price()) {
         return kPass;
     }

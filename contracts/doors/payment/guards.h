@@ -9,7 +9,7 @@
 namespace sanquan::contracts::payment {
 
 // A delivery gives the buyer its least time to complain, and a settlement waits for a hold: kAssetObjected, kPriceHeld.
-Verdict guard_order(Passage& passage, const Written<wire::OrderRecord>& order);
+Verdict guard_escrow(Passage& passage, const Written<wire::OrderRecord>& order);
 
 // Keeps the asset's list of the objections that can hold a price. It never refuses.
 Verdict note_objection(Passage& passage, const Written<wire::ObjectionRecord>& objection);

@@ -5,14 +5,13 @@
 namespace sanquan::contracts::payment {
 namespace {
 
-template <typename Record>
-bool wrote_to(Passage& passage, std::string_view table) {
+template <typename Table>
+bool wrote_to(Passage& passage) {
     bool wrote = false;
-    const Verdict verdict =
-        passage.each<Record>(table, [&](Passage&, const Written<Record>&) -> Verdict {
-            wrote = true;
-            return kPass;
-        });
+    const Verdict verdict = passage.each<Table>([&](Passage&, const auto&) -> Verdict {
+        wrote = true;
+        return kPass;
+    });
     return verdict.passed() && wrote;
 }
 
@@ -20,8 +19,8 @@ bool wrote_to(Passage& passage, std::string_view table) {
 
 Verdict require_paid_once(Passage& passage) {
     // Programs written for earlier rules send paid uses without a reference.
-    if (passage.operation.has_record_use() || !wrote_to<wire::BalanceRecord>(passage, "balance") ||
-        wrote_to<wire::ReferenceRecord>(passage, "reference")) {
+    if (passage.operation.has_record_use() || !wrote_to<tables::Balance>(passage) ||
+        wrote_to<tables::Reference>(passage)) {
         return kPass;
     }
     return refuse(Code::kPaymentRepeatable, {fact("reference", "none")},

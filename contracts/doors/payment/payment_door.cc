@@ -12,19 +12,19 @@ Verdict pass_payment_door(Passage& passage) {
     }
     payment::date_former_periods(passage);
     bool has_order_moved = false;
-    SANQUAN_TRY_PASS(passage.each<wire::OrderRecord>(
-        "order", [&](Passage& same, const Written<wire::OrderRecord>& order) -> Verdict {
+    SANQUAN_TRY_PASS(passage.each<tables::Order>(
+        [&](Passage& same, const Written<wire::OrderRecord>& order) -> Verdict {
             if (!order.after || (order.before && order.before->status() == order.after->status())) {
                 return kPass;
             }
             has_order_moved = true;
-            return payment::guard_order(same, order);
+            return payment::guard_escrow(same, order);
         }));
-    SANQUAN_TRY_PASS(passage.each<wire::ObjectionRecord>("objection", payment::note_objection));
-    SANQUAN_TRY_PASS(passage.each<wire::ParameterRecord>("parameter", payment::note_parameter));
+    SANQUAN_TRY_PASS(passage.each<tables::Objection>(payment::note_objection));
+    SANQUAN_TRY_PASS(passage.each<tables::Parameter>(payment::note_parameter));
     bool has_meter_moved = false;
-    SANQUAN_TRY_PASS(passage.each<wire::MeterRecord>(
-        "meter", [&](Passage&, const Written<wire::MeterRecord>& meter) -> Verdict {
+    SANQUAN_TRY_PASS(passage.each<tables::Meter>(
+        [&](Passage&, const Written<wire::MeterRecord>& meter) -> Verdict {
             has_meter_moved = meter.before && (meter.before->claimed() < meter.after->claimed() ||
                                                meter.before->status() != meter.after->status());
             return kPass;

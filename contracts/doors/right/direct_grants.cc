@@ -56,7 +56,7 @@ Verdict check_contributed(Passage& passage, const Written<wire::GrantRecord>& gr
 Verdict guard_new_grant(Passage& passage, const Written<wire::GrantRecord>& written) {
     const wire::GrantRecord& grant = *written.after;
     if (!grant.order().empty()) {
-        return kPass;  // guard_order has judged it
+        return kPass;  // guard_ordered_right has judged it
     }
     const Context& context = passage.context;
     const ReadView& view = passage.overlay;

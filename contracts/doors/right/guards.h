@@ -9,7 +9,7 @@ namespace sanquan::contracts::right_door {
 
 // offers.cc: what is offered can be bought, and what is ordered can be used.
 Verdict guard_listing(Passage& passage, const Written<wire::ListingRecord>& listing);
-Verdict guard_order(Passage& passage, const Written<wire::OrderRecord>& order);
+Verdict guard_ordered_right(Passage& passage, const Written<wire::OrderRecord>& order);
 
 // direct_grants.cc: a right that is given without an order meets what an order would meet.
 Verdict guard_new_grant(Passage& passage, const Written<wire::GrantRecord>& grant);

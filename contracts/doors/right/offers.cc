@@ -91,7 +91,7 @@ Verdict guard_listing(Passage& passage, const Written<wire::ListingRecord>& list
 
 // The term begins at the settlement, between the delivery and the acceptance deadline. The order is judged for the last
 // of these moments and the delivery for the first. A settlement is never refused, because that would trap the price.
-Verdict guard_order(Passage& passage, const Written<wire::OrderRecord>& written) {
+Verdict guard_ordered_right(Passage& passage, const Written<wire::OrderRecord>& written) {
     if (written.before &&
         (!written.before->delivered().empty() || written.after->delivered().empty())) {
         return kPass;

@@ -10,13 +10,13 @@ Verdict pass_right_door(Passage& passage) {
         return grant.before ? right_door::guard_changed_grant(through, grant)
                             : right_door::guard_new_grant(through, grant);
     };
-    SANQUAN_TRY_PASS(passage.each<wire::ListingRecord>("listing", right_door::guard_listing));
-    SANQUAN_TRY_PASS(passage.each<wire::OrderRecord>("order", right_door::guard_order));
-    SANQUAN_TRY_PASS(passage.each<wire::GrantRecord>("grant", guard_grant));
-    SANQUAN_TRY_PASS(passage.each<wire::UsageRecord>("use", right_door::guard_use));
-    SANQUAN_TRY_PASS(passage.each<wire::MeterRecord>("meter", right_door::guard_meter));
-    SANQUAN_TRY_PASS(passage.each<wire::ChannelRecord>("channel", right_door::guard_channel));
-    return passage.each<wire::DatasetRecord>("dataset", right_door::note_narrowed_access);
+    SANQUAN_TRY_PASS(passage.each<tables::Listing>(right_door::guard_listing));
+    SANQUAN_TRY_PASS(passage.each<tables::Order>(right_door::guard_ordered_right));
+    SANQUAN_TRY_PASS(passage.each<tables::Grant>(guard_grant));
+    SANQUAN_TRY_PASS(passage.each<tables::Use>(right_door::guard_use));
+    SANQUAN_TRY_PASS(passage.each<tables::Meter>(right_door::guard_meter));
+    SANQUAN_TRY_PASS(passage.each<tables::Channel>(right_door::guard_channel));
+    return passage.each<tables::Dataset>(right_door::note_narrowed_access);
 }
 
 }  // namespace sanquan::contracts

@@ -17,6 +17,6 @@ Verdict guard_grading(Passage& passage, const Written<wire::AssetRecord>& writte
 Verdict guard_asset(Passage& passage, const Written<wire::AssetRecord>& written);
 Verdict guard_grant(Passage& passage, const Written<wire::GrantRecord>& written);
 Verdict guard_listing(Passage& passage, const Written<wire::ListingRecord>& written);
-Verdict guard_order(Passage& passage, const Written<wire::OrderRecord>& written);
+Verdict guard_stopped_order(Passage& passage, const Written<wire::OrderRecord>& written);
 
 }  // namespace sanquan::contracts::stop_door

@@ -7,12 +7,12 @@
 namespace sanquan::contracts {
 
 Verdict pass_stop_door(Passage& passage) {
-    SANQUAN_TRY_PASS(passage.each<wire::StatementRecord>("statement", stop_door::guard_statement));
-    SANQUAN_TRY_PASS(passage.each<wire::ReviewRecord>("review", stop_door::guard_review));
-    SANQUAN_TRY_PASS(passage.each<wire::AssetRecord>("asset", stop_door::guard_asset));
-    SANQUAN_TRY_PASS(passage.each<wire::GrantRecord>("grant", stop_door::guard_grant));
-    SANQUAN_TRY_PASS(passage.each<wire::ListingRecord>("listing", stop_door::guard_listing));
-    return passage.each<wire::OrderRecord>("order", stop_door::guard_order);
+    SANQUAN_TRY_PASS(passage.each<tables::Statement>(stop_door::guard_statement));
+    SANQUAN_TRY_PASS(passage.each<tables::Review>(stop_door::guard_review));
+    SANQUAN_TRY_PASS(passage.each<tables::Asset>(stop_door::guard_asset));
+    SANQUAN_TRY_PASS(passage.each<tables::Grant>(stop_door::guard_grant));
+    SANQUAN_TRY_PASS(passage.each<tables::Listing>(stop_door::guard_listing));
+    return passage.each<tables::Order>(stop_door::guard_stopped_order);
 }
 
 }  // namespace sanquan::contracts

@@ -92,7 +92,7 @@ Verdict guard_listing(Passage& passage, const Written<wire::ListingRecord>& writ
                : check_inherited_stops(passage, written.after->terms().asset());
 }
 
-Verdict guard_order(Passage& passage, const Written<wire::OrderRecord>& written) {
+Verdict guard_stopped_order(Passage& passage, const Written<wire::OrderRecord>& written) {
     return written.before || !written.after
                ? kPass
                : check_inherited_stops(passage, written.after->asset());

@@ -111,9 +111,9 @@ Verdict contradicted(const wire::StatementRecord& statement, std::string_view fi
 }  // namespace substance
 
 Verdict pass_substance_door(Passage& passage) {
-    SANQUAN_TRY_PASS(passage.each<wire::StatementRecord>("statement", substance::guard_statement));
-    SANQUAN_TRY_PASS(passage.each<wire::CollectionRecord>("collection", substance::count_batch));
-    return passage.each<wire::ProcessingRecord>("processing", substance::guard_processing);
+    SANQUAN_TRY_PASS(passage.each<tables::Statement>(substance::guard_statement));
+    SANQUAN_TRY_PASS(passage.each<tables::Collection>(substance::count_batch));
+    return passage.each<tables::Processing>(substance::guard_processing);
 }
 
 }  // namespace sanquan::contracts
