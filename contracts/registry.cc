@@ -10,6 +10,7 @@
 #include "contracts/doors/doors.h"
 #include "contracts/governance/equivocation.h"
 #include "contracts/market/dispute_steps.h"
+#include "contracts/parties/frozen_sender.h"
 #include "contracts/parties/identity.h"
 #include "contracts/policy/requirements.h"
 #include "contracts/quotas/open_items.h"
@@ -64,34 +65,14 @@ Verdict pass_doors(Passage passage) {
     return pass_payment_door(passage);
 }
 
-// A frozen seller keeps what its calls have earned. It cannot spend the money, but the buyer would take it back.
-bool settles_meter(const wire::Operation& operation) {
-    return operation.has_claim_meter() || operation.close_meter().all_claimed();
-}
-
-// A refused release would give the data away, and a refused proof would pay for wrong bytes.
-bool ends_sealed_delivery(const wire::Operation& operation) {
-    return operation.has_release_key() || operation.has_prove_bad_chunk();
-}
-
-// A period for appeal runs during a freeze, so an office could otherwise freeze an owner and make its own ruling final.
-bool appeals_ruling(const wire::Operation& operation, const Context& context) {
-    return operation.has_appeal_objection() && context.has(Change::kStopsEnd);
-}
-
 Execution run_contract(const wire::Operation& operation, const Context& context, Overlay& overlay) {
     const Registration* contract = find_contract(operation.kind_case());
     if (contract == nullptr) {
         return {kSenderRule, unsupported(operation)};
     }
     Verdict verdict = require_active(overlay, context, context.sender);
-    // A frozen buyer may still complain: it moves no money, and silence past the deadline would pay the seller.
-    const bool may_complain = verdict.refused() && verdict.refusal().code == Code::kPartyFrozen;
-    const bool complains = operation.has_complain() || operation.has_appeal_stop() ||
-                           appeals_ruling(operation, context) ||
-                           operation.make_statement().form() == "dispute-appeal";
-    if (verdict.refused() && !(may_complain && (complains || settles_meter(operation) ||
-                                                ends_sealed_delivery(operation)))) {
+    if (verdict.refused() && !(verdict.refusal().code == Code::kPartyFrozen &&
+                               may_send_while_frozen(operation, context))) {
         return {kSenderRule, std::move(verdict.refusal())};
     }
     Verdict unmet = check_requirements_before(operation, context, overlay);

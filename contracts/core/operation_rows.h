@@ -15,6 +15,9 @@ namespace columns {
 
 enum Quota : std::uint8_t { kCounted, kFree };
 
+// Whether a frozen party may send the operation.
+enum Frozen : std::uint8_t { kFrozenNever, kFrozenSometimes, kFrozenAlways };
+
 // contracts/README.md says what each rule does.
 enum CommonRule : std::uint32_t {
     kNoRule = 0,
@@ -86,11 +89,12 @@ consteval Gates in_contract(Gates gates) {
 template <typename Message>
 struct Of;
 
-#define SANQUAN_OPERATION(Message, field, rule, since, journal, weight, surcharge, quota, common, \
-                          gates)                                                                  \
+#define SANQUAN_OPERATION(Message, field, rule, since, journal, weight, surcharge, quota, frozen, \
+                          common, gates)                                                          \
     template <>                                                                                   \
     struct Of<wire::Message> {                                                                    \
         static constexpr Quota kQuota = quota;                                                    \
+        static constexpr Frozen kFrozen = frozen;                                                 \
         static constexpr std::uint32_t kCommon = common;                                          \
         static constexpr Gates kGates = gates;                                                    \
     };

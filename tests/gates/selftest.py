@@ -232,7 +232,7 @@ GATES = {
     ]),
     "weights": (["python3", "scripts/make_weights_doc.py", "--check"], [
         ("new operation", planted("ledger/model/operations.def",
-                                  'SANQUAN_OPERATION(P, planted, "p", 2, kAsset, 7, kNoSurcharge, kFree, kNoRule, kNoGate)\n', True),
+                                  'SANQUAN_OPERATION(P, planted, "p", 2, kAsset, 7, kNoSurcharge, kFree, kFrozenNever, kNoRule, kNoGate)\n', True),
          ["docs/guides/integrate.md", "differ"]),
         ("unknown shape", planted("ledger/model/operations.def", "SANQUAN_OPERATION(Planted)\n", True), ["does not have the expected shape"]),
         ("counter without words", planted("ledger/model/weight.cc", ""), ["the counter per_key needs a comment"]),

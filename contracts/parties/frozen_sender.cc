@@ -1,0 +1,34 @@
+#include "contracts/parties/frozen_sender.h"
+
+#include "contracts/core/operation_rows.h"
+
+namespace sanquan::contracts {
+namespace {
+
+// A period for appeal runs during a freeze, so an office could otherwise freeze an owner and make its own ruling final.
+bool passes_freeze(const wire::AppealObjection& /*appeal*/, const Context& context) {
+    return context.has(Change::kStopsEnd);
+}
+
+bool passes_freeze(const wire::MakeStatement& statement, const Context& /*context*/) {
+    return statement.form() == "dispute-appeal";
+}
+
+// A seller that has claimed everything only returns the rest of the buyer's deposit.
+bool passes_freeze(const wire::CloseMeter& closing, const Context& /*context*/) {
+    return closing.all_claimed();
+}
+
+}  // namespace
+
+bool may_send_while_frozen(const wire::Operation& operation, const Context& context) {
+    return visit_message(operation, false, [&]<typename Message>(const Message& message) {
+        if constexpr (columns::Of<Message>::kFrozen == columns::kFrozenSometimes) {
+            return passes_freeze(message, context);
+        } else {
+            return columns::Of<Message>::kFrozen == columns::kFrozenAlways;
+        }
+    });
+}
+
+}  // namespace sanquan::contracts
