@@ -52,7 +52,6 @@ class Pacemaker {
     // Whether the view is too young for a proposal after a stall of this many views (SPEC 13.1).
     [[nodiscard]] bool pacing(std::uint64_t stall) const;
     [[nodiscard]] std::uint32_t timeout() const { return timeout_; }
-    [[nodiscard]] std::uint32_t back_off_level() const { return level_; }
     [[nodiscard]] const Timing& timing() const { return timing_; }
 
   private:

@@ -71,8 +71,6 @@ constexpr auto kOperandInfos = std::to_array<OperandInfo>({
 
 }  // namespace
 
-std::span<const GateInfo> all_gates() { return kGates; }
-
 const GateInfo* find_gate(std::string_view name) {
     const auto* found = std::ranges::find(kGates, name, &GateInfo::name);
     return found == kGates.end() ? nullptr : found;

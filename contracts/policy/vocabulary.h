@@ -29,7 +29,6 @@ struct OperandInfo {
 // The subject of a statement, which is a whole state key of any kind.
 inline constexpr std::string_view kAnySubject = "any";
 
-std::span<const GateInfo> all_gates();
 // These two return nullptr for an unknown name.
 const GateInfo* find_gate(std::string_view name);
 const OperandInfo* find_operand(std::string_view name);

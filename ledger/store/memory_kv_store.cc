@@ -10,9 +10,6 @@ Result<std::optional<Bytes>> MemoryKvStore::get(ByteView key) const {
 
 Status MemoryKvStore::write(const KvBatch& batch, bool sync) {
     const std::lock_guard lock(mutex_);
-    if (failing_) {
-        return fail(Code::kIo, "the store in memory was told to fail");
-    }
     for (const KvBatch::Item& item : batch.items()) {
         if (item.is_put) {
             now_[item.key] = item.value;

@@ -17,14 +17,11 @@ class MemoryKvStore final : public KvStore {
 
     // As after a power cut: the state of the last synced write.
     void forget_unsynced();
-    // Every later write fails with kIo, as on a full disk.
-    void fail_writes(bool failing) { failing_ = failing; }
 
   private:
     mutable std::mutex mutex_;
     std::map<Bytes, Bytes> now_;
     std::map<Bytes, Bytes> synced_;
-    bool failing_ = false;
 };
 
 }  // namespace sanquan
