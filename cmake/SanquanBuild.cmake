@@ -36,7 +36,7 @@ option(SANQUAN_UNITY "Compile the files of a folder together" OFF)
 
 # Nine tenths of the compile time of these folders go into reading the same headers and templates again, file by file.
 # Off in the presets dev and clang: there each file must include what it uses. Names in anonymous namespaces must
-# differ within a folder.
+# differ within a unit.
 function(sanquan_unite target)
   file(RELATIVE_PATH folder ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR})
   if(NOT SANQUAN_UNITY)
@@ -61,36 +61,70 @@ function(sanquan_unoptimised target)
   target_compile_options(${target} PRIVATE ${SANQUAN_UNOPTIMISED})
 endfunction()
 
-# sanquan_library(NAME [SOURCES files...] [FOLDERS folders... [EXCEPT files...]] [DEPENDS targets...] [PURE] [HEADERS list]): a static
-# library `sanquan_NAME` over the source root. It holds every .cc file of FOLDERS; each folder is one unit of a unity build.
+# sanquan_units(OUT UNITS...): the .cc files of UNITS, each of which a unity build compiles at once. A unit is a list of folders
+# and files, joined by `+`. A file belongs to the last unit that names it.
+function(sanquan_units out)
+  set(all)
+  foreach(unit ${ARGN})
+    string(REPLACE "+" ";" patterns ${unit})
+    list(GET patterns 0 first)
+    string(MAKE_C_IDENTIFIER ${first} group)
+    list(TRANSFORM patterns APPEND /*.cc)
+    list(TRANSFORM patterns REPLACE "\\.cc/.*" .cc)
+    foreach(pattern ${patterns})
+      file(GLOB files CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ${pattern})
+      if(NOT files)
+        message(FATAL_ERROR "No file matches ${pattern} in ${CMAKE_CURRENT_SOURCE_DIR}")
+      endif()
+      set_source_files_properties(${files} PROPERTIES UNITY_GROUP ${group})
+      list(APPEND all ${files})
+    endforeach()
+  endforeach()
+  list(REMOVE_DUPLICATES all)
+  set(${out} ${all} PARENT_SCOPE)
+endfunction()
+
+# sanquan_library(NAME [SOURCES files...] [FOLDERS units... [COLD units...] [EXCEPT files...]] [DEPENDS targets...] [PURE] [HEADERS list]):
+# a static library `sanquan_NAME` over the source root. sanquan_units says what a unit is.
+# COLD units hold code that no transaction passes; a quick build does not optimise them. A file that FOLDERS names too stays optimised.
 # PURE libraries are compiled without exceptions; scripts/check_purity.sh inspects their symbols.
 # ALONE names files that stay out of a unity build, because their private names clash with a neighbour's.
 # HEADERS names the precompiled headers that the library starts from (SanquanQuickBuild.cmake).
 function(sanquan_library name)
-  cmake_parse_arguments(ARG "PURE" "HEADERS" "SOURCES;FOLDERS;EXCEPT;ALONE;DEPENDS;PRIVATE_DEPENDS" ${ARGN})
-  foreach(folder ${ARG_FOLDERS})
-    get_filename_component(path ${folder} ABSOLUTE)
-    get_filename_component(group ${path} NAME)
-    file(GLOB files CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ${path}/*.cc)
-    list(REMOVE_ITEM files ${ARG_EXCEPT})
-    set_source_files_properties(${files} PROPERTIES UNITY_GROUP ${group})
-    list(APPEND ARG_SOURCES ${files})
-  endforeach()
-  add_library(sanquan_${name} STATIC ${ARG_SOURCES})
+  cmake_parse_arguments(ARG "PURE" "HEADERS" "SOURCES;FOLDERS;COLD;EXCEPT;ALONE;DEPENDS;PRIVATE_DEPENDS" ${ARGN})
+  sanquan_units(cold ${ARG_COLD})
+  sanquan_units(hot ${ARG_FOLDERS})
+  list(REMOVE_ITEM hot ${ARG_EXCEPT})
+  list(REMOVE_ITEM cold ${ARG_EXCEPT} ${hot})
   set_source_files_properties(${ARG_ALONE} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-  target_include_directories(sanquan_${name} PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>
-                                                    $<INSTALL_INTERFACE:include/sanquan>)
-  target_compile_options(sanquan_${name} PRIVATE ${SANQUAN_WARNINGS})
-  target_link_libraries(sanquan_${name} PUBLIC ${ARG_DEPENDS} PRIVATE ${ARG_PRIVATE_DEPENDS})
+  if(NOT cold OR NOT SANQUAN_QUICK_BUILD)
+    sanquan_archive(sanquan_${name} "${ARG_HEADERS}" ${ARG_SOURCES} ${hot} ${cold})
+    return()
+  endif()
+  # The cold half is an archive of its own, so that sanquan_hot_first can put it last.
+  sanquan_archive(sanquan_${name} "${ARG_HEADERS}" ${ARG_SOURCES} ${hot})
+  sanquan_archive(sanquan_${name}_cold commands ${cold})
+  target_link_libraries(sanquan_${name} INTERFACE sanquan_${name}_cold)
+  target_link_libraries(sanquan_${name}_cold INTERFACE sanquan_${name})
+endfunction()
+
+# sanquan_archive(TARGET HEADERS FILES...): one archive of sanquan_library, whose arguments it reads.
+function(sanquan_archive target headers)
+  add_library(${target} STATIC ${ARGN})
+  target_include_directories(${target} PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}> $<INSTALL_INTERFACE:include/sanquan>)
+  target_compile_options(${target} PRIVATE ${SANQUAN_WARNINGS})
+  target_link_libraries(${target} PUBLIC ${ARG_DEPENDS} PRIVATE ${ARG_PRIVATE_DEPENDS})
   if(ARG_PURE)
-    target_compile_options(sanquan_${name} PRIVATE -fno-exceptions)
+    target_compile_options(${target} PRIVATE -fno-exceptions)
   endif()
-  if(ARG_HEADERS)
-    sanquan_headers(sanquan_${name} ${ARG_HEADERS})
+  if(ARG_PURE AND headers STREQUAL "commands")
+    sanquan_unoptimised(${target}) # those headers were compiled with exceptions
+  elseif(headers)
+    sanquan_headers(${target} ${headers})
   endif()
-  sanquan_unite(sanquan_${name})
+  sanquan_unite(${target})
   if(ARG_FOLDERS)
-    set_target_properties(sanquan_${name} PROPERTIES UNITY_BUILD_MODE GROUP)
+    set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
   endif()
 endfunction()
 
@@ -117,7 +151,7 @@ function(sanquan_protobuf target)
   sanquan_headers(${target} hot)
   sanquan_unite(${target})
   # protoc gives two tables the same name in every file.
-  set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE 8 UNITY_BUILD_UNIQUE_ID SANQUAN_FILE UNITY_BUILD_CODE_BEFORE_INCLUDE [[
+  set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE 12 UNITY_BUILD_UNIQUE_ID SANQUAN_FILE UNITY_BUILD_CODE_BEFORE_INCLUDE [[
 #include <google/protobuf/generated_message_reflection.h>
 #define SANQUAN_JOIN(name, file) name##file
 #define SANQUAN_OF(name, file) SANQUAN_JOIN(name, file)

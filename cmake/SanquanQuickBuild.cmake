@@ -21,7 +21,9 @@ set(SANQUAN_FLAGS_tests ${SANQUAN_UNOPTIMISED})
 
 if(SANQUAN_QUICK_BUILD)
   # gcc would otherwise collect its garbage from 128 MB on, again and again in a large unit.
-  add_compile_options(--param=ggc-min-heapsize=786432)
+  add_compile_options(--param=ggc-min-heapsize=1048576)
+  # It makes no function of each std::move and std::forward, even where it does not optimise.
+  add_compile_options(-ffold-simple-inlines)
 endif()
 
 # sanquan_headers(TARGET pure|hot|commands|tests): TARGET starts from that list of headers. The last two also leave it
@@ -45,7 +47,6 @@ function(sanquan_headers target list)
   if(type STREQUAL "EXECUTABLE")
     target_compile_options(${target} PRIVATE -fPIC) # as the headers were compiled; CMake chooses -fPIE
   endif()
-  set_target_properties(${target} PROPERTIES SANQUAN_HEADERS ${list})
 endfunction()
 
 # -Wpedantic changes a predefined macro, and ccache needs -fpch-preprocess.
@@ -66,8 +67,8 @@ function(sanquan_hot_first program)
   sanquan_closure(libraries ${program})
   list(REMOVE_ITEM libraries ${program})
   foreach(library ${libraries})
-    get_target_property(headers ${library} SANQUAN_HEADERS)
-    if(NOT headers STREQUAL "commands")
+    get_target_property(options ${library} COMPILE_OPTIONS)
+    if(NOT "-O0" IN_LIST options)
       target_link_options(${program} PRIVATE $<TARGET_FILE:${library}>)
     endif()
   endforeach()

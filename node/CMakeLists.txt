@@ -20,7 +20,8 @@ configure_file(build_id.cc.in ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc @ONLY)
 # It changes with every commit, so it stands alone.
 set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/build_id.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 sanquan_library(node
-                FOLDERS . base catchup executor mempool prune runtime scrub service
+                FOLDERS runtime+base+executor+mempool+service+finality_check.cc+frames.cc+membership.cc+node.cc
+                COLD catchup+prune+scrub+.
                 EXCEPT vectors.cc base/config.cc base/log.cc
                 SOURCES ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc
                 DEPENDS sanquan_verifier sanquan_node_net sanquan_contracts sanquan_store sanquan_proof sanquan_voucher

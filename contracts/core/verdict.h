@@ -48,7 +48,9 @@ class [[nodiscard]] Verdict {
     std::optional<Refusal> refusal_;
 };
 
-inline Verdict refuse(Code code, std::vector<Fact> facts = {}, std::vector<Fact> would_pass = {}) {
+// Marked as rare, so that the compiler spends neither time nor space on the paths that lead here.
+[[gnu::cold]] inline Verdict refuse(Code code, std::vector<Fact> facts = {},
+                                    std::vector<Fact> would_pass = {}) {
     return Refusal{code, std::move(facts), std::move(would_pass)};
 }
 

@@ -21,7 +21,8 @@ class [[nodiscard]] Result : public tl::expected<T, Error> {
 
 using Status = Result<void>;
 
-inline tl::unexpected<Error> fail(Code code, std::string context = {}) {
+// Marked as rare, so that the compiler spends neither time nor space on the paths that lead here.
+[[gnu::cold]] inline tl::unexpected<Error> fail(Code code, std::string context = {}) {
     return tl::unexpected<Error>(Error{code, std::move(context)});
 }
 

@@ -31,8 +31,11 @@ sanquan_gate(shell scripts/check_shell.sh)
 sanquan_thorough(gate_format gate_shell)
 if(TARGET sanquan_consensus AND TARGET sanquan_contracts AND NOT CMAKE_CXX_FLAGS MATCHES "sanitize|coverage")
   # Instrumented code calls its runtime everywhere; purity is judged on plain builds.
+  if(TARGET sanquan_reports_cold)
+    set(cold_reports $<TARGET_FILE:sanquan_reports_cold>)
+  endif()
   sanquan_gate(purity scripts/check_purity.sh $<TARGET_FILE:sanquan_consensus> $<TARGET_FILE:sanquan_contracts>
-               $<TARGET_FILE:sanquan_reports>)
+               $<TARGET_FILE:sanquan_reports> ${cold_reports})
 endif()
 
 foreach(tool exempt ruff mypy eslint prettier tsc clang-tidy)
