@@ -15,7 +15,7 @@ import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from . import services
+from . import ports, services
 
 COMMANDS_AT_ONCE = 4
 
@@ -147,7 +147,17 @@ class Network:
                          "--strict", "--dir", self.directory, profile=False)["chain_id"]
 
     def start(self, only=""):
-        self.raw("network", "start", "--dir", self.directory, *(("--only", only) if only else ()), profile=False)
+        """Starts stopped nodes, on other ports if theirs have been taken."""
+        chosen = ("--dir", self.directory, *(("--only", only) if only else ()))
+        for tries_left in reversed(range(ports.TRIES)):
+            try:
+                self.raw("network", "start", *chosen, profile=False)
+                return
+            except CommandFailed as failure:
+                if ports.TAKEN not in str(failure) or not tries_left:
+                    raise
+            self.raw("network", "stop", *chosen, profile=False)
+            ports.move_taken(self.directory, only)
 
     def stop(self):
         """Ends the services and every node of this network, also one whose process id was not yet written down."""

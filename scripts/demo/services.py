@@ -11,6 +11,8 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import IO, Any
 
+from . import ports
+
 DEADLINE_SECONDS = 60
 STOP_SECONDS = 10
 POLL_SECONDS = 0.02
@@ -64,18 +66,26 @@ def events(directory: str, seller: str, kind: str) -> list[dict[str, Any]]:
     return [event for line in lines if line.startswith("{") and (event := json.loads(line)).get("event") == kind]
 
 
-def serve(sanquan: str, directory: str, sellers: Iterable[str]) -> dict[str, dict[str, Any]]:
-    """Starts each seller's service. Returns what each of them printed once it was ready."""
-    children, earlier = {}, {}
+def serve(sanquan: str, directory: str, sellers: Iterable[str], moves: int = 0) -> dict[str, dict[str, Any]]:
+    """Starts each seller's service. Returns what each of them printed once it was ready.
+
+    A service whose port is taken starts again and publishes another; `moves` counts those tries.
+    """
+    children, earlier, logged = {}, {}, {}
     for seller in sellers:
         with log_of(directory, seller).open("ab") as log:
             earlier[seller] = len(events(directory, seller, "serving"))
-            children[seller] = spawn(sanquan, directory, ["serve", "--as", seller], log, log)
+            logged[seller] = log.tell()
+            address = ["--address", ports.free_address()] if moves else []
+            children[seller] = spawn(sanquan, directory, ["serve", "--as", seller, *address], log, log)
     ready = {}
     deadline = time.monotonic() + DEADLINE_SECONDS
     for seller, child in children.items():
         while not (started := events(directory, seller, "serving")[earlier[seller] :]):
-            if child.poll() is not None or time.monotonic() > deadline:
+            has_ended = child.poll() is not None
+            if has_ended and moves < ports.TRIES and ports.TAKEN.encode() in log_of(directory, seller).read_bytes()[logged[seller] :]:
+                serve(sanquan, directory, [seller], moves + 1)
+            elif has_ended or time.monotonic() > deadline:
                 raise AssertionError(f"the service of {seller} did not start; see {log_of(directory, seller)}")
             time.sleep(POLL_SECONDS)
         ready[seller] = started[0]

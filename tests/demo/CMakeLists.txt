@@ -12,4 +12,7 @@ foreach(case parts market)
                    ${CMAKE_CURRENT_SOURCE_DIR}/${case}_test.py)
   set_tests_properties(demo_${case} PROPERTIES LABELS unit TIMEOUT 60)
 endforeach()
-sanquan_thorough(demo_story demo_interrupt)
+add_test(NAME demo_ports COMMAND ${CMAKE_COMMAND} -E env PYTHONPATH=${PROJECT_SOURCE_DIR} python3 -B
+                                 ${CMAKE_CURRENT_SOURCE_DIR}/ports_test.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+set_tests_properties(demo_ports PROPERTIES LABELS demo TIMEOUT 180)
+sanquan_thorough(demo_story demo_interrupt demo_ports)
