@@ -31,7 +31,7 @@ def sell_files(trade, stories):
     files, by_terms = {f"{story.name}.csv": story for story in stories}, {}
     for file, story in files.items():
         (trade.home(SELLER) / file).write_bytes(data_of(story))
-        by_terms.setdefault(("--price", story.price, "--term", story.term, *["--sealed"] * story.is_sealed), []).append(file)
+        by_terms.setdefault(("--price", story.price, "--term", "90d", *["--sealed"] * story.is_sealed), []).append(file)
 
     def sell(*words):
         answer = trade.answer(SELLER, "sell", *words)
@@ -42,8 +42,10 @@ def sell_files(trade, stories):
             trade.run(office, "approve", sale["asset"], "--wait")
     for sale in sell(*files) if files else []:
         story = files[sale["file"]]
+        expect(f"the file is offered: {sale}", "listing" in sale)
         trade.run("data-exchange", "approve", sale["listing"])
-        yield story.name, Ware(sale["asset"], [sale["listing"], *(trade.offer(sale) for _ in range(1, story.listings))], data_of(story))
+        listings = [sale["listing"], *([trade.offer(sale, term=story.second_term)] if story.second_term else [])]
+        yield story.name, Ware(sale["asset"], listings, data_of(story))
 
 
 def sell_api(trade, story):

@@ -24,7 +24,7 @@ class Player:
 
     def __init__(self, trade, name):
         self.name, self.alias = name, f"{name}-buyer"
-        trade.join(self.alias, deposit="1,000,000.00:CNY")
+        trade.join(self.alias, deposit="50,000.00:CNY")
         self.id, self.home = trade.id_of(self.alias), trade.home(self.alias)
         self.environment = {**os.environ, "SANQUAN_BIN": str(trade.network.bin_dir), "SANQUAN_PROFILE": str(self.home),
                             "SANQUAN_BUYER": self.alias, "SANQUAN_BUYER_ID": self.id}

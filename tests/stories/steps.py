@@ -15,8 +15,7 @@ class Story:
     name: str
     steps: list
     price: str = "500.00:CNY"
-    term: str = "90d"
-    listings: int = 1
+    second_term: str = ""  # the licence's term in a second listing, which has the number 1
     is_sealed: bool = False
     sells_calls: bool = False
 

@@ -7,12 +7,6 @@ PAID = Buy("OK", "SETTLED", has_file=True)
 # A node takes a signed request from a clock that is up to a minute off.
 SKEW_SECONDS = 50
 
-
-def bought_anew(earlier):
-    """The second run shows that the wish to pay again is granted once."""
-    return [Buy("OK", f"{earlier} SETTLED", has_file=True, anew=True)] * 2
-
-
 STORIES = [
     Story("plain", [PAID]),
     Story("again", [PAID, PAID, DeleteFile(), PAID]),
@@ -30,19 +24,20 @@ STORIES = [
 
     Story("above_the_limit", [
         Buy("PRICE_ABOVE_LIMIT", max_price="499.99:CNY"), Buy("OK", "SETTLED", has_file=True, max_price="500.00:CNY")]),
-    Story("too_little_money", [Buy("INSUFFICIENT_FUNDS")], price="2,000,000.00:CNY"),
+    Story("too_little_money", [Buy("INSUFFICIENT_FUNDS")], price="60,000.00:CNY"),
 
-    Story("late_and_anew", [OrderIsLate(), *[Buy("ORDER_REFUNDED", "REFUNDED")] * 2, *bought_anew("REFUNDED")]),
+    Story("late_and_anew", [  # each wish comes twice, and is granted once
+        OrderIsLate(), *[Buy("ORDER_REFUNDED", "REFUNDED")] * 2, *[Buy("OK", "REFUNDED SETTLED", has_file=True, anew=True)] * 2]),
     Story("late_with_a_slow_clock", [OrderIsLate(), Buy("ORDER_REFUNDED", "REFUNDED", clock_seconds=-SKEW_SECONDS)]),
     Story("in_time_with_a_fast_clock", [
         OrderPlaced(due_seconds=SKEW_SECONDS - 1), Buy("OK", "SETTLED", has_file=True, clock_seconds=SKEW_SECONDS)]),
     Story("expired_and_anew", [
-        PAID, LicenceEnds(), DeleteFile(), Buy("GRANT_EXPIRED", "SETTLED"),
-        Buy("OK", "SETTLED SETTLED", has_file=True, anew=True)], term="1s"),
+        Buy("OK", "SETTLED", has_file=True, listing=1), LicenceEnds(), DeleteFile(), Buy("GRANT_EXPIRED", "SETTLED", listing=1),
+        Buy("OK", "SETTLED SETTLED", has_file=True, listing=1, anew=True)], second_term="1s"),
 
     Story("relisted", [
         OrderPlaced(), Buy("OK", "SETTLED", has_file=True, listing=1), DeleteFile(), Buy("ALREADY_BOUGHT", "SETTLED", listing=1)],
-        listings=2),
+        second_term="30d"),
 
     Story("sealed", [
         Line(Fault.DOWN), Buy("SELLER_UNREACHABLE", "FUNDED", by_command=("--sealed", "--order-anyway")), Line(Fault.NONE),
