@@ -6,6 +6,7 @@
 #include <limits>
 
 #include "client/lib/event_parser.h"
+#include "client/lib/lagging_nodes.h"
 #include "client/lib/ledger_position.h"
 #include "client/lib/submit_doubt.h"
 #include "ledger/base/number.h"
@@ -43,26 +44,6 @@ Result<json::object> parse_object(const std::string& text) {
 
 // Whether an answer is about who asks or about the node, and says nothing of the record that was asked for.
 bool says_nothing(unsigned status) { return status == 401 || status == 429 || status == 503; }
-
-// Whether a node with more history would answer otherwise. No text in a JSON string holds these bare quotes.
-bool lacks_history(const HttpResponse& response) {
-    const std::string_view mark =
-        response.status == 503 ? R"("HISTORY_PRUNED")" : R"("history_from":)";
-    return response.body.find(mark) != std::string::npos;
-}
-
-// The first archive's answer that lacks nothing, or else `partial`. A part of an answer says more than a refusal.
-HttpResponse ask_archives(std::vector<HttpClient>& archives, const HttpRequest& request,
-                          std::chrono::milliseconds timeout, HttpResponse partial) {
-    for (HttpClient& archive : archives) {
-        auto response = archive.request(request, timeout);
-        if (response && !lacks_history(*response) &&
-            (response->status == 200 || (partial.status != 200 && response->status != 503))) {
-            return *std::move(response);
-        }
-    }
-    return partial;
-}
 
 std::optional<TimeMs> load_block_time(HttpClient& node, std::chrono::milliseconds timeout) {
     HttpRequest request;
@@ -179,13 +160,42 @@ void LedgerClient::read_history_from(std::vector<NodeAddress> archives) {
     }
 }
 
+bool LedgerClient::is_first_reader_behind() {
+    constexpr auto kVerdictLasts = std::chrono::seconds(5);
+    if (std::chrono::steady_clock::now() >= first_reader_judged_until_) {
+        was_first_reader_behind_ = stays_behind(*first_reader_, nodes_);
+        first_reader_judged_until_ = std::chrono::steady_clock::now() + kVerdictLasts;
+    }
+    return was_first_reader_behind_;
+}
+
+Result<HttpResponse> LedgerClient::send_for_history(const HttpRequest& request,
+                                                    std::chrono::milliseconds timeout,
+                                                    HttpResponse partial) {
+    std::vector<HttpClient*> others;
+    for (auto* group : {&nodes_, &archives_}) {
+        for (HttpClient& node : *group) {
+            others.push_back(&node);
+        }
+    }
+    SANQUAN_TRY_ASSIGN(auto found, ask_for_history(nodes_[current_], std::move(partial), others,
+                                                   request, timeout));
+    for (std::size_t index = 0; index < nodes_.size(); ++index) {
+        current_ = &nodes_[index] == found.level_node ? index : current_;
+    }
+    return std::move(found.response);
+}
+
 Result<HttpResponse> LedgerClient::send(HttpRequest request, std::chrono::milliseconds timeout) {
     if (!first_reader_ || request.method != "GET") {
         return send_to_any(std::move(request), timeout);
     }
     HttpRequest copy = request;
     SANQUAN_TRY(sign(copy));
-    auto first = first_reader_->request(copy, timeout, kConnectTimeout);
+    // A status is about the node itself.
+    const bool is_behind = request.target != "/v1/status" && is_first_reader_behind();
+    auto first =
+        is_behind ? fail(Code::kNodeBehind) : ask_unless_behind(*first_reader_, copy, timeout);
     if (first && first->status != 404 && first->status != 503 && !lacks_history(*first)) {
         return first;
     }
@@ -205,7 +215,6 @@ Result<HttpResponse> LedgerClient::send_to_any(HttpRequest request,
     const auto deadline = std::chrono::steady_clock::now() + timeout;
     Result<HttpResponse> response = fail(Code::kUnreachable);
     std::optional<HttpResponse> unknown;
-    std::optional<HttpResponse> partial;
     SubmitDoubt doubt;
     for (std::size_t tried = 0; tried < nodes_.size(); ++tried) {
         const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(
@@ -215,15 +224,13 @@ Result<HttpResponse> LedgerClient::send_to_any(HttpRequest request,
         }
         // Each node that is left to try has its share of the time to connect.
         const auto share = left / static_cast<std::int64_t>(nodes_.size() - tried);
-        response = nodes_[current_].request(request, left, std::min(share, kConnectTimeout));
+        response =
+            ask_unless_behind(nodes_[current_], request, left, std::min(share, kConnectTimeout));
         if (is_submission(request)) {
             doubt.note(response);
         }
         if (response && lacks_history(*response)) {
-            partial = *std::move(response);
-            response = fail(Code::kHistoryPruned);
-            current_ = (current_ + 1) % nodes_.size();
-            continue;
+            return doubt.settle(send_for_history(request, timeout, *std::move(response)));
         }
         // Who lags, or began with a snapshot, does not know what the others do; told "no such transaction", one pays twice.
         const bool lacks_it = response && response->status == 404 && request.method == "GET";
@@ -246,9 +253,6 @@ Result<HttpResponse> LedgerClient::send_to_any(HttpRequest request,
         }
     }
     const bool answered = response && !says_nothing(response->status);
-    if (partial && !answered && !unknown) {
-        return doubt.settle(ask_archives(archives_, request, timeout, *std::move(partial)));
-    }
     return answered || !unknown ? doubt.settle(std::move(response))
                                 : Result<HttpResponse>(*std::move(unknown));
 }
@@ -392,13 +396,17 @@ Status LedgerClient::follow(std::optional<std::uint64_t> after,
         ++failures;
         current_ = (current_ + 1) % nodes_.size();
         is_pruned = is_pruned || (ended && lacks_history(*ended));
-        if (failures == nodes_.size() && is_pruned && !archives_.empty()) {
+        if (failures == nodes_.size() && is_pruned) {
             LedgerClient archive(chain_, {});
-            for (const HttpClient& one : archives_) {
-                archive.nodes_.emplace_back(one.node());
+            for (HttpClient& one : archives_) {
+                if (!stays_behind(one, nodes_)) {
+                    archive.nodes_.emplace_back(one.node());
+                }
             }
             archive.key_ = key_;
-            return archive.follow(parse_whole<std::uint64_t>(cursor), on_event);
+            if (!archive.nodes_.empty()) {
+                return archive.follow(parse_whole<std::uint64_t>(cursor), on_event);
+            }
         }
         if (failures == nodes_.size() && !ended) {
             return tl::unexpected(ended.error());

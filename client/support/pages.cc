@@ -45,7 +45,9 @@ Status walk_pages(const Session& session, client::LedgerClient& ledger, PageWalk
         std::ranges::for_each(records, take);
         walk.found += records.size();
         walk.cursor = member_text(answer, "next_cursor");
-        walk.indexed_from = member_text(answer, "indexed_from");
+        if (answer.contains("indexed_from")) {
+            walk.indexed_from = member_text(answer, "indexed_from");
+        }
         first_height =
             std::min(first_height, member_number(member_object(answer, "stamp"), "height"));
         if (records.empty() && !walk.cursor.empty()) {

@@ -119,6 +119,21 @@ def restores_a_backup(network: Network, node: Node) -> None:
     expect("the restored node is pruned", has_pruned(node, 1))
 
 
+def refuses_a_lagging_archive(trade: Trade, early_data: pathlib.Path, transaction: str) -> None:
+    """The archive goes back to a copy that ends below the validator's first block, so it cannot catch up."""
+    network = trade.network
+    [archive] = network.audits
+    shutil.rmtree(archive.data)
+    early_data.rename(archive.data)
+    network.start([archive])
+    for words in (("statement", "--from", "2020-01-01"), ("get", f"/v1/transactions/{transaction}")):
+        detail = trade.refused("HISTORY_PRUNED", "regulator", *words)
+        expect(f"{words} names the archive that lags: {detail}", f"{archive.name} has only reached block" in detail)
+    trade.run("regulator", "get", "/v1/blocks/2")
+    wait_for("the archive knows that it lags", lambda: int(archive.status()["health"]["blocks_behind"]) > BLOCKS_KEPT)
+    trade.refused("NODE_BEHIND", BUYER, "--node", archive.name, "statement")
+
+
 def keeps_the_last_copy(network: Network, archive: Node) -> None:
     [manifest] = (archive.data / "blocks").glob("MANIFEST-*")
     sound = manifest.read_bytes()
@@ -151,7 +166,8 @@ def pruning(bin_dir: str) -> None:
             network.cli("bench", "--phases", "batches", "--assets", "256", "--batches", "120", "--batch-connections", "1")
             archive.stop()
             archived = network.height()
-            add_blocks(network, 8)
+            early_data = shutil.copytree(archive.data, network.directory / "early-data")
+            later = add_blocks(network, 8)[0]["id"]
             old = network.height()
             advance(3 * HOUR)
             add_blocks(network)
@@ -173,6 +189,7 @@ def pruning(bin_dir: str) -> None:
             archive.stop()
             code, output = archive.verify_data()
             expect(f"the archive is audited from genesis: {output}", code == 0 and "began_at 0\n" in output)
+            refuses_a_lagging_archive(trade, early_data, later)
 
 
 def pruned_rejoin(bin_dir: str) -> None:

@@ -1,7 +1,9 @@
 #include "client/cli/console/node_forwarder.h"
 
 #include <chrono>
+#include <utility>
 
+#include "client/lib/lagging_nodes.h"
 #include "client/lib/submit_doubt.h"
 
 namespace sanquan::cli {
@@ -99,12 +101,21 @@ void NodeForwarder::forward(const ServerRequest& request, LocalConnection& brows
     for (const std::size_t index : candidates(name)) {
         auto& node = clients_.try_emplace(index, nodes_[index]).first->second;
         auto response = wants_events ? node.stream(forwarded, timeout, relay_events)
-                                     : node.request(forwarded, timeout);
+                                     : client::ask_unless_behind(node, forwarded, timeout);
         if (streaming) {
             return;  // the browser resumes from its last event
         }
         if (client::is_submission(forwarded)) {
             doubt.note(response);
+        }
+        if (response && !wants_events && client::lacks_history(*response)) {
+            std::vector<client::HttpClient*> others;
+            for (const std::size_t other : candidates(name)) {
+                others.push_back(&clients_.try_emplace(other, nodes_[other]).first->second);
+            }
+            best = client::ask_for_history(node, *std::move(response), others, forwarded, timeout)
+                       .map([](client::HistoryAnswer found) { return std::move(found.response); });
+            break;
         }
         if (response || !best) {
             best = std::move(response);

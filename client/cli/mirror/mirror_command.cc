@@ -12,6 +12,7 @@
 #include "client/cli/mirror/feed.h"
 #include "client/cli/mirror/store.h"
 #include "client/cli/shell/command.h"
+#include "client/lib/lagging_nodes.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
 #include "client/support/wait_notice.h"
@@ -63,11 +64,13 @@ class Follower {
 
     // A failure at the start is more likely a mistyped address than an outage.
     [[nodiscard]] bool should_retry(const Error& error) const {
-        constexpr std::array kOutages{Code::kIo,       Code::kUnreachable, Code::kStopping,
-                                      Code::kNotFound, Code::kTimeout,     Code::kNodeBehind};
+        constexpr std::array kOutages{Code::kIo, Code::kUnreachable, Code::kStopping,
+                                      Code::kNotFound, Code::kTimeout};
         const bool is_indexing = error.context.find("the journal has reached") != std::string::npos;
         return error.code == Code::kRateLimited || is_indexing ||
-               (has_started_ && !flags_.once && std::ranges::count(kOutages, error.code) > 0);
+               (has_started_ && !flags_.once &&
+                (std::ranges::count(kOutages, error.code) > 0 ||
+                 client::awaits_lagging_node(error)));
     }
 
     Status copy() {

@@ -144,6 +144,13 @@ Status show_provenance(Context& context, const std::string& subject, const std::
         const auto answer,
         get_page(ledger, "/v1/assets/" + client::percent_encode(code) + "/provenance"));
     SANQUAN_TRY_ASSIGN(const auto graph, make_provenance_graph(answer));
+    if (answer.contains("history_from")) {
+        context.warn(context.say(
+            "warning: payments before block {0} are missing, because no archive node could answer; "
+            "see `sanquan status`",
+            "警告：没有归档节点能够作答，区块 {0} 之前的付款未列出；见 `sanquan status`",
+            member_number(answer, "history_from")));
+    }
     const json::value* left_off = answer.if_contains("descendants_left_off");
     if (format == "prov") {
         std::cout << json::serialize(provenance_prov(graph, profile->chain.id.hex())) << '\n';

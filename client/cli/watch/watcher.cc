@@ -9,6 +9,7 @@
 #include "client/cli/watch/early_warnings.h"
 #include "client/cli/watch/restored_ledger.h"
 #include "client/cli/watch/sources.h"
+#include "client/lib/lagging_nodes.h"
 #include "client/support/answer.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
@@ -24,7 +25,7 @@ constexpr unsigned kAttemptsOnce = 3;
 
 // Whether the nodes may answer later without anybody changing the command.
 bool is_temporary(const Error& error) {
-    return error.code == Code::kRateLimited ||
+    return error.code == Code::kRateLimited || client::awaits_lagging_node(error) ||
            (info(error.code).group == CodeGroup::kOperating && error.code != Code::kHistoryPruned &&
             error.code != Code::kHistoryChanged);
 }

@@ -65,6 +65,23 @@ Result<Height> first_height_of(const LedgerService& ledger, const std::string& t
     return before.next();
 }
 
+// A table that ends with the last block of a node that is catching up would be short, and look complete.
+Status check_caught_up(const LedgerService& ledger, const Call& call, Height head) {
+    constexpr std::uint64_t kUsualLagBlocks = 64;
+    if (height_in(call.parameter("to").value_or("")) ||
+        height_in(call.parameter("at").value_or(""))) {
+        return {};
+    }
+    const std::uint64_t behind = ledger.health().blocks_behind;
+    if (behind > kUsualLagBlocks) {
+        return fail(Code::kNodeBehind, "this node has only reached block " +
+                                           std::to_string(head.value) + " of " +
+                                           std::to_string(head.value + behind) +
+                                           "; ask another node, or name a height with `at`");
+    }
+    return {};
+}
+
 }  // namespace
 
 Result<BlockStamp> load_stamp(const LedgerService& ledger, Height height) {
@@ -139,6 +156,7 @@ Result<Period> period_of(const LedgerService& ledger, const Call& call) {
     if (begins && ends && begins->first > ends->last) {
         return fail(Code::kBadRequest, "from is later than to");
     }
+    const Height head = ledger.state().height;
     std::optional<Height> last;
     for (const char* name : {"day", "to", "at"}) {
         if (const auto text = call.parameter(name)) {
@@ -147,7 +165,10 @@ Result<Period> period_of(const LedgerService& ledger, const Call& call) {
             last = std::min(height, last.value_or(height));
         }
     }
-    SANQUAN_TRY_ASSIGN(period.to, load_stamp(ledger, last ? *last : ledger.state().height));
+    if (last.value_or(head) >= head) {
+        SANQUAN_TRY(check_caught_up(ledger, call, head));
+    }
+    SANQUAN_TRY_ASSIGN(period.to, load_stamp(ledger, last.value_or(head)));
     if (from) {
         SANQUAN_TRY_ASSIGN(period.from, first_height_of(ledger, *from, period.zone_minutes));
         // A start in the future would otherwise depend on this node's height.

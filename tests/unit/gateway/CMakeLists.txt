@@ -1,4 +1,4 @@
-sanquan_test(unit_gateway SOURCES access_test.cc admission_gate_test.cc certificate_end_test.cc certificate_path_test.cc commands_test.cc console_test.cc dry_run_test.cc events_test.cc failover_test.cc gateway_test.cc history_index_test.cc history_test.cc issued_certificate.cc listing_test.cc openapi_test.cc proof_access_test.cc
+sanquan_test(unit_gateway SOURCES access_test.cc admission_gate_test.cc certificate_end_test.cc certificate_path_test.cc commands_test.cc console_test.cc dry_run_test.cc events_test.cc failover_test.cc gateway_test.cc history_index_test.cc history_test.cc issued_certificate.cc lagging_nodes_test.cc listing_test.cc openapi_test.cc proof_access_test.cc
                      payments_test.cc reading_test.cc refusal_test.cc request_head_test.cc submit_answers_test.cc transaction_view_test.cc unknown_outcome_test.cc
              DEPENDS sanquan_gateway sanquan_client sanquan_cli sanquan_sample_genesis sanquan_virtual_disk OpenSSL::SSL Threads::Threads LABELS "unit;threads")
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")

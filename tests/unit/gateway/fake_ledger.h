@@ -115,6 +115,12 @@ class FakeLedger final : public LedgerService {
     }
     // As a node that began with a snapshot: the blocks below are not there.
     void begin_at(std::uint64_t height) { first_ = height; }
+    void fall_behind(std::uint64_t blocks) { behind_ = blocks; }
+    [[nodiscard]] NodeHealth health() const override {
+        NodeHealth health;
+        health.blocks_behind = behind_;
+        return health;
+    }
     // What every proof of a receipt or of the state is.
     void prove_with(Bytes voucher) {
         const std::lock_guard lock(mutex_);
@@ -397,6 +403,7 @@ class FakeLedger final : public LedgerService {
     std::atomic<std::uint64_t> height_ = 1;
     std::atomic<bool> repeats_ = false;
     std::atomic<std::uint64_t> first_ = 0;
+    std::atomic<std::uint64_t> behind_ = 0;
     std::optional<Bytes> voucher_;
     std::string divergence_;
     std::string halted_;
