@@ -11,6 +11,7 @@
 #include "contracts/policy/statements.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
+#include "ledger/model/account_requests.h"
 #include "ledger/model/form_words.h"
 #include "ledger/model/organisation_id.h"
 #include "ledger/model/policy_keys.h"
@@ -128,15 +129,21 @@ class StatementDuties {
                 .append(question.id());
         }
         const auto form = answers_.find(question.terms().form());
-        return form == answers_.end()
-                   ? "sanquan statements show " + question.id()
-                   : attest_command(form->second, question.terms().subject(), question.id());
+        if (form == answers_.end()) {
+            return "sanquan statements show " + question.id();
+        }
+        // This decision alone would close the request and do nothing of what it asks for.
+        const bool needs_deed =
+            form->second.key() == kAccountDecisionForm && is_account_request(question.terms());
+        return attest_command(form->second, question.terms().subject(), question.id()) +
+               (needs_deed ? " --carry-out" : "");
     }
 
     void add_question(const Statement& question) {
         const wire::StatementRecord& record = question.record;
         Item item = item_of(record, record.terms().due_ms());
         item.detail = answer_command(record);
+        item.price = requested_money(record.terms());
         bool signer_answers = false;
         for (const std::string& party : candidates(question)) {
             const auto duty =

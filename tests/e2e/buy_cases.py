@@ -11,6 +11,7 @@ import subprocess
 from collections.abc import Iterator
 from datetime import date, timedelta
 
+from account_requests import decide_account_requests
 from network import expect, wait_for
 from trade_fixture import BUYER, PRICE, SELLER, TERMS, Json, Trade
 
@@ -103,6 +104,7 @@ def whole_trade(bin_dir: str) -> None:
         trade.run(BUYER, "buy", listing, "-o", "wind.csv")
         shares = (trade.balance(SELLER) - PRICE, trade.balance("platform-company"))
         expect(f"the owner gets 60% of the operator's sale: {shares}", shares == (30_000, 20_000))
+        decide_account_requests(trade)
 
 
 def on_terminal(trade: Trade, typed: str, *words: str) -> tuple[int, str]:

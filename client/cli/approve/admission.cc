@@ -9,7 +9,7 @@
 #include "client/cli/approve/application.h"
 #include "client/cli/approve/case_session.h"
 #include "client/cli/approve/decisions.h"
-#include "client/cli/approve/standing.h"
+#include "client/cli/queries/standing.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/answer.h"

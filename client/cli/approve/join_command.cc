@@ -7,7 +7,7 @@
 
 #include "client/cli/approve/application.h"
 #include "client/cli/approve/commands.h"
-#include "client/cli/approve/standing.h"
+#include "client/cli/queries/standing.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/key_choice.h"
 #include "client/support/answer.h"

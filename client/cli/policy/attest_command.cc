@@ -6,6 +6,7 @@
 
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/send_transaction.h"
+#include "client/cli/policy/account_decision.h"
 #include "client/cli/policy/commands.h"
 #include "client/cli/policy/notation.h"
 #include "client/cli/policy/rows.h"
@@ -32,6 +33,8 @@ struct AttestFlags {
     std::string due;
     std::string reference;
     bool negative = false;
+    bool carry_out = false;
+    bool already_done = false;
     SendOptions sending;
 };
 
@@ -115,6 +118,14 @@ Status attest(Context& context, AttestFlags flags) {
                                              : context.say("the evidence is missing; write: {0}",
                                                            "缺少证据，请写作：{0}", example));
     }
+    if (approves_account_request(terms) && !flags.already_done) {
+        return send_account_decision(context, operation, flags.carry_out, flags.sending);
+    }
+    if (flags.carry_out) {
+        return fail(Code::kBadRequest, context.say("--carry-out is only for approving a deposit, a "
+                                                   "withdrawal or a request for membership",
+                                                   "--carry-out 仅用于同意入金、出金或入会申请"));
+    }
     return send_operation(context, std::move(operation), flags.sending);
 }
 
@@ -173,6 +184,14 @@ void add_statement_flags(Subcommand* command, const Context& context, AttestFlag
     command->add_option("--reference", flags.reference,
                         context.say("Your own reference, so that a retry cannot count twice",
                                     "业务编号，可防止重试时重复记账"));
+    command->add_flag("--carry-out", flags.carry_out,
+                      context.say("Credit the deposit, pay out or admit together with the decision",
+                                  "作出决定的同时办理入账、出金或入会"));
+    command
+        ->add_flag("--already-done", flags.already_done,
+                   context.say("Only close such a request, because you have carried it out already",
+                               "此前已办理，仅办结该申请"))
+        ->excludes("--carry-out");
     add_send_flags(command, context, flags.sending);
 }
 

@@ -1,4 +1,4 @@
-#include "client/cli/approve/standing.h"
+#include "client/cli/queries/standing.h"
 
 #include <algorithm>
 
