@@ -42,78 +42,60 @@ Status run_approve(Context& context, const ApproveFlags& flags) {
     return decide_applications(context, flags);
 }
 
-void add_decision_flags(Subcommand& command, const Context& context, ApproveFlags& flags) {
-    command.add_flag("--yes", flags.yes,
-                     context.say("Do not ask about the named cases", "对指明的事项不再询问"));
-    Option* refuse = command.add_flag("--refuse", flags.refuse,
-                                      context.say("Refuse the named cases", "拒绝指明的事项"));
-    command
-        .add_option("--level", flags.level,
-                    context.say("Approve the named cases at this level: general, important or core",
-                                "按该级别批准指明的事项：一般、重要或核心"))
-        ->excludes(refuse);
-    command.add_option("--reason", flags.reason,
-                       context.say("Why you refuse, or lower the level; the ledger records it",
-                                   "拒绝或降级的理由，记入账本"));
-    Option* file = command.add_option(
-        "--evidence", flags.evidence.file,
-        context.say(
-            "The file on which a grading, a review or a refusal rests (default: the case as shown)",
-            "分级、审查或拒绝所依据的文件（默认为所示事项内容）"));
-    command
-        .add_option(
-            "--note", flags.evidence.note,
-            context.say("A text as the evidence, instead of a file", "以一段文字代替文件作为依据"))
-        ->excludes(file);
-    command.add_option(
-        "--keep-in", flags.evidence.folder,
-        context.say("Folder that keeps the evidence (default: evidence, beside the keys)",
-                    "保存依据的目录（默认为密钥目录旁的 evidence）"));
-    command.add_option("--until", flags.until,
-                       context.say("When a passed review expires", "审查结论的有效期截止时间"));
+void add_decision_flags(Subcommand& command, ApproveFlags& flags) {
+    command.add_options({
+        {"--yes", &flags.yes, "Do not ask about the named cases", "对指明的事项不再询问"},
+        {"--refuse", &flags.refuse, "Refuse the named cases", "拒绝指明的事项"},
+        {"--level", &flags.level,
+         "Approve the named cases at this level: general, important or core",
+         "按该级别批准指明的事项：一般、重要或核心", not_with("--refuse")},
+        {"--reason", &flags.reason, "Why you refuse, or lower the level; the ledger records it",
+         "拒绝或降级的理由，记入账本"},
+        {"--evidence", &flags.evidence.file,
+         "The file on which a grading, a review or a refusal rests (default: the case as shown)",
+         "分级、审查或拒绝所依据的文件（默认为所示事项内容）"},
+        {"--note", &flags.evidence.note, "A text as the evidence, instead of a file",
+         "以一段文字代替文件作为依据", not_with("--evidence")},
+        {"--keep-in", &flags.evidence.folder,
+         "Folder that keeps the evidence (default: evidence, beside the keys)",
+         "保存依据的目录（默认为密钥目录旁的 evidence）"},
+        {"--until", &flags.until, "When a passed review expires", "审查结论的有效期截止时间"},
+    });
 }
 
 }  // namespace
 
 void add_approve_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<ApproveFlags>();
-    auto* command = app.add_subcommand(
-        "approve", context.say("Decide the gradings, certificates, reviews, listings and "
-                               "applications that wait for your office",
-                               "办理本机构的待审批事项：分级、发证、审查、挂牌和入会申请"));
-    command->add_option(
-        "cases", flags->names,
-        context.say(
-            "Asset codes, listing ids or application files (default: ask about each waiting case)",
-            "资产编码、挂牌编号或申请文件（默认逐项询问全部待办事项）"));
-    command
-        ->add_option("--as", flags->as,
-                     context.say("The office (alias or id)", "办理机构（别名或编号）"))
-        ->required();
-    command->add_flag("--wait", flags->wait,
-                      context.say("Wait until a case is there and its public notice has ended",
-                                  "等待事项到达且公示期满"));
-    add_decision_flags(*command, context, *flags);
-    command
-        ->add_option("--limit", flags->limit,
-                     context.say("Cases in one run", "每次最多办理的事项数"))
-        ->in_range(1U, kCasesPerRunMax);
-    command->footer(
-        context.say("Each case is shown first. Answer on the terminal or on standard input; the "
-                    "decisions are signed together at the end.\n"
-                    "Without an answer, or with --json, nothing is signed unless you name the "
-                    "cases.\n"
-                    "A case that has changed since it was shown, or since it was listed as "
-                    "CODE@MARK, is not signed.\n",
-                    "每项先显示后办理。可在终端或标准输入中答复，各项决定在最后一并签名。\n"
-                    "没有答复或使用 --json 时，除指明的事项外不作任何签名。\n"
-                    "事项在显示之后，或在列为“编码@标记”之后发生变更的，不予签名。\n") +
-        example_footer(
-            context,
-            "sanquan approve --as sector-authority\n"
-            "  sanquan approve 530000S0100000001S --evidence report.pdf --as secrecy-authority\n"
-            "  sanquan approve LISTING --refuse --reason 'the title misleads' --as data-exchange\n"
-            "  sanquan approve lake-weather.application.json --as informatisation-authority"));
+    auto* command = app.add_command(
+        "approve",
+        "Decide the gradings, certificates, reviews, listings and applications that wait for your "
+        "office",
+        "办理本机构的待审批事项：分级、发证、审查、挂牌和入会申请",
+        "sanquan approve --as sector-authority\n"
+        "  sanquan approve 530000S0100000001S --evidence report.pdf --as secrecy-authority\n"
+        "  sanquan approve LISTING --refuse --reason 'the title misleads' --as data-exchange\n"
+        "  sanquan approve lake-weather.application.json --as informatisation-authority");
+    command->add_note(
+        "Each case is shown first. Answer on the terminal or on standard input; the decisions are "
+        "signed together at the end.\n"
+        "Without an answer, or with --json, nothing is signed unless you name the cases.\n"
+        "A case that has changed since it was shown, or since it was listed as CODE@MARK, is not "
+        "signed.\n",
+        "每项先显示后办理。可在终端或标准输入中答复，各项决定在最后一并签名。\n"
+        "没有答复或使用 --json 时，除指明的事项外不作任何签名。\n"
+        "事项在显示之后，或在列为“编码@标记”之后发生变更的，不予签名。\n");
+    command->add_options({
+        {"cases", &flags->names,
+         "Asset codes, listing ids or application files (default: ask about each waiting case)",
+         "资产编码、挂牌编号或申请文件（默认逐项询问全部待办事项）"},
+        {"--as", &flags->as, "The office (alias or id)", "办理机构（别名或编号）", mandatory()},
+        {"--wait", &flags->wait, "Wait until a case is there and its public notice has ended",
+         "等待事项到达且公示期满"},
+    });
+    add_decision_flags(*command, *flags);
+    command->add_options({{"--limit", &flags->limit, "Cases in one run", "每次最多办理的事项数",
+                           from_to(1U, kCasesPerRunMax)}});
     on_call(command, context, [&context, flags] { return run_approve(context, *flags); });
 }
 

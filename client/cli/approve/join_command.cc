@@ -290,46 +290,38 @@ Status run_join(Context& context, const JoinFlags& flags) {
 
 void add_join_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<JoinFlags>();
-    auto* command = app.add_subcommand(
-        "join", context.say("Apply to join: make your key and an application file",
-                            "申请加入：生成本机构的密钥和申请文件"));
-    command
-        ->add_option("applicant", flags->name,
-                     context.say("What you call yourself after --as, or your name",
-                                 "本机构的别名（用于 --as）或名称"))
-        ->required();
-    command
-        ->add_option("--name", flags->names,
-                     context.say("Registered name, in Chinese or English; give it twice for both",
-                                 "登记名称，中文或英文；可指定两次，各用一种语言"))
-        ->allow_extra_args(false);
-    command->add_option("--credit-code", flags->credit_code,
-                        context.say("Unified social credit code, which becomes your id",
-                                    "统一社会信用代码，用作机构编号"));
+    auto* command = app.add_command("join", "Apply to join: make your key and an application file",
+                                    "申请加入：生成本机构的密钥和申请文件",
+                                    "sanquan join lake-weather\n"
+                                    "  sanquan join lake-ferry --name 湖区轮渡 --credit-code "
+                                    "91350100M000100Y43 --network net/client.toml");
+    command->add_note("Run it again to see how far the application has come. It keeps your key.\n",
+                      "再次执行可查看申请进度，密钥保持不变。\n");
+    command->add_options({
+        {"applicant", &flags->name, "What you call yourself after --as, or your name",
+         "本机构的别名（用于 --as）或名称", mandatory()},
+        {"--name", &flags->names, "Registered name, in Chinese or English; give it twice for both",
+         "登记名称，中文或英文；可指定两次，各用一种语言", one_value_each()},
+        {"--credit-code", &flags->credit_code, "Unified social credit code, which becomes your id",
+         "统一社会信用代码，用作机构编号"},
+    });
     command
         ->add_option(
             "--kind", flags->kind,
             context.say("Kind of organisation (default: ENTERPRISE)", "机构类型（默认为企业）"))
         ->one_of_any_case({"ENTERPRISE", "INSTITUTION", "ASSOCIATION", "GOVERNMENT_BODY"});
-    command->add_option(
-        "--region", flags->region,
-        context.say("Region, by code or name (default: from the credit code, or the network's)",
-                    "地区代码或名称（默认取自信用代码，或为本网络所在地区）"));
-    command->add_option("--network", flags->network,
-                        context.say("The network's public client.toml, if you have no profile yet",
-                                    "网络的公开配置 client.toml（尚无本方配置时使用）"));
-    command->add_option("-o,--out", flags->out,
-                        context.say("Application file (default: NAME.application.json)",
-                                    "申请文件（默认为 名称.application.json）"));
+    command->add_options({
+        {"--region", &flags->region,
+         "Region, by code or name (default: from the credit code, or the network's)",
+         "地区代码或名称（默认取自信用代码，或为本网络所在地区）"},
+        {"--network", &flags->network,
+         "The network's public client.toml, if you have no profile yet",
+         "网络的公开配置 client.toml（尚无本方配置时使用）"},
+        {"-o,--out", &flags->out, "Application file (default: NAME.application.json)",
+         "申请文件（默认为 名称.application.json）"},
+    });
     add_device_options(*command, context, flags->keys);
     add_organisation_key_option(*command, context, flags->keys);
-    command->footer(
-        context.say("Run it again to see how far the application has come. It keeps your key.\n",
-                    "再次执行可查看申请进度，密钥保持不变。\n") +
-        example_footer(context,
-                       "sanquan join lake-weather\n"
-                       "  sanquan join lake-ferry --name 湖区轮渡 --credit-code 91350100M000100Y43 "
-                       "--network net/client.toml"));
     on_call(command, context, [&context, flags] { return run_join(context, *flags); });
 }
 

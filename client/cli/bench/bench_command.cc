@@ -425,70 +425,48 @@ void add_workload_options(Subcommand& command, Context& context, BenchFlags& fla
                         "market（默认 60 秒）及各项买卖负载的持续秒数；全部节点完成索引后停止计时"))
         ->default_str("")
         ->in_range(1, 3'600);
-    command.add_flag(
-        "--scatter", flags.sizes.scattered,
-        context.say("Sell the assets in random order, instead of the order of registration",
-                    "按随机顺序而非登记顺序买卖资产"));
+    command.add_options({{"--scatter", &flags.sizes.scattered,
+                          "Sell the assets in random order, instead of the order of registration",
+                          "按随机顺序而非登记顺序买卖资产"}});
 }
 
 }  // namespace
 
 void add_bench_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<BenchFlags>();
-    auto* command = app.add_subcommand(
-        "bench", context.say("Benchmark a demo network through its public API by registering "
-                             "assets and trading their ownership",
-                             "经公开接口测量网络：先登记资产，再买卖其所有权（须为 demo 类网络）"));
-    command->footer(example_footer(context,
-                                   "sanquan bench\n"
-                                   "  sanquan bench --transactions 2000 --batches 50 --json\n"
-                                   "  sanquan bench --phases licences\n"
-                                   "  sanquan bench --phases market --parties 2000 --seconds 60"));
+    auto* command =
+        app.add_command("bench",
+                        "Benchmark a demo network through its public API by registering assets and "
+                        "trading their ownership",
+                        "经公开接口测量网络：先登记资产，再买卖其所有权（须为 demo 类网络）",
+                        "sanquan bench\n"
+                        "  sanquan bench --transactions 2000 --batches 50 --json\n"
+                        "  sanquan bench --phases licences\n"
+                        "  sanquan bench --phases market --parties 2000 --seconds 60");
     add_workload_options(*command, context, *flags);
-    command
-        ->add_option("--transactions", flags->transactions,
-                     context.say("Single-operation transactions", "单操作提交数"))
-        ->in_range(1, 10'000'000);
-    command
-        ->add_option("--batches", flags->batches, context.say("Batch transactions", "批量提交数"))
-        ->in_range(1, 1'000'000);
-    command
-        ->add_option("--batch-size", flags->sizes.batch,
-                     context.say("Operations per batch", "每批操作数"))
-        ->in_range(2, 200);
-    command
-        ->add_option("--assets", flags->sizes.assets,
-                     context.say("Number of assets to trade back and forth", "往返买卖的资产数"))
-        ->in_range(256, 1'000'000);
-    command
-        ->add_option("--light", flags->light,
-                     context.say("Transactions for the latency figures", "用于测量时延的提交数"))
-        ->in_range(1, 100'000);
-    command
-        ->add_option(
-            "--light-rate", flags->light_per_second,
-            context.say("Send rate for the latency test, per second", "测量时延时的每秒发送数"))
-        ->in_range(1, 1'000);
-    command
-        ->add_option("--connections", flags->connections,
-                     context.say("Concurrent transactions", "并发提交数"))
-        ->in_range(1, 4'096);
-    command
-        ->add_option("--batch-connections", flags->batch_connections,
-                     context.say("Concurrent batches", "并发批数"))
-        ->in_range(1, 256);
-    command
-        ->add_option(
-            "--rate", flags->rate,
-            context.say(
-                "Only send single sales, at this rate per second, without waiting for responses",
-                "仅按此速率每秒发送单笔交易，不等待此前交易的答复"))
-        ->excludes("--phases")
-        ->in_range(1, 100'000);
-    command
-        ->add_option("--cores", flags->cores,
-                     context.say("Cores that all nodes share", "全部节点共用的核数"))
-        ->in_range(1, 1'024);
+    command->add_options({
+        {"--transactions", &flags->transactions, "Single-operation transactions", "单操作提交数",
+         from_to(1, 10'000'000)},
+        {"--batches", &flags->batches, "Batch transactions", "批量提交数", from_to(1, 1'000'000)},
+        {"--batch-size", &flags->sizes.batch, "Operations per batch", "每批操作数",
+         from_to(2, 200)},
+        {"--assets", &flags->sizes.assets, "Number of assets to trade back and forth",
+         "往返买卖的资产数", from_to(256, 1'000'000)},
+        {"--light", &flags->light, "Transactions for the latency figures", "用于测量时延的提交数",
+         from_to(1, 100'000)},
+        {"--light-rate", &flags->light_per_second, "Send rate for the latency test, per second",
+         "测量时延时的每秒发送数", from_to(1, 1'000)},
+        {"--connections", &flags->connections, "Concurrent transactions", "并发提交数",
+         from_to(1, 4'096)},
+        {"--batch-connections", &flags->batch_connections, "Concurrent batches", "并发批数",
+         from_to(1, 256)},
+        {"--rate", &flags->rate,
+         "Only send single sales, at this rate per second, without waiting for responses",
+         "仅按此速率每秒发送单笔交易，不等待此前交易的答复", not_with("--phases"),
+         from_to(1, 100'000)},
+        {"--cores", &flags->cores, "Cores that all nodes share", "全部节点共用的核数",
+         from_to(1, 1'024)},
+    });
     on_call(command, context, [&context, flags] {
         flags->sizes.signed_groups =
             flags->has("both-signed") ? std::min<std::size_t>(flags->batches / 2 + 1, 128) : 0;

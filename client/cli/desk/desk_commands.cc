@@ -132,25 +132,22 @@ std::vector<std::string> words_in(const std::string& text) {
 void add_row_flags(Subcommand& app, const Context& context, const DeskCommand& command,
                    TableQuery& query) {
     if (command.paging == Paging::kLimited) {
-        auto* limit =
-            app.add_option(
-                   "--limit", query.limit,
-                   context.say(
-                       "Stop after this many rows (default: 50 on a terminal, otherwise all)",
-                       "最多列出的行数（终端默认 50，其余默认全部）"))
-                ->in_range(1, 1'000'000'000);
+        app.add_options(
+            {{"--limit", &query.limit,
+              "Stop after this many rows (default: 50 on a terminal, otherwise all)",
+              "最多列出的行数（终端默认 50，其余默认全部）", from_to(1, 1'000'000'000)}});
         app.add_flag_callback(
                "--all", [&query] { query.limit = SIZE_MAX; },
                context.say("List all rows", "列出全部记录"))
-            ->excludes(limit);
+            ->excludes("--limit");
     }
     if (!query.layout.columns.empty()) {
         app.add_flag_callback(
             "--wide", [&query] { query.layout.columns.clear(); },
             context.say("Show all columns on the screen", "在屏幕上显示全部列"));
     }
-    app.add_flag("--csv", query.csv,
-                 context.say("Write CSV for Excel or WPS", "输出可用 Excel 或 WPS 打开的 CSV"));
+    app.add_options(
+        {{"--csv", &query.csv, "Write CSV for Excel or WPS", "输出可用 Excel 或 WPS 打开的 CSV"}});
 }
 
 void add_desk_command(Subcommand& parent, Context& context, const DeskCommand& command,
@@ -163,8 +160,8 @@ void add_desk_command(Subcommand& parent, Context& context, const DeskCommand& c
     query->nothing = context.say(command.nothing, command.nothing_zh);
 
     auto* app = parent.add_subcommand(command.name, context.say(command.english, command.chinese));
-    app->add_option("--as", query->layout.as,
-                    context.say("Ask as this organisation", "以该机构的身份查询"));
+    app->add_options(
+        {{"--as", &query->layout.as, "Ask as this organisation", "以该机构的身份查询"}});
     for (const std::string& name : words_in(std::string("day from to at ") + command.flags)) {
         const DeskFlag& flag = *std::ranges::find(kDeskFlags, name, &DeskFlag::name);
         app->add_option("--" + name, query->typed[name], context.say(flag.english, flag.chinese))
@@ -198,12 +195,9 @@ void add_desk_commands(Subcommand& app, Context& context) {
     for (const DeskCommand& command : kDeskCommands) {
         add_desk_command(app, context, command, "/v1/", "sanquan ");
     }
-    auto* reports = app.add_subcommand(
-        "report", context.say("Reports on the market, the catalogue, money and alerts",
-                              "市场、目录、资金和预警报表"));
-    reports->require_subcommand(1);
-    reports->footer(
-        example_footer(context, "sanquan report market-day --as regulator --day yesterday"));
+    auto* reports = app.add_group(
+        "report", "Reports on the market, the catalogue, money and alerts",
+        "市场、目录、资金和预警报表", "sanquan report market-day --as regulator --day yesterday");
     for (const DeskCommand& command : kDeskReports) {
         add_desk_command(*reports, context, command, "/v1/reports/", "sanquan report ");
     }

@@ -53,21 +53,18 @@ Status doctor(Context& context) {
 }  // namespace
 
 void add_doctor_command(Subcommand& app, Context& context) {
-    auto* command = app.add_subcommand(
-        "doctor",
-        context.say("Check the profile folder and its nodes for problems, and suggest fixes",
-                    "检查配置目录及其节点，列出问题和处理办法"));
-    command->footer(
-        std::string(context.say(
-            "Checks files and permissions, certificates, ports, disk space, clocks, "
-            "releases, heights, state roots, connections, votes, the quorum and the protections.\n"
-            "Exits with 1 if there is a problem.\n",
-            "检查文件及权限、证书、端口、磁盘、时钟、版本、高度、状态根、连接、投票、法定数及各项保"
-            "护。\n"
-            "有问题时退出码为 1。\n")) +
-        example_footer(context,
-                       "sanquan doctor\n"
-                       "  sanquan --profile net doctor --json | jq '.findings[] | .en'"));
+    auto* command = app.add_command(
+        "doctor", "Check the profile folder and its nodes for problems, and suggest fixes",
+        "检查配置目录及其节点，列出问题和处理办法",
+        "sanquan doctor\n"
+        "  sanquan --profile net doctor --json | jq '.findings[] | .en'");
+    command->add_note(
+        "Checks files and permissions, certificates, ports, disk space, clocks, releases, heights, "
+        "state roots, connections, votes, the quorum and the protections.\n"
+        "Exits with 1 if there is a problem.\n",
+        "检查文件及权限、证书、端口、磁盘、时钟、版本、高度、状态根、连接、投票、法定数及各项保护。"
+        "\n"
+        "有问题时退出码为 1。\n");
     on_call(command, context, [&context] { return doctor(context); });
 }
 

@@ -74,12 +74,12 @@ Status show_evidence(Context& context) {
 }  // namespace
 
 void add_evidence_command(Subcommand& audit, Context& context) {
-    auto* command = audit.add_subcommand(
-        "evidence",
-        context.say("List validators that signed conflicting messages; exit code 1 if there are "
-                    "any, or a node does not answer",
-                    "列出签署过矛盾消息的验证节点；存在此类节点或有节点未响应时退出码为 1"));
-    command->footer(example_footer(context, "sanquan audit evidence --json"));
+    auto* command =
+        audit.add_command("evidence",
+                          "List validators that signed conflicting messages; exit code 1 if there "
+                          "are any, or a node does not answer",
+                          "列出签署过矛盾消息的验证节点；存在此类节点或有节点未响应时退出码为 1",
+                          "sanquan audit evidence --json");
     on_call(command, context, [&context] { return show_evidence(context); });
 }
 

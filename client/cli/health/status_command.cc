@@ -320,23 +320,18 @@ Status events(Context& context, const EventFlags& flags) {
 }  // namespace
 
 void add_status_commands(Subcommand& app, Context& context) {
-    auto* plain = app.add_subcommand(
-        "status",
-        context.say("Show the status of every node in the profile", "配置中各节点的状态"));
+    auto* plain = app.add_command("status", "Show the status of every node in the profile",
+                                  "配置中各节点的状态", "sanquan status --json | jq .all_well");
     on_call(plain, context, [&context] { return status(context, /*audit_only=*/false); });
 
-    auto* audit = app.add_subcommand(
-        "audit", context.say("Show the audit nodes' findings", "审计节点的结果"));
-    audit->require_subcommand(1);
-    audit->footer(example_footer(context, "sanquan audit status"));
-    plain->footer(example_footer(context, "sanquan status --json | jq .all_well"));
-    auto* audit_status = audit->add_subcommand(
-        "status",
-        context.say("Height, root and divergence of the audit nodes; exit code 1 when one differs "
-                    "or does not answer",
-                    "审计节点的高度、状态根与分歧；有分歧或未响应时退出码为 1"));
-    audit_status->footer(example_footer(
-        context, "sanquan audit status || echo 'an audit node disagrees, or is down'"));
+    auto* audit = app.add_group("audit", "Show the audit nodes' findings", "审计节点的结果",
+                                "sanquan audit status");
+    auto* audit_status =
+        audit->add_command("status",
+                           "Height, root and divergence of the audit nodes; exit code 1 when one "
+                           "differs or does not answer",
+                           "审计节点的高度、状态根与分歧；有分歧或未响应时退出码为 1",
+                           "sanquan audit status || echo 'an audit node disagrees, or is down'");
     on_call(audit_status, context, [&context] { return status(context, /*audit_only=*/true); });
     add_evidence_command(*audit, context);
 
@@ -346,8 +341,8 @@ void add_status_commands(Subcommand& app, Context& context) {
                                                 : fmt::format("'{}' is not a height", text);
     };
     const auto flags = std::make_shared<EventFlags>();
-    auto* follower = app.add_subcommand(
-        "events", context.say("Follow the ledger block by block", "逐块跟踪账本"));
+    auto* follower = app.add_command("events", "Follow the ledger block by block", "逐块跟踪账本",
+                                     "sanquan events --after 0 --json | jq .data.transactions");
     follower
         ->add_option("--after", flags->after,
                      context.say("Resume after this height, or after an event's data.position "
@@ -358,13 +353,11 @@ void add_status_commands(Subcommand& app, Context& context) {
                 return client::parse_position(text) ? std::string() : height(text);
             },
             "HEIGHT");
-    follower->add_option("--count", flags->count,
-                         context.say("Stop after this many events", "收到指定数量的事件后停止"));
+    follower->add_options(
+        {{"--count", &flags->count, "Stop after this many events", "收到指定数量的事件后停止"}});
     follower
         ->add_option("--until", flags->until, context.say("Stop at this height", "到该高度停止"))
         ->check(height, "HEIGHT");
-    follower->footer(
-        example_footer(context, "sanquan events --after 0 --json | jq .data.transactions"));
     on_call(follower, context, [&context, flags] { return events(context, *flags); });
 }
 

@@ -216,37 +216,26 @@ class Follower {
 }  // namespace
 
 void add_mirror_command(Subcommand& app, Context& context) {
-    auto* command = app.add_subcommand(
-        "mirror",
-        context.say("Copy the journal and the state into PostgreSQL, and follow the ledger",
-                    "将流水和状态复制到 PostgreSQL，并持续同步"));
+    auto* command = app.add_command(
+        "mirror", "Copy the journal and the state into PostgreSQL, and follow the ledger",
+        "将流水和状态复制到 PostgreSQL，并持续同步",
+        "sanquan mirror --as regulator --postgres postgresql:///ledger --once\n  psql ledger -c "
+        "'TABLE sanquan.market_day_totals'");
     const auto flags = std::make_shared<MirrorFlags>();
-    command
-        ->add_option("--as", flags->as,
-                     context.say("The reader; a member gets its own rows, and an auditor gets all",
-                                 "读取方；成员同步本机构的数据，审计方同步全部数据"))
-        ->required();
-    command
-        ->add_option("--postgres", flags->postgres,
-                     context.say("URI of the database to query; keep its password in ~/.pgpass",
-                                 "供查询的数据库的 URI；口令请存放在 ~/.pgpass"))
-        ->required();
-    command->add_option(
-        "--shard", flags->shards,
-        context.say(
-            "URI of a further database for journal rows; repeat it, always in the same order",
-            "分担流水存储的数据库的 URI；可重复指定，每次顺序须一致"));
-    auto* once = command->add_flag(
-        "--once", flags->once,
-        context.say("Stop at the ledger's present height", "同步到账本当前高度后退出"));
-    command
-        ->add_flag("--rebuild", flags->rebuild,
-                   context.say("Empty the mirror and copy the ledger again, as after a restore",
-                               "清空镜像并重新复制，用于账本从备份恢复之后"))
-        ->needs(once);
-    command->footer(example_footer(context,
-                                   "sanquan mirror --as regulator --postgres postgresql:///ledger "
-                                   "--once\n  psql ledger -c 'TABLE sanquan.market_day_totals'"));
+    command->add_options({
+        {"--as", &flags->as, "The reader; a member gets its own rows, and an auditor gets all",
+         "读取方；成员同步本机构的数据，审计方同步全部数据", mandatory()},
+        {"--postgres", &flags->postgres,
+         "URI of the database to query; keep its password in ~/.pgpass",
+         "供查询的数据库的 URI；口令请存放在 ~/.pgpass", mandatory()},
+        {"--shard", &flags->shards,
+         "URI of a further database for journal rows; repeat it, always in the same order",
+         "分担流水存储的数据库的 URI；可重复指定，每次顺序须一致"},
+        {"--once", &flags->once, "Stop at the ledger's present height", "同步到账本当前高度后退出"},
+        {"--rebuild", &flags->rebuild,
+         "Empty the mirror and copy the ledger again, as after a restore",
+         "清空镜像并重新复制，用于账本从备份恢复之后", only_with("--once")},
+    });
     on_call(command, context, [&context, flags]() -> Status {
         SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags->as));
         SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());

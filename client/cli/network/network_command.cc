@@ -200,69 +200,51 @@ Status stop(Context& context, const fs::path& directory, std::chrono::seconds de
     return {};
 }
 
-void add_address_options(Subcommand& command, const Context& context, NetworkOptions& options) {
-    command.add_option(
-        "--host", options.host,
-        context.say("Host name or address of the nodes (default 127.0.0.1: this machine only)",
-                    "访问节点所用的域名或地址（默认 127.0.0.1，仅限本机）"));
-    command.add_option(
-        "--listen", options.listen,
-        context.say(
-            "IP address that the nodes bind to (default: --host, or 0.0.0.0 if that is a name)",
-            "节点绑定的 IP 地址（默认同 --host；--host 为域名时为 0.0.0.0）"));
-    command.add_option(
-        "--base-port", options.base_port,
-        context.say("First port (default: free ones)", "首个端口（默认取空闲端口）"));
+void add_address_options(Subcommand& command, NetworkOptions& options) {
+    command.add_options({
+        {"--host", &options.host,
+         "Host name or address of the nodes (default 127.0.0.1: this machine only)",
+         "访问节点所用的域名或地址（默认 127.0.0.1，仅限本机）"},
+        {"--listen", &options.listen,
+         "IP address that the nodes bind to (default: --host, or 0.0.0.0 if that is a name)",
+         "节点绑定的 IP 地址（默认同 --host；--host 为域名时为 0.0.0.0）"},
+        {"--base-port", &options.base_port, "First port (default: free ones)",
+         "首个端口（默认取空闲端口）"},
+    });
 }
 
 void add_create(Subcommand& network, Context& context) {
-    auto* command = network.add_subcommand(
-        "create",
-        context.say("Generate the keys, genesis and node configurations for a new network",
-                    "为新网络生成密钥、创世文件和各节点配置"));
+    auto* command = network.add_command(
+        "create", "Generate the keys, genesis and node configurations for a new network",
+        "为新网络生成密钥、创世文件和各节点配置");
     auto flags = std::make_shared<CreateFlags>();
-    command
-        ->add_option("--dir", flags->options.directory,
-                     context.say("Output folder (must be empty)", "输出目录（须为空）"))
-        ->required();
-    command->add_option(
-        "--validators", flags->options.validators,
-        context.say("Number of validators: 1, or 4 to 128", "验证节点数：1，或 4 至 128"));
-    command
-        ->add_option("--kind", flags->kind,
-                     context.say("demo: periods are seconds; production: working days",
-                                 "demo：期限以秒计；production：以工作日计"))
-        ->one_of({"demo", "production"});
-    command
-        ->add_option("--rules", flags->options.rules,
-                     context.say("Rules version to start with", "初始规则版本"))
-        ->in_range(kFirstRules, kNewestRules);
-    command->add_flag("--strict", flags->options.strict, context.say(kStrictHelp, kStrictHelpZh));
-    command->add_option("--policy", flags->options.policy, context.say(kPolicyHelp, kPolicyHelpZh))
-        ->one_of({"yunnan"});
-    command
-        ->add_option("--hash", flags->hash,
-                     context.say("Hash of blocks and state alone; see --suite",
-                                 "仅用于区块和状态的哈希算法；另见 --suite"))
-        ->one_of({"sha256", "sm3"});
+    command->add_options({
+        {"--dir", &flags->options.directory, "Output folder (must be empty)", "输出目录（须为空）",
+         mandatory()},
+        {"--validators", &flags->options.validators, "Number of validators: 1, or 4 to 128",
+         "验证节点数：1，或 4 至 128"},
+        {"--kind", &flags->kind, "demo: periods are seconds; production: working days",
+         "demo：期限以秒计；production：以工作日计", one_of_words({"demo", "production"})},
+        {"--rules", &flags->options.rules, "Rules version to start with", "初始规则版本",
+         from_to(kFirstRules, kNewestRules)},
+        {"--strict", &flags->options.strict, kStrictHelp, kStrictHelpZh},
+        {"--policy", &flags->options.policy, kPolicyHelp, kPolicyHelpZh, one_of_words({"yunnan"})},
+        {"--hash", &flags->hash, "Hash of blocks and state alone; see --suite",
+         "仅用于区块和状态的哈希算法；另见 --suite", one_of_words({"sha256", "sm3"})},
+    });
     add_suite_option(*command, context, flags->options.suite);
-    command
-        ->add_option("--template", flags->layout,
-                     context.say("four: four organisations; single: one node",
-                                 "four：四个机构；single：单节点"))
-        ->one_of({"four", "single"});
-    command->add_option(
-        "--name", flags->options.network_name,
-        context.say("Network name: a-z, 0-9, hyphen", "网络名称：a-z、0-9、连字符"));
-    command->add_option(
-        "--region", flags->options.region,
-        context.say(
-            "Region of the organisations (GB/T 2260); an asset takes its registrant's region",
-            "各机构所在地区（GB/T 2260）；资产登记于登记机构所在地区"));
-    add_address_options(*command, context, flags->options);
-    command->add_option(
-        "--codes", flags->options.codes,
-        context.say("Folder of code lists (default: built in)", "代码表目录（默认内置）"));
+    command->add_options({
+        {"--template", &flags->layout, "four: four organisations; single: one node",
+         "four：四个机构；single：单节点", one_of_words({"four", "single"})},
+        {"--name", &flags->options.network_name, "Network name: a-z, 0-9, hyphen",
+         "网络名称：a-z、0-9、连字符"},
+        {"--region", &flags->options.region,
+         "Region of the organisations (GB/T 2260); an asset takes its registrant's region",
+         "各机构所在地区（GB/T 2260）；资产登记于登记机构所在地区"},
+    });
+    add_address_options(*command, flags->options);
+    command->add_options({{"--codes", &flags->options.codes,
+                           "Folder of code lists (default: built in)", "代码表目录（默认内置）"}});
     add_plan_option(*command, context, flags->plan);
     add_device_options(*command, context, flags->options.keys);
     command->footer(
@@ -282,38 +264,35 @@ struct RunFlags {
     std::vector<std::string> only;
 };
 
-Subcommand* add_runner(Subcommand& network, const Context& context, const char* name,
-                       const char* about, const std::shared_ptr<RunFlags>& flags) {
+Subcommand* add_runner(Subcommand& network, const char* name, const char* about,
+                       const std::shared_ptr<RunFlags>& flags) {
     auto* command = network.add_subcommand(name, about);
-    command->add_option("--dir", flags->directory, context.say("Folder of the network", "网络目录"))
-        ->required();
+    command->add_options(
+        {{"--dir", &flags->directory, "Folder of the network", "网络目录", mandatory()}});
     return command;
 }
 
 }  // namespace
 
 void add_network_commands(Subcommand& app, Context& context) {
-    auto* network = app.add_subcommand(
-        "network",
-        context.say("Create, start, stop and inspect a network", "创建、启动、停止和查看网络"));
-    network->require_subcommand(1);
-    network->footer(
-        example_footer(context,
-                       "sanquan network create --validators 4 --dir net --kind demo --strict\n"
-                       "  sanquan network start --dir net && sanquan network status --dir net\n"
-                       "  sanquan network stop --dir net"));
+    auto* network = app.add_group(
+        "network", "Create, start, stop and inspect a network", "创建、启动、停止和查看网络",
+        "sanquan network create --validators 4 --dir net --kind demo --strict\n"
+        "  sanquan network start --dir net && sanquan network status --dir net\n"
+        "  sanquan network stop --dir net");
     add_plan_command(*network, context);
     add_create(*network, context);
     add_refresh_command(*network, context);
     add_network_part_commands(*network, context);
     const auto start_flags = std::make_shared<RunFlags>();
     auto* starter = add_runner(
-        *network, context, "start",
+        *network, "start",
         context.say("Start the nodes and wait until all answer", "启动节点并等待全部响应"),
         start_flags);
-    starter->add_option("--timeout", start_flags->seconds,
-                        context.say("Seconds to wait", "等待秒数"));
-    starter->add_option("--only", start_flags->only, context.say("Only these nodes", "仅这些节点"));
+    starter->add_options({
+        {"--timeout", &start_flags->seconds, "Seconds to wait", "等待秒数"},
+        {"--only", &start_flags->only, "Only these nodes", "仅这些节点"},
+    });
     starter->footer(example_footer(context,
                                    "sanquan network start --dir net\n"
                                    "  sanquan network start --dir net --only data-exchange"));
@@ -323,18 +302,19 @@ void add_network_commands(Subcommand& app, Context& context) {
     });
     const auto stop_flags = std::make_shared<RunFlags>();
     auto* stopper = add_runner(
-        *network, context, "stop",
+        *network, "stop",
         context.say("Stop the nodes (SIGTERM) and wait", "停止节点（SIGTERM）并等待"), stop_flags);
-    stopper->add_option("--timeout", stop_flags->seconds,
-                        context.say("Seconds to wait", "等待秒数"));
-    stopper->add_option("--only", stop_flags->only, context.say("Only these nodes", "仅这些节点"));
+    stopper->add_options({
+        {"--timeout", &stop_flags->seconds, "Seconds to wait", "等待秒数"},
+        {"--only", &stop_flags->only, "Only these nodes", "仅这些节点"},
+    });
     stopper->footer(example_footer(context, "sanquan network stop --dir net"));
     on_call(stopper, context, [&context, stop_flags] {
         return stop(context, stop_flags->directory, std::chrono::seconds(stop_flags->seconds),
                     stop_flags->only);
     });
     const auto status_flags = std::make_shared<RunFlags>();
-    auto* status = add_runner(*network, context, "status",
+    auto* status = add_runner(*network, "status",
                               context.say("Show the status of every node", "查询每个节点的状态"),
                               status_flags);
     status->footer(example_footer(context, "sanquan network status --dir net --json"));

@@ -282,42 +282,33 @@ std::string keys_footer(const Context& context) {
 void add_keys(Subcommand& network, Context& context) {
     const auto flags = std::make_shared<KeysFlags>();
     PartOptions& part = flags->part;
-    auto* keys = network.add_subcommand(
+    auto* keys = network.add_command(
         "keys",
-        context.say("Generate one organisation's keys and public part, for a multi-machine network "
-                    "or to join a running one",
-                    "生成一个机构的密钥与公开部分：用于多机网络，或用于加入运行中网络的节点"));
-    keys->add_option("--dir", part.directory, context.say("Folder on this machine", "本机目录"))
-        ->required();
-    keys->add_option(
-            "--organisation", part.organisation,
-            context.say("Organisation id, such as X-DATA-EXCHANGE", "机构编号，如 X-DATA-EXCHANGE"))
-        ->required();
-    keys->add_option(
-        "--node", part.node,
-        context.say("Name of its node, such as data-exchange", "节点名称，如 data-exchange"));
-    keys->add_option("--host", part.host,
-                     context.say("Name or address at which the others reach this machine",
-                                 "其他各方访问本机的域名或地址"));
-    keys->add_option("--peer-port", part.peer_port,
-                     context.say("Port for the other nodes", "供其他节点连接的端口"));
-    keys->add_option("--client-port", part.client_port,
-                     context.say("Port of the HTTP API", "HTTP 接口端口"));
-    auto* from =
-        keys->add_option("--from", flags->from,
-                         context.say("To join a running network: its folder, with client.toml",
-                                     "加入运行中的网络时：其目录（含 client.toml）"));
-    keys->add_option("--chain", flags->chain,
-                     context.say("To join a running network: its genesis digest, instead of --from",
-                                 "同上，直接给出创世摘要"))
-        ->excludes(from);
-    keys->add_flag("--audit", part.audit,
-                   context.say("With --from or --chain: a node that never votes",
-                               "与 --from 或 --chain 同用：从不投票的节点"));
+        "Generate one organisation's keys and public part, for a multi-machine network or to join "
+        "a running one",
+        "生成一个机构的密钥与公开部分：用于多机网络，或用于加入运行中网络的节点");
+    keys->add_options({
+        {"--dir", &part.directory, "Folder on this machine", "本机目录", mandatory()},
+        {"--organisation", &part.organisation, "Organisation id, such as X-DATA-EXCHANGE",
+         "机构编号，如 X-DATA-EXCHANGE", mandatory()},
+        {"--node", &part.node, "Name of its node, such as data-exchange",
+         "节点名称，如 data-exchange"},
+        {"--host", &part.host, "Name or address at which the others reach this machine",
+         "其他各方访问本机的域名或地址"},
+        {"--peer-port", &part.peer_port, "Port for the other nodes", "供其他节点连接的端口"},
+        {"--client-port", &part.client_port, "Port of the HTTP API", "HTTP 接口端口"},
+        {"--from", &flags->from, "To join a running network: its folder, with client.toml",
+         "加入运行中的网络时：其目录（含 client.toml）"},
+        {"--chain", &flags->chain,
+         "To join a running network: its genesis digest, instead of --from",
+         "同上，直接给出创世摘要", not_with("--from")},
+        {"--audit", &part.audit, "With --from or --chain: a node that never votes",
+         "与 --from 或 --chain 同用：从不投票的节点"},
+    });
     add_plan_option(*keys, context, flags->plan);
-    keys->get_option("--plan")->excludes(from)->excludes("--chain");
+    keys->get_option("--plan")->excludes("--from")->excludes("--chain");
     add_suite_option(*keys, context, part.suite);
-    keys->get_option("--suite")->excludes(from)->excludes("--plan");
+    keys->get_option("--suite")->excludes("--from")->excludes("--plan");
     add_device_options(*keys, context, part.keys);
     add_organisation_key_option(*keys, context, part.keys);
     add_server_key_options(*keys, context, part.keys, "--vote-key");
@@ -327,111 +318,82 @@ void add_keys(Subcommand& network, Context& context) {
 
 void add_assemble(Subcommand& network, Context& context) {
     const auto assembly = std::make_shared<AssembleFlags>();
-    auto* assembler = network.add_subcommand(
-        "assemble", context.say("Assemble genesis from the parts of all organisations",
-                                "由各机构的公开部分汇总创世文件"));
-    assembler
-        ->add_option("--dir", assembly->options.directory, context.say("Output folder", "输出目录"))
-        ->required();
-    assembler->add_option("parts", assembly->parts, context.say("The part files", "各公开部分文件"))
-        ->required();
-    assembler->add_option("--validators", assembly->options.validators,
-                          context.say("Number of validators", "验证节点数"));
-    assembler->add_option("--kind", assembly->kind, context.say("Kind of network", "网络类型"))
-        ->one_of({"demo", "production"});
-    assembler
-        ->add_option("--rules", assembly->options.rules,
-                     context.say("Rules version to start with", "初始规则版本"))
-        ->in_range(kFirstRules, kNewestRules);
-    assembler->add_flag("--strict", assembly->options.strict,
-                        context.say(kStrictHelp, kStrictHelpZh));
-    assembler
-        ->add_option("--policy", assembly->options.policy, context.say(kPolicyHelp, kPolicyHelpZh))
-        ->one_of({"yunnan"});
-    assembler
-        ->add_option("--hash", assembly->hash,
-                     context.say("Hash of blocks and state alone; see --suite",
-                                 "仅用于区块和状态的哈希算法；另见 --suite"))
-        ->one_of({"sha256", "sm3"});
+    auto* assembler = network.add_command(
+        "assemble", "Assemble genesis from the parts of all organisations",
+        "由各机构的公开部分汇总创世文件",
+        "sanquan network assemble --dir shared --validators 4 --strict parts/*.part.json");
+    assembler->add_options({
+        {"--dir", &assembly->options.directory, "Output folder", "输出目录", mandatory()},
+        {"parts", &assembly->parts, "The part files", "各公开部分文件", mandatory()},
+        {"--validators", &assembly->options.validators, "Number of validators", "验证节点数"},
+        {"--kind", &assembly->kind, "Kind of network", "网络类型",
+         one_of_words({"demo", "production"})},
+        {"--rules", &assembly->options.rules, "Rules version to start with", "初始规则版本",
+         from_to(kFirstRules, kNewestRules)},
+        {"--strict", &assembly->options.strict, kStrictHelp, kStrictHelpZh},
+        {"--policy", &assembly->options.policy, kPolicyHelp, kPolicyHelpZh,
+         one_of_words({"yunnan"})},
+        {"--hash", &assembly->hash, "Hash of blocks and state alone; see --suite",
+         "仅用于区块和状态的哈希算法；另见 --suite", one_of_words({"sha256", "sm3"})},
+    });
     add_suite_option(*assembler, context, assembly->options.suite);
-    assembler->add_option("--name", assembly->options.network_name,
-                          context.say("Name of the network in genesis", "创世文件中的网络名称"));
-    assembler->add_option(
-        "--region", assembly->options.region,
-        context.say(
-            "Region of the organisations (GB/T 2260); an asset takes its registrant's region",
-            "各机构所在地区（GB/T 2260）；资产登记于登记机构所在地区"));
-    assembler->add_option("--codes", assembly->options.codes,
-                          context.say("Folder of code lists", "代码表目录"));
+    assembler->add_options({
+        {"--name", &assembly->options.network_name, "Name of the network in genesis",
+         "创世文件中的网络名称"},
+        {"--region", &assembly->options.region,
+         "Region of the organisations (GB/T 2260); an asset takes its registrant's region",
+         "各机构所在地区（GB/T 2260）；资产登记于登记机构所在地区"},
+        {"--codes", &assembly->options.codes, "Folder of code lists", "代码表目录"},
+    });
     add_plan_option(*assembler, context, assembly->plan);
-    assembler->footer(example_footer(
-        context,
-        "sanquan network assemble --dir shared --validators 4 --strict parts/*.part.json"));
     on_call(assembler, context, [&context, assembly] { return assemble(context, *assembly); });
 }
 
 void add_join(Subcommand& network, Context& context) {
     const auto joining = std::make_shared<JoinOptions>();
-    auto* joiner = network.add_subcommand(
-        "join", context.say("Join a network: check genesis against its digest and your keys, then "
+    auto* joiner =
+        network.add_command("join",
+                            "Join a network: check genesis against its digest and your keys, then "
                             "configure and initialise your node",
-                            "加入网络：按摘要与本方密钥核对创世文件，配置并初始化本方节点"));
-    joiner
-        ->add_option("--dir", joining->directory,
-                     context.say("Folder with this organisation's keys", "本机构密钥所在目录"))
-        ->required();
-    joiner
-        ->add_option("--from", joining->from,
-                     context.say("The assembled folder, or that of a running network",
-                                 "汇总后的目录，或运行中网络的目录"))
-        ->required();
-    joiner
-        ->add_option("--organisation", joining->organisation,
-                     context.say("Organisation id", "机构编号"))
-        ->required();
-    joiner
-        ->add_option("--digest", joining->digest,
-                     context.say("Genesis digest, obtained over a separate channel",
-                                 "经另一渠道得到的创世摘要"))
-        ->required();
-    joiner->add_option("--listen", joining->listen,
-                       context.say("IP address that your node binds to (default: its --host, or "
-                                   "0.0.0.0 if that is a name)",
-                                   "本方节点绑定的 IP 地址（默认同其 --host；--host 为域名时为 "
-                                   "0.0.0.0）"));
-    joiner->add_option(
-        "--codes", joining->codes,
-        context.say("Folder of code lists, if genesis was assembled with one (default: built in)",
-                    "代码表目录，仅当创世文件以其汇总时给出（默认内置）"));
-    joiner->add_option(
-        "--validators", joining->validators,
-        context.say("Number of validators that the members agreed on", "各方约定的验证节点数"));
-    joiner->add_flag(
-        "--only-configure", joining->only_configure,
-        context.say(
-            "Skip signing, if you have already signed or have replaced the key listed in genesis",
-            "不签署：已经签署，或创世文件中的密钥此后已更换"));
+                            "加入网络：按摘要与本方密钥核对创世文件，配置并初始化本方节点",
+                            "sanquan network join --dir mine --from shared --organisation "
+                            "X-DATA-EXCHANGE --digest d9d9…");
+    joiner->add_options({
+        {"--dir", &joining->directory, "Folder with this organisation's keys", "本机构密钥所在目录",
+         mandatory()},
+        {"--from", &joining->from, "The assembled folder, or that of a running network",
+         "汇总后的目录，或运行中网络的目录", mandatory()},
+        {"--organisation", &joining->organisation, "Organisation id", "机构编号", mandatory()},
+        {"--digest", &joining->digest, "Genesis digest, obtained over a separate channel",
+         "经另一渠道得到的创世摘要", mandatory()},
+        {"--listen", &joining->listen,
+         "IP address that your node binds to (default: its --host, or 0.0.0.0 if that is a name)",
+         "本方节点绑定的 IP 地址（默认同其 --host；--host 为域名时为 0.0.0.0）"},
+        {"--codes", &joining->codes,
+         "Folder of code lists, if genesis was assembled with one (default: built in)",
+         "代码表目录，仅当创世文件以其汇总时给出（默认内置）"},
+        {"--validators", &joining->validators, "Number of validators that the members agreed on",
+         "各方约定的验证节点数"},
+        {"--only-configure", &joining->only_configure,
+         "Skip signing, if you have already signed or have replaced the key listed in genesis",
+         "不签署：已经签署，或创世文件中的密钥此后已更换"},
+    });
     const auto plan = std::make_shared<fs::path>();
     add_plan_option(*joiner, context, *plan);
-    joiner->footer(example_footer(context,
-                                  "sanquan network join --dir mine --from shared --organisation "
-                                  "X-DATA-EXCHANGE --digest d9d9…"));
     on_call(joiner, context, [&context, joining, plan] { return join(context, *joining, *plan); });
 }
 
 void add_signature_check(Subcommand& network, Context& context) {
     const auto signatures = std::make_shared<SignatureFlags>();
-    auto* checker = network.add_subcommand(
-        "signatures", context.say("Check which organisations have signed the genesis digest",
-                                  "检查哪些机构已签署创世摘要"));
-    checker
-        ->add_option("--dir", signatures->directory,
-                     context.say("Folder with genesis.bin", "genesis.bin 所在目录"))
-        ->required();
-    checker->add_option("files", signatures->files, context.say("The signature files", "签名文件"))
-        ->required();
-    checker->footer(example_footer(
-        context, "sanquan network signatures --dir mine signatures/*.signature.json"));
+    auto* checker = network.add_command(
+        "signatures", "Check which organisations have signed the genesis digest",
+        "检查哪些机构已签署创世摘要",
+        "sanquan network signatures --dir mine signatures/*.signature.json");
+    checker->add_options({
+        {"--dir", &signatures->directory, "Folder with genesis.bin", "genesis.bin 所在目录",
+         mandatory()},
+        {"files", &signatures->files, "The signature files", "签名文件", mandatory()},
+    });
     on_call(checker, context,
             [&context, signatures] { return check_signatures(context, *signatures); });
 }

@@ -303,82 +303,67 @@ Status new_key(Context& context, const KeyFlags& flags) {
 }
 
 void add_proposal_flags(Subcommand* command, const Context& context, ProposalFlags& flags) {
-    command->add_option("--reason", flags.reason, context.say("Reason", "原因"))->required();
-    command->add_option(
-        "--voting-ends", flags.voting_ends,
-        context.say("Voting deadline, such as +2d (default +7d; +30m on a demo chain)",
-                    "表决截止，如 +2d（默认 +7d；演示链为 +30m）"));
-    command->add_option(
-        "--reference", flags.reference,
-        context.say("Your own reference, unique per sender; use it to repeat a proposal",
-                    "业务编号，同一发送方不得重复；再次提出相同提案时使用"));
+    command->add_options({
+        {"--reason", &flags.reason, "Reason", "原因", mandatory()},
+        {"--voting-ends", &flags.voting_ends,
+         "Voting deadline, such as +2d (default +7d; +30m on a demo chain)",
+         "表决截止，如 +2d（默认 +7d；演示链为 +30m）"},
+        {"--reference", &flags.reference,
+         "Your own reference, unique per sender; use it to repeat a proposal",
+         "业务编号，同一发送方不得重复；再次提出相同提案时使用"},
+    });
     add_send_flags(command, context, flags.sending);
 }
 
 void add_admit(Subcommand& group, Context& context) {
     const auto flags = std::make_shared<AdmitFlags>();
-    auto* command = group.add_subcommand(
-        "admit",
-        context.say("Leading group: propose to admit a new node", "领导小组成员：提案准入新节点"));
-    command
-        ->add_option("--part", flags->part,
-                     context.say("File that `sanquan network keys --from` wrote",
-                                 "`sanquan network keys --from` 生成的文件"))
-        ->required();
-    add_proposal_flags(command, context, flags->proposal);
-    command->footer(example_footer(
-        context,
+    auto* command = group.add_command(
+        "admit", "Leading group: propose to admit a new node", "领导小组成员：提案准入新节点",
         "sanquan node admit --part newcomer.part.json --as leading-group-1 --reason \"a fifth "
         "operator\"\n"
         "  sanquan govern vote --proposal PROPOSAL --approve --as leading-group-1\n"
-        "  sanquan govern vote --proposal PROPOSAL --approve --as leading-group-2"));
+        "  sanquan govern vote --proposal PROPOSAL --approve --as leading-group-2");
+    command->add_options({{"--part", &flags->part, "File that `sanquan network keys --from` wrote",
+                           "`sanquan network keys --from` 生成的文件", mandatory()}});
+    add_proposal_flags(command, context, flags->proposal);
     on_call(command, context, [&context, flags] { return admit(context, *flags); });
 }
 
 void add_validators(Subcommand& group, Context& context) {
     const auto flags = std::make_shared<ValidatorFlags>();
-    auto* command = group.add_subcommand(
-        "validators", context.say("Leading group: propose the validators of the next epoch",
-                                  "领导小组成员：提案确定下一纪元起的验证节点"));
-    command
-        ->add_option("nodes", flags->nodes,
-                     context.say("Names of all validators, including those that stay",
-                                 "全部验证节点的名称，含留任者"))
-        ->required();
-    add_proposal_flags(command, context, flags->proposal);
-    command->footer(example_footer(
-        context,
+    auto* command = group.add_command(
+        "validators", "Leading group: propose the validators of the next epoch",
+        "领导小组成员：提案确定下一纪元起的验证节点",
         "sanquan node validators sector-authority platform-company data-exchange \\\n"
-        "    informatisation-authority newcomer --as leading-group-1 --reason \"newcomer is up\""));
+        "    informatisation-authority newcomer --as leading-group-1 --reason \"newcomer is up\"");
+    command->add_options(
+        {{"nodes", &flags->nodes, "Names of all validators, including those that stay",
+          "全部验证节点的名称，含留任者", mandatory()}});
+    add_proposal_flags(command, context, flags->proposal);
     on_call(command, context, [&context, flags] { return set_validators(context, *flags); });
 }
 
 void add_new_key(Subcommand& group, Context& context) {
     const auto flags = std::make_shared<KeyFlags>();
     auto* command =
-        group.add_subcommand("new-key", context.say("Generate and register a new key for your node",
-                                                    "为本方节点生成下一个密钥并登记"));
-    command->add_option("--name", flags->node, context.say("Name of the node", "节点名称"))
-        ->required();
-    command
-        ->add_option("--kind", flags->kind,
-                     context.say("tls: for connections (default); vote: for a validator's votes",
-                                 "tls：连接密钥（默认）；vote：验证节点的投票密钥"))
-        ->one_of({"tls", "vote"});
-    command->add_flag("--print", flags->only_print,
-                      context.say("Print the registration for a restart order instead of sending "
-                                  "it (sanquan-node restart --help)",
-                                  "不登记，仅打印重启令所需的登记信息"
-                                  "（见 sanquan-node restart --help）"));
+        group.add_command("new-key", "Generate and register a new key for your node",
+                          "为本方节点生成下一个密钥并登记",
+                          "sanquan node new-key --name data-exchange --as data-exchange");
+    command->add_note(
+        "Next steps: docs/operating/keys.md, \"Replace a TLS key\" or \"Replace a vote key\".\n",
+        "后续步骤见 docs/operating/keys.md 的“Replace a TLS key”或“Replace a vote key”一节。\n");
+    command->add_options({
+        {"--name", &flags->node, "Name of the node", "节点名称", mandatory()},
+        {"--kind", &flags->kind, "tls: for connections (default); vote: for a validator's votes",
+         "tls：连接密钥（默认）；vote：验证节点的投票密钥", one_of_words({"tls", "vote"})},
+        {"--print", &flags->only_print,
+         "Print the registration for a restart order instead of sending it (sanquan-node restart "
+         "--help)",
+         "不登记，仅打印重启令所需的登记信息（见 sanquan-node restart --help）"},
+    });
     add_device_options(*command, context, flags->keys);
     add_server_key_options(*command, context, flags->keys, "--vote-key");
     add_send_flags(command, context, flags->sending);
-    command->footer(
-        context.say("Next steps: docs/operating/keys.md, "
-                    "\"Replace a TLS key\" or \"Replace a vote key\".\n",
-                    "后续步骤见 docs/operating/keys.md 的"
-                    "“Replace a TLS key”或“Replace a vote key”一节。\n") +
-        example_footer(context, "sanquan node new-key --name data-exchange --as data-exchange"));
     on_call(command, context, [&context, flags] { return new_key(context, *flags); });
 }
 
@@ -391,10 +376,9 @@ void add_node_commands(Subcommand& app, Context& context) {
             ->footer(example_footer(context, "sanquan node list"));
     }
     Subcommand* group = app.get_subcommand("node");
-    auto* lister = group->add_subcommand(
-        "list", context.say("List the nodes on the ledger and show which ones vote",
-                            "账本登记的全部节点及投票情况"));
-    lister->footer(example_footer(context, "sanquan node list --json"));
+    auto* lister =
+        group->add_command("list", "List the nodes on the ledger and show which ones vote",
+                           "账本登记的全部节点及投票情况", "sanquan node list --json");
     on_call(lister, context, [&context] { return list(context); });
     add_admit(*group, context);
     add_validators(*group, context);

@@ -61,18 +61,15 @@ Status print_or_check_plan(const Context& context, const PlanCommandFlags& flags
 
 void add_plan_command(Subcommand& network, Context& context) {
     const auto flags = std::make_shared<PlanCommandFlags>();
-    auto* command = network.add_subcommand(
-        "plan",
-        context.say("Print a plan to fill in with your organisations and nodes, or check one",
-                    "输出组网方案模板（填写机构与节点），或检查方案"));
-    auto* check =
-        command->add_option("--check", flags->check, context.say("Check this plan", "检查该方案"));
-    command
-        ->add_option("--validators", flags->validators,
-                     context.say("Number of validators", "验证节点数"))
-        ->excludes(check);
-    command->footer(example_footer(
-        context, "sanquan network plan > plan.toml\n  sanquan network plan --check plan.toml"));
+    auto* command = network.add_command(
+        "plan", "Print a plan to fill in with your organisations and nodes, or check one",
+        "输出组网方案模板（填写机构与节点），或检查方案",
+        "sanquan network plan > plan.toml\n  sanquan network plan --check plan.toml");
+    command->add_options({
+        {"--check", &flags->check, "Check this plan", "检查该方案"},
+        {"--validators", &flags->validators, "Number of validators", "验证节点数",
+         not_with("--check")},
+    });
     on_call(command, context, [&context, flags] { return print_or_check_plan(context, *flags); });
 }
 

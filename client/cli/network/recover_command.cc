@@ -144,9 +144,13 @@ Status recover_node(Context& context, const RecoverFlags& flags) {
 
 void add_recover_command(Subcommand& group, Context& context) {
     const auto flags = std::make_shared<RecoverFlags>();
-    auto* command = group.add_subcommand(
-        "recover", context.say("Set your node up again after losing its machine and keys",
-                               "机器连同节点密钥丢失后，重建本方节点"));
+    auto* command = group.add_command(
+        "recover", "Set your node up again after losing its machine and keys",
+        "机器连同节点密钥丢失后，重建本方节点",
+        "sanquan node recover --name data-exchange --from shared --host new.example.org \\\n"
+        "    --peer-port 20000 --client-port 20001 --as data-exchange");
+    command->add_note("All steps: docs/operating/recover.md, \"Replace a lost machine\".\n",
+                      "完整步骤见 docs/operating/recover.md 的“Replace a lost machine”一节。\n");
     const auto require = [&](const char* flag, auto& value, const char* english,
                              const char* chinese) {
         return command->add_option(flag, value, context.say(english, chinese))->required();
@@ -159,20 +163,12 @@ void add_recover_command(Subcommand& group, Context& context) {
         ->in_range(1, 65'535);
     require("--client-port", flags->node.client_port, "Port for clients", "客户端端口")
         ->in_range(1, 65'535);
-    command->add_option(
-        "--listen", flags->listen,
-        context.say("IP address to bind to (default: --host, or 0.0.0.0 if that is a name)",
-                    "绑定的 IP 地址（默认同 --host；--host 为域名时为 0.0.0.0）"));
+    command->add_options({{"--listen", &flags->listen,
+                           "IP address to bind to (default: --host, or 0.0.0.0 if that is a name)",
+                           "绑定的 IP 地址（默认同 --host；--host 为域名时为 0.0.0.0）"}});
     add_device_options(*command, context, flags->keys);
     add_server_key_options(*command, context, flags->keys, "--vote-key");
     add_send_flags(command, context, flags->sending);
-    command->footer(
-        context.say("All steps: docs/operating/recover.md, \"Replace a lost machine\".\n",
-                    "完整步骤见 docs/operating/recover.md 的“Replace a lost machine”一节。\n") +
-        example_footer(
-            context,
-            "sanquan node recover --name data-exchange --from shared --host new.example.org \\\n"
-            "    --peer-port 20000 --client-port 20001 --as data-exchange"));
     on_call(command, context, [&context, flags] { return recover_node(context, *flags); });
 }
 

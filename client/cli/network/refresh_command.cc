@@ -235,19 +235,18 @@ Status refresh_profile(Context& context, const RefreshFlags& flags) {
 
 void add_refresh_command(Subcommand& network, Context& context) {
     const auto flags = std::make_shared<RefreshFlags>();
-    auto* command = network.add_subcommand(
-        "refresh",
-        context.say("Update the nodes, addresses and pins in client.toml from the ledger",
-                    "按账本更新 client.toml 中的节点、地址和公钥指纹"));
-    command->add_option("--dir", flags->directory,
-                        context.say("Folder with client.toml (default: the profile)",
-                                    "client.toml 所在目录（默认为当前配置目录）"));
-    command->add_option("--address", flags->addresses,
-                        context.say("NODE=HOST:PORT of a client port that is not found otherwise",
-                                    "无法自动找到的客户端端口，写作 节点=主机:端口"));
-    command->add_flag("--dry-run", flags->dry_run,
-                      context.say("Show the changes without writing them", "仅显示变更，不写入"));
-    command->footer(example_footer(context, "sanquan network refresh --dir mine"));
+    auto* command = network.add_command(
+        "refresh", "Update the nodes, addresses and pins in client.toml from the ledger",
+        "按账本更新 client.toml 中的节点、地址和公钥指纹", "sanquan network refresh --dir mine");
+    command->add_options({
+        {"--dir", &flags->directory, "Folder with client.toml (default: the profile)",
+         "client.toml 所在目录（默认为当前配置目录）"},
+        {"--address", &flags->addresses,
+         "NODE=HOST:PORT of a client port that is not found otherwise",
+         "无法自动找到的客户端端口，写作 节点=主机:端口"},
+        {"--dry-run", &flags->dry_run, "Show the changes without writing them",
+         "仅显示变更，不写入"},
+    });
     on_call(command, context, [&context, flags] { return refresh_profile(context, *flags); });
 }
 

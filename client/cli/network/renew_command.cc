@@ -204,23 +204,21 @@ Status renew_certificate(Context& context, RenewFlags flags) {
 
 void add_renew_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<RenewFlags>();
-    auto* command = app.get_subcommand("node")->add_subcommand(
+    auto* command = app.get_subcommand("node")->add_command(
         "renew-certificate",
-        context.say("Renew your node's certificate for the same key, and have the node load it",
-                    "为本方节点的同一密钥续期证书，并让节点加载"));
-    command->add_option("--name", flags->name,
-                        context.say("Name of the node, if the folder has several",
-                                    "节点名称（目录中有多个节点时必填）"));
-    command->add_option("--host", flags->host,
-                        context.say("Host that the certificate names (default: as in client.toml)",
-                                    "证书所列的主机（默认同 client.toml）"));
-    command->add_option("--days", flags->days, context.say("Days of validity", "有效天数"))
-        ->in_range(1, 36'500);
-    command->footer(
-        context.say(
-            "The node closes its connections for a moment, so renew one validator at a time.\n",
-            "节点会短暂断开连接，请逐个为验证节点续期。\n") +
-        example_footer(context, "sanquan node renew-certificate --name data-exchange"));
+        "Renew your node's certificate for the same key, and have the node load it",
+        "为本方节点的同一密钥续期证书，并让节点加载",
+        "sanquan node renew-certificate --name data-exchange");
+    command->add_note(
+        "The node closes its connections for a moment, so renew one validator at a time.\n",
+        "节点会短暂断开连接，请逐个为验证节点续期。\n");
+    command->add_options({
+        {"--name", &flags->name, "Name of the node, if the folder has several",
+         "节点名称（目录中有多个节点时必填）"},
+        {"--host", &flags->host, "Host that the certificate names (default: as in client.toml)",
+         "证书所列的主机（默认同 client.toml）"},
+        {"--days", &flags->days, "Days of validity", "有效天数", from_to(1, 36'500)},
+    });
     on_call(command, context, [&context, flags] { return renew_certificate(context, *flags); });
 }
 

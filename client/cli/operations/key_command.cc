@@ -131,11 +131,17 @@ Status make_wallet(Context& context) {
 
 void add_device_key_commands(Subcommand& key, Context& context) {
     const auto flags = std::make_shared<KeyCommandFlags>();
-    auto* attach = key.add_subcommand(
-        "attach", context.say("Let an organisation sign with a key that a device holds already",
-                              "让机构使用设备中已有的密钥签名"));
-    attach->add_option("organisation", flags->subject, context.say("Id or alias", "机构编号或别名"))
-        ->required();
+    auto* attach =
+        key.add_command("attach", "Let an organisation sign with a key that a device holds already",
+                        "让机构使用设备中已有的密钥签名",
+                        "sanquan key attach settlement-bank "
+                        "'pkcs11:token=bank;object=signing?pin-source=/etc/sanquan/pin'");
+    attach->add_note(
+        "To generate a key in a device: sanquan key new --device. Addresses: "
+        "docs/operating/devices.md.\n",
+        "在设备中生成密钥：sanquan key new --device。地址的写法见 docs/operating/devices.md。\n");
+    attach->add_options(
+        {{"organisation", &flags->subject, "Id or alias", "机构编号或别名", mandatory()}});
     attach
         ->add_option(
             "address", flags->keys.organisation_key,
@@ -146,26 +152,14 @@ void add_device_key_commands(Subcommand& key, Context& context) {
                 return text.empty() ? context.say("the address is empty", "地址为空") : "";
             },
             "ADDRESS");
-    attach->footer(
-        context.say("To generate a key in a device: sanquan key new --device. Addresses: "
-                    "docs/operating/devices.md.\n",
-                    "在设备中生成密钥：sanquan key new --device。地址的写法见 "
-                    "docs/operating/devices.md。\n") +
-        example_footer(context,
-                       "sanquan key attach settlement-bank "
-                       "'pkcs11:token=bank;object=signing?pin-source=/etc/sanquan/pin'"));
     on_call(attach, context,
             [&context, flags] { return make_keys(context, {flags->subject}, flags->keys); });
     auto* check =
-        key.add_subcommand("check", context.say("Check that a key signs, without asking the ledger",
-                                                "检查密钥能否签名，不访问账本"));
-    check
-        ->add_option(
-            "key", flags->subject,
-            context.say("An organisation, a .pem file, or the address of a key in a device",
-                        "机构、.pem 文件，或设备中密钥的地址"))
-        ->required();
-    check->footer(example_footer(context, "sanquan key check data-exchange"));
+        key.add_command("check", "Check that a key signs, without asking the ledger",
+                        "检查密钥能否签名，不访问账本", "sanquan key check data-exchange");
+    check->add_options({{"key", &flags->subject,
+                         "An organisation, a .pem file, or the address of a key in a device",
+                         "机构、.pem 文件，或设备中密钥的地址", mandatory()}});
     on_call(check, context, [&context, flags] { return check_keys_sign(context, flags->subject); });
 }
 
@@ -193,56 +187,43 @@ Result<json::object> key_registration(const Chain& chain, const std::string& org
 }
 
 void add_key_commands(Subcommand& app, Context& context) {
-    auto* key =
-        app.add_subcommand("key", context.say("Signing keys of organisations", "机构签名密钥"));
-    key->require_subcommand(1);
-    key->footer(example_footer(context, "sanquan key list && sanquan key show data-exchange"));
+    auto* key = app.add_group("key", "Signing keys of organisations", "机构签名密钥",
+                              "sanquan key list && sanquan key show data-exchange");
     const auto flags = std::make_shared<KeyCommandFlags>();
-    auto* maker = key->add_subcommand(
-        "new", context.say("Generate a key for each organisation, in an encrypted file or a device",
-                           "为每个机构生成密钥，保存在加密文件或设备中"));
-    maker
-        ->add_option("organisation", flags->organisations,
-                     context.say("Organisation ids", "机构编号"))
-        ->required();
+    auto* maker = key->add_command(
+        "new", "Generate a key for each organisation, in an encrypted file or a device",
+        "为每个机构生成密钥，保存在加密文件或设备中",
+        "sanquan key new X-NEW-MEMBER --json | jq .registration");
+    maker->add_note(
+        "The output of --json holds no secret. Send it to whoever registers you (`sanquan org "
+        "register --key-file`).\n"
+        "An additional key signs only after it is registered (`sanquan org add-key`) and until it "
+        "is revoked.\n"
+        "If an organisation has several key files, each command asks a node which are registered.\n"
+        "If no node answers, all of them sign.\n",
+        "--json 的输出不含秘密，可交给登记方（`sanquan org register --key-file`）。\n"
+        "已有机构的新增密钥在账本登记（`sanquan org "
+        "add-key`）之前不参与签名，吊销之后亦不再签名：\n"
+        "有多个密钥文件时，各命令先向节点查询已登记的密钥；无节点应答时使用全部密钥文件。\n");
+    maker->add_options(
+        {{"organisation", &flags->organisations, "Organisation ids", "机构编号", mandatory()}});
     add_device_options(*maker, context, flags->keys);
-    maker->footer(
-        std::string(context.say(
-            "The output of --json holds no secret. Send it to whoever registers you (`sanquan org "
-            "register --key-file`).\n"
-            "An additional key signs only after it is registered (`sanquan org add-key`) and until "
-            "it is revoked.\n"
-            "If an organisation has several key files, each command asks a node which are "
-            "registered.\n"
-            "If no node answers, all of them sign.\n",
-            "--json 的输出不含秘密，可交给登记方（`sanquan org register --key-file`）。\n"
-            "已有机构的新增密钥在账本登记（`sanquan org "
-            "add-key`）之前不参与签名，吊销之后亦不再签名：\n"
-            "有多个密钥文件时，各命令先向节点查询已登记的密钥；无节点应答时使用全部密钥文件。\n")) +
-        example_footer(context, "sanquan key new X-NEW-MEMBER --json | jq .registration"));
     on_call(maker, context,
             [&context, flags] { return make_keys(context, flags->organisations, flags->keys); });
     add_device_key_commands(*key, context);
     const auto show_flags = std::make_shared<KeyCommandFlags>();
-    auto* shower = key->add_subcommand(
-        "show", context.say("Show the public key and proof of possession", "公钥与持有证明"));
-    shower
-        ->add_option("organisation", show_flags->organisations,
-                     context.say("Ids or aliases", "机构编号或别名"))
-        ->required();
-    shower->footer(example_footer(context, "sanquan key show data-exchange"));
+    auto* shower = key->add_command("show", "Show the public key and proof of possession",
+                                    "公钥与持有证明", "sanquan key show data-exchange");
+    shower->add_options({{"organisation", &show_flags->organisations, "Ids or aliases",
+                          "机构编号或别名", mandatory()}});
     on_call(shower, context,
             [&context, show_flags] { return show_keys(context, show_flags->organisations); });
-    auto* lister = key->add_subcommand(
-        "list",
-        context.say("List the organisations that have a key file here", "此处有密钥文件的机构"));
-    lister->footer(example_footer(context, "sanquan key list"));
+    auto* lister = key->add_command("list", "List the organisations that have a key file here",
+                                    "此处有密钥文件的机构", "sanquan key list");
     on_call(lister, context, [&context] { return list_keys(context); });
-    auto* wallet = key->add_subcommand(
-        "wallet",
-        context.say("Generate a wallet key that derives the keys of all members without a key file",
-                    "生成钱包密钥，由其派生无密钥文件的各成员密钥"));
-    wallet->footer(example_footer(context, "sanquan key wallet"));
+    auto* wallet = key->add_command(
+        "wallet", "Generate a wallet key that derives the keys of all members without a key file",
+        "生成钱包密钥，由其派生无密钥文件的各成员密钥", "sanquan key wallet");
     on_call(wallet, context, [&context] { return make_wallet(context); });
 }
 

@@ -111,22 +111,18 @@ Status commit_bid(Context& context, const BidFlags& flags) {
 
 void add_get(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<GetFlags>();
-    auto* command =
-        app.add_subcommand("get", context.say("Read paths of the HTTP API (docs/openapi.yaml)",
-                                              "读取 HTTP 接口路径（见 docs/openapi.yaml）"));
-    command->footer(example_footer(context,
-                                   "sanquan get '/v1/assets?sector=S12&limit=5'\n"
-                                   "  sanquan get --as regulator - < paths.txt"));
-    command
-        ->add_option("target", flags->targets,
-                     context.say("Paths with query; - reads them from standard input, one per line",
-                                 "带查询参数的路径；- 表示从标准输入逐行读取"))
-        ->required();
-    command->add_option("--as", flags->as,
-                        context.say("Authenticate as this organisation (signed challenge)",
-                                    "以该机构身份查询（签名应答）"));
-    command->add_option("--out", flags->out,
-                        context.say("Write the response to a file", "将答复写入文件"));
+    auto* command = app.add_command("get", "Read paths of the HTTP API (docs/openapi.yaml)",
+                                    "读取 HTTP 接口路径（见 docs/openapi.yaml）",
+                                    "sanquan get '/v1/assets?sector=S12&limit=5'\n"
+                                    "  sanquan get --as regulator - < paths.txt");
+    command->add_options({
+        {"target", &flags->targets,
+         "Paths with query; - reads them from standard input, one per line",
+         "带查询参数的路径；- 表示从标准输入逐行读取", mandatory()},
+        {"--as", &flags->as, "Authenticate as this organisation (signed challenge)",
+         "以该机构身份查询（签名应答）"},
+        {"--out", &flags->out, "Write the response to a file", "将答复写入文件"},
+    });
     on_call(command, context, [&context, flags] { return get(context, *flags); });
 }
 
@@ -135,34 +131,22 @@ void add_get(Subcommand& app, Context& context) {
 void add_raw_commands(Subcommand& app, Context& context) {
     add_get(app, context);
     const auto flags = std::make_shared<BidFlags>();
-    auto* command = app.add_subcommand(
-        "bid-commitment",
-        context.say("Compute a sealed bid's commitment for submit_bid; reveal_bid opens it",
-                    "计算密封投标的承诺值，供 submit_bid 使用；开标时用 reveal_bid 公开报价"));
-    command->add_option("--tender", flags->tender, context.say("Tender id", "招标编号"))
-        ->required();
-    command
-        ->add_option("--bidder", flags->bidder, context.say("Organisation that bids", "投标机构"))
-        ->required();
-    command->add_option("--currency", flags->currency,
-                        context.say("ISO 4217 (default CNY)", "币种（ISO 4217，默认 CNY）"));
-    command
-        ->add_option("--amount", flags->amount,
-                     context.say("Price, such as 125.00; without a decimal point, minor units",
-                                 "价格，如 125.00；不带小数点时以最小货币单位计"))
-        ->required();
-    command
-        ->add_option("--proposal", flags->proposal,
-                     context.say("SHA-256 (SM suite: SM3) of the bid documents",
-                                 "投标文件的 SHA-256（国密套件为 SM3）"))
-        ->required();
-    command->add_option(
-        "--salt", flags->salt,
-        context.say("64 hexadecimal digits (default: random)", "64 位十六进制（默认随机）"));
-    command->footer(example_footer(
-        context,
+    auto* command = app.add_command(
+        "bid-commitment", "Compute a sealed bid's commitment for submit_bid; reveal_bid opens it",
+        "计算密封投标的承诺值，供 submit_bid 使用；开标时用 reveal_bid 公开报价",
         "sanquan bid-commitment --tender TENDER --bidder platform-company --amount 990000 \\\n"
-        "    --proposal 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"));
+        "    --proposal 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08");
+    command->add_options({
+        {"--tender", &flags->tender, "Tender id", "招标编号", mandatory()},
+        {"--bidder", &flags->bidder, "Organisation that bids", "投标机构", mandatory()},
+        {"--currency", &flags->currency, "ISO 4217 (default CNY)", "币种（ISO 4217，默认 CNY）"},
+        {"--amount", &flags->amount, "Price, such as 125.00; without a decimal point, minor units",
+         "价格，如 125.00；不带小数点时以最小货币单位计", mandatory()},
+        {"--proposal", &flags->proposal, "SHA-256 (SM suite: SM3) of the bid documents",
+         "投标文件的 SHA-256（国密套件为 SM3）", mandatory()},
+        {"--salt", &flags->salt, "64 hexadecimal digits (default: random)",
+         "64 位十六进制（默认随机）"},
+    });
     on_call(command, context, [&context, flags] { return commit_bid(context, *flags); });
 }
 

@@ -122,72 +122,57 @@ Status send(Context& context, const SendFlags& flags) {
 void add_sign(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<SignFlags>();
     flags->defaults.valid_ms = kCosignedValidityMs;
-    auto* command = app.add_subcommand(
-        "sign", context.say("Sign operations with local keys without sending them",
-                            "用本机密钥签名操作，不发送"));
+    auto* command = app.add_command(
+        "sign", "Sign operations with local keys without sending them",
+        "用本机密钥签名操作，不发送",
+        "sanquan sign ops.json --as settlement-bank --also data-exchange --out redeem.tx\n"
+        "  sanquan cosign redeem.tx --as data-exchange      # on the exchange's machine\n"
+        "  sanquan submit redeem.tx");
+    command->add_note(
+        "If a signer's keys are on another machine, take the file there and run sanquan cosign.\n"
+        "Collect all signatures and send it within nine minutes. If you need longer, use sanquan "
+        "draft.\n",
+        "签名方的密钥在其他机器上时，将文件交给该方执行 sanquan cosign。\n"
+        "全部签名与发送须在九分钟内完成；需时更长者请使用账本上的待签文件。\n");
     add_document_flags(command, context, flags->defaults, flags->file);
-    command->add_option("--out", flags->out,
-                        context.say("File for the signed transaction (default: standard output)",
-                                    "签名结果的输出文件（默认标准输出）"));
-    command->add_option("--chain", flags->chain,
-                        context.say("Sign for this chain id instead of the profile's",
-                                    "以另一条链的编号代替配置中的链"));
-    command->footer(
-        std::string(
-            context.say("If a signer's keys are on another machine, take the file there and run "
-                        "sanquan cosign.\n"
-                        "Collect all signatures and send it within nine minutes. If you need "
-                        "longer, use sanquan draft.\n",
-                        "签名方的密钥在其他机器上时，将文件交给该方执行 sanquan cosign。\n"
-                        "全部签名与发送须在九分钟内完成；需时更长者请使用账本上的待签文件。\n")) +
-        example_footer(
-            context,
-            "sanquan sign ops.json --as settlement-bank --also data-exchange --out redeem.tx\n"
-            "  sanquan cosign redeem.tx --as data-exchange      # on the exchange's machine\n"
-            "  sanquan submit redeem.tx"));
+    command->add_options({
+        {"--out", &flags->out, "File for the signed transaction (default: standard output)",
+         "签名结果的输出文件（默认标准输出）"},
+        {"--chain", &flags->chain, "Sign for this chain id instead of the profile's",
+         "以另一条链的编号代替配置中的链"},
+    });
     on_call(command, context, [&context, flags] { return sign(context, *flags); });
 }
 
 void add_cosign(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<CosignFlags>();
-    auto* command = app.add_subcommand(
-        "cosign", context.say("Show a transaction that others have signed, and add your signature",
-                              "查看他方已签名的内容，并加上本方签名"));
-    command
-        ->add_option("file", flags->file,
-                     context.say("File from `sanquan sign`; your signature is added to it",
-                                 "`sanquan sign` 生成的文件；签名写回其中"))
-        ->required();
-    command->add_option("--as", flags->as,
-                        context.say("Signing organisation; omit it to only view the transaction",
-                                    "签名机构；省略则仅显示内容"));
-    command->footer(
-        example_footer(context,
-                       "sanquan cosign redeem.tx                         # read it first\n"
-                       "  sanquan cosign redeem.tx --as data-exchange"));
+    auto* command = app.add_command(
+        "cosign", "Show a transaction that others have signed, and add your signature",
+        "查看他方已签名的内容，并加上本方签名",
+        "sanquan cosign redeem.tx                         # read it first\n"
+        "  sanquan cosign redeem.tx --as data-exchange");
+    command->add_options({
+        {"file", &flags->file, "File from `sanquan sign`; your signature is added to it",
+         "`sanquan sign` 生成的文件；签名写回其中", mandatory()},
+        {"--as", &flags->as, "Signing organisation; omit it to only view the transaction",
+         "签名机构；省略则仅显示内容"},
+    });
     on_call(command, context, [&context, flags] { return cosign(context, *flags); });
 }
 
 void add_send(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<SendFlags>();
-    auto* command = app.add_subcommand(
-        "send",
-        context.say(
-            "Send a signed transaction; it takes effect only once, however often it is sent",
-            "发送已签名的内容；重复发送只生效一次"));
-    command
-        ->add_option("raw", flags->raw,
-                     context.say("Hexadecimal, as `sanquan sign` prints it",
-                                 "十六进制，即 `sanquan sign` 的输出"))
-        ->required();
-    command
-        ->add_option(
-            "--wait", flags->wait,
-            context.say("Return when the transaction is admitted, final or sealed",
-                        "在提交已受理（admitted）、已确定（final）或已最终确认（sealed）后返回"))
-        ->one_of({"admitted", "final", "sealed"});
-    command->footer(example_footer(
-        context, "sanquan send \"$(sanquan sign ops.json --as settlement-bank)\" --wait final"));
+    auto* command = app.add_command(
+        "send", "Send a signed transaction; it takes effect only once, however often it is sent",
+        "发送已签名的内容；重复发送只生效一次",
+        "sanquan send \"$(sanquan sign ops.json --as settlement-bank)\" --wait final");
+    command->add_options({
+        {"raw", &flags->raw, "Hexadecimal, as `sanquan sign` prints it",
+         "十六进制，即 `sanquan sign` 的输出", mandatory()},
+        {"--wait", &flags->wait, "Return when the transaction is admitted, final or sealed",
+         "在提交已受理（admitted）、已确定（final）或已最终确认（sealed）后返回",
+         one_of_words({"admitted", "final", "sealed"})},
+    });
     on_call(command, context, [&context, flags] { return send(context, *flags); });
 }
 

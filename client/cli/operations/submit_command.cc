@@ -308,32 +308,25 @@ Status dry_run(Context& context, const SubmitFlags& flags) {
 
 void add_submit(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<SubmitFlags>();
-    auto* command = app.add_subcommand(
-        "submit", context.say("Sign operations and send them", "签名并发送操作"));
+    auto* command = app.add_command("submit", "Sign operations and send them", "签名并发送操作");
     add_document_flags(command, context, flags->defaults, flags->file);
-    command->add_option(
-        "--jsonl", flags->lines,
-        context.say("One transaction per line; lines on the same asset or account keep their "
-                    "order; - for standard input",
-                    "每行一笔提交；涉及同一资产或账户的行保持先后顺序；- 表示标准输入"));
-    command
-        ->add_option(
-            "--wait", flags->wait,
-            context.say("Return when the transaction is admitted, final or sealed",
-                        "在提交已受理（admitted）、已确定（final）或已最终确认（sealed）后返回"))
-        ->one_of({"admitted", "final", "sealed"});
-    command->add_option(
-        "--timeout-ms", flags->timeout_ms,
-        context.say("Maximum wait per transaction, in milliseconds", "每笔提交最长等待，毫秒"));
-    command
-        ->add_option("--connections", flags->connections,
-                     context.say("Concurrent transactions", "并发提交数"))
-        ->in_range(1, 1'000);
-    command->add_flag("--stop-on-refusal", flags->stop_on_refusal,
-                      context.say("Stop sending after a refusal", "遇拒绝即停止发送"));
-    command->add_flag("--any-order", flags->any_order,
-                      context.say("Let lines overtake one another, which is faster",
-                                  "不保证各行的先后顺序，速度更快"));
+    command->add_options({
+        {"--jsonl", &flags->lines,
+         "One transaction per line; lines on the same asset or account keep their order; - for "
+         "standard input",
+         "每行一笔提交；涉及同一资产或账户的行保持先后顺序；- 表示标准输入"},
+        {"--wait", &flags->wait, "Return when the transaction is admitted, final or sealed",
+         "在提交已受理（admitted）、已确定（final）或已最终确认（sealed）后返回",
+         one_of_words({"admitted", "final", "sealed"})},
+        {"--timeout-ms", &flags->timeout_ms, "Maximum wait per transaction, in milliseconds",
+         "每笔提交最长等待，毫秒"},
+        {"--connections", &flags->connections, "Concurrent transactions", "并发提交数",
+         from_to(1, 1'000)},
+        {"--stop-on-refusal", &flags->stop_on_refusal, "Stop sending after a refusal",
+         "遇拒绝即停止发送"},
+        {"--any-order", &flags->any_order, "Let lines overtake one another, which is faster",
+         "不保证各行的先后顺序，速度更快"},
+    });
     std::vector<std::string> operations;
     for (const auto& sample : operation_samples()) {
         operations.emplace_back(sample.operation);
@@ -365,16 +358,13 @@ void add_submit(Subcommand& app, Context& context) {
 void add_submit_commands(Subcommand& app, Context& context) {
     add_submit(app, context);
     const auto flags = std::make_shared<SubmitFlags>();
-    auto* dry =
-        app.add_subcommand("dry-run", context.say("Show the receipt that operations would get now",
-                                                  "预演：显示操作此刻会得到的回执"));
+    auto* dry = app.add_command(
+        "dry-run", "Show the receipt that operations would get now",
+        "预演：显示操作此刻会得到的回执",
+        "sanquan dry-run --as settlement-bank --file ops.json\n"
+        "  sanquan dry-run --as data-exchange --also platform-company --file ops.json");
     add_document_flags(dry, context, flags->defaults, flags->file);
     dry->get_option("--file")->required();
-    dry->footer(
-        example_footer(context,
-                       "sanquan dry-run --as settlement-bank --file ops.json\n"
-                       "  sanquan dry-run --as data-exchange --also platform-company --file "
-                       "ops.json"));
     on_call(dry, context, [&context, flags] { return dry_run(context, *flags); });
 }
 

@@ -124,16 +124,14 @@ Status propose_upgrade(Context& context, const UpgradeFlags& flags) {
 }  // namespace
 
 void add_upgrade_command(Subcommand& app, Context& context) {
-    auto* command = app.get_subcommand("govern")->add_subcommand(
+    auto* command = app.get_subcommand("govern")->add_command(
         "upgrade",
-        context.say("Propose the next rules version; the leading group then decides with `sanquan "
-                    "govern vote`",
-                    "提议升级到下一规则版本，再由领导小组用 `sanquan govern vote` 表决"));
+        "Propose the next rules version; the leading group then decides with `sanquan govern vote`",
+        "提议升级到下一规则版本，再由领导小组用 `sanquan govern vote` 表决",
+        "sanquan govern upgrade --rules 2 --as leading-group-1");
     const auto flags = std::make_shared<UpgradeFlags>();
-    command
-        ->add_option("--rules", flags->rules,
-                     context.say("The version to adopt", "拟采用的规则版本"))
-        ->required();
+    command->add_options(
+        {{"--rules", &flags->rules, "The version to adopt", "拟采用的规则版本", mandatory()}});
     command
         ->add_option(
             "--at-height", flags->height,
@@ -141,17 +139,15 @@ void add_upgrade_command(Subcommand& app, Context& context) {
                 "Earliest activation height (default: as soon after the vote as the rules allow)",
                 "最早生效高度（默认：表决通过后尽早生效）"))
         ->not_negative();
-    command->add_option("--voting-ends", flags->voting_ends,
-                        context.say("End of voting (default: +7d, or +30m on a demo network)",
-                                    "表决截止时间（默认 +7d，演示网络为 +30m）"));
-    command->add_option("--reason", flags->reason,
-                        context.say("Reason for the upgrade", "升级理由"));
-    command->add_option("--reference", flags->reference,
-                        context.say("Your own unique reference (default: generated)",
-                                    "本机构内唯一的编号（默认自动生成）"));
+    command->add_options({
+        {"--voting-ends", &flags->voting_ends,
+         "End of voting (default: +7d, or +30m on a demo network)",
+         "表决截止时间（默认 +7d，演示网络为 +30m）"},
+        {"--reason", &flags->reason, "Reason for the upgrade", "升级理由"},
+        {"--reference", &flags->reference, "Your own unique reference (default: generated)",
+         "本机构内唯一的编号（默认自动生成）"},
+    });
     add_send_flags(command, context, flags->sending);
-    command->footer(
-        example_footer(context, "sanquan govern upgrade --rules 2 --as leading-group-1"));
     on_call(command, context, [&context, flags] { return propose_upgrade(context, *flags); });
 }
 

@@ -153,45 +153,33 @@ Status answer_statement(Context& context, AttestFlags flags) {
 }
 
 void add_statement_flags(Subcommand* command, const Context& context, AttestFlags& flags) {
-    command->add_option("--set", flags.values,
-                        context.say("FIELD=VALUE; `sanquan forms show FORM` lists the fields",
-                                    "字段=值；字段见 `sanquan forms show 表单`"));
-    auto* evidence = command->add_option(
-        "--evidence", flags.evidence,
-        context.say("SHA-256 (SM suite: SM3) of the report or other evidence, hexadecimal",
-                    "报告等证据的 SHA-256（国密套件为 SM3），十六进制"));
-    command
-        ->add_option(
-            "--file", flags.file,
-            context.say("The evidence itself; only its digest is sent", "证据文件；只发送其摘要"))
-        ->excludes(evidence);
-    command->add_option(
-        "--until", flags.until,
-        context.say("When it ends, such as +180d (default: the form's longest term)",
-                    "有效期至，如 +180d（默认为表单的最长有效期）"));
-    command->add_flag(
-        "--negative", flags.negative,
-        context.say("The result is failed, refused or suspended", "结论为不合格、不同意或暂停"));
-    command->add_option("--to", flags.addressees,
-                        context.say("The organisations that it addresses", "接收方"));
-    command->add_option(
-        "--due", flags.due,
-        context.say("Deadline for the answer (default: the form's)", "答复期限（默认按表单规定）"));
-    command->add_option(
-        "--content", flags.content,
-        context.say("Digest of the data that you examined; it must still be the asset's content",
-                    "所审查数据的摘要，须与资产当前内容一致"));
-    command->add_option("--reference", flags.reference,
-                        context.say("Your own reference, so that a retry cannot count twice",
-                                    "业务编号，可防止重试时重复记账"));
-    command->add_flag("--carry-out", flags.carry_out,
-                      context.say("Credit the deposit, pay out or admit together with the decision",
-                                  "作出决定的同时办理入账、出金或入会"));
-    command
-        ->add_flag("--already-done", flags.already_done,
-                   context.say("Only close such a request, because you have carried it out already",
-                               "此前已办理，仅办结该申请"))
-        ->excludes("--carry-out");
+    command->add_options({
+        {"--set", &flags.values, "FIELD=VALUE; `sanquan forms show FORM` lists the fields",
+         "字段=值；字段见 `sanquan forms show 表单`"},
+        {"--evidence", &flags.evidence,
+         "SHA-256 (SM suite: SM3) of the report or other evidence, hexadecimal",
+         "报告等证据的 SHA-256（国密套件为 SM3），十六进制"},
+        {"--file", &flags.file, "The evidence itself; only its digest is sent",
+         "证据文件；只发送其摘要", not_with("--evidence")},
+        {"--until", &flags.until, "When it ends, such as +180d (default: the form's longest term)",
+         "有效期至，如 +180d（默认为表单的最长有效期）"},
+        {"--negative", &flags.negative, "The result is failed, refused or suspended",
+         "结论为不合格、不同意或暂停"},
+        {"--to", &flags.addressees, "The organisations that it addresses", "接收方"},
+        {"--due", &flags.due, "Deadline for the answer (default: the form's)",
+         "答复期限（默认按表单规定）"},
+        {"--content", &flags.content,
+         "Digest of the data that you examined; it must still be the asset's content",
+         "所审查数据的摘要，须与资产当前内容一致"},
+        {"--reference", &flags.reference, "Your own reference, so that a retry cannot count twice",
+         "业务编号，可防止重试时重复记账"},
+        {"--carry-out", &flags.carry_out,
+         "Credit the deposit, pay out or admit together with the decision",
+         "作出决定的同时办理入账、出金或入会"},
+        {"--already-done", &flags.already_done,
+         "Only close such a request, because you have carried it out already",
+         "此前已办理，仅办结该申请", not_with("--carry-out")},
+    });
     add_send_flags(command, context, flags.sending);
 }
 
@@ -199,35 +187,29 @@ void add_statement_flags(Subcommand* command, const Context& context, AttestFlag
 
 void add_attest_commands(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<AttestFlags>();
-    auto* command = app.add_subcommand(
-        "attest", context.say("Sign a statement, such as a valuation, a finding or a consent",
-                              "签署声明，如估值、检查发现的问题或个人同意"));
-    command
-        ->add_option(
-            "form", flags->form,
-            context.say("A name from `sanquan forms list`", "表单名称，见 `sanquan forms list`"))
-        ->required();
-    command->add_option(
-        "--of", flags->subject,
-        context.say("The subject: an asset code, organisation, sector, id or state key",
-                    "对象：资产编码、机构、行业、编号或状态键"));
-    command->add_option("--answers", flags->answers,
-                        context.say("The statement that it answers", "所答复声明的编号"));
+    auto* command =
+        app.add_command("attest", "Sign a statement, such as a valuation, a finding or a consent",
+                        "签署声明，如估值、检查发现的问题或个人同意",
+                        "sanquan attest key-enterprise --of platform-company --file decision.pdf "
+                        "\\\n    --as informatisation-authority");
+    command->add_options({
+        {"form", &flags->form, "A name from `sanquan forms list`",
+         "表单名称，见 `sanquan forms list`", mandatory()},
+        {"--of", &flags->subject,
+         "The subject: an asset code, organisation, sector, id or state key",
+         "对象：资产编码、机构、行业、编号或状态键"},
+        {"--answers", &flags->answers, "The statement that it answers", "所答复声明的编号"},
+    });
     add_statement_flags(command, context, *flags);
-    command->footer(example_footer(context,
-                                   "sanquan attest key-enterprise --of platform-company --file "
-                                   "decision.pdf \\\n    --as informatisation-authority"));
     on_call(command, context, [&context, flags] { return attest(context, *flags); });
 
     auto* answer =
         app.get_subcommand("statements")
-            ->add_subcommand("answer", context.say("Give the answer that a statement waits for",
-                                                   "答复一份待答复的声明"));
-    answer->add_option("statement", flags->answers, context.say("Statement id", "声明编号"))
-        ->required();
+            ->add_command(
+                "answer", "Give the answer that a statement waits for", "答复一份待答复的声明",
+                "sanquan statements answer STATEMENT --file remedy.pdf --as platform-company");
+    answer->add_options({{"statement", &flags->answers, "Statement id", "声明编号", mandatory()}});
     add_statement_flags(answer, context, *flags);
-    answer->footer(example_footer(
-        context, "sanquan statements answer STATEMENT --file remedy.pdf --as platform-company"));
     on_call(answer, context, [&context, flags] { return answer_statement(context, *flags); });
 }
 

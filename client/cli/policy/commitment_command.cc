@@ -80,41 +80,35 @@ Status check_commitment(Context& context, const CommitmentFlags& flags) {
 }  // namespace
 
 void add_commitment_commands(Subcommand& app, Context& context) {
-    auto* group = app.add_subcommand(
-        "commitment", context.say("Salted digests that stand for people and data on the ledger",
-                                  "在账本上代表个人或数据的加盐摘要"));
+    auto* group =
+        app.add_command("commitment", "Salted digests that stand for people and data on the ledger",
+                        "在账本上代表个人或数据的加盐摘要");
     group->require_subcommand(1);
-    auto* make = group->add_subcommand(
-        "make",
-        context.say("Compute a commitment and a pseudonym, offline", "离线计算承诺值和假名"));
-    auto* check = group->add_subcommand(
-        "check", context.say("Check data and its salt against a commitment, offline",
-                             "离线核验数据和盐值是否与承诺值相符"));
+    auto* make =
+        group->add_command("make", "Compute a commitment and a pseudonym, offline",
+                           "离线计算承诺值和假名", "sanquan commitment make --text 'staff 1042'");
+    auto* check =
+        group->add_command("check", "Check data and its salt against a commitment, offline",
+                           "离线核验数据和盐值是否与承诺值相符",
+                           "sanquan commitment check COMMITMENT --salt SALT --text 'staff 1042'");
     const auto flags = std::make_shared<CommitmentFlags>();
     for (auto* command : {make, check}) {
-        command->add_option("--text", flags->text,
-                            context.say("A text, such as a staff number", "文本，如员工编号"));
-        command->add_option("--file", flags->file,
-                            context.say("A file of any size", "任意大小的文件"));
-        command
-            ->add_option(
-                "--suite", flags->suite,
-                context.say(
-                    "standard: SHA-256; sm: SM3 (default: the profile's suite, or standard)",
-                    "standard：SHA-256；sm：SM3（默认与客户端配置相同；没有配置时为 standard）"))
-            ->one_of({"standard", "sm"});
+        command->add_options({
+            {"--text", &flags->text, "A text, such as a staff number", "文本，如员工编号"},
+            {"--file", &flags->file, "A file of any size", "任意大小的文件"},
+            {"--suite", &flags->suite,
+             "standard: SHA-256; sm: SM3 (default: the profile's suite, or standard)",
+             "standard：SHA-256；sm：SM3（默认与客户端配置相同；没有配置时为 standard）",
+             one_of_words({"standard", "sm"})},
+        });
     }
-    make->add_option(
-        "--salt", flags->salt,
-        context.say("An earlier salt (default: a new random one)", "沿用的盐值（默认随机生成）"));
-    check->add_option("--salt", flags->salt, context.say("The commitment's salt", "该承诺值的盐值"))
-        ->required();
-    check->add_option("commitment", flags->expected, context.say("The commitment", "承诺值"))
-        ->required();
-    make->footer(example_footer(context, "sanquan commitment make --text 'staff 1042'"));
+    make->add_options({{"--salt", &flags->salt, "An earlier salt (default: a new random one)",
+                        "沿用的盐值（默认随机生成）"}});
+    check->add_options({
+        {"--salt", &flags->salt, "The commitment's salt", "该承诺值的盐值", mandatory()},
+        {"commitment", &flags->expected, "The commitment", "承诺值", mandatory()},
+    });
     group->footer(make->get_footer());
-    check->footer(example_footer(
-        context, "sanquan commitment check COMMITMENT --salt SALT --text 'staff 1042'"));
     on_call(make, context, [&context, flags] { return make_commitment(context, *flags); });
     on_call(check, context, [&context, flags] { return check_commitment(context, *flags); });
 }

@@ -73,12 +73,11 @@ Status revoke_franchise(Context& context, const FranchiseFlags& flags) {
 }
 
 void add_franchise_flags(Subcommand* command, const Context& context, FranchiseFlags& flags) {
-    command
-        ->add_option(
-            "--sector", flags.sector,
-            context.say("Code or name, such as S01 or Tourism", "行业代码或名称，如 S01 或 旅游"))
-        ->required();
-    command->add_option("--reason", flags.reason, context.say("Reason", "原因"))->required();
+    command->add_options({
+        {"--sector", &flags.sector, "Code or name, such as S01 or Tourism",
+         "行业代码或名称，如 S01 或 旅游", mandatory()},
+        {"--reason", &flags.reason, "Reason", "原因", mandatory()},
+    });
     add_send_flags(command, context, flags.sending);
 }
 
@@ -95,9 +94,9 @@ std::string franchise_end_help(const Context& context) {
 void add_franchise_commands(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<FranchiseFlags>();
     auto* tender = app.get_subcommand("tender");
-    auto* surrender = tender->add_subcommand(
-        "surrender", context.say("Platform company: give up your franchise in a sector",
-                                 "平台公司：交回某一行业的特许经营权"));
+    auto* surrender =
+        tender->add_command("surrender", "Platform company: give up your franchise in a sector",
+                            "平台公司：交回某一行业的特许经营权");
     add_franchise_flags(surrender, context, *flags);
     surrender->footer(franchise_end_help(context) +
                       example_footer(context,
@@ -105,22 +104,20 @@ void add_franchise_commands(Subcommand& app, Context& context) {
                                      "market' \\\n    --as platform-company"));
     on_call(surrender, context, [&context, flags] { return surrender_franchise(context, *flags); });
 
-    auto* revoke = tender->add_subcommand(
+    auto* revoke = tender->add_command(
         "revoke",
-        context.say("Authority: revoke a franchise on a finding; the leading group must "
-                    "ratify it with `sanquan govern vote`",
-                    "主管部门：依据整改通知撤销特许经营权；须经领导小组用 `sanquan govern "
-                    "vote` 表决批准"));
-    revoke->add_option("--company", flags->company, context.say("The platform company", "平台公司"))
-        ->required();
-    revoke
-        ->add_option("--finding", flags->finding,
-                     context.say("Id of a finding on the company; see `sanquan forms show finding`",
-                                 "针对该公司的整改通知编号；见 `sanquan forms show finding`"))
-        ->required();
-    revoke->add_option("--voting-ends", flags->voting_ends,
-                       context.say("End of voting (default: +7d, or +30m on a demo network)",
-                                   "表决截止时间（默认 +7d，演示网络为 +30m）"));
+        "Authority: revoke a franchise on a finding; the leading group must ratify it with "
+        "`sanquan govern vote`",
+        "主管部门：依据整改通知撤销特许经营权；须经领导小组用 `sanquan govern vote` 表决批准");
+    revoke->add_options({
+        {"--company", &flags->company, "The platform company", "平台公司", mandatory()},
+        {"--finding", &flags->finding,
+         "Id of a finding on the company; see `sanquan forms show finding`",
+         "针对该公司的整改通知编号；见 `sanquan forms show finding`", mandatory()},
+        {"--voting-ends", &flags->voting_ends,
+         "End of voting (default: +7d, or +30m on a demo network)",
+         "表决截止时间（默认 +7d，演示网络为 +30m）"},
+    });
     add_franchise_flags(revoke, context, *flags);
     revoke->footer(franchise_end_help(context) +
                    example_footer(context,

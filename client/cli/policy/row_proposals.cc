@@ -149,22 +149,22 @@ Status propose_policy(Context& context, const RowFlags& flags) {
 }
 
 void add_proposal_flags(Subcommand* command, const Context& context, RowFlags& flags) {
-    command->add_flag("--retire", flags.retire,
-                      context.say("Propose to end it instead", "改为提议停用"));
+    command->add_options(
+        {{"--retire", &flags.retire, "Propose to end it instead", "改为提议停用"}});
     command
         ->add_option(
             "--at-height", flags.height,
             context.say("Activation height (default: as soon after the vote as the rules allow)",
                         "生效高度（默认：表决通过后尽早生效）"))
         ->not_negative();
-    command->add_option("--voting-ends", flags.voting_ends,
-                        context.say("End of voting (default: +7d, or +30m on a demo network)",
-                                    "表决截止时间（默认 +7d，演示网络为 +30m）"));
-    command->add_option("--reason", flags.reason,
-                        context.say("Reason for the proposal", "提案理由"));
-    command->add_option("--reference", flags.reference,
-                        context.say("Your own unique reference (default: generated)",
-                                    "本机构内唯一的编号（默认自动生成）"));
+    command->add_options({
+        {"--voting-ends", &flags.voting_ends,
+         "End of voting (default: +7d, or +30m on a demo network)",
+         "表决截止时间（默认 +7d，演示网络为 +30m）"},
+        {"--reason", &flags.reason, "Reason for the proposal", "提案理由"},
+        {"--reference", &flags.reference, "Your own unique reference (default: generated)",
+         "本机构内唯一的编号（默认自动生成）"},
+    });
     add_send_flags(command, context, flags.sending);
 }
 
@@ -176,9 +176,9 @@ void add_row_flags(Subcommand* command, Context& context, const SharedRowFlags& 
                                  "名称或代码；已存在时生成新版本"))
         ->required();
     if (flags->row.table() != "form") {
-        command->add_option("--sector", flags->sector,
-                            context.say("The only sector in which it applies (default: all)",
-                                        "仅适用于该行业（默认适用于全部行业）"));
+        command->add_options(
+            {{"--sector", &flags->sector, "The only sector in which it applies (default: all)",
+              "仅适用于该行业（默认适用于全部行业）"}});
     }
     command->add_option("--title-en", *title.mutable_en(),
                         context.say("Title in English", "英文标题"));
@@ -196,87 +196,76 @@ SharedRowFlags flags_for(const char* table_name) {
 
 void add_require(Subcommand& govern, Context& context) {
     const auto flags = flags_for("requirement");
-    auto* command = govern.add_subcommand(
-        "require", context.say("Propose a requirement (docs/guides/policy.md)",
-                               "提议增设一项要求（见 docs/guides/policy.md）"));
-    command->add_option(
-        "--gate", flags->gates,
-        context.say("The operations that it guards, such as register, certify, license, list, "
-                    "order or deliver",
-                    "适用环节，如 register、certify、license、list、order、deliver"));
-    command->add_option(
-        "--when", flags->conditions,
-        context.say(
-            "Conditions that must all hold, such as 'price gteq 5000.00 CNY' (default: always)",
-            "适用条件，须同时成立，如 'price gteq 5000.00 CNY'（默认始终适用）"));
-    command->add_option(
-        "--needs", flags->needs,
-        context.say(
-            "Such as 'quality-report of asset' or 'no overdue finding of seller'",
-            "须具备的条件，如 'quality-report of asset' 或 'no overdue finding of seller'"));
+    auto* command =
+        govern.add_command("require", "Propose a requirement (docs/guides/policy.md)",
+                           "提议增设一项要求（见 docs/guides/policy.md）",
+                           "sanquan govern require tourism-quality --sector S01 --gate list \\\n"
+                           "    --when 'price gteq 5000.00 CNY' --needs 'quality-report of asset' "
+                           "--as sector-authority");
+    command->add_options({
+        {"--gate", &flags->gates,
+         "The operations that it guards, such as register, certify, license, list, order or "
+         "deliver",
+         "适用环节，如 register、certify、license、list、order、deliver"},
+        {"--when", &flags->conditions,
+         "Conditions that must all hold, such as 'price gteq 5000.00 CNY' (default: always)",
+         "适用条件，须同时成立，如 'price gteq 5000.00 CNY'（默认始终适用）"},
+        {"--needs", &flags->needs,
+         "Such as 'quality-report of asset' or 'no overdue finding of seller'",
+         "须具备的条件，如 'quality-report of asset' 或 'no overdue finding of seller'"},
+    });
     add_row_flags(command, context, flags);
-    command->footer(
-        example_footer(context,
-                       "sanquan govern require tourism-quality --sector S01 --gate list \\\n"
-                       "    --when 'price gteq 5000.00 CNY' --needs 'quality-report of asset' --as "
-                       "sector-authority"));
 }
 
 void add_code_list(Subcommand& govern, Context& context) {
     const auto flags = flags_for("");
-    auto* command = govern.add_subcommand(
-        "code-list", context.say("Propose an entry of a code list", "提议增设或修改代码表条目"));
+    auto* command = govern.add_command("code-list", "Propose an entry of a code list",
+                                       "提议增设或修改代码表条目",
+                                       "sanquan govern code-list label hiking --sector S01 "
+                                       "--title-en Hiking --as sector-authority");
     command
         ->add_option("list", *flags->row.mutable_table(),
                      context.say("A list from `sanquan code-lists list`, or a new one",
                                  "代码表名称，见 `sanquan code-lists list`；也可新建"))
         ->required();
-    command->add_option("--document", flags->document,
-                        context.say("SHA-256 (SM suite: SM3) of the standard or schema",
-                                    "标准或规范文件的 SHA-256（国密套件为 SM3）"));
-    command->add_option("--exponent", flags->exponent,
-                        context.say("Decimal places of a currency", "币种的小数位数"));
+    command->add_options({
+        {"--document", &flags->document, "SHA-256 (SM suite: SM3) of the standard or schema",
+         "标准或规范文件的 SHA-256（国密套件为 SM3）"},
+        {"--exponent", &flags->exponent, "Decimal places of a currency", "币种的小数位数"},
+    });
     add_row_flags(command, context, flags);
-    command->footer(example_footer(context,
-                                   "sanquan govern code-list label hiking --sector S01 --title-en "
-                                   "Hiking --as sector-authority"));
 }
 
 void add_threshold(Subcommand& govern, Context& context) {
     const auto flags = flags_for("price-threshold");
-    auto* command = govern.add_subcommand(
-        "threshold", context.say("Propose the policy's price thresholds for a currency",
-                                 "提议某币种适用的政策价格门槛"));
-    command
-        ->add_option("amount", flags->amount,
-                     context.say("The amount that counts as 100,000 yuan; the other thresholds and "
-                                 "fee ceilings follow in proportion",
-                                 "视同 10 万元的金额；其他门槛和收费上限按同一比例折算"))
-        ->required();
+    auto* command =
+        govern.add_command("threshold", "Propose the policy's price thresholds for a currency",
+                           "提议某币种适用的政策价格门槛",
+                           "sanquan govern threshold 14000.00:USD --as leading-group-1");
+    command->add_options({{"amount", &flags->amount,
+                           "The amount that counts as 100,000 yuan; the other thresholds and fee "
+                           "ceilings follow in proportion",
+                           "视同 10 万元的金额；其他门槛和收费上限按同一比例折算", mandatory()}});
     add_proposal_flags(command, context, *flags);
-    command->footer(
-        example_footer(context, "sanquan govern threshold 14000.00:USD --as leading-group-1"));
     on_call(command, context, [&context, flags] { return propose_threshold(context, *flags); });
 }
 
 void add_form(Subcommand& govern, Context& context) {
     const auto flags = flags_for("form");
-    auto* command = govern.add_subcommand(
-        "form", context.say("Propose a form for statements", "提议增设或修改声明表单"));
-    command->add_option(
-        "--file", flags->file,
-        context.say("Its definition; start from `sanquan forms show NAME --json`",
-                    "表单定义；可在 `sanquan forms show 名称 --json` 的输出上修改"));
+    auto* command =
+        govern.add_command("form", "Propose a form for statements", "提议增设或修改声明表单",
+                           "sanquan govern form site-visit --file form.json --as leading-group-1");
+    command->add_options(
+        {{"--file", &flags->file, "Its definition; start from `sanquan forms show NAME --json`",
+          "表单定义；可在 `sanquan forms show 名称 --json` 的输出上修改"}});
     add_row_flags(command, context, flags);
-    command->footer(example_footer(
-        context, "sanquan govern form site-visit --file form.json --as leading-group-1"));
 }
 
 void add_policy(Subcommand& govern, Context& context) {
     const auto flags = flags_for("policy");
-    auto* command = govern.add_subcommand(
-        "policy", context.say("Propose to switch on all requirements of the policy",
-                              "提议启用政策规定的全部要求"));
+    auto* command = govern.add_command(
+        "policy", "Propose to switch on all requirements of the policy",
+        "提议启用政策规定的全部要求", "sanquan govern policy yunnan --as leading-group-1");
     command
         ->add_option(
             "name", *flags->row.mutable_key(),
@@ -287,7 +276,6 @@ void add_policy(Subcommand& govern, Context& context) {
         ->required()
         ->one_of({"yunnan", "evidence"});
     add_proposal_flags(command, context, *flags);
-    command->footer(example_footer(context, "sanquan govern policy yunnan --as leading-group-1"));
     on_call(command, context, [&context, flags] { return propose_policy(context, *flags); });
 }
 

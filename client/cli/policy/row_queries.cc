@@ -175,22 +175,20 @@ void add_row_group(Subcommand& app, Context& context, const RowGroup& kind) {
     const bool is_lists = kind.table.empty();
     auto* group = app.add_subcommand(kind.name, context.say(kind.english, kind.chinese));
     group->require_subcommand(1);
-    auto* list = group->add_subcommand("list", context.say("List them all", "列出全部"));
-    auto* one =
-        group->add_subcommand("show", context.say("Show one in full", "显示其中一项的详情"));
+    auto* list = group->add_command("list", "List them all", "列出全部");
+    auto* one = group->add_command("show", "Show one in full", "显示其中一项的详情");
     one->add_option("name", is_lists ? query->table : query->key, context.say("Its name", "名称"))
         ->required();
     (is_lists ? one : list)
         ->add_option("--sector", query->sector,
                      context.say("Only what applies in this sector", "仅限适用于该行业的条目"));
     if (kind.table == "requirement") {
-        list->add_option(
-            "--gate", query->gate,
-            context.say("Only this gate, such as list or deliver", "仅限该环节，如 list、deliver"));
+        list->add_options({{"--gate", &query->gate, "Only this gate, such as list or deliver",
+                            "仅限该环节，如 list、deliver"}});
     }
     for (auto* command : {list, one}) {
-        command->add_option("--as", query->as,
-                            context.say("Ask as this organisation", "以该机构的身份查询"));
+        command->add_options(
+            {{"--as", &query->as, "Ask as this organisation", "以该机构的身份查询"}});
     }
     const std::string start = std::string("sanquan ") + kind.name;
     list->footer(example_footer(context, start + " list"));

@@ -163,8 +163,9 @@ Status show_statement(Context& context, const StatementFlags& flags) {
 void add_statement_queries(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<StatementFlags>();
     auto* group = app.get_subcommand("statements");
-    auto* list = group->add_subcommand(
-        "list", context.say("List the statements that you may read", "列出本方可查阅的声明"));
+    auto* list =
+        group->add_command("list", "List the statements that you may read", "列出本方可查阅的声明",
+                           "sanquan statements list --status OVERDUE --as regulator");
     const auto filter = [&](const char* flag, const char* parameter, const char* english,
                             const char* chinese) {
         list->add_option_function(
@@ -178,25 +179,21 @@ void add_statement_queries(Subcommand& app, Context& context) {
     filter("--by", "by", "Only signed by this organisation", "仅限该签署方");
     filter("--status", "status", "Only this status, such as IN_FORCE, OPEN or OVERDUE",
            "仅限该状态，如 IN_FORCE、OPEN、OVERDUE");
-    auto* limit = list->add_option("--limit", flags->limit,
-                                   context.say("Stop after this many (default: 100)",
-                                               "最多列出的条数（默认 100）"))
-                      ->in_range(1, 1'000'000'000);
+    list->add_options({{"--limit", &flags->limit, "Stop after this many (default: 100)",
+                        "最多列出的条数（默认 100）", from_to(1, 1'000'000'000)}});
     list->add_flag_callback(
             "--all", [flags] { flags->limit = SIZE_MAX; }, context.say("List them all", "列出全部"))
-        ->excludes(limit);
-    list->footer(
-        example_footer(context, "sanquan statements list --status OVERDUE --as regulator"));
+        ->excludes("--limit");
     on_call(list, context, [&context, flags] { return list_statements(context, *flags); });
 
-    auto* one = group->add_subcommand(
-        "show", context.say("Show a statement and its present status", "显示声明及其当前状态"));
-    one->add_option("statement", flags->id, context.say("Statement id", "声明编号"))->required();
-    one->footer(example_footer(context, "sanquan statements show STATEMENT --as regulator"));
+    auto* one = group->add_command("show", "Show a statement and its present status",
+                                   "显示声明及其当前状态",
+                                   "sanquan statements show STATEMENT --as regulator");
+    one->add_options({{"statement", &flags->id, "Statement id", "声明编号", mandatory()}});
     on_call(one, context, [&context, flags] { return show_statement(context, *flags); });
     for (auto* command : {list, one}) {
-        command->add_option("--as", flags->as,
-                            context.say("Ask as this organisation", "以该机构的身份查询"));
+        command->add_options(
+            {{"--as", &flags->as, "Ask as this organisation", "以该机构的身份查询"}});
     }
 }
 

@@ -33,16 +33,14 @@ Status list_stops(Context& context, const StopFlags& flags) {
 
 void add_stop_queries(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<StopFlags>();
-    auto* list = app.get_subcommand("stops")->add_subcommand(
-        "list", context.say("List the stops on an asset, a listing or an organisation",
-                            "列出针对某项资产、挂牌或机构的停止措施"));
-    list->add_option("--of", flags->of,
-                     context.say("The asset, listing or organisation", "资产、挂牌或机构"))
-        ->required();
-    list->add_option("--as", flags->as,
-                     context.say("Ask as this organisation", "以该机构的身份查询"));
-    list->footer(
-        example_footer(context, "sanquan stops list --of 530000S0100000001S --as regulator"));
+    auto* list = app.get_subcommand("stops")->add_command(
+        "list", "List the stops on an asset, a listing or an organisation",
+        "列出针对某项资产、挂牌或机构的停止措施",
+        "sanquan stops list --of 530000S0100000001S --as regulator");
+    list->add_options({
+        {"--of", &flags->of, "The asset, listing or organisation", "资产、挂牌或机构", mandatory()},
+        {"--as", &flags->as, "Ask as this organisation", "以该机构的身份查询"},
+    });
     on_call(list, context, [&context, flags] { return list_stops(context, *flags); });
 }
 

@@ -250,37 +250,37 @@ Status prove_checkpoint(Context& context, const ProveFlags& flags) {
     return {};
 }
 
-Subcommand* add_prover(Subcommand& prove_app, const Context& context, const char* name,
-                       const char* about, const std::shared_ptr<ProveFlags>& flags) {
+Subcommand* add_prover(Subcommand& prove_app, const char* name, const char* about,
+                       const std::shared_ptr<ProveFlags>& flags) {
     auto* command = prove_app.add_subcommand(name, about);
-    command->add_option("-o,--out", flags->out, context.say("Output file", "输出文件"))->required();
-    command->add_option(
-        "--as", flags->as,
-        context.say("Organisation to query as (alias or id)", "查询方机构（别名或编号）"));
+    command->add_options({
+        {"-o,--out", &flags->out, "Output file", "输出文件", mandatory()},
+        {"--as", &flags->as, "Organisation to query as (alias or id)", "查询方机构（别名或编号）"},
+    });
     return command;
 }
 
-void add_html_flag(Subcommand& command, const Context& context, ProveFlags& flags) {
-    command.add_flag("--html", flags.html,
-                     context.say("Write a readable cover sheet that encloses the voucher, and "
-                                 "vouchers for its order, parties and dataset",
-                                 "输出可阅读的网页封面，内含该凭证及相关订单、机构和数据集的凭证"));
+void add_html_flag(Subcommand& command, ProveFlags& flags) {
+    command.add_options({{"--html", &flags.html,
+                          "Write a readable cover sheet that encloses the voucher, and vouchers "
+                          "for its order, parties and dataset",
+                          "输出可阅读的网页封面，内含该凭证及相关订单、机构和数据集的凭证"}});
 }
 
 void add_trade_proof(Subcommand& prover, Context& context) {
     const auto trade = std::make_shared<ProveFlags>();
     auto* command =
-        add_prover(prover, context, "trade",
+        add_prover(prover, "trade",
                    context.say("Prove one licence, sale or paid use, with names, title and price",
                                "证明一笔许可、所有权转让或付费使用，附交易双方名称、标题和价格"),
                    trade);
-    command->add_option(
-        "id", trade->first,
-        context.say("An order, a transaction, or the id from `sanquan trades --wide`",
-                    "订单编号、提交编号，或 `sanquan trades --wide` 显示的流水号"));
-    command->add_option("--reference", trade->reference,
-                        context.say("Find the trade by its reference instead", "改用业务编号查找"));
-    add_html_flag(*command, context, *trade);
+    command->add_options({
+        {"id", &trade->first, "An order, a transaction, or the id from `sanquan trades --wide`",
+         "订单编号、提交编号，或 `sanquan trades --wide` 显示的流水号"},
+        {"--reference", &trade->reference, "Find the trade by its reference instead",
+         "改用业务编号查找"},
+    });
+    add_html_flag(*command, *trade);
     command->footer(example_footer(
         context,
         "sanquan prove trade O-3fa9… --as data-exchange -o licence.voucher\n"
@@ -292,11 +292,10 @@ void add_trade_proof(Subcommand& prover, Context& context) {
 void add_receipt_proof(Subcommand& prover, Context& context) {
     const auto receipt = std::make_shared<ProveFlags>();
     auto* command = add_prover(
-        prover, context, "receipt",
+        prover, "receipt",
         context.say("Prove that a receipt is on the ledger", "证明回执已记入账本"), receipt);
-    command->add_option("id", receipt->first, context.say("Transaction id", "提交编号"))
-        ->required();
-    add_html_flag(*command, context, *receipt);
+    command->add_options({{"id", &receipt->first, "Transaction id", "提交编号", mandatory()}});
+    add_html_flag(*command, *receipt);
     command->footer(
         example_footer(context,
                        "sanquan prove receipt 3fa9… --as data-exchange -o sale.voucher\n"
@@ -310,17 +309,14 @@ void add_receipt_proof(Subcommand& prover, Context& context) {
 void add_state_proof(Subcommand& prover, Context& context) {
     const auto state = std::make_shared<ProveFlags>();
     auto* command =
-        add_prover(prover, context, "state",
+        add_prover(prover, "state",
                    context.say("Prove a state key's value or absence, now or at a given height",
                                "证明状态键的值或其不存在（当前或某高度）"),
                    state);
-    command
-        ->add_option("key", state->first,
-                     context.say("State key, such as asset/530000S0100000001S",
-                                 "状态键，如 asset/530000S0100000001S"))
-        ->required();
-    add_html_flag(*command, context, *state);
-    command->add_option("--at", state->at, context.say("Height", "高度"));
+    command->add_options({{"key", &state->first, "State key, such as asset/530000S0100000001S",
+                           "状态键，如 asset/530000S0100000001S", mandatory()}});
+    add_html_flag(*command, *state);
+    command->add_options({{"--at", &state->at, "Height", "高度"}});
     command->footer(
         example_footer(context,
                        "sanquan prove state role/X-DATA-EXCHANGE/exchange -o role.voucher\n"
@@ -334,18 +330,19 @@ void add_state_proof(Subcommand& prover, Context& context) {
 void add_rights_proof(Subcommand& prover, Context& context) {
     const auto rights = std::make_shared<ProveFlags>();
     auto* command =
-        add_prover(prover, context, "rights",
+        add_prover(prover, "rights",
                    context.say("Prove which rights to an asset a holder was granted, if any",
                                "证明某方对资产获得过（或从未获得）的授权"),
                    rights);
-    command->add_option("asset", rights->first, context.say("Asset code", "资产编码"))->required();
-    command->add_option(
-        "holder", rights->holder,
-        context.say("Organisation (alias or id); omit it to write every holder's records to the "
-                    "--out folder, one per file",
-                    "机构（别名或编号）；省略则为全部机构，每条记录一个文件，写入 --out 目录"));
-    add_html_flag(*command, context, *rights);
-    command->add_option("--at", rights->at, context.say("Height", "高度"));
+    command->add_options({
+        {"asset", &rights->first, "Asset code", "资产编码", mandatory()},
+        {"holder", &rights->holder,
+         "Organisation (alias or id); omit it to write every holder's records to the --out folder, "
+         "one per file",
+         "机构（别名或编号）；省略则为全部机构，每条记录一个文件，写入 --out 目录"},
+    });
+    add_html_flag(*command, *rights);
+    command->add_options({{"--at", &rights->at, "Height", "高度"}});
     command->footer(example_footer(
         context,
         "sanquan prove rights 530000S0100000001S platform-company --at 120 --as regulator -o "
@@ -371,7 +368,7 @@ void add_rights_proof(Subcommand& prover, Context& context) {
 
 void add_anchor_proofs(Subcommand& prover, Context& context) {
     const auto trust = std::make_shared<ProveFlags>();
-    auto* command = add_prover(prover, context, "trust",
+    auto* command = add_prover(prover, "trust",
                                context.say("Fetch the chain of validator sets since genesis",
                                            "获取自创世起历届验证节点的更替证明"),
                                trust);
@@ -380,12 +377,12 @@ void add_anchor_proofs(Subcommand& prover, Context& context) {
     on_call(command, context, [&context, trust] { return prove_trust(context, *trust); });
     const auto checkpoint = std::make_shared<ProveFlags>();
     command = add_prover(
-        prover, context, "checkpoint",
+        prover, "checkpoint",
         context.say("Fetch a final block to use as an anchor, with the audit nodes' signatures",
                     "获取可作为信任锚点的已确定区块，附审计节点签名"),
         checkpoint);
-    command->add_option("--at", checkpoint->at,
-                        context.say("Height (default: the newest)", "高度（默认最新）"));
+    command->add_options(
+        {{"--at", &checkpoint->at, "Height (default: the newest)", "高度（默认最新）"}});
     command->footer(example_footer(context, "sanquan prove checkpoint -o today.checkpoint"));
     on_call(command, context,
             [&context, checkpoint] { return prove_checkpoint(context, *checkpoint); });
@@ -394,15 +391,12 @@ void add_anchor_proofs(Subcommand& prover, Context& context) {
 }  // namespace
 
 void add_prove_command(Subcommand& app, Context& context) {
-    auto* prover =
-        app.add_subcommand("prove", context.say("Fetch a voucher that anyone can verify offline",
-                                                "取得任何人都可离线验证的凭证"));
-    prover->require_subcommand(1);
-    prover->footer(example_footer(context,
-                                  "sanquan prove receipt 3fa9… --as data-exchange -o sale.voucher\n"
-                                  "  sanquan prove rights 530000S0100000001S X-STRANGER --at 120 "
-                                  "--as sector-authority -o none.voucher\n"
-                                  "  sanquan verify none.voucher"));
+    auto* prover = app.add_group("prove", "Fetch a voucher that anyone can verify offline",
+                                 "取得任何人都可离线验证的凭证",
+                                 "sanquan prove receipt 3fa9… --as data-exchange -o sale.voucher\n"
+                                 "  sanquan prove rights 530000S0100000001S X-STRANGER --at 120 "
+                                 "--as sector-authority -o none.voucher\n"
+                                 "  sanquan verify none.voucher");
     add_trade_proof(*prover, context);
     add_receipt_proof(*prover, context);
     add_state_proof(*prover, context);

@@ -464,31 +464,22 @@ Status verify_files(Context& context, const VerifyFlags& flags) {
 
 void add_verify_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<VerifyFlags>();
-    auto* verifier = app.add_subcommand(
-        "verify", context.say("Verify vouchers offline, without a node or network",
-                              "离线验证凭证：无需节点和网络"));
-    verifier
-        ->add_option("file", flags->files,
-                     context.say("Vouchers, cover sheets, checkpoints or trust files",
-                                 "凭证、凭证封面、检查点或信任文件"))
-        ->required();
-    auto* genesis =
-        verifier->add_option("--genesis-digest", flags->genesis,
-                             context.say("Chain id that you trust (default: the profile's)",
-                                         "所信任的链编号（默认取配置）"));
-    verifier
-        ->add_option("--anchor", flags->anchor,
-                     context.say("HEIGHT:DIGEST of a later block to trust instead of genesis",
-                                 "代替创世摘要作为锚点的区块，格式为 高度:摘要"))
-        ->excludes(genesis);
-    verifier->add_option("--checkpoint", flags->checkpoint,
-                         context.say("File of that block, from `sanquan prove checkpoint`",
-                                     "该区块的文件，由 `sanquan prove checkpoint` 得到"));
-    verifier->footer(example_footer(
-        context,
+    auto* verifier = app.add_command(
+        "verify", "Verify vouchers offline, without a node or network",
+        "离线验证凭证：无需节点和网络",
         "sanquan verify sale.voucher --genesis-digest d9d9…\n"
         "  sanquan prove checkpoint -o today.checkpoint\n"
-        "  sanquan verify sale.voucher --anchor 120:3fa9… --checkpoint today.checkpoint"));
+        "  sanquan verify sale.voucher --anchor 120:3fa9… --checkpoint today.checkpoint");
+    verifier->add_options({
+        {"file", &flags->files, "Vouchers, cover sheets, checkpoints or trust files",
+         "凭证、凭证封面、检查点或信任文件", mandatory()},
+        {"--genesis-digest", &flags->genesis, "Chain id that you trust (default: the profile's)",
+         "所信任的链编号（默认取配置）"},
+        {"--anchor", &flags->anchor, "HEIGHT:DIGEST of a later block to trust instead of genesis",
+         "代替创世摘要作为锚点的区块，格式为 高度:摘要", not_with("--genesis-digest")},
+        {"--checkpoint", &flags->checkpoint, "File of that block, from `sanquan prove checkpoint`",
+         "该区块的文件，由 `sanquan prove checkpoint` 得到"},
+    });
     on_call(verifier, context, [&context, flags] { return verify_files(context, *flags); });
 }
 

@@ -126,20 +126,16 @@ void add_explain_command(Subcommand& app, Context& context) {
         std::string as;
     };
     const auto flags = std::make_shared<Flags>();
-    auto* command =
-        app.add_subcommand("explain", context.say("Explain a code or the outcome of a transaction",
-                                                  "说明代码含义，或提交结果及其原因"));
-    command
-        ->add_option(
-            "what", flags->what,
-            context.say("A code, its number, or a transaction id", "代码、代码编号或提交编号"))
-        ->required();
-    command->add_option("--as", flags->as,
-                        context.say("Query as this organisation to see the facts",
-                                    "以该机构身份查询，可查看判定依据"));
-    command->footer(example_footer(context,
-                                   "sanquan explain KEY_REVOKED\n"
-                                   "  sanquan explain 3fa9… --as data-exchange"));
+    auto* command = app.add_command("explain", "Explain a code or the outcome of a transaction",
+                                    "说明代码含义，或提交结果及其原因",
+                                    "sanquan explain KEY_REVOKED\n"
+                                    "  sanquan explain 3fa9… --as data-exchange");
+    command->add_options({
+        {"what", &flags->what, "A code, its number, or a transaction id",
+         "代码、代码编号或提交编号", mandatory()},
+        {"--as", &flags->as, "Query as this organisation to see the facts",
+         "以该机构身份查询，可查看判定依据"},
+    });
     on_call(command, context,
             [&context, flags] { return explain(context, flags->what, flags->as); });
 }

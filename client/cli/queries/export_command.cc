@@ -104,27 +104,22 @@ void add_export_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<ExportFlags>();
     const std::string example =
         example_footer(context, "sanquan export catalogue --format dcat-us --out data.json");
-    auto* group = app.add_subcommand("export", context.say("Export the catalogue for other systems",
-                                                           "导出目录，供其他系统使用"));
+    auto* group = app.add_command("export", "Export the catalogue for other systems",
+                                  "导出目录，供其他系统使用");
     group->require_subcommand(1)->footer(example);
-    auto* command = group->add_subcommand(
-        "catalogue", context.say("Write the public catalogue as DCAT", "以 DCAT 格式导出公开目录"));
+    auto* command = group->add_command("catalogue", "Write the public catalogue as DCAT",
+                                       "以 DCAT 格式导出公开目录");
     command->footer(example);
-    command
-        ->add_option("--format", flags->format,
-                     context.say("dcat (DCAT 3 JSON-LD, the default) or dcat-us (1.1)",
-                                 "dcat（DCAT 3 JSON-LD，默认）或 dcat-us（1.1）"))
-        ->one_of({"dcat", "dcat-us"});
-    command->add_option("--catalogue", flags->catalogue,
-                        context.say("Only this source catalogue", "仅该来源目录"));
-    command->add_option("--sector", flags->sector,
-                        context.say("Only this sector (code or name)", "仅该行业（代码或名称）"));
-    command->add_option(
-        "--out", flags->out,
-        context.say("File to write (default: standard output)", "输出文件（默认为标准输出）"));
-    command->add_option("--as", flags->as,
-                        context.say("Organisation to query as, for its higher rate limit",
-                                    "查询方机构（可获得更高的查询限额）"));
+    command->add_options({
+        {"--format", &flags->format, "dcat (DCAT 3 JSON-LD, the default) or dcat-us (1.1)",
+         "dcat（DCAT 3 JSON-LD，默认）或 dcat-us（1.1）", one_of_words({"dcat", "dcat-us"})},
+        {"--catalogue", &flags->catalogue, "Only this source catalogue", "仅该来源目录"},
+        {"--sector", &flags->sector, "Only this sector (code or name)", "仅该行业（代码或名称）"},
+        {"--out", &flags->out, "File to write (default: standard output)",
+         "输出文件（默认为标准输出）"},
+        {"--as", &flags->as, "Organisation to query as, for its higher rate limit",
+         "查询方机构（可获得更高的查询限额）"},
+    });
     on_call(command, context, [&context, flags] { return export_catalogue(context, *flags); });
 }
 

@@ -97,21 +97,16 @@ std::string proposal_text(const Context& context, const json::object& entry, std
 
 void add_proposal_query(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<ProposalFlags>();
-    auto* command = app.get_subcommand("govern")->add_subcommand(
-        "show", context.say("Show who proposes what and why, and the votes so far",
-                            "查看提案：提案方、内容、理由和表决情况"));
-    command->add_option(
-        "proposal", flags->id,
-        context.say("Proposal id (default: all open ones)", "提案编号（默认为全部待表决提案）"));
-    command
-        ->add_option(
-            "--as", flags->as,
-            context.say("Organisation to query as (alias or id)", "查询方机构（别名或编号）"))
-        ->required();
-    command->add_flag(
-        "--all", flags->all,
-        context.say("Also decided and expired proposals", "包括已表决和已过期的提案"));
-    command->footer(example_footer(context, "sanquan govern show --all --as leading-group-1"));
+    auto* command = app.get_subcommand("govern")->add_command(
+        "show", "Show who proposes what and why, and the votes so far",
+        "查看提案：提案方、内容、理由和表决情况", "sanquan govern show --all --as leading-group-1");
+    command->add_options({
+        {"proposal", &flags->id, "Proposal id (default: all open ones)",
+         "提案编号（默认为全部待表决提案）"},
+        {"--as", &flags->as, "Organisation to query as (alias or id)", "查询方机构（别名或编号）",
+         mandatory()},
+        {"--all", &flags->all, "Also decided and expired proposals", "包括已表决和已过期的提案"},
+    });
     on_call(command, context, [&context, flags] { return show_proposals(context, *flags); });
 }
 

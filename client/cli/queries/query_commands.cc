@@ -167,10 +167,9 @@ Status ask_agreement(Context& context, const QueryFlags& flags) {
     return {};
 }
 
-void add_at_flag(Subcommand* command, const Context& context, QueryFlags& flags) {
-    command->add_option("--at", flags.at,
-                        context.say("Height, time, or the end of a date (default: now)",
-                                    "高度、时间或某日日终（默认当前）"));
+void add_at_flag(Subcommand* command, QueryFlags& flags) {
+    command->add_options({{"--at", &flags.at, "Height, time, or the end of a date (default: now)",
+                           "高度、时间或某日日终（默认当前）"}});
 }
 
 Subcommand* group_of(Subcommand& app, const char* name) { return app.get_subcommand(name); }
@@ -188,12 +187,12 @@ struct Query {
     Status (*run)(Context&, const QueryFlags&) = nullptr;  // instead of showing `target`
 };
 
-void add_page_flags(Subcommand* command, const Context& context, QueryFlags& flags) {
-    command->add_option("--limit", flags.limit, context.say("Records per page", "每页记录数"))
-        ->in_range(1, 500);
-    command->add_option("--cursor", flags.cursor,
-                        context.say("Continue from the previous page", "从上一页结束处继续"));
-    command->add_flag("--all", flags.all, context.say("Fetch all pages", "获取所有页"));
+void add_page_flags(Subcommand* command, QueryFlags& flags) {
+    command->add_options({
+        {"--limit", &flags.limit, "Records per page", "每页记录数", from_to(1, 500)},
+        {"--cursor", &flags.cursor, "Continue from the previous page", "从上一页结束处继续"},
+        {"--all", &flags.all, "Fetch all pages", "获取所有页"},
+    });
 }
 
 const char* argument_text(const Context& context, std::string_view argument) {
@@ -209,13 +208,12 @@ Subcommand* add_query(Subcommand& app, Context& context, const Query& query,
     auto* command = group_of(app, query.group)->add_subcommand(query.name, query.about);
     command->add_option(query.argument, flags->first, argument_text(context, query.argument))
         ->required();
-    command->add_option(
-        "--as", flags->as,
-        context.say("Organisation to query as (alias or id)", "查询方机构（别名或编号）"));
+    command->add_options({{"--as", &flags->as, "Organisation to query as (alias or id)",
+                           "查询方机构（别名或编号）"}});
     command->footer(example_footer(
         context, std::string("sanquan ") + query.group + " " + query.name + " " + query.example));
     if (query.list != nullptr) {
-        add_page_flags(command, context, *flags);
+        add_page_flags(command, *flags);
     }
     on_call(command, context, [&context, flags, query]() -> Status {
         if (query.run != nullptr) {
@@ -244,19 +242,17 @@ void add_list(Subcommand& app, Context& context, const List& list) {
     const auto flags = std::make_shared<QueryFlags>();
     auto* command = group_of(app, list.group)->add_subcommand("list", list.about);
     if (list.has_past) {
-        add_at_flag(command, context, *flags);
+        add_at_flag(command, *flags);
     }
     if (list.by_sector) {
-        command->add_option(
-            "--sector", flags->sector,
-            context.say("Only this sector (code or name)", "仅该行业（代码或名称）"));
+        command->add_options({{"--sector", &flags->sector, "Only this sector (code or name)",
+                               "仅该行业（代码或名称）"}});
     }
     if (list.by_owner) {
-        command->add_option("--owner", flags->owner,
-                            context.say("Only this owner", "仅该所有权人"));
+        command->add_options({{"--owner", &flags->owner, "Only this owner", "仅该所有权人"}});
     }
-    command->add_option("--as", flags->as, context.say("Organisation to query as", "查询方机构"));
-    add_page_flags(command, context, *flags);
+    command->add_options({{"--as", &flags->as, "Organisation to query as", "查询方机构"}});
+    add_page_flags(command, *flags);
     command->footer(
         example_footer(context, std::string("sanquan ") + list.group + " list " + list.example));
     on_call(command, context, [&context, flags, list]() -> Status {
@@ -386,12 +382,12 @@ void add_sale_query(Subcommand& app, Context& context) {
                      "查看买方将获得的内容及资产上的授权"),
          "asset", "530000S0100000001S --as platform-company", nullptr, nullptr, &ask_sale},
         flags);
-    command->add_option(
-        "--seller", flags->owner,
-        context.say("The owner that sells only some shares", "仅出售部分份额的所有权人"));
-    command->add_option(
-        "--basis-points", flags->basis_points,
-        context.say("The shares that it sells, out of 10000", "出售的份额（万分比）"));
+    command->add_options({
+        {"--seller", &flags->owner, "The owner that sells only some shares",
+         "仅出售部分份额的所有权人"},
+        {"--basis-points", &flags->basis_points, "The shares that it sells, out of 10000",
+         "出售的份额（万分比）"},
+    });
 }
 
 void add_provenance_query(Subcommand& app, Context& context) {
@@ -409,11 +405,10 @@ void add_provenance_query(Subcommand& app, Context& context) {
     command->get_option("asset")->description(
         context.say("Asset code, order, voucher (number or file), or digest of the data",
                     "资产编码、订单编号、凭证（编号或文件）或数据哈希值"));
-    command
-        ->add_option("--format", flags->format,
-                     context.say("tree, dot (Graphviz), svg or prov (W3C PROV-JSON)",
-                                 "tree（树形）、dot（Graphviz）、svg 或 prov（W3C PROV-JSON）"))
-        ->one_of({"tree", "dot", "svg", "prov"});
+    command->add_options(
+        {{"--format", &flags->format, "tree, dot (Graphviz), svg or prov (W3C PROV-JSON)",
+          "tree（树形）、dot（Graphviz）、svg 或 prov（W3C PROV-JSON）",
+          one_of_words({"tree", "dot", "svg", "prov"})}});
 }
 
 }  // namespace
@@ -465,12 +460,13 @@ void add_query_commands(Subcommand& app, Context& context) {
                      "当前或过去某高度可使用资产的各方"),
          "asset", "530000S0100000001S --at 120 --as regulator", nullptr, nullptr, &ask_rights},
         rights);
-    command->add_option("--holder", rights->holder, context.say("Only this holder", "仅该持有方"));
-    add_at_flag(command, context, *rights);
-    command->add_flag("--all", rights->all, context.say("Fetch all pages", "获取所有页"));
-    command->add_option(
-        "--cursor", rights->cursor,
-        context.say("next_cursor from the previous response", "上次答复中的 next_cursor"));
+    command->add_options({{"--holder", &rights->holder, "Only this holder", "仅该持有方"}});
+    add_at_flag(command, *rights);
+    command->add_options({
+        {"--all", &rights->all, "Fetch all pages", "获取所有页"},
+        {"--cursor", &rights->cursor, "next_cursor from the previous response",
+         "上次答复中的 next_cursor"},
+    });
     add_lists(app, context);
     add_search_command(*group_of(app, "asset"), context);
     add_export_command(app, context);

@@ -145,26 +145,23 @@ Status search_assets(Context& context, const SearchFlags& flags) {
 
 void add_search_command(Subcommand& asset, Context& context) {
     const auto flags = std::make_shared<SearchFlags>();
-    auto* command = asset.add_subcommand(
-        "search",
-        context.say("Find assets by words, in Chinese or English", "按中英文关键词搜索资产"));
-    command->add_option("words", flags->words,
-                        context.say("Words that must all occur", "须全部出现的关键词"));
+    auto* command = asset.add_command("search", "Find assets by words, in Chinese or English",
+                                      "按中英文关键词搜索资产",
+                                      "sanquan asset search air quality --format text/csv\n  "
+                                      "sanquan asset search --counts --as regulator");
+    command->add_options(
+        {{"words", &flags->words, "Words that must all occur", "须全部出现的关键词"}});
     for (const SearchFilter& filter : kSearchFilters) {
         command->add_option(std::string("--") + filter.name, flags->filters[filter.name],
                             context.say(filter.english, filter.chinese));
     }
-    command->add_flag("--counts", flags->counts,
-                      context.say("Count the matches by each filter", "按各筛选项统计结果数量"));
-    command->add_option("--as", flags->as, context.say("Organisation to query as", "查询方机构"));
-    command->add_option("--limit", flags->limit, context.say("Records per page", "每页记录数"))
-        ->in_range(1, 500);
-    command->add_option("--cursor", flags->cursor,
-                        context.say("Continue from the previous page", "从上一页结束处继续"));
-    command->add_flag("--all", flags->all, context.say("Fetch all pages", "获取所有页"));
-    command->footer(example_footer(context,
-                                   "sanquan asset search air quality --format text/csv\n  sanquan "
-                                   "asset search --counts --as regulator"));
+    command->add_options({
+        {"--counts", &flags->counts, "Count the matches by each filter", "按各筛选项统计结果数量"},
+        {"--as", &flags->as, "Organisation to query as", "查询方机构"},
+        {"--limit", &flags->limit, "Records per page", "每页记录数", from_to(1, 500)},
+        {"--cursor", &flags->cursor, "Continue from the previous page", "从上一页结束处继续"},
+        {"--all", &flags->all, "Fetch all pages", "获取所有页"},
+    });
     on_call(command, context, [&context, flags] { return search_assets(context, *flags); });
 }
 

@@ -72,14 +72,11 @@ constexpr const char* kFunction =
 }  // namespace
 
 void add_completion_command(const CLI::App& parser, Subcommand& app, Context& context) {
-    auto* completion = app.add_subcommand(
-        "completion", context.say("Print a shell completion script", "命令行补全脚本"));
-    completion->require_subcommand(1);
-    completion->footer(example_footer(context, "source <(sanquan completion bash)"));
-    auto* bash = completion->add_subcommand(
-        "bash",
-        context.say("Completion of commands and flags for bash", "bash 的命令、选项与取值补全"));
-    bash->footer(example_footer(context, "source <(sanquan completion bash)"));
+    auto* completion = app.add_group("completion", "Print a shell completion script",
+                                     "命令行补全脚本", "source <(sanquan completion bash)");
+    auto* bash =
+        completion->add_command("bash", "Completion of commands and flags for bash",
+                                "bash 的命令、选项与取值补全", "source <(sanquan completion bash)");
     on_call(bash, context, [&parser]() -> Status {
         std::ostringstream words;
         std::ostringstream values;

@@ -68,12 +68,10 @@ void add_device_options(Subcommand& command, const Context& context, KeyChoice& 
                                 "在此设备中生成新密钥，如 'pkcs11:token=名称?pin-source=/文件'"
                                 "（默认为 file，即密钥文件）"))
         ->option_text("ADDRESS");
-    command
-        .add_option(
-            "--algorithm", choice.algorithm,
-            context.say("Algorithm of new keys other than TLS keys (default: the network's)",
-                        "新密钥的算法，TLS 密钥除外（默认随本网络）"))
-        ->one_of({"ed25519", "sm2", "ecdsa-p256"});
+    command.add_options({{"--algorithm", &choice.algorithm,
+                          "Algorithm of new keys other than TLS keys (default: the network's)",
+                          "新密钥的算法，TLS 密钥除外（默认随本网络）",
+                          one_of_words({"ed25519", "sm2", "ecdsa-p256"})}});
 }
 
 void add_organisation_key_option(Subcommand& command, const Context& context, KeyChoice& choice) {

@@ -6,11 +6,12 @@ namespace sanquan::cli {
 
 void add_watch_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<WatchFlags>();
-    auto* watch = app.add_subcommand(
-        "watch",
-        context.say(
-            "Send payments, orders, tasks, alerts and node failures to a webhook or a command",
-            "将收付款、订单、待办事项、交易预警和节点故障推送到回调地址或命令"));
+    auto* watch = app.add_command(
+        "watch", "Send payments, orders, tasks, alerts and node failures to a webhook or a command",
+        "将收付款、订单、待办事项、交易预警和节点故障推送到回调地址或命令",
+        "sanquan watch --as regulator --alerts --waiting --node-health --once\n"
+        "  sanquan watch --as data-exchange --payments --orders --once\n"
+        "  sanquan watch --as regulator --alerts --exec 'cat >> alerts.jsonl' --once");
     const auto flag = [&](const char* name, bool& value, const char* english, const char* chinese) {
         return watch->add_flag(name, value, context.say(english, chinese));
     };
@@ -58,11 +59,6 @@ void add_watch_command(Subcommand& app, Context& context) {
     option("--timeout", flags->timeout_seconds, "Seconds that one delivery may take",
            "单次推送的时限（秒）")
         ->in_range(1U, kDaySeconds);
-    watch->footer(example_footer(
-        context,
-        "sanquan watch --as regulator --alerts --waiting --node-health --once\n"
-        "  sanquan watch --as data-exchange --payments --orders --once\n"
-        "  sanquan watch --as regulator --alerts --exec 'cat >> alerts.jsonl' --once"));
     on_call(watch, context, [&context, flags] { return run_watcher(context, *flags); });
 }
 
